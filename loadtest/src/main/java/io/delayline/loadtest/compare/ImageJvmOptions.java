@@ -22,7 +22,9 @@ final class ImageJvmOptions {
               .filter(line -> line.startsWith("-XX:"))
               .map(option -> withHeapSize(option, memoryMib))
               .toList();
-      return "-XX:MaxRAM=" + memoryMib + "m " + String.join(" ", options);
+      // The image's entry point makes this choice.
+      String initialHeap = memoryMib >= 1_024 ? "-XX:InitialRAMPercentage=100" : "-XX:NewSize=48m";
+      return "-XX:MaxRAM=" + memoryMib + "m " + initialHeap + " " + String.join(" ", options);
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot read the image's JVM options from " + file, e);
     }
