@@ -54,7 +54,9 @@ public final class CompareCommand implements Callable<Integer> {
   @Option(
       names = "--warm-ups",
       paramLabel = "N",
-      description = "Unmeasured bursts per system before the first run. Default: 1.")
+      description =
+          "Bursts per system before the runs that count. They are large if the scenario is."
+              + " Default: 1.")
   private int warmUps = 1;
 
   @Option(
@@ -115,12 +117,8 @@ public final class CompareCommand implements Callable<Integer> {
     Map<SystemName, ComparedSystem> systems = new EnumMap<>(SystemName.class);
     try {
       for (SystemName name : EnumSet.of(SystemName.DELAYLINE, others.toArray(SystemName[]::new))) {
-        System.err.println("Starting and warming up " + name);
-        ComparedSystem system = start(name, testbed, settings);
-        systems.put(name, system);
-        for (int i = 0; i < warmUps; i++) {
-          system.run(ComparisonScenario.WARM_UP);
-        }
+        System.err.println("Starting " + name);
+        systems.put(name, start(name, testbed, settings));
       }
       return group.stream().mapToLong(scenario -> measure(scenario, systems)).sum();
     } finally {
@@ -129,6 +127,12 @@ public final class CompareCommand implements Callable<Integer> {
   }
 
   private long measure(ComparisonScenario scenario, Map<SystemName, ComparedSystem> systems) {
+    for (int run = 1; run <= warmUps; run++) {
+      systems.forEach((name, system) ->
+          System.err.printf(
+              "Warm-up of %s: %,.0f records per second%n",
+              name, system.run(scenario.warmUp()).getFirst().outcome().drainPerSecond()));
+    }
     var table = new ComparisonTable();
     for (int run = 1; run <= Math.max(1, repetitions); run++) {
       System.err.println(scenario.name() + " " + run);

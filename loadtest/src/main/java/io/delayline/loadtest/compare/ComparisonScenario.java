@@ -19,6 +19,8 @@ record ComparisonScenario(
   /** Parks records that are due more than 22 s later. */
   private static final Map<String, String> PARKING = ScaledTimes.TWENTY_SECONDS;
 
+  private static final int LARGE_BURST = 200_000;
+
   static final List<ComparisonScenario> ALL =
       List.of(
           of("burst", burst(20_000, "11s")),
@@ -26,14 +28,21 @@ record ComparisonScenario(
           of("trickle", scattered(300, 40, "3s..6s")),
           new ComparisonScenario(
               "large-burst",
-              burst(200_000, "45s"),
-              Optional.of(scattered(200, 20, "45s")),
+              burst(LARGE_BURST, "35s"),
+              Optional.of(scattered(200, 20, "35s")),
               Map.of()),
-          new ComparisonScenario("large-parked", burst(200_000, "60s"), Optional.empty(), PARKING),
+          new ComparisonScenario(
+              "large-parked", burst(LARGE_BURST, "60s"), Optional.empty(), PARKING),
           of("million", burst(1_000_000, "180s")));
 
-  /** Loads the classes and lets the JIT compile the hot path. */
-  static final ComparisonScenario WARM_UP = of("warm-up", burst(20_000, "6s"));
+  /**
+   * Returns a shorter scenario that lets the JIT compile the code of this one. A small burst is not
+   * prefetched, and ends before the compilers have caught up.
+   */
+  ComparisonScenario warmUp() {
+    boolean large = workload.records() >= LARGE_BURST;
+    return of("warm-up", large ? burst(LARGE_BURST, "25s") : burst(20_000, "6s"));
+  }
 
   private static ComparisonScenario of(String name, Workload workload) {
     return new ComparisonScenario(name, workload, Optional.empty(), Map.of());
