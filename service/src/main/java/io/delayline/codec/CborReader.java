@@ -38,9 +38,7 @@ final class CborReader {
   }
 
   int intValue(String description, int min, int max) throws IOException, UnreadableBundleException {
-    long value = longValue(description);
-    expect(value >= min && value <= max, description + " within " + min + "…" + max);
-    return (int) value;
+    return withinRange(longValue(description), description, min, max);
   }
 
   long longValue(String description) throws IOException, UnreadableBundleException {
@@ -53,9 +51,14 @@ final class CborReader {
     if (parser.nextToken() == JsonToken.VALUE_NULL) {
       return null;
     }
-    long value = currentLong(description);
-    expect(
-        value >= 0 && value <= Integer.MAX_VALUE, description + " within 0…" + Integer.MAX_VALUE);
+    return withinRange(currentLong(description), description, 0, Integer.MAX_VALUE);
+  }
+
+  private int withinRange(long value, String description, int min, int max)
+      throws UnreadableBundleException {
+    if (value < min || value > max) {
+      expect(false, description + " within " + min + "…" + max);
+    }
     return (int) value;
   }
 
