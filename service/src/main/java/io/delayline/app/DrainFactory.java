@@ -127,10 +127,13 @@ final class DrainFactory {
     var leases = new LeaseManager(queue, context.clock(), host, sleeper, times);
     List<WorkerLoop> workers = new ArrayList<>();
     workers.add(new WorkerLoop(loopPrefix + "leases", leases, sleeper, host));
+    Sleeper prefetchSleeper = host.newSleeper();
     Optional<PrefetchBuffer> prefetch =
         isBurstQueue
-            ? Optional.of(createPrefetchBuffer(budget, leases, workers))
+            ? Optional.of(createPrefetchBuffer(budget, leases, prefetchSleeper))
             : Optional.empty();
+    prefetch.ifPresent(
+        buffer -> workers.add(new WorkerLoop("burst-prefetch", buffer, prefetchSleeper, host)));
     var standby = new OnDemandWorkerLoops(Tuning.STANDBY_RECEIVERS, host);
     var drainer =
         new QueueDrainer(
@@ -153,13 +156,9 @@ final class DrainFactory {
   }
 
   private PrefetchBuffer createPrefetchBuffer(
-      InFlightBudget budget, LeaseManager leases, List<WorkerLoop> workers) {
-    Sleeper sleeper = context.host().newSleeper();
-    var buffer =
-        new PrefetchBuffer(
-            storage.drainBudget(), budget, leases, context.limits(), context.wall(), sleeper);
-    workers.add(new WorkerLoop("burst-prefetch", buffer, sleeper, context.host()));
-    return buffer;
+      InFlightBudget budget, LeaseManager leases, Sleeper sleeper) {
+    return new PrefetchBuffer(
+        storage.drainBudget(), budget, leases, context.limits(), context.wall(), sleeper);
   }
 
   private ReceivedBatchProcessor createProcessor(

@@ -88,14 +88,15 @@ final class IntakeFactory {
   }
 
   /**
-   * Ends the linger time at the next whole second. SQS delays are whole seconds too, so scattered
-   * bundles then become visible together and share receives, instead of arriving one by one.
+   * Ends the linger time on a whole second. SQS delays are whole seconds too, so scattered bundles
+   * then become visible together and share receives, instead of arriving one by one.
    */
   private static SendExecutors.BatchExecutors onWholeSeconds(
       Host host, SendExecutors.BatchExecutors pool) {
     Executor afterLinger =
         flush -> {
-          Duration rest = Duration.ofMillis(1_000 - Math.floorMod(host.wall().millis(), 1_000));
+          Duration rest =
+              Tuning.LONG_LINGER.minusMillis(Math.floorMod(host.wall().millis(), 1_000));
           host.delayedExecutor(rest, pool.calls()).execute(flush);
         };
     return new SendExecutors.BatchExecutors(pool.calls(), afterLinger, pool.limit(), pool.wall());

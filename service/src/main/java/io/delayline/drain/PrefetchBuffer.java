@@ -212,6 +212,6 @@ public final class PrefetchBuffer implements LoopStep {
   }
 
   private static long footprint(Entry entry) {
-    return (long) entry.encodedBytes() + Tuning.PREFETCH_OVERHEAD_BYTES;
+    return Tuning.prefetchFootprint(entry.encodedBytes());
   }
 }

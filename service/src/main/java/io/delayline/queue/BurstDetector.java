@@ -50,8 +50,13 @@ final class BurstDetector {
     this.prefetchBytes = Tuning.prefetchBytes(drainBytes);
   }
 
-  /** Counts the records of one bundle, which is part of a burst only if all of them are. */
-  synchronized Verdict countAndCheck(List<DelayedMessage> bundle, int encodedBytes) {
+  /**
+   * Counts the records of one bundle, which is part of a burst only if all of them are.
+   *
+   * @param mayPrefetch false if the bundle must not be received early
+   */
+  synchronized Verdict countAndCheck(
+      List<DelayedMessage> bundle, int encodedBytes, boolean mayPrefetch) {
     if (bundle.isEmpty()) {
       return Verdict.ORDINARY;
     }
@@ -63,9 +68,10 @@ final class BurstDetector {
     for (var target : byTarget.entrySet()) {
       burst &= add(new CountKey(second, target.getKey()), target.getValue()) > RECORDS_PER_TARGET;
     }
-    return burst
-        ? new Verdict(true, prefetchSeconds(second, records, encodedBytes))
-        : Verdict.ORDINARY;
+    if (!burst) {
+      return Verdict.ORDINARY;
+    }
+    return new Verdict(true, mayPrefetch ? prefetchSeconds(second, records, encodedBytes) : 0);
   }
 
   /**
@@ -78,11 +84,11 @@ final class BurstDetector {
     if (seconds == 0 || seconds > Tuning.MAX_PREFETCH_SECONDS) {
       return 0;
     }
-    int bytes = encodedBytes + Tuning.PREFETCH_OVERHEAD_BYTES;
+    long bytes = Tuning.prefetchFootprint(encodedBytes);
     return add(new CountKey(second, PREFETCH_BYTES), bytes) <= prefetchBytes ? (int) seconds : 0;
   }
 
-  private long add(CountKey key, int amount) {
+  private long add(CountKey key, long amount) {
     long count = counts.getOrDefault(key, 0L) + amount;
     counts.putLast(key, count);
     if (counts.size() > MAX_COUNTS) {

@@ -70,10 +70,11 @@ public final class BurstRoutingQueue implements DelayQueue {
     for (int i = 0; i < entries.size(); i++) {
       Bundle bundle = entries.get(i).bundle();
       List<DelayedMessage> records = decoder.apply(bundle);
-      BurstDetector.Verdict verdict = detector.countAndCheck(records, bundle.size());
+      boolean prefetch =
+          mayPrefetch && !records.isEmpty() && records.getFirst().due().isAfter(wall.instant());
+      BurstDetector.Verdict verdict = detector.countAndCheck(records, bundle.size(), prefetch);
       if (verdict.isBurst()) {
-        boolean prefetch = mayPrefetch && records.getFirst().due().isAfter(wall.instant());
-        burst.add(i, entries.get(i), records, prefetch ? verdict.prefetchSeconds() : 0);
+        burst.add(i, entries.get(i), records, verdict.prefetchSeconds());
       } else {
         ordinary.add(i);
       }

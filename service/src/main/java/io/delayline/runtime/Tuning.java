@@ -37,7 +37,7 @@ public final class Tuning {
   public static final int MAX_PREFETCH_SECONDS = 15;
 
   /** The heap that a lease and its receipt handle add to a prefetched bundle. */
-  public static final int PREFETCH_OVERHEAD_BYTES = 1_024;
+  private static final int PREFETCH_OVERHEAD_BYTES = 1_024;
 
   // Intake
 
@@ -162,5 +162,10 @@ public final class Tuning {
   /** The memory for prefetched bundles. The last quarter of the drain's is for their records. */
   public static long prefetchBytes(long drainBytes) {
     return drainBytes / 4 * 3;
+  }
+
+  /** The heap that a prefetched bundle uses while it is encoded. */
+  public static long prefetchFootprint(long encodedBytes) {
+    return encodedBytes + PREFETCH_OVERHEAD_BYTES;
   }
 }

@@ -107,8 +107,7 @@ class BurstRoutingQueueTest {
     sendLater(router, 1, 10);
     sendLater(router, 1, 10);
 
-    long fit =
-        DRAIN_BYTES * 3 / 4 / (SampleMessages.bundle(BULK).size() + Tuning.PREFETCH_OVERHEAD_BYTES);
+    long fit = DRAIN_BYTES * 3 / 4 / Tuning.prefetchFootprint(SampleMessages.bundle(BULK).size());
     assertThat(visibleAfter(58).stream().mapToLong(count -> count).sum()).isEqualTo(fit);
     assertThat(visibleAfter(59)).hasSize((int) (20 - fit)).containsOnly(1);
   }
@@ -120,6 +119,16 @@ class BurstRoutingQueueTest {
 
     assertThat(visibleAfter(58)).isEmpty();
     assertThat(visibleAfter(59)).containsExactly(1, 1);
+  }
+
+  @Test
+  void requeuedBundlesLeaveTheRoomForPrefetchingToOthers() {
+    sendLater(router, BurstDetector.RECORDS_PER_SECOND, 1);
+    sendLater(router.withPurpose(CallPurpose.DRAIN), 1, 10);
+    sendLater(router.withPurpose(CallPurpose.DRAIN), 1, 10);
+    sendLater(router, 1, 2);
+
+    assertThat(visibleAfter(58)).containsExactly(2);
   }
 
   @Test

@@ -80,7 +80,7 @@ record BurstModel(
     double records = design.maxRecordsPerBundle(size);
     double fit =
         limits.prefetchBytes()
-            / (size.bundleBytes(records) + Tuning.PREFETCH_OVERHEAD_BYTES)
+            / Tuning.prefetchFootprint(Math.round(size.bundleBytes(records)))
             * records;
     int senders = burst.isParked() && slices(design).isEmpty() ? 1 : replicas;
     return senders
