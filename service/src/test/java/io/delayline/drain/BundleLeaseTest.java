@@ -155,6 +155,18 @@ class BundleLeaseTest {
   }
 
   @Test
+  void leavesAReleaseDuringARenewalToTheRenewingThread() {
+    BundleLease lease = lease();
+    assertThat(lease.beginRenewal()).isTrue();
+    assertThat(lease.beginRenewal()).as("one renewal at a time").isFalse();
+
+    assertThat(lease.giveUp()).as("the renewal would hide the bundle again").isFalse();
+
+    assertThat(lease.endRenewal()).contains(Duration.ZERO);
+    assertThat(lease.beginRenewal()).isFalse();
+  }
+
+  @Test
   void detectsPossibleDuplicates() {
     assertThat(lease().isPossibleDuplicate()).isFalse();
     assertThat(lease(RedeliveryCache.BundleProgress.NONE, 2).isPossibleDuplicate())
