@@ -93,7 +93,7 @@ public final class DeadLetterPublisher {
 
   private void onOutcome(DeadLetterSend send, SendOutcome outcome, Consumer<SendOutcome> callback) {
     switch (outcome) {
-      case SendOutcome.Acknowledged done -> {
+      case SendOutcome.Settled done -> {
         send.ticket.onSuccess();
         send.topic.recordSuccess();
         callback.accept(done);

@@ -24,8 +24,8 @@ import java.util.function.Consumer;
 
 /**
  * Delivers a due message to its target topic, or to the dead-letter topic if it has expired or the
- * target rejects it permanently. Drops a purged message. Reports {@link SendOutcome.Acknowledged}
- * once the message is dropped or either topic has acknowledged it, and {@link
+ * target rejects it permanently. Reports {@link SendOutcome.Acknowledged} once either topic has
+ * acknowledged it, {@link SendOutcome.Dropped#PURGED} for a purged message, and {@link
  * SendOutcome.Retriable} otherwise, never a permanent failure. Thread-safe.
  */
 public final class MessageDeliverer {
@@ -283,7 +283,7 @@ public final class MessageDeliverer {
       DeliveryAttempt attempt, CircuitBreaker.CallPermit ticket, SendOutcome outcome) {
     DelayedMessage message = attempt.message();
     switch (outcome) {
-      case SendOutcome.Acknowledged() -> {
+      case SendOutcome.Settled _ -> {
         ticket.onSuccess();
         targets.markAuthorized(message.target().topic());
         Duration late = Duration.between(message.due(), clock.instant());

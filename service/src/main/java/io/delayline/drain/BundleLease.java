@@ -238,7 +238,7 @@ final class BundleLease {
 
   private void applyOutcome(int index, SendOutcome outcome) {
     switch (outcome) {
-      case SendOutcome.Acknowledged() -> settled.set(index);
+      case SendOutcome.Settled _ -> settled.set(index);
       case SendOutcome.Retriable later -> {
         if (later.unknown()) {
           risk = risk.max(DuplicateRisk.MAYBE_DELIVERED);

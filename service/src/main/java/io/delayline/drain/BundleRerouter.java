@@ -144,7 +144,7 @@ public final class BundleRerouter {
                   new EarlyBundle(lease, encode(lease, List.of(record)), List.of(record)));
           case SendOutcome.PermanentFailure(Rejection reason) ->
               sender.deadLetter(lease, record, reason.asStorageFailure());
-          case SendOutcome.Acknowledged done -> lease.completeSend(record, done);
+          case SendOutcome.Settled done -> lease.completeSend(record, done);
           case SendOutcome.Retriable later -> lease.completeSend(record, later);
         }
       }

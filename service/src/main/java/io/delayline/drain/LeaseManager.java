@@ -104,8 +104,7 @@ public final class LeaseManager implements LoopStep {
       List<SendOutcome> outcomes = queue.changeVisibility(incoming(batch), times.duration());
       for (int i = 0; i < batch.size(); i++) {
         switch (outcomes.get(i)) {
-          case SendOutcome.Acknowledged() ->
-              batch.get(i).extendTo(before + times.duration().toNanos());
+          case SendOutcome.Settled _ -> batch.get(i).extendTo(before + times.duration().toNanos());
           case SendOutcome.Retriable later -> {} // retried in the next iteration
           case SendOutcome.PermanentFailure never -> batch.get(i).markLost();
         }

@@ -101,7 +101,7 @@ public final class LeasedRecordSender {
           switch (verdict) {
             case CancellationCheck.CancelVerdict.NotCancelled() -> timer.schedule(task.get());
             case CancellationCheck.CancelVerdict.Cancelled() ->
-                ifUnsent.accept(SendOutcome.ACKNOWLEDGED);
+                ifUnsent.accept(SendOutcome.Dropped.CANCELLED);
             case CancellationCheck.CancelVerdict.CheckFailed(String cause) ->
                 ifUnsent.accept(SendOutcome.notApplied(cause));
           }
@@ -111,7 +111,7 @@ public final class LeasedRecordSender {
   private void completeUnsent(
       BundleLease lease, int index, DelayedMessage message, SendOutcome outcome) {
     lease.complete(index, outcome);
-    if (outcome instanceof SendOutcome.Acknowledged) {
+    if (outcome instanceof SendOutcome.Settled) {
       payloads.deleter().deleteAsync(message);
     }
   }
@@ -141,7 +141,7 @@ public final class LeasedRecordSender {
   private Consumer<SendOutcome> endSeries(
       BundleLease lease, int index, DelayedMessage message, String reason) {
     return outcome -> {
-      if (outcome instanceof SendOutcome.Acknowledged) {
+      if (outcome instanceof SendOutcome.Settled) {
         occurrences.end(message, reason, ended -> lease.completeSend(index, ended));
       } else {
         lease.completeSend(index, outcome);
@@ -295,7 +295,8 @@ public final class LeasedRecordSender {
               result -> {
                 switch (result) {
                   case PayloadLoadResult.Loaded(DelayedMessage loaded) -> onLoaded.accept(loaded);
-                  case PayloadLoadResult.AlreadySettled() -> complete(SendOutcome.ACKNOWLEDGED);
+                  case PayloadLoadResult.AlreadySettled() ->
+                      complete(SendOutcome.Dropped.DUPLICATE);
                   case PayloadLoadResult.RetryLoad(String cause) ->
                       complete(SendOutcome.notApplied(cause));
                   case PayloadLoadResult.Unrecoverable(Rejection rejection) ->
@@ -314,7 +315,7 @@ public final class LeasedRecordSender {
     /** Also deletes after a missing chunk, because an interrupted deletion may have left others. */
     private void complete(SendOutcome outcome) {
       lease.completeSend(index, outcome);
-      if (outcome instanceof SendOutcome.Acknowledged) {
+      if (outcome instanceof SendOutcome.Settled) {
         payloads.deleter().deleteAsync(message());
       }
     }

@@ -106,12 +106,12 @@ public final class OccurrenceHandler {
           reporter.claimed(claim.isPresent());
           if (claim.isEmpty()) {
             // The series has ended, or another copy continues it.
-            done.accept(SendOutcome.ACKNOWLEDGED);
+            done.accept(SendOutcome.Dropped.DUPLICATE);
             return;
           }
           var claimed = new ClaimedOccurrence(occurrence, claim.get(), done);
           if (claimed.belongsToPredecessor() || wasDelivered(message)) {
-            claimed.onDelivery(SendOutcome.ACKNOWLEDGED);
+            claimed.onDelivery(SendOutcome.Dropped.DUPLICATE);
           } else {
             deliver.accept(occurrence.asSingleMessage(), claimed::onDelivery);
           }
@@ -196,7 +196,7 @@ public final class OccurrenceHandler {
     }
 
     void onDelivery(SendOutcome outcome) {
-      if (outcome instanceof SendOutcome.Acknowledged) {
+      if (outcome instanceof SendOutcome.Settled) {
         retryUntilNanos = host.nanos().getAsLong() + SEND_RETRY_TIME.toNanos();
         sendSuccessor();
       } else {
@@ -225,7 +225,7 @@ public final class OccurrenceHandler {
         successors.send(
             occurrence.successor(next.get(), token),
             outcome -> {
-              if (outcome instanceof SendOutcome.Acknowledged
+              if (outcome instanceof SendOutcome.Settled
                   || host.nanos().getAsLong() - retryUntilNanos > 0) {
                 settle.accept(outcome);
               } else {
@@ -236,7 +236,7 @@ public final class OccurrenceHandler {
     }
 
     private void settle(SendOutcome outcome, Instant skippedUpTo) {
-      if (outcome instanceof SendOutcome.Acknowledged) {
+      if (outcome instanceof SendOutcome.Settled) {
         callback.accept(outcome);
         Instant limit = Collections.min(List.of(skippedUpTo.plusNanos(1), state.endsAt()));
         recurrence.ifPresent(times ->

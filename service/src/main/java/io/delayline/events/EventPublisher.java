@@ -104,7 +104,7 @@ public final class EventPublisher {
 
   private static String cause(SendOutcome outcome) {
     return switch (outcome) {
-      case SendOutcome.Acknowledged _ -> "";
+      case SendOutcome.Settled _ -> "";
       case SendOutcome.Retriable later -> PrintableText.sanitize(later.cause(), MAX_LOGGED_CHARS);
       case SendOutcome.PermanentFailure(var rejection) ->
           PrintableText.sanitize(rejection.detail(), MAX_LOGGED_CHARS);

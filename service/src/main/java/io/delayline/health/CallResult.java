@@ -33,7 +33,7 @@ record CallResult(int entries, int failedEntries, String cause, boolean entrySpe
 
   static CallResult of(SendOutcome outcome) {
     return switch (outcome) {
-      case SendOutcome.Acknowledged _ -> SUCCESS;
+      case SendOutcome.Settled _ -> SUCCESS;
       case SendOutcome.Retriable later -> failure(later.cause());
       case SendOutcome.PermanentFailure(var rejection) ->
           new CallResult(

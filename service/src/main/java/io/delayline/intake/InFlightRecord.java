@@ -299,7 +299,7 @@ final class InFlightRecord {
    */
   void onWriteFailure(SendOutcome outcome, boolean shared) {
     switch (outcome) {
-      case SendOutcome.Acknowledged() -> {}
+      case SendOutcome.Settled _ -> {}
       case SendOutcome.Retriable failure -> possibleDuplicate |= failure.unknown();
       case SendOutcome.PermanentFailure _ when shared -> isolated = true;
       case SendOutcome.PermanentFailure(Rejection failure) ->

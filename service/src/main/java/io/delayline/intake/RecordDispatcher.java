@@ -201,7 +201,7 @@ public final class RecordDispatcher {
             case CancellationCheck.CancelVerdict.NotCancelled() ->
                 timer.schedule(new HeldRecord(record, record.message(), this::deliver));
             case CancellationCheck.CancelVerdict.Cancelled() ->
-                onDeliveryResult(record, SendOutcome.ACKNOWLEDGED);
+                onDeliveryResult(record, SendOutcome.Dropped.CANCELLED);
             case CancellationCheck.CancelVerdict.CheckFailed(String cause) ->
                 onDeliveryResult(record, SendOutcome.notApplied(cause));
           }
@@ -238,7 +238,7 @@ public final class RecordDispatcher {
   }
 
   private void onFinalDestinationResult(InFlightRecord record, SendOutcome outcome) {
-    if (outcome instanceof SendOutcome.Acknowledged) {
+    if (outcome instanceof SendOutcome.Settled) {
       largePayloads.delete(record);
     }
     outcomes.settleOrRetry(record, outcome);

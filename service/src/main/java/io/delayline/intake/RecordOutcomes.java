@@ -43,7 +43,7 @@ final class RecordOutcomes {
   }
 
   void settleOrRetry(InFlightRecord record, SendOutcome outcome) {
-    if (outcome instanceof SendOutcome.Acknowledged) {
+    if (outcome instanceof SendOutcome.Settled) {
       memory.release(record);
       record.settle();
     } else {

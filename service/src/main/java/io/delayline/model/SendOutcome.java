@@ -1,12 +1,23 @@
 package io.delayline.model;
 
 /**
- * The result of sending one entry to Kafka, SQS or DynamoDB. Unless it is {@link Acknowledged}, the
+ * The result of sending one entry to Kafka, SQS or DynamoDB. Unless it is {@link Settled}, the
  * sender remains responsible for the entry.
  */
 public sealed interface SendOutcome {
+  /** The sender is no longer responsible for the entry. */
+  sealed interface Settled extends SendOutcome {}
+
   /** The destination has durably accepted the entry. */
-  record Acknowledged() implements SendOutcome {}
+  record Acknowledged() implements Settled {}
+
+  /** Why a message was deliberately not sent. No adapter returns this. */
+  enum Dropped implements Settled {
+    CANCELLED,
+    PURGED,
+    /** Another copy of the message is responsible for it. */
+    DUPLICATE
+  }
 
   /**
    * A transient failure.

@@ -119,7 +119,7 @@ final class LateWriteCheck {
     return switch (sent) {
       case SendOutcome.Retriable(String cause, boolean unknown) ->
           SendOutcome.unknownOutcome(cause);
-      case SendOutcome.Acknowledged done -> scheduleRollback(row, done);
+      case SendOutcome.Settled done -> scheduleRollback(row, done);
       case SendOutcome.PermanentFailure never ->
           scheduleRollback(row, never); // the caller still has the records
     };

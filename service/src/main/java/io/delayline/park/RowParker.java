@@ -221,7 +221,7 @@ public final class RowParker {
 
     void recordWrite(SendOutcome put) {
       switch (put) {
-        case SendOutcome.Acknowledged() -> state = WriteState.WRITTEN;
+        case SendOutcome.Settled _ -> state = WriteState.WRITTEN;
         case SendOutcome.Retriable(String cause, boolean unknown) ->
             state = unknown ? WriteState.UNKNOWN : WriteState.NOT_WRITTEN;
         case SendOutcome.PermanentFailure never -> outcome = never;

@@ -104,7 +104,7 @@ public final class PromotionScheduler {
 
   private void post(Assignment assignment) {
     switch (queue.send(assignment.encode())) {
-      case SendOutcome.Acknowledged() -> {}
+      case SendOutcome.Settled _ -> {}
       case SendOutcome.Retriable failure -> throw sendFailed(assignment, failure.cause());
       case SendOutcome.PermanentFailure failure ->
           throw sendFailed(assignment, failure.rejection().detail());

@@ -124,7 +124,7 @@ public final class RowPageEnqueuer {
       for (int i = 0; i < bundles.size(); i++) {
         JoinedRows bundle = bundles.get(i);
         switch (outcomes.get(i)) {
-          case SendOutcome.Acknowledged() -> accepted(bundle);
+          case SendOutcome.Settled _ -> accepted(bundle);
           case SendOutcome.Retriable(String cause, boolean unknown) -> {
             partlySent |= unknown;
             metrics.possibleDuplicates(unknown ? bundle.records() : 0);

@@ -115,7 +115,7 @@ final class TickLease {
   private void extend() {
     long before = terms.nanos().getAsLong();
     switch (queue.changeVisibility(received, terms.visibility())) {
-      case SendOutcome.Acknowledged() -> {
+      case SendOutcome.Settled _ -> {
         startNanos = before;
         length = terms.visibility();
       }

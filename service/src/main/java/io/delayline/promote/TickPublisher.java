@@ -61,7 +61,7 @@ public final class TickPublisher implements LoopStep {
 
   private void post(Instant start) {
     switch (queue.send(new TickMessage.Tick(start).encode())) {
-      case SendOutcome.Acknowledged() -> {
+      case SendOutcome.Settled _ -> {
         posted = start;
         metrics.tickSent(wallClock.instant());
       }

@@ -13,8 +13,8 @@ public interface PurgeCheck {
    * Drops a message that is due and covered, unless its purge has been undone. Does not block, and
    * calls exactly one of the callbacks, on any thread.
    *
-   * @param callback receives an acknowledgement if the message is dropped, and a retriable failure
-   *     if the rules cannot be read
+   * @param callback receives {@link SendOutcome.Dropped#PURGED}, or a retriable failure if the
+   *     rules cannot be read
    */
   void drop(DelayedMessage message, Consumer<SendOutcome> callback, Runnable ifUndone);
 }

@@ -97,7 +97,7 @@ public final class PurgeMonitor implements PurgeCheck, LoopStep {
     } else if (!known.readStart().isBefore(message.due())) {
       purged.increment();
       history.purged(message, rule.get().id());
-      callback.accept(SendOutcome.ACKNOWLEDGED);
+      callback.accept(SendOutcome.Dropped.PURGED);
     } else if (failing) {
       callback.accept(SendOutcome.notApplied("the message is purged, but an undo cannot be read"));
     } else {

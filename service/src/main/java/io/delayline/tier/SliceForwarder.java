@@ -95,7 +95,7 @@ public record SliceForwarder(
     List<DelayedMessage> failed = new ArrayList<>();
     for (WriteResult result : Stream.concat(enqueue(near).stream(), park(far).stream()).toList()) {
       switch (result.outcome()) {
-        case SendOutcome.Acknowledged() -> {}
+        case SendOutcome.Settled _ -> {}
         case SendOutcome.Retriable failure -> {
           metrics.possibleDuplicates.increment(failure.unknown() ? result.messages().size() : 0);
           failed.addAll(result.messages());

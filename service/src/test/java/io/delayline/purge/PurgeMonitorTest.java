@@ -43,7 +43,7 @@ class PurgeMonitorTest {
     for (int i = 0; i < copies; i++) {
       monitor.drop(
           MESSAGE,
-          outcome -> results.add(outcome instanceof SendOutcome.Acknowledged ? "dropped" : "kept"),
+          outcome -> results.add(outcome == SendOutcome.Dropped.PURGED ? "dropped" : "kept"),
           () -> results.add("undone"));
     }
   }

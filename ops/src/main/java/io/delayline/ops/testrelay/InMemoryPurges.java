@@ -43,7 +43,7 @@ final class InMemoryPurges implements PurgeStore, PurgeCheck {
         .ifPresentOrElse(
             rule -> {
               history.purged(message, rule.id());
-              callback.accept(SendOutcome.ACKNOWLEDGED);
+              callback.accept(SendOutcome.Dropped.PURGED);
             },
             ifUndone);
   }
