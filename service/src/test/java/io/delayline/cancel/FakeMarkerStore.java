@@ -6,14 +6,11 @@ import io.delayline.model.MessageId;
 import io.delayline.queue.FakeDelayQueue.CallFault;
 import io.delayline.queue.FaultScript;
 import java.time.Instant;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
-import java.util.function.Predicate;
 
-/** Markers in memory. */
-public final class FakeMarkerStore implements MarkerStore {
+/** Adds faults, call counts and copying to the in-memory marker store. */
+public final class FakeMarkerStore extends InMemoryMarkerStore {
   /** The calls that can be made to fail and are counted. */
   public enum Call {
     ASK,
@@ -24,9 +21,6 @@ public final class FakeMarkerStore implements MarkerStore {
   }
 
   private final FaultScript<Call> script = new FaultScript<>();
-  private final NavigableMap<String, CancelMarker> markers = new TreeMap<>();
-  private final Map<CancelMarker, MarkerState> states = new LinkedHashMap<>();
-  private long watermark;
 
   /** Lets the next calls of this kind fail, one fault each, after those scripted before. */
   public synchronized void fail(Call call, CallFault... faults) {
@@ -45,20 +39,29 @@ public final class FakeMarkerStore implements MarkerStore {
 
   /** Returns all stored markers. */
   public synchronized Map<CancelMarker, MarkerState> all() {
-    return Map.copyOf(states);
+    return states(items().stream());
+  }
+
+  /** Replaces the contents with an earlier state, as restoring a backup does. */
+  public synchronized void restore(List<Item> items, long watermark) {
+    clear();
+    items.forEach(this::putItem);
+    super.raiseWatermark(watermark);
   }
 
   /** Stores an effective marker at the message's own position. */
   public synchronized void cancel(DelayedMessage message) {
     CancelMarker marker =
         CancelMarker.of(CancelKey.of(message), RecordWriteOrder.of(message.source()));
-    markers.put(marker.key() + " " + marker.sortKey(), marker);
-    states.put(marker, MarkerState.CANCELLED);
+    putItem(new Item(marker, MarkerState.CANCELLED, MessageId.LATEST_DUE));
   }
 
   /** Overwrites a marker's state, deliberately violating the contract. */
   public synchronized MarkerState overwrite(CancelMarker marker, MarkerState decision) {
-    states.replace(marker, decision);
+    itemsOf(marker.key(), marker.sortKey())
+        .filter(item -> item.marker().equals(marker))
+        .findAny()
+        .ifPresent(item -> putItem(new Item(marker, decision, item.expiresAt())));
     return decision;
   }
 
@@ -66,9 +69,9 @@ public final class FakeMarkerStore implements MarkerStore {
   public synchronized boolean cancels(String topic, MessageId id, RecordWriteOrder message) {
     CancelMarker single = CancelMarker.forSingleMessage(new CancelKey(topic, id), message);
     String subject = new CancelKey(topic, id).encoded();
-    String first = single.key() + " " + subject;
-    return markers.subMap(first, first + Character.MAX_VALUE).values().stream()
-        .filter(marker -> states.get(marker) == MarkerState.CANCELLED)
+    return itemsOf(single.key(), subject)
+        .filter(item -> item.state() == MarkerState.CANCELLED)
+        .map(Item::marker)
         .anyMatch(marker ->
             marker.equals(single)
                 || (marker.subject().equals(subject) && !message.isAfter(marker.upTo())));
@@ -76,58 +79,37 @@ public final class FakeMarkerStore implements MarkerStore {
 
   @Override
   public synchronized MarkerState createIfAbsent(CancelMarker marker, Instant expiresAt) {
-    return script.call(
-        Call.ASK,
-        () -> {
-          markers.putIfAbsent(marker.key() + " " + marker.sortKey(), marker);
-          states.putIfAbsent(marker, MarkerState.ASKED);
-          return states.getOrDefault(marker, MarkerState.ASKED);
-        });
+    return script.call(Call.ASK, () -> super.createIfAbsent(marker, expiresAt));
   }
 
   @Override
   public synchronized MarkerState decide(CancelMarker marker, MarkerState decision) {
-    return script.call(
-        Call.DECIDE,
-        () -> {
-          states.computeIfPresent(
-              marker, (any, state) -> state == MarkerState.ASKED ? decision : state);
-          return states.getOrDefault(marker, MarkerState.TOO_LATE);
-        });
+    return script.call(Call.DECIDE, () -> super.decide(marker, decision));
   }
 
   @Override
   public synchronized Map<CancelMarker, MarkerState> read(CancelMarkerKey key, int limit) {
-    return read(marker -> marker.key().equals(key), limit);
+    return script.call(Call.READ, () -> super.read(key, limit));
   }
 
   @Override
   public synchronized Map<CancelMarker, MarkerState> read(CancelMarkerKey key, String subject) {
-    return read(
-        marker -> marker.key().equals(key) && marker.sortKey().startsWith(subject + " "),
-        Integer.MAX_VALUE);
-  }
-
-  private Map<CancelMarker, MarkerState> read(Predicate<CancelMarker> wanted, int limit) {
-    return script.call(
-        Call.READ,
-        () -> {
-          Map<CancelMarker, MarkerState> found = new LinkedHashMap<>();
-          markers.values().stream()
-              .filter(wanted)
-              .limit(1L + limit)
-              .forEach(marker -> found.put(marker, states.getOrDefault(marker, MarkerState.ASKED)));
-          return found;
-        });
+    return script.call(Call.READ, () -> super.read(key, subject));
   }
 
   @Override
   public synchronized long readWatermark() {
-    return script.call(Call.CLOSED, () -> watermark);
+    return script.call(Call.CLOSED, super::readWatermark);
   }
 
   @Override
   public synchronized void raiseWatermark(long second) {
-    watermark = script.call(Call.CLOSE, () -> Math.max(watermark, second));
+    var _ =
+        script.call(
+            Call.CLOSE,
+            () -> {
+              super.raiseWatermark(second);
+              return true;
+            });
   }
 }

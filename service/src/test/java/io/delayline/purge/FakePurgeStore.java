@@ -7,11 +7,14 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The purge rules in memory. */
-public final class FakePurgeStore implements PurgeStore {
-  private PurgeRules stored = PurgeRules.NONE;
+/** Adds failing and counted reads to the in-memory purge store. */
+public final class FakePurgeStore extends InMemoryPurgeStore {
   private @Nullable RuntimeException failure;
   private int reads;
+
+  public FakePurgeStore() {
+    super(LifecycleEventRecorder.NONE);
+  }
 
   /** Creates a monitor of this store, which has not read it yet. */
   public PurgeMonitor newMonitor(ManualClock clock, MeterRegistry registry) {
@@ -21,7 +24,7 @@ public final class FakePurgeStore implements PurgeStore {
 
   /** Replaces the rules, as an operator does. */
   public synchronized void set(List<PurgeRule> rules) {
-    stored = new PurgeRules(stored.revision() + 1, rules);
+    var _ = replace(new PurgeRules(super.read().revision() + 1, rules));
   }
 
   /** Makes reads throw this exception, or succeed again if it is null. */
@@ -39,15 +42,6 @@ public final class FakePurgeStore implements PurgeStore {
     if (failure != null) {
       throw failure;
     }
-    return stored;
-  }
-
-  @Override
-  public synchronized boolean replace(PurgeRules next) {
-    boolean follows = next.revision() == stored.revision() + 1;
-    if (follows) {
-      stored = next;
-    }
-    return follows;
+    return super.read();
   }
 }

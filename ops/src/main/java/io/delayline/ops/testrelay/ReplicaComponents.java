@@ -2,6 +2,7 @@ package io.delayline.ops.testrelay;
 
 import io.delayline.cancel.CancelPolicy;
 import io.delayline.cancel.CancellationService;
+import io.delayline.cancel.InMemoryMarkerStore;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
 import io.delayline.config.Config;
@@ -18,10 +19,12 @@ import io.delayline.headers.DecodedRecord;
 import io.delayline.headers.RecordDecoder;
 import io.delayline.index.IdIndexQuery;
 import io.delayline.index.IdIndexer;
+import io.delayline.index.InMemoryIdIndexStore;
 import io.delayline.index.SeriesStopper;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Rejection;
 import io.delayline.model.SourceRecord;
+import io.delayline.purge.InMemoryPurgeStore;
 import io.delayline.runtime.BoundedExecutor;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.MeterNames;
@@ -61,7 +64,7 @@ final class ReplicaComponents {
   private final CancellationService cancellation;
   private final IdIndexer indexer;
   private final SeriesReporter seriesReporter;
-  private final InMemoryPurges purges;
+  private final InMemoryPurgeStore purges;
 
   ReplicaComponents(
       Config config, OutputPorts ports, InstantSource clock, RateLimitedLogger warnings) {
@@ -80,7 +83,7 @@ final class ReplicaComponents {
             ? LifecycleEventRecorder.of(events, clock, _ -> List.of())
             : LifecycleEventRecorder.NONE;
     metrics = new DeliveryMetrics(registry, _ -> {}, List.of(), history);
-    purges = new InMemoryPurges(history);
+    purges = new InMemoryPurgeStore(history);
     cancellation = createCancellation(registry, events);
     seriesReporter = new SeriesReporter(registry, events, warnings, clock);
     indexer =
@@ -166,7 +169,7 @@ final class ReplicaComponents {
     return cancellation;
   }
 
-  InMemoryPurges purges() {
+  InMemoryPurgeStore purges() {
     return purges;
   }
 

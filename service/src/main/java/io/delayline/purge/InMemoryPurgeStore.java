@@ -1,19 +1,18 @@
-package io.delayline.ops.testrelay;
+package io.delayline.purge;
 
 import io.delayline.events.LifecycleEventRecorder;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.SendOutcome;
-import io.delayline.purge.PurgeCheck;
-import io.delayline.purge.PurgeRules;
-import io.delayline.purge.PurgeStore;
 import java.util.function.Consumer;
 
-/** The test relay's purge rules. A change is in effect at once. Not thread-safe. */
-final class InMemoryPurges implements PurgeStore, PurgeCheck {
+/**
+ * Keeps purge rules in memory, for the test relay and tests. Changes apply at once. Thread-safe.
+ */
+public class InMemoryPurgeStore implements PurgeStore, PurgeCheck {
   private final LifecycleEventRecorder history;
-  private PurgeRules rules = PurgeRules.NONE;
+  private volatile PurgeRules rules = PurgeRules.NONE;
 
-  InMemoryPurges(LifecycleEventRecorder history) {
+  public InMemoryPurgeStore(LifecycleEventRecorder history) {
     this.history = history;
   }
 
@@ -23,7 +22,7 @@ final class InMemoryPurges implements PurgeStore, PurgeCheck {
   }
 
   @Override
-  public boolean replace(PurgeRules next) {
+  public synchronized boolean replace(PurgeRules next) {
     boolean follows = next.revision() == rules.revision() + 1;
     if (follows) {
       rules = next;

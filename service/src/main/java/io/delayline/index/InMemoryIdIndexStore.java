@@ -1,0 +1,174 @@
+package io.delayline.index;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.SequencedCollection;
+import java.util.TreeMap;
+
+/** Keeps the id index in memory, for the test relay and tests. Nothing expires. Thread-safe. */
+public class InMemoryIdIndexStore implements IdIndexStore {
+  private static final Comparator<IndexEntry> LIST_ORDER =
+      Comparator.comparing(
+          entry -> entry.key().topic() + "#" + entry.key().delayId() + " " + entry.order());
+
+  /**
+   * An entry with its attributes.
+   *
+   * @param series empty unless the entry is a definition
+   * @param token the token of the latest claim
+   * @param expiresAt the TTL; empty while a series runs
+   */
+  public record Item(
+      IndexEntry entry,
+      Optional<SeriesState> series,
+      Optional<String> token,
+      Optional<Instant> expiresAt) {}
+
+  private final Map<IndexRange, NavigableMap<String, Item>> groups = new LinkedHashMap<>();
+  private int size;
+
+  @Override
+  public synchronized void put(IndexEntry entry, Instant expiresAt) {
+    if (!entry.isSeries()) {
+      putItem(new Item(entry, Optional.empty(), Optional.empty(), Optional.of(expiresAt)));
+    } else if (state(entry).isEmpty()) {
+      var state = new SeriesState(entry, Instant.EPOCH, Instant.EPOCH, SeriesState.OPEN);
+      putItem(new Item(entry, Optional.of(state), Optional.empty(), Optional.empty()));
+    }
+  }
+
+  @Override
+  public synchronized Optional<IndexEntry> earliest(IndexRange range) {
+    return itemsIn(range).stream().findFirst().map(Item::entry);
+  }
+
+  @Override
+  public synchronized List<IndexEntry> latest(IndexRange range, int limit) {
+    return itemsIn(range).reversed().stream().limit(limit).map(Item::entry).toList();
+  }
+
+  @Override
+  public synchronized Optional<SeriesState> claim(
+      IndexEntry definition, Instant due, String token) {
+    return state(definition)
+        .filter(state ->
+            state.claimed().equals(due)
+                ? token(definition).equals(Optional.of(token))
+                : state.claimed().isBefore(due) && due.isBefore(state.endsAt()))
+        .map(state ->
+            save(
+                new SeriesState(state.definition(), due, state.startsAfter(), state.endsAt()),
+                Optional.of(token),
+                expiry(definition)));
+  }
+
+  @Override
+  public synchronized Optional<SeriesState> end(
+      IndexEntry definition, Instant endsAt, Instant expiresAt) {
+    return state(definition)
+        .map(state ->
+            state.endsAt().isAfter(endsAt)
+                ? save(
+                    new SeriesState(
+                        state.definition(), state.claimed(), state.startsAfter(), endsAt),
+                    token(definition),
+                    Optional.of(expiresAt))
+                : state);
+  }
+
+  @Override
+  public synchronized void startAfter(IndexEntry definition, Instant due) {
+    state(definition)
+        .ifPresent(state ->
+            save(
+                new SeriesState(state.definition(), state.claimed(), due, state.endsAt()),
+                token(definition),
+                expiry(definition)));
+  }
+
+  @Override
+  public synchronized List<SeriesState> states(IndexRange range, int limit) {
+    return latest(range, limit).stream().flatMap(entry -> state(entry).stream()).toList();
+  }
+
+  @Override
+  public synchronized List<IndexEntry> list(
+      Optional<String> topic, Optional<IndexEntry> after, int limit) {
+    return allSeries().stream()
+        .filter(state -> !state.hasEnded())
+        .map(SeriesState::definition)
+        .filter(definition -> topic.map(definition.key().topic()::equals).orElse(true))
+        .filter(definition -> after.isEmpty() || LIST_ORDER.compare(definition, after.get()) > 0)
+        .limit(limit)
+        .toList();
+  }
+
+  /** Returns every series that has an entry, sorted by target and id. */
+  public synchronized List<SeriesState> allSeries() {
+    return items().stream()
+        .flatMap(item -> item.series().stream())
+        .sorted(Comparator.comparing(SeriesState::definition, LIST_ORDER))
+        .toList();
+  }
+
+  public synchronized Optional<SeriesState> state(IndexEntry definition) {
+    return item(definition).flatMap(Item::series);
+  }
+
+  /** Returns the token of the latest claim. */
+  public synchronized Optional<String> token(IndexEntry definition) {
+    return item(definition).flatMap(Item::token);
+  }
+
+  /** Returns a snapshot of all items, in an order that the same writes always give. */
+  public synchronized List<Item> items() {
+    return groups.values().stream().flatMap(group -> group.values().stream()).toList();
+  }
+
+  /** Writes an item unconditionally. */
+  public synchronized void putItem(Item item) {
+    IndexEntry entry = item.entry();
+    var group = groups.computeIfAbsent(groupOf(entry), _ -> new TreeMap<>());
+    if (group.put(entry.order(), item) == null) {
+      size++;
+    }
+  }
+
+  public synchronized void clear() {
+    groups.clear();
+    size = 0;
+  }
+
+  public synchronized int size() {
+    return size;
+  }
+
+  private SeriesState save(SeriesState state, Optional<String> token, Optional<Instant> expiry) {
+    putItem(new Item(state.definition(), Optional.of(state), token, expiry));
+    return state;
+  }
+
+  private Optional<Instant> expiry(IndexEntry entry) {
+    return item(entry).flatMap(Item::expiresAt);
+  }
+
+  private Optional<Item> item(IndexEntry entry) {
+    return Optional.ofNullable(groups.get(groupOf(entry))).map(group -> group.get(entry.order()));
+  }
+
+  private SequencedCollection<Item> itemsIn(IndexRange range) {
+    return groups
+        .getOrDefault(IndexRange.all(range.key(), range.kind()), new TreeMap<>())
+        .subMap(range.lower(), false, range.upper(), false)
+        .sequencedValues();
+  }
+
+  private static IndexRange groupOf(IndexEntry entry) {
+    return IndexRange.all(entry.key(), entry.kind());
+  }
+}
