@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.delayline.adapter.aws.sqs.SqsClients;
 import io.delayline.adapter.aws.sqs.SqsDelayQueue;
+import io.delayline.codec.BundleCounts;
 import io.delayline.codec.SampleMessages;
 import io.delayline.local.emulator.SqsEmulator;
 import io.delayline.model.Bundle;
@@ -124,7 +125,8 @@ class SqsDelayQueueContractIT extends DelayQueueContract {
             new Random(1));
     List<QueueWriter.QueueEntry> entries =
         IntStream.range(0, 10)
-            .mapToObj(i -> new QueueWriter.QueueEntry(bundle(i, 120_000), Instant.EPOCH, 0))
+            .mapToObj(i ->
+                new QueueWriter.QueueEntry(bundle(i, 120_000), Instant.EPOCH, BundleCounts.NONE))
             .toList();
     assertThat(writer.batches(entries)).hasSizeGreaterThan(1);
     assertThat(writer.sendAll(entries)).hasSize(10).containsOnly(SendOutcome.ACKNOWLEDGED);

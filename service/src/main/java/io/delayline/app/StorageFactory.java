@@ -30,8 +30,7 @@ import io.delayline.payload.PayloadMetrics;
 import io.delayline.payload.PayloadOffloader;
 import io.delayline.payload.PayloadStorage;
 import io.delayline.payload.PayloadWriter;
-import io.delayline.queue.BurstRoutingQueue;
-import io.delayline.queue.DelayQueue;
+import io.delayline.queue.BurstRouter;
 import io.delayline.queue.QueueLagTracker;
 import io.delayline.queue.QueueWriter;
 import io.delayline.runtime.CallPurpose;
@@ -95,7 +94,8 @@ final class StorageFactory {
     var packer = new BundlePacker(CODEC, config.shortDelay().bundleBytes());
     var queue =
         new QueueWriter(
-            queueForSends(context),
+            context.ports().queue(),
+            createBurstRouter(context),
             context.wall(),
             context.clock(),
             context.limits(),
@@ -150,20 +150,18 @@ final class StorageFactory {
     }
   }
 
-  private static DelayQueue queueForSends(ReplicaContext context) {
+  private static Optional<BurstRouter> createBurstRouter(ReplicaContext context) {
     ServicePorts ports = context.ports();
     return ports
         .burstQueue()
         .filter(_ -> context.config().burst().writes() == Config.BurstWriteMode.ON)
-        .<DelayQueue>map(burstQueue ->
-            new BurstRoutingQueue(
+        .map(burstQueue ->
+            new BurstRouter(
                 ports.queue(),
                 burstQueue,
-                StorageFactory::decodeOrEmpty,
                 context.config().inFlight().recordsPerSide(),
                 context.config().inFlight().bytesPerSide(),
-                context.host()))
-        .orElse(ports.queue());
+                context.host()));
   }
 
   private static Parking createParking(

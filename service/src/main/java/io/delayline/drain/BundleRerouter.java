@@ -1,6 +1,7 @@
 package io.delayline.drain;
 
 import io.delayline.codec.BundleCodec;
+import io.delayline.codec.BundlePacker.PackedBundle;
 import io.delayline.model.Bundle;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Rejection;
@@ -22,6 +23,11 @@ public final class BundleRerouter {
   private record EarlyBundle(BundleLease lease, Bundle bundle, List<Integer> records) {
     OverflowedBundle forParking() {
       return new OverflowedBundle(bundle, records.stream().map(lease::message).toList());
+    }
+
+    QueueWriter.QueueEntry forRequeue() {
+      var packed = new PackedBundle(bundle, records.stream().map(lease::message).toList());
+      return QueueWriter.QueueEntry.of(packed).asRequeue(0);
     }
   }
 
@@ -110,10 +116,7 @@ public final class BundleRerouter {
 
   private void requeue(List<EarlyBundle> bundles) {
     List<SendOutcome> outcomes =
-        writer.sendAll(
-            bundles.stream()
-                .map(early -> new QueueWriter.QueueEntry(early.bundle(), early.lease().due(), 0))
-                .toList());
+        writer.sendAll(bundles.stream().map(EarlyBundle::forRequeue).toList());
     for (int i = 0; i < bundles.size(); i++) {
       BundleLease lease = bundles.get(i).lease();
       recordOutcome(lease, outcomes.get(i));

@@ -83,9 +83,7 @@ public final class LeaseFinalizer {
     List<BundlePacker.PackedBundle> packed = packer.pack(messages);
     List<SendOutcome> outcomes =
         writer.sendAll(
-            packed.stream()
-                .map(p -> new QueueWriter.QueueEntry(p.bundle(), p.due(), delay))
-                .toList());
+            packed.stream().map(p -> QueueWriter.QueueEntry.of(p).asRequeue(delay)).toList());
     // One bundle holds one due second, so packing has kept the order of the records.
     int start = 0;
     for (int i = 0; i < packed.size(); i++) {

@@ -67,10 +67,7 @@ public final class SuccessorWriter {
         packer.pack(successors.stream().map(Successor::message).toList());
     int start = 0;
     for (List<QueueWriter.QueueEntry> batch :
-        queue.batches(
-            bundles.stream()
-                .map(each -> new QueueWriter.QueueEntry(each.bundle(), each.due(), 0))
-                .toList())) {
+        queue.batches(bundles.stream().map(QueueWriter.QueueEntry::of).toList())) {
       List<BundlePacker.PackedBundle> contents = bundles.subList(start, start + batch.size());
       start += batch.size();
       calls.execute(() -> report(contents, queue.send(batch), callbacks));

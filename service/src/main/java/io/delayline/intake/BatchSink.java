@@ -36,8 +36,7 @@ interface BatchSink<T> {
     @Override
     public List<PackedItem<QueueWriter.QueueEntry>> pack(List<DelayedMessage> messages) {
       return packer.pack(messages).stream()
-          .map(p ->
-              new PackedItem<>(new QueueWriter.QueueEntry(p.bundle(), p.due(), 0), p.messages()))
+          .map(p -> new PackedItem<>(QueueWriter.QueueEntry.of(p), p.messages()))
           .toList();
     }
 

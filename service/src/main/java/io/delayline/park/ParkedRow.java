@@ -1,5 +1,6 @@
 package io.delayline.park;
 
+import io.delayline.codec.BundleCounts;
 import io.delayline.model.Bundle;
 import io.delayline.model.RowPartitionKey;
 import java.time.Instant;
@@ -14,6 +15,7 @@ import java.time.Instant;
  * @param expiresAt the DynamoDB TTL, truncated to epoch seconds in the table
  * @param stamp a random identifier of this write, so that its rollback cannot delete a later write
  *     of the same row
+ * @param counts routes the bundle if it goes to SQS instead; not written to the table
  */
 public record ParkedRow(
     RowPartitionKey key,
@@ -22,9 +24,22 @@ public record ParkedRow(
     int count,
     Bundle bundle,
     Instant expiresAt,
-    long stamp) {
+    long stamp,
+    BundleCounts counts) {
   /** An upper bound on the size of an item apart from its bundle. */
   public static final int OVERHEAD_BYTES = 2 * 1024;
+
+  /** Creates a row whose records are not at hand, such as a slice reference. */
+  public ParkedRow(
+      RowPartitionKey key,
+      String sortKey,
+      Instant due,
+      int count,
+      Bundle bundle,
+      Instant expiresAt,
+      long stamp) {
+    this(key, sortKey, due, count, bundle, expiresAt, stamp, BundleCounts.NONE);
+  }
 
   public RowKey rowKey() {
     return new RowKey(key, sortKey);

@@ -3,6 +3,7 @@ package io.delayline.park;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.delayline.checkpoint.ShardCountCache;
+import io.delayline.codec.BundleCounts;
 import io.delayline.codec.BundlePacker;
 import io.delayline.codec.BundlePacker.PackedBundle;
 import io.delayline.model.Bundle;
@@ -94,7 +95,8 @@ public final class ParkedRowFactory implements RowPacker {
             packed.messages().size(),
             packed.bundle(),
             packed.due().plus(ttlGrace),
-            random.nextLong());
+            random.nextLong(),
+            BundleCounts.of(packed.messages()));
     return new PackedRow(row, packed.messages());
   }
 

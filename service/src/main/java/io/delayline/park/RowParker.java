@@ -197,7 +197,7 @@ public final class RowParker {
   }
 
   static QueueWriter.QueueEntry entry(ParkedRow row) {
-    return new QueueWriter.QueueEntry(row.bundle(), row.due(), 0);
+    return new QueueWriter.QueueEntry(row.bundle(), row.due(), row.counts());
   }
 
   /** Whether a row is in the table. */

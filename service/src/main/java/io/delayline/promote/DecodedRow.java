@@ -1,6 +1,7 @@
 package io.delayline.promote;
 
 import io.delayline.codec.BundleBase64;
+import io.delayline.codec.BundleCounts;
 import io.delayline.codec.BundlePacker;
 import io.delayline.model.Bundle;
 import io.delayline.park.RowKey;
@@ -18,7 +19,8 @@ import java.util.List;
  * @param records the record count; 0 if the bundle's version is newer than this code
  * @param rawBytes the approximate decoded size
  */
-record DecodedRow(RowKey key, Bundle bundle, Instant due, int records, long rawBytes) {
+record DecodedRow(
+    RowKey key, Bundle bundle, Instant due, int records, long rawBytes, BundleCounts counts) {
   /** Rows that are sent as one bundle. */
   record JoinedRows(List<DecodedRow> rows) {
     JoinedRows {
@@ -27,8 +29,10 @@ record DecodedRow(RowKey key, Bundle bundle, Instant due, int records, long rawB
 
     QueueWriter.QueueEntry entry() {
       List<Bundle> bundles = rows.stream().map(DecodedRow::bundle).toList();
+      BundleCounts counts =
+          rows.stream().map(DecodedRow::counts).reduce(BundleCounts::plus).orElseThrow();
       return new QueueWriter.QueueEntry(
-          bundles.size() == 1 ? bundles.getFirst() : Bundle.joined(bundles), due(), 0);
+          bundles.size() == 1 ? bundles.getFirst() : Bundle.joined(bundles), due(), counts);
     }
 
     Instant due() {

@@ -5,6 +5,7 @@ import io.delayline.checkpoint.Cursor;
 import io.delayline.checkpoint.Frontier;
 import io.delayline.checkpoint.ShardCountCache;
 import io.delayline.codec.BundleCodec;
+import io.delayline.codec.BundleCounts;
 import io.delayline.codec.NewerBundleVersionException;
 import io.delayline.codec.SliceReferenceCodec;
 import io.delayline.codec.UnreadableBundleException;
@@ -171,7 +172,9 @@ public final class ShardPromoter {
                 : pendingRows.add(inspect(key, bundle, codec.decode(bundle)));
           } catch (NewerBundleVersionException e) { // a newer replica will decode it from the queue
             metrics.newerVersion(key, e);
-            yield pendingRows.add(new DecodedRow(key, bundle, key.key().start(), 0, bundle.size()));
+            yield pendingRows.add(
+                new DecodedRow(
+                    key, bundle, key.key().start(), 0, bundle.size(), BundleCounts.NONE));
           } catch (UnreadableBundleException e) {
             yield deadLetter(key, bundle.bytes(), String.valueOf(e.getMessage()));
           }
@@ -197,7 +200,8 @@ public final class ShardPromoter {
               SliceReferenceCodec.encode(List.of(slice)),
               joiner.queueDue(slice),
               slice.count(),
-              slice.footprint()));
+              slice.footprint(),
+              BundleCounts.NONE));
     }
 
     private boolean deadLetter(RowKey key, byte[] content, String reason)
@@ -234,7 +238,7 @@ public final class ShardPromoter {
   private static DecodedRow inspect(RowKey key, Bundle bundle, List<DelayedMessage> messages) {
     Instant due = Collections.min(messages.stream().map(DelayedMessage::due).toList());
     long raw = messages.stream().mapToLong(message -> message.source().footprint()).sum();
-    return new DecodedRow(key, bundle, due, messages.size(), raw);
+    return new DecodedRow(key, bundle, due, messages.size(), raw, BundleCounts.of(messages));
   }
 
   /**

@@ -2,9 +2,7 @@ package io.delayline.queue;
 
 import io.delayline.codec.BundleBase64;
 import io.delayline.codec.BundlePacker;
-import io.delayline.codec.MessageCodec;
 import io.delayline.model.Bundle;
-import io.delayline.model.DelayedMessage;
 import io.delayline.model.SendOutcome;
 import io.delayline.queue.DelayQueue.OutgoingBundle;
 import java.util.ArrayList;
@@ -46,10 +44,11 @@ final class BurstBatch {
    *
    * @param prefetchSeconds 0 unless the bundle should be prefetched
    */
-  void add(int index, OutgoingBundle entry, List<DelayedMessage> records, int prefetchSeconds) {
-    long second = records.getFirst().dueSecond();
+  void add(int index, ScheduledBundle entry, int prefetchSeconds) {
+    long second = entry.dueSecond();
     int delay = earlier(entry.delaySeconds(), prefetchSeconds);
-    long rawBytes = records.stream().mapToLong(MessageCodec::upperBound).sum();
+    int records = entry.counts().records();
+    long rawBytes = entry.counts().rawBytes();
     Message last = messages.isEmpty() ? null : messages.getLast();
     boolean joins =
         prefetchSeconds > 0
@@ -57,7 +56,7 @@ final class BurstBatch {
             && last.dueSecond == second
             && last.delaySeconds == delay
             && last.bundles.size() < MAX_JOINED
-            && last.records + records.size() <= BundlePacker.MAX_MESSAGES
+            && last.records + records <= BundlePacker.MAX_MESSAGES
             && last.rawBytes + rawBytes <= BundlePacker.MAX_RAW_BYTES
             && BundleBase64.size(last.encodedBytes + entry.bundle().size()) <= maxMessageBytes;
     if (!joins) {
@@ -68,7 +67,7 @@ final class BurstBatch {
     message.bundles.add(entry.bundle());
     message.encodedBytes += entry.bundle().size();
     message.rawBytes += rawBytes;
-    message.records += records.size();
+    message.records += records;
   }
 
   /**

@@ -1,16 +1,14 @@
 package io.delayline.queue;
 
-import io.delayline.model.DelayedMessage;
+import io.delayline.queue.ScheduledBundle.Intent;
 import io.delayline.runtime.Tuning;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.SequencedMap;
 
 /**
  * Recognizes the bundles of a burst by counting the records that this replica enqueues for each due
- * second and target. A wrong answer affects only lateness. Thread-safe.
+ * second and target. Each intent has its own counts, so that records that overflow or are requeued
+ * do not make their burst look larger. A wrong answer affects only lateness. Thread-safe.
  */
 final class BurstDetector {
   /** A replica delivers this many records in a fraction of a second. */
@@ -37,7 +35,7 @@ final class BurstDetector {
     static final Verdict ORDINARY = new Verdict(false, 0);
   }
 
-  private record CountKey(long dueSecond, String target) {}
+  private record CountKey(long dueSecond, Intent intent, String target) {}
 
   private final SequencedMap<CountKey, Long> counts = new LinkedHashMap<>();
 
@@ -50,28 +48,26 @@ final class BurstDetector {
     this.prefetchBytes = Tuning.prefetchBytes(drainBytes);
   }
 
-  /**
-   * Counts the records of one bundle, which is part of a burst only if all of them are.
-   *
-   * @param mayPrefetch false if the bundle must not be received early
-   */
-  synchronized Verdict countAndCheck(
-      List<DelayedMessage> bundle, int encodedBytes, boolean mayPrefetch) {
-    if (bundle.isEmpty()) {
+  /** Counts the records of one bundle, which is part of a burst only if all of them are. */
+  synchronized Verdict count(ScheduledBundle bundle) {
+    if (bundle.counts().records() == 0) {
       return Verdict.ORDINARY;
     }
-    long second = bundle.getFirst().dueSecond();
-    Map<String, Integer> byTarget = new HashMap<>();
-    bundle.forEach(message -> byTarget.merge(message.target().topic(), 1, Integer::sum));
-    long records = add(new CountKey(second, ALL_TARGETS), bundle.size());
+    long records = add(bundle, ALL_TARGETS, bundle.counts().records());
     boolean burst = records > RECORDS_PER_SECOND;
-    for (var target : byTarget.entrySet()) {
-      burst &= add(new CountKey(second, target.getKey()), target.getValue()) > RECORDS_PER_TARGET;
+    for (var target : bundle.counts().recordsByTarget().entrySet()) {
+      burst &= add(bundle, target.getKey(), target.getValue()) > RECORDS_PER_TARGET;
     }
-    if (!burst) {
-      return Verdict.ORDINARY;
+    return burst ? new Verdict(true, prefetchSeconds(bundle, records)) : Verdict.ORDINARY;
+  }
+
+  /** Reverses {@link #count} for a bundle that its queue did not acknowledge. */
+  synchronized void uncount(ScheduledBundle bundle, Verdict verdict) {
+    add(bundle, ALL_TARGETS, -bundle.counts().records());
+    bundle.counts().recordsByTarget().forEach((target, records) -> add(bundle, target, -records));
+    if (verdict.prefetchSeconds() > 0) {
+      add(bundle, PREFETCH_BYTES, -Tuning.prefetchFootprint(bundle.bundle().size()));
     }
-    return new Verdict(true, mayPrefetch ? prefetchSeconds(second, records, encodedBytes) : 0);
   }
 
   /**
@@ -79,16 +75,21 @@ final class BurstDetector {
    * the drain without prefetching. Only as many bundles are early as fit one replica, so the fleet
    * has room for them however many replicas send.
    */
-  private int prefetchSeconds(long second, long records, int encodedBytes) {
+  private int prefetchSeconds(ScheduledBundle bundle, long records) {
     long seconds = (records - 1) / recordsPerStep;
-    if (seconds == 0 || seconds > Tuning.MAX_PREFETCH_SECONDS) {
+    if (bundle.intent() != Intent.WAIT || seconds == 0 || seconds > Tuning.MAX_PREFETCH_SECONDS) {
       return 0;
     }
-    long bytes = Tuning.prefetchFootprint(encodedBytes);
-    return add(new CountKey(second, PREFETCH_BYTES), bytes) <= prefetchBytes ? (int) seconds : 0;
+    long bytes = Tuning.prefetchFootprint(bundle.bundle().size());
+    if (add(bundle, PREFETCH_BYTES, bytes) > prefetchBytes) {
+      add(bundle, PREFETCH_BYTES, -bytes);
+      return 0;
+    }
+    return (int) seconds;
   }
 
-  private long add(CountKey key, long amount) {
+  private long add(ScheduledBundle bundle, String target, long amount) {
+    var key = new CountKey(bundle.dueSecond(), bundle.intent(), target);
     long count = counts.getOrDefault(key, 0L) + amount;
     counts.putLast(key, count);
     if (counts.size() > MAX_COUNTS) {

@@ -1,12 +1,15 @@
 package io.delayline.queue;
 
+import io.delayline.codec.BundleCounts;
+import io.delayline.codec.BundlePacker.PackedBundle;
 import io.delayline.model.Bundle;
 import io.delayline.model.Route;
 import io.delayline.model.SendOutcome;
-import io.delayline.queue.DelayQueue.OutgoingBundle;
+import io.delayline.queue.ScheduledBundle.Intent;
 import io.delayline.runtime.CallPurpose;
 import io.delayline.runtime.CircuitBreaker;
 import io.delayline.runtime.ClockSkewMonitor;
+import io.delayline.runtime.Tuning;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -24,7 +27,11 @@ import java.util.random.RandomGenerator;
  * open a circuit breaker that admits one bundle at a time until SQS responds. Thread-safe.
  */
 public final class QueueWriter {
+  /** Prefetching makes no bundle this early, even with rounding and some clock skew. */
+  private static final int BEYOND_PREFETCH_SECONDS = Tuning.MAX_PREFETCH_SECONDS + 3;
+
   private final DelayQueue queue;
+  private final Optional<BurstRouter> bursts;
   private final InstantSource wall;
   private final ClockSkewMonitor clock;
   private final Route.Limits limits;
@@ -35,18 +42,45 @@ public final class QueueWriter {
    * A bundle to send.
    *
    * @param due the due time of its earliest record
+   * @param requeued whether the drain has received these records from SQS before
    * @param retryDelaySeconds the backoff after a failed delivery, 0 to 900; ignored for a bundle
    *     that is not due yet, which it could make late
    */
-  public record QueueEntry(Bundle bundle, Instant due, int retryDelaySeconds) {}
+  public record QueueEntry(
+      Bundle bundle, Instant due, BundleCounts counts, boolean requeued, int retryDelaySeconds) {
+    public QueueEntry(Bundle bundle, Instant due, BundleCounts counts) {
+      this(bundle, due, counts, false, 0);
+    }
 
+    public static QueueEntry of(PackedBundle packed) {
+      return new QueueEntry(packed.bundle(), packed.due(), BundleCounts.of(packed.messages()));
+    }
+
+    /** Returns this entry as one that the drain sends back. */
+    public QueueEntry asRequeue(int backoffSeconds) {
+      return new QueueEntry(bundle, due, counts, true, backoffSeconds);
+    }
+  }
+
+  /** Creates a writer without a burst queue. */
   public QueueWriter(
       DelayQueue queue,
       InstantSource wall,
       ClockSkewMonitor clock,
       Route.Limits limits,
       RandomGenerator random) {
+    this(queue, Optional.empty(), wall, clock, limits, random);
+  }
+
+  public QueueWriter(
+      DelayQueue queue,
+      Optional<BurstRouter> bursts,
+      InstantSource wall,
+      ClockSkewMonitor clock,
+      Route.Limits limits,
+      RandomGenerator random) {
     this.queue = queue;
+    this.bursts = bursts;
     this.wall = wall;
     this.clock = clock;
     this.limits = limits;
@@ -56,6 +90,7 @@ public final class QueueWriter {
 
   private QueueWriter(QueueWriter original, CallPurpose purpose) {
     this.queue = original.queue.withPurpose(purpose);
+    this.bursts = original.bursts.map(router -> router.withPurpose(purpose));
     this.wall = original.wall;
     this.clock = original.clock;
     this.limits = original.limits;
@@ -94,10 +129,9 @@ public final class QueueWriter {
   }
 
   private List<SendOutcome> call(List<QueueEntry> batch, CircuitBreaker.CallPermit ticket) {
-    List<OutgoingBundle> outgoing =
-        batch.stream().map(entry -> new OutgoingBundle(entry.bundle(), delay(entry))).toList();
     Instant start = wall.instant();
-    List<SendOutcome> outcomes = sendGuarded(outgoing);
+    List<SendOutcome> outcomes =
+        sendGuarded(batch.stream().map(entry -> schedule(entry, start)).toList());
     if (outcomes.stream().anyMatch(QueueWriter::isKnown)) {
       ticket.onSuccess();
     } else if (wall.instant().isBefore(start.plus(CircuitBreaker.FAST_FAILURE))) {
@@ -108,9 +142,27 @@ public final class QueueWriter {
     return outcomes;
   }
 
-  private int delay(QueueEntry entry) {
+  private ScheduledBundle schedule(QueueEntry entry, Instant now) {
+    int delay = delay(entry, now);
+    return new ScheduledBundle(
+        entry.bundle(),
+        entry.due().getEpochSecond(),
+        entry.counts(),
+        intent(entry, now, delay),
+        delay);
+  }
+
+  /** A requeued bundle that is far from due has returned from overflow, and starts to wait now. */
+  private Intent intent(QueueEntry entry, Instant now, int delay) {
+    if (now.plusSeconds(delay).plus(limits.lead()).isBefore(entry.due())) {
+      return Intent.OVERFLOW;
+    }
+    boolean refused = entry.requeued() && delay < BEYOND_PREFETCH_SECONDS;
+    return refused || !entry.due().isAfter(now) ? Intent.RETRY : Intent.WAIT;
+  }
+
+  private int delay(QueueEntry entry, Instant now) {
     Instant due = entry.due();
-    Instant now = wall.instant();
     if (!clock.isTrusted() || !due.isAfter(now)) {
       return entry.retryDelaySeconds();
     }
@@ -122,11 +174,13 @@ public final class QueueWriter {
   }
 
   /** If the adapter throws in violation of its contract, every outcome is unknown. */
-  private List<SendOutcome> sendGuarded(List<OutgoingBundle> outgoing) {
+  private List<SendOutcome> sendGuarded(List<ScheduledBundle> bundles) {
     try {
-      return queue.send(outgoing);
+      return bursts.isPresent()
+          ? bursts.get().send(bundles)
+          : queue.send(bundles.stream().map(ScheduledBundle::outgoing).toList());
     } catch (RuntimeException e) {
-      return Collections.nCopies(outgoing.size(), SendOutcome.unknownOutcome(e.toString()));
+      return Collections.nCopies(bundles.size(), SendOutcome.unknownOutcome(e.toString()));
     }
   }
 

@@ -2,6 +2,7 @@ package io.delayline.tier;
 
 import io.delayline.codec.BatchSplitter;
 import io.delayline.codec.BundleCodec;
+import io.delayline.codec.BundleCounts;
 import io.delayline.codec.BundlePacker;
 import io.delayline.codec.BundlePacker.PackedBundle;
 import io.delayline.codec.SliceReferenceCodec;
@@ -110,10 +111,7 @@ public record SliceForwarder(
   private List<WriteResult> enqueue(List<DelayedMessage> messages) {
     List<PackedBundle> bundles = packer.pack(messages);
     List<SendOutcome> outcomes =
-        queue.sendAll(
-            bundles.stream()
-                .map(each -> new QueueWriter.QueueEntry(each.bundle(), each.due(), 0))
-                .toList());
+        queue.sendAll(bundles.stream().map(QueueWriter.QueueEntry::of).toList());
     List<WriteResult> results = new ArrayList<>();
     for (int i = 0; i < bundles.size(); i++) {
       results.add(new WriteResult(bundles.get(i).messages(), outcomes.get(i)));
@@ -176,7 +174,9 @@ public record SliceForwarder(
       throws InterruptedException {
     boolean sent = slices.isEmpty();
     for (int attempt = 0; !sent && awaitAttempt(attempt, lease); attempt++) {
-      var entry = new QueueWriter.QueueEntry(SliceReferenceCodec.encode(slices), Instant.EPOCH, 0);
+      var entry =
+          new QueueWriter.QueueEntry(
+              SliceReferenceCodec.encode(slices), Instant.EPOCH, BundleCounts.NONE);
       sent = queue.send(List.of(entry)).getFirst() instanceof SendOutcome.Acknowledged;
     }
     return sent;

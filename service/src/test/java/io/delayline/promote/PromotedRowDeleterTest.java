@@ -2,6 +2,7 @@ package io.delayline.promote;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.codec.BundleCounts;
 import io.delayline.codec.SampleMessages;
 import io.delayline.park.FakeParkedStore.ParkedStoreCall;
 import io.delayline.park.ParkedRow;
@@ -23,7 +24,7 @@ class PromotedRowDeleterTest {
   }
 
   private static DecodedRow inspected(ParkedRow row, int records) {
-    return new DecodedRow(row.rowKey(), row.bundle(), row.due(), records, 100);
+    return new DecodedRow(row.rowKey(), row.bundle(), row.due(), records, 100, BundleCounts.NONE);
   }
 
   private void deleteAll() {

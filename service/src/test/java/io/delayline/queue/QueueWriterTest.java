@@ -2,6 +2,7 @@ package io.delayline.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.codec.BundleCounts;
 import io.delayline.codec.SampleMessages;
 import io.delayline.model.Route;
 import io.delayline.model.SendOutcome;
@@ -35,7 +36,8 @@ class QueueWriterTest {
   private static QueueEntry entry(int number, long dueAfterMillis, int bytes) {
     var message =
         SampleMessages.message(number, SampleMessages.NOON.plusMillis(dueAfterMillis), bytes);
-    return new QueueEntry(SampleMessages.bundle(message), message.due(), 0);
+    return new QueueEntry(
+        SampleMessages.bundle(message), message.due(), BundleCounts.of(List.of(message)));
   }
 
   private static List<QueueEntry> entries(int count, int bytes) {
@@ -59,7 +61,7 @@ class QueueWriterTest {
   @Test
   void appliesTheRetryDelayToDueBundles() {
     QueueEntry plain = entry(1, 0, 10);
-    writer.send(List.of(new QueueEntry(plain.bundle(), plain.due(), 30)));
+    writer.send(List.of(plain.asRequeue(30)));
     clock.advance(Duration.ofSeconds(29));
     assertThat(queue.visible()).isZero();
     clock.advance(Duration.ofSeconds(1));
@@ -71,7 +73,7 @@ class QueueWriterTest {
     for (long dueAfterMillis : new long[] {1, 2_000, 2_001, 10_000, 900_000}) {
       QueueEntry plain = entry(1, dueAfterMillis, 10);
       recorder.send(List.of(plain));
-      recorder.send(List.of(new QueueEntry(plain.bundle(), plain.due(), 30)));
+      recorder.send(List.of(plain.asRequeue(30)));
       assertThat(recorded.delays.getLast()).isEqualTo(recorded.delays.getFirst());
       recorded.delays.clear();
     }
@@ -100,7 +102,7 @@ class QueueWriterTest {
     clock.step(Duration.ofMinutes(-10));
     assertThat(delays(3_600_000)).containsOnly(0);
     assertThat(delays(60_000)).containsOnly(0);
-    recorder.send(List.of(new QueueEntry(entry(1, 0, 10).bundle(), SampleMessages.NOON, 30)));
+    recorder.send(List.of(entry(1, 0, 10).asRequeue(30)));
     assertThat(recorded.delays.getLast()).as("the retry delay still applies").isEqualTo(30);
   }
 

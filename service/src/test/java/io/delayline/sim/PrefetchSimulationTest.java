@@ -6,6 +6,8 @@ import io.delayline.intake.SourcePartition;
 import io.delayline.queue.FakeDelayQueue.QueueCall;
 import io.delayline.queue.FakeDelayQueue.ReceiveOrder;
 import io.delayline.runtime.MeterNames;
+import io.delayline.runtime.Tuning;
+import io.delayline.sim.CallFaultSchedule.CallFault;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -45,6 +47,45 @@ class PrefetchSimulationTest {
     assertThat(s.env().burstQueue().calls(QueueCall.CHANGE_VISIBILITY)).isPositive();
     assertThat(s.counterSum(MeterNames.BUNDLES, "kind", "rerouted")).isZero();
     assertThat(gauge(s, MeterNames.IN_FLIGHT_BYTES)).isZero();
+  }
+
+  /** When the overflow returns, it is parked, or requeued if it is within the short delay. */
+  @ParameterizedTest
+  @ValueSource(strings = {"60s", "900s"})
+  void prefetchesABurstThatOverflowedWhileTheTableThrottled(String shortDelayMax) {
+    int due = 980;
+    Scenario s = largestBurst(shortDelayMax, due);
+    s.failCalls(0, 60, RemoteOperation.PUT_ROWS, CallFault.THROTTLE, 1);
+    s.run(60);
+    assertThat(s.env().table().parked()).isZero();
+
+    assertAllIsPrefetched(s, due);
+  }
+
+  @Test
+  void prefetchesABurstThatSqsRefusedAtFirst() {
+    Scenario s = largestBurst("60s", 110);
+    s.failCalls(40, 80, RemoteOperation.SEND, CallFault.THROTTLE, 1);
+
+    assertAllIsPrefetched(s, 110);
+  }
+
+  /** At the low record limit, its delivery takes 3 s even without a fault. */
+  private static Scenario largestBurst(String shortDelayMax, int due) {
+    Scenario s =
+        new Scenario(0, CONFIG.with("SHORT_DELAY_MAX", shortDelayMax).with("TICK_PERIOD", "15s"));
+    s.stream(Tuning.MAX_PREFETCH_SECONDS * RECORD_LIMIT, 3, 0, () -> due - 3);
+    return s;
+  }
+
+  /** A burst's bundles are not visible 3 s before they are due, unless they are prefetched. */
+  private static void assertAllIsPrefetched(Scenario s, int due) {
+    double before = s.run(due - 25).counterSum(MeterNames.BUNDLES, "kind", "received");
+    double after = s.run(due - 3.1).counterSum(MeterNames.BUNDLES, "kind", "received");
+
+    assertThat(after - before).isPositive().isEqualTo(s.env().burstQueue().size());
+    assertThat(s.run(due + 10).violationsExceptLateness()).isEmpty();
+    assertThat(s.duplicateCount()).isZero();
   }
 
   @Test

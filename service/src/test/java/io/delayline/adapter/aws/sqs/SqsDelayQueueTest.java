@@ -3,6 +3,7 @@ package io.delayline.adapter.aws.sqs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.delayline.codec.BundleCounts;
 import io.delayline.codec.SampleMessages;
 import io.delayline.model.Route;
 import io.delayline.model.SendOutcome;
@@ -78,7 +79,8 @@ class SqsDelayQueueTest {
         IntStream.range(0, 10)
             .mapToObj(
                 i -> SampleMessages.bundle(SampleMessages.message(i, SampleMessages.NOON, 30_000)))
-            .map(bundle -> new QueueWriter.QueueEntry(bundle, SampleMessages.NOON, 0))
+            .map(bundle ->
+                new QueueWriter.QueueEntry(bundle, SampleMessages.NOON, BundleCounts.NONE))
             .toList();
     assertThat(writer.sendAll(entries)).hasSize(10).containsOnly(SendOutcome.ACKNOWLEDGED);
     assertThat(sqs.contents).hasSize(2).allSatisfy(bodies -> SqsRules.checkBodies(bodies, small));

@@ -2,30 +2,33 @@ package io.delayline.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.codec.BundleCounts;
 import io.delayline.codec.SampleMessages;
-import io.delayline.model.Bundle;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryTarget;
+import io.delayline.model.Route;
 import io.delayline.model.SendOutcome;
-import io.delayline.queue.DelayQueue.OutgoingBundle;
 import io.delayline.queue.FakeDelayQueue.CallFault;
 import io.delayline.queue.FakeDelayQueue.QueueCall;
+import io.delayline.queue.QueueWriter.QueueEntry;
 import io.delayline.runtime.CallPurpose;
+import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.FakeHost;
 import io.delayline.runtime.ManualClock;
 import io.delayline.runtime.Tuning;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Collections;
-import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Optional;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class BurstRoutingQueueTest {
+class BurstRouterTest {
   private static final DelayedMessage BULK = message("bulk", 0);
   private static final int DRAIN_BYTES = 16_000;
   private static final DelayedMessage OTHER = message("other", 0);
@@ -33,15 +36,20 @@ class BurstRoutingQueueTest {
   private final ManualClock clock = new ManualClock(SampleMessages.NOON);
   private final FakeDelayQueue delayQueue = new FakeDelayQueue(() -> SampleMessages.NOON);
   private final FakeDelayQueue burstQueue = new FakeDelayQueue(clock);
-  private final IdentityHashMap<Bundle, List<DelayedMessage>> contents = new IdentityHashMap<>();
-  private final DelayQueue router =
-      new BurstRoutingQueue(
+  private final QueueWriter router =
+      new QueueWriter(
           delayQueue,
-          burstQueue,
-          bundle -> contents.getOrDefault(bundle, List.of()),
-          BurstDetector.RECORDS_PER_SECOND,
-          DRAIN_BYTES,
-          new FakeHost(clock));
+          Optional.of(
+              new BurstRouter(
+                  delayQueue,
+                  burstQueue,
+                  BurstDetector.RECORDS_PER_SECOND,
+                  DRAIN_BYTES,
+                  new FakeHost(clock))),
+          clock,
+          new ClockSkewMonitor(clock, clock::nanos, Duration.ofSeconds(2)),
+          new Route.Limits(Duration.ofSeconds(2), Duration.ofMinutes(15)),
+          new Random(1));
 
   @BeforeEach
   void fillTheSecond() {
@@ -113,22 +121,77 @@ class BurstRoutingQueueTest {
   }
 
   @Test
-  void doesNotPrefetchWhatTheDrainRequeues() {
+  void doesNotPrefetchWhatTheDrainHadNoRoomFor() {
+    router.send(List.of(later(BurstDetector.RECORDS_PER_SECOND, 19).asRequeue(0)));
+    router.send(Collections.nCopies(2, later(1, 19).asRequeue(0)));
+
+    assertThat(visibleAfter(15)).isEmpty();
+    assertThat(visibleAfter(16)).containsExactly(1, 1);
+  }
+
+  @Test
+  void prefetchesOverflowThatTheDrainRequeues() {
+    router.send(List.of(later(BurstDetector.RECORDS_PER_SECOND, 20).asRequeue(0)));
+    router.send(Collections.nCopies(2, later(1, 20).asRequeue(0)));
+
+    assertThat(visibleAfter(16)).containsExactly(2);
+  }
+
+  @Test
+  void thePurposeOfAWriterDoesNotAffectPrefetching() {
     sendLater(router, BurstDetector.RECORDS_PER_SECOND, 1);
     sendLater(router.withPurpose(CallPurpose.DRAIN), 1, 2);
 
-    assertThat(visibleAfter(58)).isEmpty();
-    assertThat(visibleAfter(59)).containsExactly(1, 1);
+    assertThat(visibleAfter(58)).containsExactly(2);
   }
 
   @Test
   void requeuedBundlesLeaveTheRoomForPrefetchingToOthers() {
-    sendLater(router, BurstDetector.RECORDS_PER_SECOND, 1);
-    sendLater(router.withPurpose(CallPurpose.DRAIN), 1, 10);
-    sendLater(router.withPurpose(CallPurpose.DRAIN), 1, 10);
-    sendLater(router, 1, 2);
+    router.send(List.of(later(BurstDetector.RECORDS_PER_SECOND, 12)));
+    router.sendAll(Collections.nCopies(20, later(1_000, 12).asRequeue(0)));
+    router.send(Collections.nCopies(2, later(1, 12)));
 
-    assertThat(visibleAfter(58)).containsExactly(2);
+    assertThat(visibleAfter(7)).isEmpty();
+    assertThat(visibleAfter(8)).containsExactly(2);
+  }
+
+  @Test
+  void neitherJoinsOverdueBundlesNorDelaysThem() {
+    router.send(List.of(bundle(BULK), bundle(BULK)));
+
+    assertThat(visibleAfter(0)).containsExactly(1, 1);
+  }
+
+  @Test
+  void doesNotJoinOverflowAndDoesNotCountItWhenItIsPromoted() {
+    router.send(List.of(later(BurstDetector.RECORDS_PER_SECOND, 1_000)));
+    router.sendAll(Collections.nCopies(20, later(1, 1_000)));
+    assertThat(visibleAfter(900)).hasSize(20).containsOnly(1);
+
+    router.send(List.of(later(BurstDetector.RECORDS_PER_SECOND, 1_000)));
+    router.send(Collections.nCopies(2, later(1, 1_000)));
+    assertThat(visibleAfter(995)).isEmpty();
+    assertThat(visibleAfter(996)).containsExactly(2);
+  }
+
+  @Test
+  void doesNotCountWhatTheDelayQueueRefused() {
+    delayQueue.fail(QueueCall.SEND, CallFault.THROTTLED);
+    sendLater(router, BurstDetector.RECORDS_PER_SECOND, 1);
+
+    assertThat(sendLater(router, BurstDetector.RECORDS_PER_SECOND, 1))
+        .containsExactly(SendOutcome.ACKNOWLEDGED);
+    assertThat(burstQueue.size()).isZero();
+  }
+
+  @Test
+  void bundlesThatFellBackLeaveTheRoomForPrefetchingToOthers() {
+    sendLater(router, BurstDetector.RECORDS_PER_SECOND, 1);
+    burstQueue.fail(QueueCall.SEND, CallFault.THROTTLED);
+    sendLater(router, 1, 10);
+    sendLater(router, 1, 5);
+
+    assertThat(visibleAfter(58)).containsExactly(5);
   }
 
   @Test
@@ -142,12 +205,13 @@ class BurstRoutingQueueTest {
   }
 
   /** Sends bundles with a delay of a minute. */
-  private List<SendOutcome> sendLater(DelayQueue queue, int records, int bundles) {
-    var messages = Collections.nCopies(records, message("bulk", 62)).toArray(DelayedMessage[]::new);
-    return queue.send(
-        Stream.generate(() -> new OutgoingBundle(bundle(messages).bundle(), 60))
-            .limit(bundles)
-            .toList());
+  private static List<SendOutcome> sendLater(QueueWriter queue, int records, int bundles) {
+    return queue.send(Collections.nCopies(bundles, later(records, 62)));
+  }
+
+  private static QueueEntry later(int records, int dueSecond) {
+    return bundle(
+        Collections.nCopies(records, message("bulk", dueSecond)).toArray(DelayedMessage[]::new));
   }
 
   /** Receives from the burst queue, and returns the number of joined bundles in each message. */
@@ -161,10 +225,12 @@ class BurstRoutingQueueTest {
         .toList();
   }
 
-  private OutgoingBundle bundle(DelayedMessage... messages) {
-    Bundle bundle = SampleMessages.bundle(BULK);
-    contents.put(bundle, List.of(messages));
-    return new OutgoingBundle(bundle, 0);
+  /** All bundles have the same bytes, so the size of a message shows how many it joins. */
+  private static QueueEntry bundle(DelayedMessage... messages) {
+    return new QueueEntry(
+        SampleMessages.bundle(BULK),
+        messages.length == 0 ? BULK.due() : messages[0].due(),
+        BundleCounts.of(List.of(messages)));
   }
 
   private static DelayedMessage message(String target, int second) {
