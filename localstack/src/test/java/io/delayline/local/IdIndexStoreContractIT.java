@@ -11,6 +11,8 @@ import io.delayline.index.IdIndexStore;
 import io.delayline.index.IdIndexStoreContract;
 import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexRange;
+import io.delayline.index.SeriesState;
+import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -88,6 +90,28 @@ class IdIndexStoreContractIT extends IdIndexStoreContract {
           .containsExactlyInAnyOrderElementsOf(
               Files.readAllLines(Path.of("src/test/resources/series-v1.jsonl")));
     }
+  }
+
+  @Test
+  void writesDefinitionsInFormatVersion1() throws IOException {
+    DynamoStores table = tables.create();
+    DelayedMessage occurrence = occurrence(new byte[] {1, 2, 3});
+    table.idIndex().put(DEFINITION, DUE);
+    table.idIndex().putDefinition(occurrence);
+    SeriesState late =
+        table.idIndex().claim(DEFINITION, DUE, "0", DUE.plusSeconds(5)).orElseThrow();
+    table.idIndex().markContinued(late, DUE.plusSeconds(3_700));
+
+    try (DynamoDbClient client = Tables.client(tables.server)) {
+      assertThat(client.scan(request -> request.tableName(table.name())).items())
+          .map(ReleasedItemsIT::toJson)
+          .containsExactlyInAnyOrderElementsOf(
+              Files.readAllLines(Path.of("src/test/resources/definitions-v1.jsonl")));
+    }
+    assertThat(table.idIndex().definition(DEFINITION))
+        .get()
+        .usingRecursiveComparison()
+        .isEqualTo(occurrence);
   }
 
   @Test

@@ -1,8 +1,7 @@
 package io.delayline.headers;
 
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.index.IndexEntry;
-import io.delayline.index.IndexKey;
+import io.delayline.index.SeriesStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
@@ -55,11 +54,7 @@ public record Occurrence(DelayedMessage message) {
 
   /** Returns the key and position of the definition's index entry. */
   public IndexEntry definition() {
-    return new IndexEntry(
-        new IndexKey(message.target().topic(), message.id().delayId()),
-        IndexEntry.EntryKind.REQUEST,
-        RecordWriteOrder.of(message.source()),
-        Optional.empty());
+    return SeriesStore.entryOf(message);
   }
 
   public String token() {

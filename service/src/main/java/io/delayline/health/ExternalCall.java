@@ -39,6 +39,7 @@ public enum ExternalCall {
       "stop or replace a series",
       "dynamodb:UpdateItem, dynamodb:GetItem and dynamodb:DeleteItem"),
   READ_INDEX("Query", "read the id index", "dynamodb:Query"),
+  READ_DEFINITION("GetItem", "read the definition of a series", "dynamodb:GetItem"),
   READ_FRONTIER("GetItem", "read the frontier", "dynamodb:GetItem"),
   CREATE_FRONTIER("PutItem", "create the frontier", "dynamodb:PutItem"),
   UPDATE_FRONTIER("UpdateItem", "update the frontier", "dynamodb:UpdateItem"),

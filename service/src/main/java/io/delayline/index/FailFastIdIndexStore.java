@@ -1,5 +1,6 @@
 package io.delayline.index;
 
+import io.delayline.model.DelayedMessage;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.runtime.CircuitBreaker;
 import java.time.Instant;
@@ -29,8 +30,9 @@ public record FailFastIdIndexStore(IdIndexStore delegate, CircuitBreaker breaker
   }
 
   @Override
-  public Optional<SeriesState> claim(IndexEntry definition, Instant due, String token) {
-    return call(() -> delegate.claim(definition, due, token));
+  public Optional<SeriesState> claim(
+      IndexEntry definition, Instant due, String token, Instant now) {
+    return call(() -> delegate.claim(definition, due, token, now));
   }
 
   @Override
@@ -51,6 +53,31 @@ public record FailFastIdIndexStore(IdIndexStore delegate, CircuitBreaker breaker
   @Override
   public List<IndexEntry> list(Optional<String> topic, Optional<IndexEntry> after, int limit) {
     return call(() -> delegate.list(topic, after, limit));
+  }
+
+  @Override
+  public List<IndexEntry> listShard(int shard, Optional<IndexEntry> after, int limit) {
+    return call(() -> delegate.listShard(shard, after, limit));
+  }
+
+  @Override
+  public void putDefinition(DelayedMessage occurrence) {
+    run(() -> delegate.putDefinition(occurrence));
+  }
+
+  @Override
+  public Optional<DelayedMessage> definition(IndexEntry definition) {
+    return call(() -> delegate.definition(definition));
+  }
+
+  @Override
+  public boolean hasStoredDefinitions() {
+    return call(delegate::hasStoredDefinitions);
+  }
+
+  @Override
+  public boolean markContinued(SeriesState seen, Instant now) {
+    return call(() -> delegate.markContinued(seen, now));
   }
 
   private void run(Runnable call) {

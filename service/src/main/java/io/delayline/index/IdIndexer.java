@@ -1,8 +1,11 @@
 package io.delayline.index;
 
 import io.delayline.cancel.CancelHandler;
+import io.delayline.model.DelayedMessage;
+import io.delayline.model.OnceOnlyCallback;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SendOutcome;
+import io.delayline.model.ServiceUnavailableException;
 import io.delayline.runtime.BoundedExecutor;
 import io.delayline.runtime.CircuitBreaker;
 import io.delayline.runtime.MeterNames;
@@ -157,6 +160,32 @@ public final class IdIndexer {
               requestBacklog.addAndGet(-requests);
               onResult.accept(outcome);
             }));
+  }
+
+  /**
+   * Stores a definition whose operation is complete, without blocking. The other parameters are
+   * those of {@link #submit}.
+   */
+  public void putDefinition(
+      DelayedMessage first, BooleanSupplier mayStart, Consumer<SendOutcome> onResult) {
+    Instant now = wall.instant();
+    Executor calls =
+        executor.dueAt(IndexDeadlines.earlier(first.due(), now.plus(STARTED_WAIT)), now);
+    var once = new OnceOnlyCallback(onResult);
+    once.runGuarded(() ->
+        calls.execute(() -> once.runGuarded(() -> once.accept(tryPutDefinition(first, mayStart)))));
+  }
+
+  private SendOutcome tryPutDefinition(DelayedMessage first, BooleanSupplier mayStart) {
+    if (!mayStart.getAsBoolean()) {
+      return SendOutcome.notApplied("the partition is revoked");
+    }
+    try {
+      store.putDefinition(first);
+      return SendOutcome.ACKNOWLEDGED;
+    } catch (ServiceUnavailableException e) {
+      return SendOutcome.notApplied(String.valueOf(e.getMessage()));
+    }
   }
 
   void runEarly(IndexOperation operation, Instant deadline, Runnable onFailure) {

@@ -1,5 +1,6 @@
 package io.delayline.index;
 
+import io.delayline.model.DelayedMessage;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -22,15 +23,26 @@ public class InMemoryIdIndexStore implements IdIndexStore {
    * @param series empty unless the entry is a definition
    * @param token the token of the latest claim
    * @param expiresAt the TTL; empty while a series runs
+   * @param definition the stored definition of a running series
    */
   public record Item(
       IndexEntry entry,
       Optional<SeriesState> series,
       Optional<String> token,
-      Optional<Instant> expiresAt) {}
+      Optional<Instant> expiresAt,
+      Optional<DelayedMessage> definition) {
+    public Item(
+        IndexEntry entry,
+        Optional<SeriesState> series,
+        Optional<String> token,
+        Optional<Instant> expiresAt) {
+      this(entry, series, token, expiresAt, Optional.empty());
+    }
+  }
 
   private final Map<IndexRange, NavigableMap<String, Item>> groups = new LinkedHashMap<>();
   private int size;
+  private boolean hasStoredDefinitions;
 
   @Override
   public synchronized void put(IndexEntry entry, Instant expiresAt) {
@@ -54,7 +66,7 @@ public class InMemoryIdIndexStore implements IdIndexStore {
 
   @Override
   public synchronized Optional<SeriesState> claim(
-      IndexEntry definition, Instant due, String token) {
+      IndexEntry definition, Instant due, String token, Instant now) {
     return state(definition)
         .filter(state ->
             state.claimed().equals(due)
@@ -62,7 +74,12 @@ public class InMemoryIdIndexStore implements IdIndexStore {
                 : state.claimed().isBefore(due) && due.isBefore(state.endsAt()))
         .map(state ->
             save(
-                new SeriesState(state.definition(), due, state.startsAfter(), state.endsAt()),
+                new SeriesState(
+                    state.definition(),
+                    due,
+                    state.startsAfter(),
+                    state.endsAt(),
+                    state.continuation().withClaimedAt(now.isAfter(due) ? now : Instant.EPOCH)),
                 Optional.of(token),
                 expiry(definition)));
   }
@@ -75,7 +92,11 @@ public class InMemoryIdIndexStore implements IdIndexStore {
             state.endsAt().isAfter(endsAt)
                 ? save(
                     new SeriesState(
-                        state.definition(), state.claimed(), state.startsAfter(), endsAt),
+                        state.definition(),
+                        state.claimed(),
+                        state.startsAfter(),
+                        endsAt,
+                        state.continuation()),
                     token(definition),
                     Optional.of(expiresAt))
                 : state);
@@ -86,7 +107,8 @@ public class InMemoryIdIndexStore implements IdIndexStore {
     state(definition)
         .ifPresent(state ->
             save(
-                new SeriesState(state.definition(), state.claimed(), due, state.endsAt()),
+                new SeriesState(
+                    state.definition(), state.claimed(), due, state.endsAt(), state.continuation()),
                 token(definition),
                 expiry(definition)));
   }
@@ -106,6 +128,47 @@ public class InMemoryIdIndexStore implements IdIndexStore {
         .filter(definition -> after.isEmpty() || LIST_ORDER.compare(definition, after.get()) > 0)
         .limit(limit)
         .toList();
+  }
+
+  @Override
+  public synchronized List<IndexEntry> listShard(int shard, Optional<IndexEntry> after, int limit) {
+    return items().stream()
+        .filter(item -> item.series().filter(state -> !state.hasEnded()).isPresent())
+        .map(Item::entry)
+        .filter(definition -> Math.floorMod(definition.key().hashCode(), LIST_SHARDS) == shard)
+        .filter(definition -> after.isEmpty() || LIST_ORDER.compare(definition, after.get()) > 0)
+        .sorted(LIST_ORDER)
+        .limit(limit)
+        .toList();
+  }
+
+  @Override
+  public synchronized void putDefinition(DelayedMessage occurrence) {
+    IndexEntry entry = SeriesStore.entryOf(occurrence);
+    state(entry)
+        .filter(state -> !state.hasEnded())
+        .ifPresent(state ->
+            save(state, state.continuation().withDefinitionStored(), Optional.of(occurrence)));
+  }
+
+  @Override
+  public synchronized Optional<DelayedMessage> definition(IndexEntry definition) {
+    return item(definition).flatMap(Item::definition);
+  }
+
+  @Override
+  public synchronized boolean hasStoredDefinitions() {
+    return hasStoredDefinitions;
+  }
+
+  @Override
+  public synchronized boolean markContinued(SeriesState seen, Instant now) {
+    IndexEntry entry = seen.definition();
+    boolean unchanged = !seen.hasEnded() && state(entry).equals(Optional.of(seen));
+    if (unchanged) {
+      save(seen, seen.continuation().continued(now, token(entry)), definition(entry));
+    }
+    return unchanged;
   }
 
   /** Returns every series that has an entry, sorted by target and id. */
@@ -134,6 +197,7 @@ public class InMemoryIdIndexStore implements IdIndexStore {
   public synchronized void putItem(Item item) {
     IndexEntry entry = item.entry();
     var group = groups.computeIfAbsent(groupOf(entry), _ -> new TreeMap<>());
+    hasStoredDefinitions |= item.definition().isPresent();
     if (group.put(entry.order(), item) == null) {
       size++;
     }
@@ -142,6 +206,7 @@ public class InMemoryIdIndexStore implements IdIndexStore {
   public synchronized void clear() {
     groups.clear();
     size = 0;
+    hasStoredDefinitions = false;
   }
 
   public synchronized int size() {
@@ -149,8 +214,18 @@ public class InMemoryIdIndexStore implements IdIndexStore {
   }
 
   private SeriesState save(SeriesState state, Optional<String> token, Optional<Instant> expiry) {
-    putItem(new Item(state.definition(), Optional.of(state), token, expiry));
+    Optional<DelayedMessage> definition =
+        definition(state.definition()).filter(_ -> !state.hasEnded());
+    putItem(new Item(state.definition(), Optional.of(state), token, expiry, definition));
     return state;
+  }
+
+  private void save(
+      SeriesState old, SeriesContinuation continuation, Optional<DelayedMessage> definition) {
+    IndexEntry entry = old.definition();
+    var state =
+        new SeriesState(entry, old.claimed(), old.startsAfter(), old.endsAt(), continuation);
+    putItem(new Item(entry, Optional.of(state), token(entry), expiry(entry), definition));
   }
 
   private Optional<Instant> expiry(IndexEntry entry) {

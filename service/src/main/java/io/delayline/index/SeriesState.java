@@ -13,9 +13,17 @@ import java.time.Instant;
  *     series is stopped, replaced or finished
  */
 public record SeriesState(
-    IndexEntry definition, Instant claimed, Instant startsAfter, Instant endsAt) {
+    IndexEntry definition,
+    Instant claimed,
+    Instant startsAfter,
+    Instant endsAt,
+    SeriesContinuation continuation) {
   /** The end of a series that has not ended. */
   public static final Instant OPEN = MessageId.LATEST_DUE;
+
+  public SeriesState(IndexEntry definition, Instant claimed, Instant startsAfter, Instant endsAt) {
+    this(definition, claimed, startsAfter, endsAt, SeriesContinuation.NONE);
+  }
 
   public boolean hasEnded() {
     return endsAt.isBefore(OPEN);

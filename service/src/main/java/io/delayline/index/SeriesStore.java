@@ -1,5 +1,7 @@
 package io.delayline.index;
 
+import io.delayline.cancel.RecordWriteOrder;
+import io.delayline.model.DelayedMessage;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -11,17 +13,36 @@ import java.util.Optional;
  * fails, and a failed update may have taken effect.
  */
 public interface SeriesStore {
+  /** Allows 8,000 replacements per second. Must never change, or items would not be found. */
+  int LIST_SHARDS = 16;
+
+  /** Returns the key and position of the index entry of an occurrence's definition. */
+  static IndexEntry entryOf(DelayedMessage occurrence) {
+    return new IndexEntry(
+        new IndexKey(occurrence.target().topic(), occurrence.id().delayId()),
+        IndexEntry.EntryKind.REQUEST,
+        RecordWriteOrder.of(occurrence.source()),
+        Optional.empty());
+  }
+
   /**
    * Claims an occurrence for the copy with this token. That succeeds if the same token has the
    * latest claim, on the same occurrence, or if the occurrence is later than the claimed one and
    * before the end of the series.
    *
+   * @param now is stored as {@link SeriesContinuation#claimedAt} if it is after the due time
    * @return the new state; empty if the claim is refused or the entry is missing
    */
-  Optional<SeriesState> claim(IndexEntry definition, Instant due, String token);
+  Optional<SeriesState> claim(IndexEntry definition, Instant due, String token, Instant now);
+
+  /** Claims an occurrence that is not overdue. */
+  default Optional<SeriesState> claim(IndexEntry definition, Instant due, String token) {
+    return claim(definition, due, token, due);
+  }
 
   /**
-   * Lowers the end of a series, and removes the series from the list.
+   * Lowers the end of a series, removes the series from the list, and deletes its stored
+   * definition.
    *
    * @param expiresAt the entry's TTL, which is set only if the end is lowered
    * @return the new state; empty if the entry is missing
@@ -43,4 +64,33 @@ public interface SeriesStore {
    * @return fewer than {@code limit} definitions only on the last page
    */
   List<IndexEntry> list(Optional<String> topic, Optional<IndexEntry> after, int limit);
+
+  /** Like {@link #list}, for one of the {@link #LIST_SHARDS} disjoint parts of the list. */
+  List<IndexEntry> listShard(int shard, Optional<IndexEntry> after, int limit);
+
+  /**
+   * Stores the definition of a running series, from which any occurrence can be made again. Stores
+   * nothing if the entry is missing or has ended. Call it only after the definition's index
+   * operation is complete, because the sweep may start the series from then on.
+   *
+   * @param occurrence any occurrence of the series, since each carries the whole definition
+   */
+  void putDefinition(DelayedMessage occurrence);
+
+  /**
+   * Returns the occurrence that {@link #putDefinition} stored, with its own due time and token.
+   * Empty if there is none or it is unreadable.
+   */
+  Optional<DelayedMessage> definition(IndexEntry definition);
+
+  /** Returns whether a definition was ever stored, in one read. */
+  boolean hasStoredDefinitions();
+
+  /**
+   * Applies {@link SeriesContinuation#continued} before the sweep sends a copy.
+   *
+   * @param seen the state in which the series was found overdue
+   * @return false if the series has been claimed, continued or ended since
+   */
+  boolean markContinued(SeriesState seen, Instant now);
 }

@@ -55,4 +55,20 @@ record CancelSteps(
       outcomes.settleOrRetry(record, outcome);
     }
   }
+
+  /** Stores a definition before its first occurrence, so that the series can survive its loss. */
+  void storeDefinition(InFlightRecord record) {
+    indexer.putDefinition(
+        record.message(),
+        () -> record.tryEnter(RecordState.CANCELLING),
+        outcome -> {
+          if (outcome instanceof SendOutcome.Acknowledged) {
+            record.markDefinitionStored();
+            next.accept(record);
+          } else {
+            memory.onIndexFailure(record);
+            outcomes.retry(record);
+          }
+        });
+  }
 }

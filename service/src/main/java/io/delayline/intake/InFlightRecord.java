@@ -67,6 +67,7 @@ final class InFlightRecord {
   private boolean possibleDuplicate;
   private boolean isolated;
   private boolean stalledByIndex;
+  private boolean definitionStored;
 
   InFlightRecord(
       SourceRecord source, AssignedPartitions.PartitionState assignment, DecodedRecord decoded) {
@@ -286,6 +287,14 @@ final class InFlightRecord {
   /** Only the drain claims an occurrence and sends its successor. */
   boolean isOccurrence() {
     return SeriesHeaderParser.isSeries(source.headers());
+  }
+
+  boolean mustStoreDefinition() {
+    return !definitionStored && isOccurrence();
+  }
+
+  void markDefinitionStored() {
+    definitionStored = true;
   }
 
   boolean possibleDuplicate() {

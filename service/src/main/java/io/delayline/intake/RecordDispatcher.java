@@ -120,6 +120,8 @@ public final class RecordDispatcher {
         case DecodedRecord.Cancellation(CancelRequest request, _) ->
             cancelSteps.cancel(record, request);
         case DecodedRecord.Accepted _ when record.isEvicted() -> refetcher.add(record);
+        case DecodedRecord.Accepted _ when record.mustStoreDefinition() ->
+            cancelSteps.storeDefinition(record);
         case DecodedRecord.Accepted(DelayedMessage message) -> {
           switch (Route.of(message.due(), now, limits)) {
             case Route.Hold _ when record.canBeHeld() -> holdUntilDue(record);

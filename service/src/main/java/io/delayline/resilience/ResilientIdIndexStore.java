@@ -5,6 +5,7 @@ import io.delayline.index.IdIndexStore;
 import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexRange;
 import io.delayline.index.SeriesState;
+import io.delayline.model.DelayedMessage;
 import io.delayline.resilience.CallRetrier.Policy;
 import java.time.Instant;
 import java.util.List;
@@ -29,11 +30,12 @@ public record ResilientIdIndexStore(IdIndexStore delegate, ResourceCaller table)
   }
 
   @Override
-  public Optional<SeriesState> claim(IndexEntry definition, Instant due, String token) {
+  public Optional<SeriesState> claim(
+      IndexEntry definition, Instant due, String token, Instant now) {
     return table.get(
         ExternalCall.CLAIM_OCCURRENCE,
         Policy.STANDARD,
-        () -> delegate.claim(definition, due, token));
+        () -> delegate.claim(definition, due, token, now));
   }
 
   @Override
@@ -59,5 +61,33 @@ public record ResilientIdIndexStore(IdIndexStore delegate, ResourceCaller table)
   public List<IndexEntry> list(Optional<String> topic, Optional<IndexEntry> after, int limit) {
     return table.get(
         ExternalCall.READ_INDEX, Policy.STANDARD, () -> delegate.list(topic, after, limit));
+  }
+
+  @Override
+  public List<IndexEntry> listShard(int shard, Optional<IndexEntry> after, int limit) {
+    return table.get(
+        ExternalCall.READ_INDEX, Policy.STANDARD, () -> delegate.listShard(shard, after, limit));
+  }
+
+  @Override
+  public void putDefinition(DelayedMessage occurrence) {
+    table.run(ExternalCall.WRITE_INDEX, Policy.STANDARD, () -> delegate.putDefinition(occurrence));
+  }
+
+  @Override
+  public Optional<DelayedMessage> definition(IndexEntry definition) {
+    return table.get(
+        ExternalCall.READ_DEFINITION, Policy.STANDARD, () -> delegate.definition(definition));
+  }
+
+  @Override
+  public boolean hasStoredDefinitions() {
+    return table.get(ExternalCall.READ_DEFINITION, Policy.STANDARD, delegate::hasStoredDefinitions);
+  }
+
+  @Override
+  public boolean markContinued(SeriesState seen, Instant now) {
+    return table.get(
+        ExternalCall.CLAIM_OCCURRENCE, Policy.STANDARD, () -> delegate.markContinued(seen, now));
   }
 }

@@ -72,9 +72,9 @@ public final class FakeIdIndexStore extends InMemoryIdIndexStore {
 
   @Override
   public synchronized Optional<SeriesState> claim(
-      IndexEntry definition, Instant due, String token) {
+      IndexEntry definition, Instant due, String token, Instant now) {
     writes++;
-    return super.claim(definition, due, token);
+    return super.claim(definition, due, token, now);
   }
 
   @Override

@@ -4,12 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.index.IndexEntry.EntryKind;
+import io.delayline.model.DelayedMessage;
+import io.delayline.model.DeliveryTarget;
+import io.delayline.model.Header;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
+import io.delayline.model.SourceRecord;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -171,5 +178,99 @@ public abstract class IdIndexStoreContract {
         .isEqualTo(all.subList(3, 5));
     assertThat(store.list(Optional.of("orders"), Optional.of(all.get(1)), 9))
         .isEqualTo(all.subList(2, 4));
+  }
+
+  protected static DelayedMessage occurrence(byte[] value) {
+    var source =
+        new SourceRecord(
+            DEFINITION.position().origin(),
+            DEFINITION.position().timestamp(),
+            "key".getBytes(StandardCharsets.UTF_8),
+            value,
+            List.of(Header.of("delay-cron", "0 * * * *"), Header.of("own", "header")));
+    return new DelayedMessage(
+        source, new DeliveryTarget(KEY.topic(), 1), new MessageId(KEY.delayId(), DUE));
+  }
+
+  @Test
+  public void keepsADefinitionOnlyWhileItsSeriesRuns() {
+    IdIndexStore store = newStore();
+    byte[] value = new byte[64 * 1024];
+    new Random(1).nextBytes(value);
+    DelayedMessage occurrence = occurrence(value);
+    assertThat(store.hasStoredDefinitions()).isFalse();
+    store.putDefinition(occurrence);
+    assertThat(store.definition(DEFINITION)).as("without an entry").isEmpty();
+
+    store.put(DEFINITION, DUE);
+    store.putDefinition(occurrence);
+    store.putDefinition(occurrence);
+    assertThat(store.definition(DEFINITION)).get().usingRecursiveComparison().isEqualTo(occurrence);
+    assertThat(store.claim(DEFINITION, DUE, "a").orElseThrow().continuation().definitionStored())
+        .isTrue();
+    assertThat(store.hasStoredDefinitions()).isTrue();
+
+    store.end(DEFINITION, DUE, DUE);
+    assertThat(store.definition(DEFINITION)).isEmpty();
+    store.putDefinition(occurrence);
+    assertThat(store.definition(DEFINITION)).as("after the end").isEmpty();
+  }
+
+  @Test
+  public void notesTheTimeOfALateClaimUntilAPunctualOne() {
+    IdIndexStore store = newStore();
+    store.put(DEFINITION, DUE);
+    Instant late = DUE.plusSeconds(90);
+
+    assertThat(store.claim(DEFINITION, DUE, "a", late).orElseThrow().continuation().claimedAt())
+        .isEqualTo(late);
+    assertThat(store.claim(DEFINITION, DUE.plusSeconds(3_600), "b", late))
+        .contains(state(DUE.plusSeconds(3_600), SeriesState.OPEN));
+  }
+
+  @Test
+  public void marksAnUnchangedSeriesAsContinuedOnceAndKeepsItsToken() {
+    IdIndexStore store = newStore();
+    var query = new IdIndexQuery(store);
+    store.put(DEFINITION, DUE);
+    SeriesState unclaimed = state(Instant.EPOCH, SeriesState.OPEN);
+    assertThat(store.markContinued(unclaimed, DUE)).isTrue();
+    assertThat(store.markContinued(unclaimed, DUE)).isFalse();
+
+    SeriesState first = store.claim(DEFINITION, DUE, "a").orElseThrow();
+    assertThat(first.continuation().keptTokens()).isEmpty();
+    assertThat(store.markContinued(first, DUE.plusSeconds(1))).isTrue();
+    SeriesState stale = query.series(KEY, DEFINITION.position()).orElseThrow();
+    SeriesState second = store.claim(DEFINITION, DUE.plusSeconds(3_600), "b").orElseThrow();
+    assertThat(store.markContinued(stale, DUE.plusSeconds(2))).isFalse();
+    assertThat(store.markContinued(second, DUE.plusSeconds(3))).isTrue();
+
+    SeriesState ended = store.end(DEFINITION, DUE, DUE).orElseThrow();
+    assertThat(ended.continuation())
+        .isEqualTo(
+            new SeriesContinuation(false, Instant.EPOCH, DUE.plusSeconds(3), List.of("b", "a")));
+    assertThat(store.markContinued(ended, DUE.plusSeconds(4))).isFalse();
+  }
+
+  @Test
+  public void listsEachRunningSeriesInOneShard() {
+    IdIndexStore store = newStore();
+    List<IndexEntry> all = new ArrayList<>();
+    for (int i = 0; i < 20; i++) {
+      all.add(definition("orders", "id" + i, i));
+      store.put(all.getLast(), DUE);
+    }
+    store.end(all.removeLast(), DUE, DUE);
+
+    List<IndexEntry> found = new ArrayList<>();
+    for (int shard = 0; shard < SeriesStore.LIST_SHARDS; shard++) {
+      List<IndexEntry> page = store.listShard(shard, Optional.empty(), 1);
+      while (!page.isEmpty()) {
+        assertThat(page).hasSize(1);
+        found.addAll(page);
+        page = store.listShard(shard, Optional.of(page.getLast()), 1);
+      }
+    }
+    assertThat(found).containsExactlyInAnyOrderElementsOf(all);
   }
 }

@@ -5,6 +5,8 @@ import io.delayline.index.IdIndexStore;
 import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexRange;
 import io.delayline.index.SeriesState;
+import io.delayline.index.SeriesStore;
+import io.delayline.model.DelayedMessage;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +52,8 @@ record SimIdIndexStore(RemoteCallSimulator calls, FakeIdIndexStore store) implem
   }
 
   @Override
-  public Optional<SeriesState> claim(IndexEntry definition, Instant due, String token) {
+  public Optional<SeriesState> claim(
+      IndexEntry definition, Instant due, String token, Instant now) {
     return update(
         definition,
         () -> {
@@ -60,7 +63,7 @@ record SimIdIndexStore(RemoteCallSimulator calls, FakeIdIndexStore store) implem
             return Optional.empty();
           }
           return store.claim(
-              definition, due, calls.env().isDisabled(Safeguard.CLAIM_TOKENS) ? "" : token);
+              definition, due, calls.env().isDisabled(Safeguard.CLAIM_TOKENS) ? "" : token, now);
         });
   }
 
@@ -94,6 +97,44 @@ record SimIdIndexStore(RemoteCallSimulator calls, FakeIdIndexStore store) implem
   @Override
   public List<IndexEntry> list(Optional<String> topic, Optional<IndexEntry> after, int limit) {
     throw new IllegalStateException("only an operator lists series");
+  }
+
+  @Override
+  public List<IndexEntry> listShard(int shard, Optional<IndexEntry> after, int limit) {
+    return calls.read(
+        RemoteOperation.READ_INDEX,
+        "series#" + shard,
+        () -> store.listShard(shard, after, limit),
+        found -> found.size() * ENTRY_BYTES);
+  }
+
+  @Override
+  public void putDefinition(DelayedMessage occurrence) {
+    var _ =
+        update(
+            SeriesStore.entryOf(occurrence),
+            () -> {
+              store.putDefinition(occurrence);
+              return true;
+            });
+  }
+
+  @Override
+  public Optional<DelayedMessage> definition(IndexEntry definition) {
+    return calls.read(
+        RemoteOperation.READ_INDEX,
+        definition.key().toString(),
+        () -> store.definition(definition));
+  }
+
+  @Override
+  public boolean hasStoredDefinitions() {
+    return calls.read(RemoteOperation.READ_INDEX, "definitions", store::hasStoredDefinitions);
+  }
+
+  @Override
+  public boolean markContinued(SeriesState seen, Instant now) {
+    return update(seen.definition(), () -> store.markContinued(seen, now));
   }
 
   private <T> T update(IndexEntry definition, Supplier<T> update) {

@@ -4,11 +4,15 @@ import io.delayline.adapter.aws.AwsAction;
 import io.delayline.index.IdIndexStore;
 import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexRange;
+import io.delayline.index.SeriesContinuation;
 import io.delayline.index.SeriesState;
+import io.delayline.index.SeriesStore;
+import io.delayline.model.DelayedMessage;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.runtime.CallPurpose;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,10 +33,13 @@ final class DynamoIdIndexStore implements IdIndexStore {
   private static final AwsAction QUERY = DynamoAction.QUERY.withPurpose(CallPurpose.INDEX);
 
   private final DynamoDbTable<IdIndexItem> items;
+  private final DynamoDbTable<DefinitionItem> definitions;
   private final DynamoCaller calls;
+  private volatile boolean markedInUse;
 
   DynamoIdIndexStore(DynamoDbClient dynamo, String table, DynamoMetrics metrics) {
     this.items = AbstractKeyedItem.table(dynamo, table, IdIndexItem.SCHEMA);
+    this.definitions = AbstractKeyedItem.table(dynamo, table, DefinitionItem.SCHEMA);
     this.calls = new DynamoCaller(dynamo, table, metrics);
   }
 
@@ -61,11 +68,19 @@ final class DynamoIdIndexStore implements IdIndexStore {
   }
 
   @Override
-  public Optional<SeriesState> claim(IndexEntry definition, Instant due, String token) {
+  public Optional<SeriesState> claim(
+      IndexEntry definition, Instant due, String token, Instant now) {
+    Map<String, AttributeValue> values =
+        new HashMap<>(Map.of(":due", millis(due), ":token", TableAttributes.text(token)));
+    boolean late = now.isAfter(due);
+    if (late) {
+      values.put(":now", millis(now));
+    }
     return update(
         definition,
         UpdateItemRequest.builder()
-            .updateExpression("SET #claimed = :due, #token = :token")
+            .updateExpression(
+                "SET #claimed = :due, #token = :token" + (late ? ", #at = :now" : " REMOVE #at"))
             .conditionExpression(
                 "(#claimed = :due AND #token = :token) OR (#claimed < :due AND #ends > :due)")
             .expressionAttributeNames(
@@ -75,9 +90,10 @@ final class DynamoIdIndexStore implements IdIndexStore {
                     "#token",
                     TableAttributes.TOKEN,
                     "#ends",
-                    TableAttributes.ENDS_AT))
-            .expressionAttributeValues(
-                Map.of(":due", millis(due), ":token", TableAttributes.text(token))));
+                    TableAttributes.ENDS_AT,
+                    "#at",
+                    TableAttributes.CLAIMED_AT))
+            .expressionAttributeValues(values));
   }
 
   @Override
@@ -98,6 +114,7 @@ final class DynamoIdIndexStore implements IdIndexStore {
                         ":expires",
                         TableAttributes.number(expiresAt.getEpochSecond()))));
     calls.delete(DELETE, SeriesList.key(definition));
+    calls.delete(DELETE, DefinitionItem.key(definition));
     return lowered.or(() -> state(definition));
   }
 
@@ -123,17 +140,104 @@ final class DynamoIdIndexStore implements IdIndexStore {
 
   @Override
   public List<IndexEntry> list(Optional<String> topic, Optional<IndexEntry> after, int limit) {
-    List<IndexEntry> found = new ArrayList<>();
-    for (String shard : SeriesList.PARTITION_KEYS) {
-      QueryRequest.Builder query =
-          topic
-              .map(name -> DynamoCaller.prefixQuery(shard, name + "#"))
-              .orElseGet(() -> DynamoCaller.partitionQuery(shard));
-      after.ifPresent(
-          last -> query.exclusiveStartKey(TableAttributes.key(shard, SeriesList.sortKey(last))));
-      found.addAll(read(query, limit, IdIndexItem::toListed));
+    return SeriesList.PARTITION_KEYS.stream()
+        .flatMap(shard -> listed(shard, topic, after, limit).stream())
+        .sorted(SeriesList.ORDER)
+        .limit(limit)
+        .toList();
+  }
+
+  @Override
+  public List<IndexEntry> listShard(int shard, Optional<IndexEntry> after, int limit) {
+    return listed(SeriesList.PARTITION_KEYS.get(shard), Optional.empty(), after, limit);
+  }
+
+  private List<IndexEntry> listed(
+      String shard, Optional<String> topic, Optional<IndexEntry> after, int limit) {
+    QueryRequest.Builder query =
+        topic
+            .map(name -> DynamoCaller.prefixQuery(shard, name + "#"))
+            .orElseGet(() -> DynamoCaller.partitionQuery(shard));
+    after.ifPresent(
+        last -> query.exclusiveStartKey(TableAttributes.key(shard, SeriesList.sortKey(last))));
+    return read(query, limit, IdIndexItem::toListed);
+  }
+
+  /** Writes the item and then the entry. {@link #end} does the reverse, so one of them deletes. */
+  @Override
+  public void putDefinition(DelayedMessage occurrence) {
+    if (!markedInUse) {
+      calls.put(
+          PUT,
+          definitions,
+          AbstractKeyedItem.read(DefinitionItem.SCHEMA, DefinitionItem.IN_USE),
+          /* condition= */ null);
+      markedInUse = true;
     }
-    return found.stream().sorted(SeriesList.ORDER).limit(limit).toList();
+    IndexEntry definition = SeriesStore.entryOf(occurrence);
+    calls.put(PUT, definitions, DefinitionItem.of(occurrence), /* condition= */ null);
+    UpdateItemRequest.Builder markStored =
+        UpdateItemRequest.builder()
+            .key(IdIndexItem.key(definition))
+            .updateExpression("SET #stored = :one")
+            .conditionExpression("#ends = :open")
+            .expressionAttributeNames(
+                Map.of("#stored", TableAttributes.STORED, "#ends", TableAttributes.ENDS_AT))
+            .expressionAttributeValues(
+                Map.of(":one", TableAttributes.number(1), ":open", millis(SeriesState.OPEN)));
+    if (!calls.update(UPDATE, markStored)) {
+      calls.delete(DELETE, DefinitionItem.key(definition));
+    }
+  }
+
+  @Override
+  public Optional<DelayedMessage> definition(IndexEntry definition) {
+    Map<String, AttributeValue> item = calls.get(GET, DefinitionItem.key(definition)).item();
+    return AbstractKeyedItem.read(DefinitionItem.SCHEMA, item).toOccurrence();
+  }
+
+  @Override
+  public boolean hasStoredDefinitions() {
+    return !calls.get(GET, DefinitionItem.IN_USE).item().isEmpty();
+  }
+
+  /** The token cannot change while the claimed time stays, so the condition covers it. */
+  @Override
+  public boolean markContinued(SeriesState seen, Instant now) {
+    Map<String, AttributeValue> key = IdIndexItem.key(seen.definition());
+    Map<String, AttributeValue> item = calls.get(GET, key).item();
+    if (toState(seen.definition(), item).filter(seen::equals).isEmpty()) {
+      return false;
+    }
+    SeriesContinuation next =
+        seen.continuation()
+            .continued(
+                now, Optional.ofNullable(item.get(TableAttributes.TOKEN)).map(AttributeValue::s));
+    return calls.update(
+        UPDATE,
+        UpdateItemRequest.builder()
+            .key(key)
+            .updateExpression("SET #at = :now, #kept = :kept")
+            .conditionExpression(
+                "#claimed = :claimed AND #ends = :open AND (attribute_not_exists(#at) OR #at ="
+                    + " :seen)")
+            .expressionAttributeNames(
+                Map.of(
+                    "#at",
+                    TableAttributes.CONTINUED_AT,
+                    "#kept",
+                    TableAttributes.KEPT,
+                    "#claimed",
+                    TableAttributes.CLAIMED,
+                    "#ends",
+                    TableAttributes.ENDS_AT))
+            .expressionAttributeValues(
+                Map.of(
+                    ":now", millis(now),
+                    ":kept", TableAttributes.text(String.join(" ", next.keptTokens())),
+                    ":claimed", millis(seen.claimed()),
+                    ":open", millis(SeriesState.OPEN),
+                    ":seen", millis(seen.continuation().continuedAt()))));
   }
 
   /** Mistaking a truncated response for a failed condition would end the series. */

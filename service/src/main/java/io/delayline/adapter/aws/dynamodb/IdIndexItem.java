@@ -5,10 +5,12 @@ import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexEntry.EntryKind;
 import io.delayline.index.IndexKey;
 import io.delayline.index.IndexRange;
+import io.delayline.index.SeriesContinuation;
 import io.delayline.index.SeriesState;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -49,6 +51,15 @@ final class IdIndexItem extends AbstractKeyedItem {
                   it -> it.startsAfter,
                   (it, v) -> it.startsAfter = v))
           .addAttribute(number(TableAttributes.ENDS_AT, it -> it.endsAt, (it, v) -> it.endsAt = v))
+          .addAttribute(number(TableAttributes.STORED, it -> it.stored, (it, v) -> it.stored = v))
+          .addAttribute(
+              number(TableAttributes.CLAIMED_AT, it -> it.claimedAt, (it, v) -> it.claimedAt = v))
+          .addAttribute(
+              number(
+                  TableAttributes.CONTINUED_AT,
+                  it -> it.continuedAt,
+                  (it, v) -> it.continuedAt = v))
+          .addAttribute(text(TableAttributes.KEPT, it -> it.kept, (it, v) -> it.kept = v))
           .build();
 
   private @Nullable String by;
@@ -61,6 +72,10 @@ final class IdIndexItem extends AbstractKeyedItem {
   private @Nullable Long claimed;
   private @Nullable Long startsAfter;
   private @Nullable Long endsAt;
+  private @Nullable Long stored;
+  private @Nullable Long claimedAt;
+  private @Nullable Long continuedAt;
+  private @Nullable String kept;
 
   static IdIndexItem of(IndexEntry entry, Instant expiresAt) {
     IdIndexItem item = describing(entry);
@@ -156,9 +171,20 @@ final class IdIndexItem extends AbstractKeyedItem {
       return Optional.empty();
     }
     Instant claim = Instant.ofEpochMilli(claimed);
-    Instant start = Instant.ofEpochMilli(Objects.requireNonNullElse(startsAfter, 0L));
+    Instant start = timeOrEpoch(startsAfter);
     Instant end = Instant.ofEpochMilli(endsAt);
-    return toEntry(key, EntryKind.REQUEST).map(entry -> new SeriesState(entry, claim, start, end));
+    var continuation =
+        new SeriesContinuation(
+            stored != null,
+            timeOrEpoch(claimedAt),
+            timeOrEpoch(continuedAt),
+            kept == null || kept.isEmpty() ? List.of() : List.of(kept.split(" ")));
+    return toEntry(key, EntryKind.REQUEST)
+        .map(entry -> new SeriesState(entry, claim, start, end, continuation));
+  }
+
+  private static Instant timeOrEpoch(@Nullable Long millis) {
+    return Instant.ofEpochMilli(Objects.requireNonNullElse(millis, 0L));
   }
 
   /** Returns the definition in an item of the list; empty if the item is malformed. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexKey;
+import io.delayline.index.SeriesStore;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -21,11 +22,8 @@ final class SeriesList {
   static final Comparator<IndexEntry> ORDER =
       Comparator.comparing(entry -> sortKey(entry).getBytes(UTF_8), Arrays::compareUnsigned);
 
-  /** Allows 8,000 replacements per second. Must never change, or items would not be found. */
-  private static final int SHARDS = 16;
-
   static final List<String> PARTITION_KEYS =
-      IntStream.range(0, SHARDS)
+      IntStream.range(0, SeriesStore.LIST_SHARDS)
           .mapToObj(shard -> TableAttributes.SERIES_LIST + "#" + shard)
           .toList();
 
@@ -38,7 +36,7 @@ final class SeriesList {
   static String partitionKey(IndexEntry definition) {
     CRC32C hash = new CRC32C();
     hash.update(subject(definition.key()).getBytes(UTF_8));
-    return PARTITION_KEYS.get((int) (hash.getValue() % SHARDS));
+    return PARTITION_KEYS.get((int) (hash.getValue() % SeriesStore.LIST_SHARDS));
   }
 
   /** Returns at most 805 bytes. */

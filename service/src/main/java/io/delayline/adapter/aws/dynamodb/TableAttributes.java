@@ -95,6 +95,21 @@ final class TableAttributes {
   /** Index attribute (N) of a definition: the end of the series, in epoch milliseconds. */
   static final String ENDS_AT = "endsAt";
 
+  /** Index attribute (N) of a definition: 1 once its {@link DefinitionItem} is written. */
+  static final String STORED = "stored";
+
+  /** Index attribute (N) of a definition: the time of a late claim, in epoch milliseconds. */
+  static final String CLAIMED_AT = "claimedAt";
+
+  /** Index attribute (N) of a definition: when the sweep sent a copy, in epoch milliseconds. */
+  static final String CONTINUED_AT = "continuedAt";
+
+  /** Index attribute (S) of a definition: earlier claims' tokens, separated by spaces. */
+  static final String KEPT = "kept";
+
+  /** The partition key prefix of stored definitions, which ends with the format version. */
+  static final String DEFINITION = "definition1";
+
   /** The partition key prefix of the list of series, which ends with the format version. */
   static final String SERIES_LIST = "series1";
 

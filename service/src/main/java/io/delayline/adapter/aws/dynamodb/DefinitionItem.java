@@ -1,0 +1,65 @@
+package io.delayline.adapter.aws.dynamodb;
+
+import io.delayline.codec.BundleCodec;
+import io.delayline.codec.NewerBundleVersionException;
+import io.delayline.codec.UnreadableBundleException;
+import io.delayline.index.IndexEntry;
+import io.delayline.index.SeriesStore;
+import io.delayline.model.Bundle;
+import io.delayline.model.DelayedMessage;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.core.SdkBytes;
+import software.amazon.awssdk.enhanced.dynamodb.TableSchema;
+import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
+
+/**
+ * The table item that holds the whole definition of a series. It is separate from the index entry
+ * and the list item, because claims and sweeps are billed by item size. See docs/storage.md.
+ */
+final class DefinitionItem extends AbstractKeyedItem {
+  static final TableSchema<DefinitionItem> SCHEMA =
+      AbstractKeyedItem.schema(DefinitionItem.class, DefinitionItem::new)
+          .addAttribute(
+              StrictAttributeConverter.BINARY.attribute(
+                  DefinitionItem.class,
+                  TableAttributes.BUNDLE,
+                  item -> item.bundle,
+                  (item, value) -> item.bundle = value))
+          .build();
+
+  /** The key of an item without further attributes, which says that a definition was stored. */
+  static final Map<String, AttributeValue> IN_USE =
+      TableAttributes.key(TableAttributes.DEFINITION, "used");
+
+  private static final BundleCodec CODEC = new BundleCodec();
+
+  private @Nullable SdkBytes bundle;
+
+  static DefinitionItem of(DelayedMessage occurrence) {
+    DefinitionItem item = read(SCHEMA, key(SeriesStore.entryOf(occurrence)));
+    Bundle bundle = Bundle.of(List.of(CODEC.encode(List.of(occurrence)).bytes()));
+    item.bundle = SdkBytes.fromByteArrayUnsafe(bundle.bytes());
+    return item;
+  }
+
+  static Map<String, AttributeValue> key(IndexEntry definition) {
+    return TableAttributes.key(
+        TableAttributes.DEFINITION + "#" + SeriesList.subject(definition.key()),
+        definition.order());
+  }
+
+  /** Returns empty if the item is missing or malformed. */
+  Optional<DelayedMessage> toOccurrence() {
+    if (bundle == null || bundle.asByteArrayUnsafe().length < 2) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(CODEC.decode(new Bundle(bundle.asByteArrayUnsafe())).getFirst());
+    } catch (UnreadableBundleException | NewerBundleVersionException e) {
+      return Optional.empty();
+    }
+  }
+}
