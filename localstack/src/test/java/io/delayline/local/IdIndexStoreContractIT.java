@@ -63,7 +63,7 @@ class IdIndexStoreContractIT extends IdIndexStoreContract {
 
     try (DynamoDbClient client = Tables.client(tables.server)) {
       assertThat(client.scan(request -> request.tableName(table.name())).items())
-          .map(ReleasedItemsIT::toJson)
+          .map(DynamoJson::toJson)
           .containsExactlyInAnyOrderElementsOf(
               Files.readAllLines(Path.of("src/test/resources/id-index-v1.jsonl")));
     }
@@ -86,7 +86,7 @@ class IdIndexStoreContractIT extends IdIndexStoreContract {
 
     try (DynamoDbClient client = Tables.client(tables.server)) {
       assertThat(client.scan(request -> request.tableName(table.name())).items())
-          .map(ReleasedItemsIT::toJson)
+          .map(DynamoJson::toJson)
           .containsExactlyInAnyOrderElementsOf(
               Files.readAllLines(Path.of("src/test/resources/series-v1.jsonl")));
     }
@@ -104,7 +104,7 @@ class IdIndexStoreContractIT extends IdIndexStoreContract {
 
     try (DynamoDbClient client = Tables.client(tables.server)) {
       assertThat(client.scan(request -> request.tableName(table.name())).items())
-          .map(ReleasedItemsIT::toJson)
+          .map(DynamoJson::toJson)
           .containsExactlyInAnyOrderElementsOf(
               Files.readAllLines(Path.of("src/test/resources/definitions-v1.jsonl")));
     }

@@ -3,8 +3,6 @@ package io.delayline.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.delayline.adapter.aws.dynamodb.DynamoStores;
 import io.delayline.purge.InvalidPurgeRulesException;
 import io.delayline.purge.PurgeStore;
@@ -13,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -51,33 +48,13 @@ class PurgeStoreContractIT extends PurgeStoreContract {
     return tables.create().purges();
   }
 
-  private static Map<String, AttributeValue> item(JsonNode json) {
-    return json.properties().stream()
-        .collect(Collectors.toMap(Map.Entry::getKey, field -> value(field.getValue())));
-  }
-
-  private static AttributeValue value(JsonNode json) {
-    return switch (json.fieldNames().next()) {
-      case "S" -> AttributeValue.fromS(json.get("S").asText());
-      case "N" -> AttributeValue.fromN(json.get("N").asText());
-      case "M" -> AttributeValue.fromM(item(json.get("M")));
-      default ->
-          AttributeValue.fromL(
-              json.get("L").valueStream().map(PurgeStoreContractIT::value).toList());
-    };
-  }
-
-  private static Map<String, AttributeValue> parse(String json) throws IOException {
-    return item(new ObjectMapper().readTree(json));
-  }
-
   @Test
   void writesAndReadsFormatVersion1() throws IOException {
     DynamoStores table = tables.create();
     table.purges().replace(FIRST);
     try (DynamoDbClient client = Tables.client(tables.server)) {
       assertThat(client.scan(request -> request.tableName(table.name())).items())
-          .containsExactly(parse(Files.readString(FIXTURE)));
+          .containsExactly(DynamoJson.parse(Files.readString(FIXTURE)));
     }
     assertThat(table.purges().read()).isEqualTo(FIRST);
   }
@@ -95,7 +72,8 @@ class PurgeStoreContractIT extends PurgeStoreContract {
   void rejectsANewerOrMalformedItem(String text, String replacement, String message)
       throws IOException {
     DynamoStores table = tables.create();
-    Map<String, AttributeValue> item = parse(Files.readString(FIXTURE).replace(text, replacement));
+    Map<String, AttributeValue> item =
+        DynamoJson.parse(Files.readString(FIXTURE).replace(text, replacement));
     try (DynamoDbClient client = Tables.client(tables.server)) {
       client.putItem(request -> request.tableName(table.name()).item(item));
     }

@@ -1,5 +1,6 @@
 package io.delayline.local;
 
+import static io.delayline.compat.FixtureMessages.CREATED;
 import static io.delayline.compat.FixtureMessages.DUE;
 import static io.delayline.compat.FixtureMessages.EXPIRES_AT;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.util.RawValue;
 import io.delayline.adapter.aws.dynamodb.DynamoStores;
 import io.delayline.backlog.BacklogMinute;
 import io.delayline.cancel.CancelKey;
@@ -27,6 +27,7 @@ import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexEntry.EntryKind;
 import io.delayline.index.IndexKey;
 import io.delayline.index.IndexRange;
+import io.delayline.index.SeriesState;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
@@ -36,16 +37,17 @@ import io.delayline.park.ParkedRowFactory;
 import io.delayline.park.ParkedStore;
 import io.delayline.payload.ChunkStore.Chunk;
 import io.delayline.payload.ChunkStore.ChunkKey;
+import io.delayline.purge.PurgeRule;
+import io.delayline.purge.PurgeRules;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -57,9 +59,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
-import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
 /**
  * The stores write the same DynamoDB items as the released versions, and read and update the items
@@ -300,9 +300,69 @@ class ReleasedItemsIT {
         .isEqualTo(Map.of(marker, MarkerState.ASKED));
   }
 
+  /** A later version may write further items, which 0.3.0 never reads. */
+  @Test
+  void seriesAreCompatible() throws IOException {
+    IndexEntry replaced = definition(20, Map.of("delay-every", "1h"));
+    IndexEntry running =
+        definition(21, Map.of("delay-cron", "0 * * * *", "delay-zone", "Europe/Berlin"));
+    Instant replacedAt = running.position().timestamp();
+    DynamoStores table = tables.create();
+    table.idIndex().put(replaced, EXPIRES_AT);
+    table.idIndex().claim(replaced, DUE, "0");
+    table.idIndex().put(running, EXPIRES_AT);
+    table.idIndex().end(replaced, replacedAt, EXPIRES_AT);
+    table.idIndex().startAfter(running, DUE);
+    Released.recordIfRequested(fixture("0.3.0/series"), scan(table));
+    assertThat(scan(table)).containsAll(Released.lines(fixture("0.3.0/series")));
+
+    var released = load("0.3.0/series").idIndex();
+    Instant next = DUE.plusSeconds(3_600);
+    assertThat(released.list(Optional.empty(), Optional.empty(), 9)).containsExactly(running);
+    assertThat(released.states(IndexRange.all(running.key(), EntryKind.REQUEST), 9))
+        .map(state ->
+            List.of(state.definition(), state.claimed(), state.startsAfter(), state.endsAt()))
+        .containsExactly(
+            List.of(running, Instant.EPOCH, DUE, SeriesState.OPEN),
+            List.of(replaced, DUE, Instant.EPOCH, replacedAt));
+    assertThat(released.claim(replaced, DUE, "0")).isPresent();
+    assertThat(released.claim(replaced, next, "a")).isEmpty();
+    assertThat(released.claim(running, next, "a")).isPresent();
+    assertThat(released.claim(running, next, "b")).isEmpty();
+    released.end(running, next, EXPIRES_AT);
+    assertThat(released.list(Optional.empty(), Optional.empty(), 9)).isEmpty();
+  }
+
+  private static IndexEntry definition(long offset, Map<String, String> schedule) {
+    IndexKey key = new IndexKey("orders", "größe 😀@#");
+    return new IndexEntry(
+        key,
+        EntryKind.REQUEST,
+        new RecordWriteOrder(CREATED.plusSeconds(offset), new RecordOrigin("delay", 3, offset)),
+        Optional.of(new MessageId(key.delayId(), DUE)),
+        Optional.empty(),
+        schedule);
+  }
+
+  /** {@code ReleasedRelayIT} shows that a replica obeys the first rule. */
+  @Test
+  void purgeRulesAreCompatible() throws IOException {
+    var rules =
+        new PurgeRules(
+            1,
+            List.of(
+                new PurgeRule("5f3a9c1e", "released-purged", CREATED, DUE, DUE, EXPIRES_AT),
+                new PurgeRule("00c0ffee", "orders.eu", CREATED, CREATED, CREATED, DUE)));
+    assertWrites("0.3.0/purges", table -> table.purges().replace(rules));
+
+    var released = load("0.3.0/purges").purges();
+    assertThat(released.read()).isEqualTo(rules);
+    assertThat(released.replace(new PurgeRules(2, List.of()))).isTrue();
+  }
+
   private static IndexEntry indexEntry(
       IndexKey key, EntryKind kind, long offset, Optional<String> delayId) {
-    var order = new RecordWriteOrder(FixtureMessages.CREATED, new RecordOrigin("delay", 3, offset));
+    var order = new RecordWriteOrder(CREATED, new RecordOrigin("delay", 3, offset));
     return new IndexEntry(key, kind, order, delayId.map(id -> new MessageId(id, DUE)));
   }
 
@@ -332,10 +392,7 @@ class ReleasedItemsIT {
   private static DynamoStores load(String kind) throws IOException {
     DynamoStores table = tables.create();
     for (String line : Released.lines(fixture(kind))) {
-      Map<String, AttributeValue> item = new HashMap<>();
-      for (var attribute : JSON.readTree(line).properties()) {
-        item.put(attribute.getKey(), fromJson(attribute.getValue()));
-      }
+      var item = DynamoJson.parse(line);
       client.putItem(request -> request.tableName(table.name()).item(item));
     }
     return table;
@@ -346,38 +403,9 @@ class ReleasedItemsIT {
         .scan(request -> request.tableName(table.name()).consistentRead(true))
         .items()
         .stream()
-        .map(ReleasedItemsIT::toJson)
+        .map(DynamoJson::toJson)
         .sorted()
         .toList();
-  }
-
-  static String toJson(Map<String, AttributeValue> item) {
-    ObjectNode json = JSON.createObjectNode();
-    new TreeMap<>(item)
-        .forEach((name, value) -> {
-          switch (value.type()) {
-            case S -> json.putObject(name).put("S", value.s());
-            case N -> json.putObject(name).put("N", value.n());
-            case B -> json.putObject(name).put("B", value.b().asByteArray());
-            case NS ->
-                value.ns().stream().sorted().forEach(json.putObject(name).putArray("NS")::add);
-            case M -> json.putObject(name).putRawValue("M", new RawValue(toJson(value.m())));
-            default -> throw new AssertionError("Attribute " + name + " has a new type: " + value);
-          }
-        });
-    return json.toString();
-  }
-
-  private static AttributeValue fromJson(JsonNode value) throws IOException {
-    if (value.has("B")) {
-      return AttributeValue.fromB(SdkBytes.fromByteArray(value.get("B").binaryValue()));
-    }
-    if (value.has("NS")) {
-      return AttributeValue.fromNs(value.get("NS").valueStream().map(JsonNode::asText).toList());
-    }
-    return value.has("N")
-        ? AttributeValue.fromN(value.get("N").asText())
-        : AttributeValue.fromS(value.required("S").asText());
   }
 
   /** The kind may start with the directory of a release. */

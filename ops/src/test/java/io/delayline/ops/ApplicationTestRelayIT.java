@@ -6,15 +6,19 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.delayline.client.testing.TestRelayExtension;
+import io.delayline.compat.JsonFields;
+import io.delayline.compat.Released;
 import io.delayline.local.KafkaBroker;
 import io.delayline.local.Topics;
 import io.delayline.local.drill.KafkaClients;
+import io.delayline.ops.client.QueryJson;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -269,6 +273,21 @@ class ApplicationTestRelayIT {
     assertThat(response.statusCode()).isEqualTo(status);
     assertThat(response.body()).contains(message);
     assertThat(call("GET", "/clock").body()).contains("\"offsetMillis\":0");
+  }
+
+  @Test
+  void keepsTheReleasedRoutesAndFields() throws Exception {
+    producer.send(TestRelayFixture.record("delay", "x", "delay-topic=none", "delay-for=1s")).get();
+    List<String> entries = new ArrayList<>();
+    String purgeId = "";
+    for (String route : Released.linesOfAllReleases("tables/test-relay-routes.txt")) {
+      String[] parts = route.replace("<id>", purgeId).split(" ", 2);
+      HttpResponse<String> response = call(parts[0], parts[1]);
+      entries.add(route + " " + response.statusCode());
+      entries.addAll(JsonFields.of(route, response.body()));
+      purgeId = QueryJson.MAPPER.readTree(response.body()).path("id").asText(purgeId);
+    }
+    Released.assertStillOffered("interface/test-relay.txt", entries);
   }
 
   @Test

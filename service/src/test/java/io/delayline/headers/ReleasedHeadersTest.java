@@ -7,6 +7,7 @@ import static io.delayline.headers.RecordDecoderFixture.record;
 import static io.delayline.headers.RecordDecoderFixture.toOrders;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.compat.Released;
 import io.delayline.delivery.OutgoingHeaders;
 import io.delayline.model.DelayedMessage;
@@ -14,6 +15,7 @@ import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.TopicPatterns;
 import java.lang.reflect.Field;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -68,13 +70,22 @@ class ReleasedHeadersTest {
     }
     if (decoded instanceof DecodedRecord.Indexed indexed) {
       String entry = "indexes a " + indexed.entry().kind().name().toLowerCase(Locale.ROOT);
-      return entry + indexed.next().map(next -> ", " + describe(next, headers)).orElse("");
+      return entry
+          + indexed.entry().upTo().map(order -> " up to " + describe(order)).orElse("")
+          + indexed.next().map(next -> ", " + describe(next, headers)).orElse("")
+          + Occurrence.recurrenceOf(indexed.entry())
+              .map(series -> ", due at " + series.allAfter(Instant.EPOCH).limit(4).toList())
+              .orElse("");
     }
     return (decoded instanceof DecodedRecord.Cancellation ? "cancels, " : "")
         + decoded
             .messageToDeliver()
             .map(message -> delivery(message, headers))
             .orElse("no delivery");
+  }
+
+  private static String describe(RecordWriteOrder order) {
+    return order.timestamp() + " " + order.origin();
   }
 
   private static String delivery(DelayedMessage message, List<Header> written) {

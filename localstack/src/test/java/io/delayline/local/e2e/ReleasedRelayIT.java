@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.delayline.compat.CommandChecks;
 import io.delayline.compat.JsonFields;
 import io.delayline.compat.Released;
+import io.delayline.local.DynamoJson;
 import io.delayline.local.RelayProcess;
+import io.delayline.local.Tables;
 import io.delayline.local.World;
 import io.delayline.local.drill.ScaledTimes;
 import io.delayline.local.drill.Site;
@@ -38,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
 /** The jar, observed from outside, still offers everything that the released jars offered. */
 @ExtendWith(SharedWorldExtension.class)
@@ -87,12 +90,16 @@ class ReleasedRelayIT {
       settings.put("DELAYLINE_BURST_QUEUE", "released-bursts");
       settings.putAll(world.s3().createBucket("released"));
       commitReadAheadOffset(site, target);
+      String purged = site.target("purged", 1);
+      storeReleasedPurge(world, site);
       RelayProcess relay = site.start(settings);
       site.awaitServing(List.of(relay));
 
       Set<String> observed = new TreeSet<>();
       try (var producer = site.kafka().producer(Map.of());
-          var consumer = site.kafka().reader(List.of(target, events, site.deadLetterTopic()))) {
+          var consumer =
+              site.kafka()
+                  .reader(List.of(target, indexed, purged, events, site.deadLetterTopic()))) {
         // Sent on every attempt: a busy replica may read a record too late to park it.
         Awaitility.await()
             .atMost(Duration.ofMinutes(2))
@@ -101,6 +108,10 @@ class ReleasedRelayIT {
             .untilAsserted(() -> {
               recordsForEveryPath(target).forEach(draft -> draft.send(producer, site.delayTopic()));
               cancelById(indexed).send(producer, site.delayTopic());
+              series(indexed).forEach(draft -> draft.send(producer, site.delayTopic()));
+              TestRecordBuilder.to(purged, "delay-for", "3s")
+                  .value("purged")
+                  .send(producer, site.delayTopic());
               consumer
                   .poll(Duration.ofMillis(100))
                   .forEach(record ->
@@ -110,13 +121,18 @@ class ReleasedRelayIT {
               assertThat(observed)
                   .contains("released-target parked delayed-id")
                   .contains("released-target deferred delayed-id")
-                  .contains("released-target unread delayed-id");
+                  .contains("released-target unread delayed-id")
+                  .contains("released-indexed occurrence delayed-traceparent")
+                  .contains("event ended .event", "event stopped .event", "event purged .event");
               Released.assertStillOffered("interface/replica.txt", observed);
             });
       }
       assertThat(observed)
           .as("records that the released commit metadata marks as settled")
           .noneMatch(entry -> entry.startsWith("released-target settled"));
+      assertThat(observed)
+          .as("records that the released purge covers")
+          .noneMatch(entry -> entry.startsWith(purged));
       assertThat(relay.stop()).as("exit code after SIGTERM").isZero();
     }
   }
@@ -161,6 +177,28 @@ class ReleasedRelayIT {
           .all()
           .get();
     }
+  }
+
+  private static void storeReleasedPurge(World world, Site site) throws IOException {
+    var item = DynamoJson.parse(Released.lines("0.3.0/dynamodb/purges.jsonl").getFirst());
+    try (DynamoDbClient client = Tables.client(world.dynamo())) {
+      client.putItem(request -> request.tableName(site.table()).item(item));
+    }
+  }
+
+  /** One series ends after its first occurrence, and another is stopped before its first. */
+  private static List<TestRecordBuilder> series(String target) {
+    long now = System.currentTimeMillis();
+    return List.of(
+        TestRecordBuilder.to(target, "delay-every", "1h")
+            .header("delay-id", "ends-" + now)
+            .header("delay-for", "3s")
+            .header("delay-ends", Long.toString(now + 600_000))
+            .header("traceparent", "00-1-2-01")
+            .header("tracestate", "a=b")
+            .value("occurrence"),
+        TestRecordBuilder.to(target, "delay-cron", "@yearly").header("delay-id", "stops-" + now),
+        TestRecordBuilder.to(target, "delay-cancel", "true").header("delay-id", "stops-" + now));
   }
 
   private static TestRecordBuilder cancelById(String target) {

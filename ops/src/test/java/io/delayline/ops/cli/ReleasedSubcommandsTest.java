@@ -16,6 +16,8 @@ import io.delayline.ops.deadletter.ResendResult;
 import io.delayline.ops.find.FindResult;
 import io.delayline.ops.inspect.CheckpointReport;
 import io.delayline.ops.inspect.InspectedItem;
+import io.delayline.ops.purge.PurgeEditor;
+import io.delayline.ops.series.SeriesPage;
 import java.lang.invoke.MethodType;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +43,13 @@ class ReleasedSubcommandsTest {
           Map.entry("inspect .items[]", InspectedItem.class),
           Map.entry("inspect --control ", CheckpointReport.class),
           Map.entry("pending ", PendingPage.class),
+          Map.entry("config ", ConfigCommand.ConfigReport.class),
+          Map.entry("purge ", PurgeCommand.PurgeReport.class),
+          Map.entry("purge list ", PurgeEditor.PurgeList.class),
+          Map.entry("purge undo ", PurgeEditor.UndoResult.class),
+          Map.entry("send ", SendCommand.SendReport.class),
+          Map.entry("series list ", SeriesPage.class),
+          Map.entry("series show ", SeriesCommand.ShownSeries.class),
           Map.entry("smoke ", SmokeCommand.SmokeReport.class));
 
   /** Excludes the values that only stand for "not set" or "unlimited". */

@@ -3,11 +3,14 @@ package io.delayline.ops.deadletter;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.delayline.compat.Released;
+import io.delayline.model.Header;
 import io.delayline.model.RecordOrigin;
+import io.delayline.model.SourceRecord;
 import io.delayline.ops.OpsFixtures;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Every version must recognize every version's markers, or it would resend a dead letter again. */
@@ -27,5 +30,20 @@ class ReleasedResendMarkerTest {
         .forEach(h -> fields.add("header " + h.key() + "=" + new String(h.value(), UTF_8)));
 
     Released.assertIdentical("0.2.0/kafka/resend-marker.txt", fields);
+  }
+
+  @Test
+  void hashesDeadLettersLikeTheReleasedVersion() {
+    var letter = OpsFixtures.deadLetter(new RecordOrigin("delay.dlt", 2, 17));
+    List<Header> headers = new ArrayList<>(letter.headers());
+    headers.add(Header.of("delayed-created", "1780311600000"));
+    var tombstone = new SourceRecord(letter.origin(), letter.timestamp(), null, null, headers);
+
+    Released.assertIdentical(
+        "0.3.0/kafka/resend-hashes.txt",
+        Stream.of(letter, tombstone)
+            .map(record -> ResendMarkers.markerOf(OpsFixtures.metadata(record)).headers())
+            .map(marker -> new String(marker.lastHeader("delayed-resent-hash").value(), UTF_8))
+            .toList());
   }
 }

@@ -1,0 +1,56 @@
+package io.delayline.adapter.kafka.consumer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.delayline.compat.Released;
+import io.delayline.intake.SettledRanges;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.zip.InflaterInputStream;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.junit.jupiter.api.Test;
+
+/** A partition moves between 0.3.0 and this version without repeating what was settled. */
+class ReleasedCommitMetadataTest {
+  private static final String FIXTURE = "0.3.0/kafka/commit-metadata.txt";
+  private static final long COMMITTED = 700;
+
+  @Test
+  void readsAndWritesVersion2() throws IOException {
+    var handover =
+        new SettledRanges(List.of(701L, 900L, 901L, 5_000_000_000L), List.of(9_001L, 9_200L));
+    List<ReadAheadMetadata> forms =
+        List.of(
+            new ReadAheadMetadata(9_000, 4, 0, "2025b", SettledRanges.NONE, "cluster/topic"),
+            new ReadAheadMetadata(9_000, 4, 800, "2025b", handover, "cluster/topic"));
+
+    List<String> written = forms.stream().map(form -> form.format(COMMITTED)).toList();
+    Released.recordIfRequested(FIXTURE, written);
+
+    assertThat(inflated(written)).isEqualTo(inflated(Released.lines(FIXTURE)));
+    assertThat(Released.lines(FIXTURE))
+        .map(line -> ReadAheadMetadata.of(new OffsetAndMetadata(COMMITTED, line)).orElseThrow())
+        .isEqualTo(forms);
+  }
+
+  /** Decompresses the ranges, because implementations of zlib differ. */
+  private static List<String> inflated(List<String> lines) throws IOException {
+    List<String> result = new ArrayList<>();
+    for (String line : lines) {
+      String[] fields = line.split("[: ]", -1);
+      if (fields.length == 8) {
+        byte[] ranges = Base64.getUrlDecoder().decode(fields[6]);
+        try (var in = new InflaterInputStream(new ByteArrayInputStream(ranges))) {
+          result.add(line.replace(fields[6], Arrays.toString(in.readAllBytes())));
+        }
+      } else {
+        result.add(line);
+      }
+    }
+    return result;
+  }
+}
