@@ -49,8 +49,8 @@ output "operator_read_policy" {
 }
 
 output "operator_write_policy" {
-  description = "IAM policy for an operator who makes changes. To operator_read_policy it adds send, cancel, reschedule, dead-letters resend, smoke, setup, check, shards and the runbooks' mitigation."
-  value       = jsonencode({ Version = "2012-10-17", Statement = concat(local.operator_read_statements, local.operator_write_statements) })
+  description = "IAM policy for an operator who makes changes. To operator_read_policy it adds send, cancel, reschedule, dead-letters resend, smoke, setup, check, shards, recover and the runbooks' mitigation."
+  value       = jsonencode({ Version = "2012-10-17", Statement = local.operator_statements })
 }
 
 output "producer_policies" {

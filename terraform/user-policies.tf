@@ -4,6 +4,7 @@
 locals {
   queue_arns   = [aws_sqs_queue.delay.arn, aws_sqs_queue.burst.arn, aws_sqs_queue.ticks.arn]
   tasks_arn    = "${replace(aws_ecs_cluster.this.arn, ":cluster/", ":task/")}/*"
+  copies_arn   = "${aws_dynamodb_table.parked.arn}-restored*" # the tables that `recover` reads
   smoke_topic  = "delayline-smoke"
   setup_topics = concat(local.own_topics, local.events_topics, [local.smoke_topic])
 }
@@ -15,8 +16,11 @@ locals {
       [
         { Resource = local.queue_arns, Action = ["sqs:GetQueueAttributes", "sqs:GetQueueUrl"] },
         {
-          Resource = [aws_dynamodb_table.parked.arn]
-          Action   = ["dynamodb:DescribeTable", "dynamodb:DescribeTimeToLive", "dynamodb:GetItem", "dynamodb:Query"]
+          Resource = [aws_dynamodb_table.parked.arn, local.copies_arn]
+          Action = [
+            "dynamodb:DescribeContinuousBackups", "dynamodb:DescribeTable", "dynamodb:DescribeTimeToLive",
+            "dynamodb:GetItem", "dynamodb:Query", "dynamodb:Scan",
+          ]
         },
         { Resource = [aws_ecs_service.relay.id, local.tasks_arn], Action = ["ecs:DescribeServices", "ecs:DescribeTasks"] },
         { Resource = ["*"], Action = ["ecs:ListTasks"], Condition = { ArnEquals = { "ecs:cluster" = aws_ecs_cluster.this.arn } } },
@@ -25,7 +29,10 @@ locals {
         # These actions have no resource-level permissions.
         {
           Resource = ["*"]
-          Action   = ["application-autoscaling:DescribeScalableTargets", "cloudwatch:GetMetricStatistics", "dynamodb:DescribeLimits", "ecs:DescribeTaskDefinition"]
+          Action = [
+            "application-autoscaling:DescribeScalableTargets", "cloudwatch:GetMetricStatistics",
+            "dynamodb:DescribeLimits", "dynamodb:ListBackups", "ecs:DescribeTaskDefinition",
+          ]
         },
       ],
       [for arn in aws_s3_bucket.tier[*].arn : { Resource = [arn, "${arn}/*"], Action = ["s3:GetObject", "s3:ListBucket"] }],
@@ -52,6 +59,7 @@ locals {
     for statement in concat(
       local.relay_statements,
       local.key_statements,
+      local.recovery_statements,
       [
         { Resource = [aws_dynamodb_table.parked.arn], Action = ["dynamodb:UpdateTable", "dynamodb:UpdateTimeToLive"] },
         { Resource = [aws_ecs_service.relay.id, local.tasks_arn], Action = ["ecs:StopTask", "ecs:UpdateService"] },
@@ -71,6 +79,44 @@ locals {
         },
       ]]),
     ) : merge({ Effect = "Allow" }, statement)
+  ]
+}
+
+# `recover` creates deleted resources as `setup --aws` does, and reads a copy of the table that the operator has restored.
+locals {
+  recovery_statements = concat(
+    [
+      { Resource = local.queue_arns, Action = ["sqs:CreateQueue"] },
+      { Resource = [aws_dynamodb_table.parked.arn], Action = ["dynamodb:CreateTable", "dynamodb:UpdateContinuousBackups"] },
+      {
+        # DynamoDB checks these on the source and on the copy. A deleted table leaves a backup.
+        Resource = [aws_dynamodb_table.parked.arn, "${aws_dynamodb_table.parked.arn}/backup/*", local.copies_arn]
+        Action   = ["dynamodb:RestoreTableFromBackup", "dynamodb:RestoreTableToPointInTime"]
+      },
+      {
+        # A restore needs read and write permissions on its target.
+        Resource = [local.copies_arn]
+        Action   = ["dynamodb:BatchWriteItem", "dynamodb:DeleteItem", "dynamodb:DeleteTable", "dynamodb:PutItem", "dynamodb:UpdateItem"]
+      },
+    ],
+    [for arn in aws_s3_bucket.tier[*].arn : { Resource = [arn, "${arn}/*"], Action = ["s3:CreateBucket", "s3:PutBucketPolicy", "s3:PutLifecycleConfiguration"] }],
+    [for key in var.kms_key_arn[*] : {
+      # The copy is encrypted with the table's key.
+      Resource  = [key]
+      Action    = ["kms:CreateGrant", "kms:DescribeKey", "kms:Encrypt", "kms:ReEncryptFrom", "kms:ReEncryptTo"]
+      Condition = { StringLike = { "kms:ViaService" = "dynamodb.*.amazonaws.com" } }
+    }],
+  )
+}
+
+# Statements with the same resources and condition are joined, so that the policy with changes fits into a managed policy.
+locals {
+  operator_statements_by_scope = {
+    for statement in concat(local.operator_read_statements, local.operator_write_statements) :
+    jsonencode({ for name, value in statement : name => value if !contains(["Action", "Sid"], name) }) => statement.Action...
+  }
+  operator_statements = [
+    for scope, actions in local.operator_statements_by_scope : merge(jsondecode(scope), { Action = distinct(flatten(actions)) })
   ]
 }
 

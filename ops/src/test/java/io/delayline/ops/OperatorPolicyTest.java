@@ -33,9 +33,17 @@ class OperatorPolicyTest {
   private static final Map<String, String> RENAMED =
       Map.of("s3:GetObjectAsBytes", "s3:GetObject", "s3:ListObjectsV2", "s3:ListBucket");
 
-  /** A runbook reads the quotas, and S3 needs ListBucket to report a missing object as 404. */
+  /**
+   * The runbooks read quotas and backups, S3 needs ListBucket to report a missing object as 404,
+   * and {@code recover --dry-run} scans.
+   */
   private static final Set<String> WITHOUT_CALL =
-      Set.of("dynamodb:DescribeLimits", "s3:ListBucket");
+      Set.of(
+          "dynamodb:DescribeContinuousBackups",
+          "dynamodb:DescribeLimits",
+          "dynamodb:ListBackups",
+          "dynamodb:Scan",
+          "s3:ListBucket");
 
   @Test
   void readOnlyPolicyGrantsExactlyWhatTheCommandsCall() throws IOException, URISyntaxException {
