@@ -15,7 +15,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -169,6 +173,30 @@ class TopicSetupIT {
 
     assertThat(check(pair(KAFKA.createTopic("delay", 1, Map.of()), dead)).warnings())
         .anyMatch(warning -> warning.contains(dead + " is compacted"));
+  }
+
+  @Test
+  void warnsOfShortRetentionInTheDelayTopicUntilItIsRaised() {
+    Map<String, String> limits = Map.of("retention.ms", "86400000", "retention.bytes", "1000000");
+    String delay = KAFKA.createTopic("delay", 1, limits);
+    var topics = pair(delay, KAFKA.createTopic("dead", 1, limits));
+    assertThat(check(topics).warnings())
+        .filteredOn(warning -> warning.contains("delayline recover"))
+        .hasSize(2)
+        .allMatch(warning -> warning.contains(delay));
+
+    var fix =
+        Stream.of(
+                new ConfigEntry("retention.ms", "259200000"),
+                new ConfigEntry("retention.bytes", "-1"))
+            .map(entry -> new AlterConfigOp(entry, AlterConfigOp.OpType.SET))
+            .toList();
+    var resource = new ConfigResource(ConfigResource.Type.TOPIC, delay);
+    SharedKafkaExtension.await(
+        KAFKA.admin().incrementalAlterConfigs(Map.of(resource, fix)).all()::get);
+    Awaitility.await()
+        .untilAsserted(
+            () -> assertThat(check(topics).warnings()).noneMatch(line -> line.contains("recover")));
   }
 
   private static String config(String topic, String name) {

@@ -47,6 +47,11 @@ record TopicDetails(String name, int partitions, Map<String, String> settings) {
         .filter(type -> !type.equals(UNCOMPRESSED));
   }
 
+  /** The value of a numeric config; empty if it is unknown or unlimited. */
+  Optional<Long> limit(String config) {
+    return Optional.ofNullable(settings.get(config)).map(Long::valueOf).filter(value -> value >= 0);
+  }
+
   /** Whether this topic accepts every record of {@code delayTopic} plus dead-letter headers. */
   boolean acceptsDeadLettersOf(TopicDetails delayTopic) {
     OptionalInt limit = maxMessageBytes();

@@ -4,6 +4,7 @@ import io.delayline.adapter.kafka.ClusterAdmin;
 import io.delayline.adapter.kafka.KafkaClientFactory;
 import io.delayline.adapter.kafka.KafkaProblems;
 import io.delayline.adapter.kafka.KafkaSettings;
+import io.delayline.model.DurationFormat;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.runtime.AccessRejectedException;
 import java.time.Duration;
@@ -23,6 +24,9 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Checks that the delay and dead-letter topics exist and have compatible configs. */
 public final class TopicValidator implements AutoCloseable {
+  /** Covers the time to notice damage and to restore a copy of the table, and the consumer lag. */
+  private static final Duration RECOVERY_RETENTION = Duration.ofDays(3);
+
   private final ClusterAdmin admin;
   private final KafkaSettings settings;
 
@@ -56,6 +60,9 @@ public final class TopicValidator implements AutoCloseable {
         Optional.ofNullable(details.get(delay))
             .flatMap(TopicValidator::compressionWarning)
             .ifPresent(findings.warnings::add);
+        Optional.ofNullable(details.get(delay))
+            .map(TopicValidator::retentionWarnings)
+            .ifPresent(findings.warnings::addAll);
         findings.problems.addAll(sizeProblems(details, delay, dead));
         extraTopics.forEach(each -> findings.problems.addAll(sizeProblems(details, delay, each)));
       });
@@ -131,6 +138,35 @@ public final class TopicValidator implements AutoCloseable {
                  + " the relay's read limit. Those are dead-lettered without their content. Set it"
                  + " to uncompressed, if the cluster allows that, to reject them at the sender.")
                 .formatted(delay.name(), type));
+  }
+
+  /** Returns a warning for each limit that can delete records which a recovery must replay. */
+  static List<String> retentionWarnings(TopicDetails delay) {
+    List<String> warnings = new ArrayList<>();
+    String needed = DurationFormat.of(RECOVERY_RETENTION);
+    delay
+        .limit(TopicConfig.RETENTION_MS_CONFIG)
+        .map(Duration::ofMillis)
+        .filter(retention -> retention.compareTo(RECOVERY_RETENTION) < 0)
+        .map(retention ->
+            ("Delay topic %s retains records for %s, but 'delayline recover' needs %s to replay"
+                    + " what a lost table or queue held. Set retention.ms to %d or more with"
+                    + " kafka-configs.")
+                .formatted(
+                    delay.name(),
+                    DurationFormat.of(retention),
+                    needed,
+                    RECOVERY_RETENTION.toMillis()))
+        .ifPresent(warnings::add);
+    delay
+        .limit(TopicConfig.RETENTION_BYTES_CONFIG)
+        .map(bytes ->
+            ("Delay topic %s retains only %d bytes per partition, so a backfill can delete records"
+                    + " of the last %s, which 'delayline recover' needs. Set retention.bytes to -1"
+                    + " with kafka-configs.")
+                .formatted(delay.name(), bytes, needed))
+        .ifPresent(warnings::add);
+    return warnings;
   }
 
   private static Optional<String> compactionWarning(TopicDetails topic) {

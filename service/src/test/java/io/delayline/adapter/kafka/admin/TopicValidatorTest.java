@@ -14,6 +14,7 @@ import java.util.Set;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TopicValidatorTest {
@@ -119,6 +120,29 @@ class TopicValidatorTest {
     assertThat(Objects.requireNonNull(plan.get("dead")).configs())
         .containsAllEntriesOf(given)
         .containsEntry("max.message.bytes", "1065536");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "retention.ms, 259199999, Set retention.ms to 259200000 or more",
+    "retention.ms, 86400000, retains records for 1d",
+    "retention.ms, 0, needs 3d",
+    "retention.bytes, 1073741824, Set retention.bytes to -1"
+  })
+  void warnsOfRetentionThatIsTooShortForARecovery(String config, String value, String text) {
+    assertThat(
+            TopicValidator.retentionWarnings(new TopicDetails("delay", 8, Map.of(config, value))))
+        .singleElement()
+        .asString()
+        .contains("Delay topic delay ", text);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"retention.ms, 259200000", "retention.ms, -1", "retention.bytes, -1", "other, 1"})
+  void acceptsSufficientOrUnknownRetention(String config, String value) {
+    assertThat(
+            TopicValidator.retentionWarnings(new TopicDetails("delay", 8, Map.of(config, value))))
+        .isEmpty();
   }
 
   private static TopicDetails compressed(String type) {
