@@ -36,7 +36,6 @@
     <!-- Runtime dependencies -->
     <aws-msk-iam-auth.version>2.4.0</aws-msk-iam-auth.version>
     <awssdk.version>2.57.8</awssdk.version>
-    <cron-utils.version>9.2.1</cron-utils.version>
     <elasticmq.version>1.7.1</elasticmq.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>2.23.0</jackson.version>
@@ -155,11 +154,6 @@
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-core</artifactId>
         <version>${logback.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.cronutils</groupId>
-        <artifactId>cron-utils</artifactId>
-        <version>${cron-utils.version}</version>
       </dependency>
       <dependency>
         <groupId>com.github.luben</groupId>

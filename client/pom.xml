@@ -96,6 +96,7 @@
         <configuration>
           <release>17</release>
           <doclint>all,-missing</doclint>
+          <excludePackageNames>io.delayline.cron</excludePackageNames>
           <quiet>true</quiet>
           <additionalJOptions>
             <option>-J-XX:TieredStopAtLevel=1</option>

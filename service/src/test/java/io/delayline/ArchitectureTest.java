@@ -65,7 +65,8 @@ class ArchitectureTest {
           List.of("purge"),
           List.of("queue", "payload", "checkpoint", "backlog", "events"),
           List.of("codec"),
-          List.of("model", "runtime"));
+          List.of("model", "runtime"),
+          List.of("cron"));
 
   /** The packages of Kafka's Javadoc that the service uses, without their subpackages. */
   private static final String[] KAFKA_PUBLIC_API =
@@ -121,10 +122,10 @@ class ArchitectureTest {
   @Test
   void modelDependsOnlyOnTheJdk() {
     classes()
-        .that(inPackages("model"))
+        .that(inPackages("model", "cron"))
         .should()
         .onlyDependOnClassesThat(
-            inPackages("model").or(resideInAnyPackage("java..", "org.jspecify..", "")))
+            inPackages("model", "cron").or(resideInAnyPackage("java..", "org.jspecify..", "")))
         .check(SERVICE);
   }
 

@@ -1,5 +1,6 @@
 package io.delayline.client;
 
+import io.delayline.cron.CronParser;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -63,17 +64,28 @@ public final class Schedule {
 
   /** Short for {@link #cron(String, ZoneId)} in UTC. */
   public static Schedule cron(String expression) {
-    return new Schedule(Map.of(ControlHeader.CRON, CronSyntax.checked(expression)));
+    String text = expression.strip();
+    try {
+      CronParser.parse(text);
+    } catch (IllegalArgumentException mistake) {
+      throw new IllegalArgumentException(
+          "The cron expression '%s' %s.".formatted(text, mistake.getMessage()), mistake);
+    }
+    return new Schedule(Map.of(ControlHeader.CRON, text));
   }
 
   /**
    * Makes a series that follows a cron expression. It needs an {@linkplain #withId id}, and the
    * relay needs cancellation and the id index enabled. Sending it again replaces the series.
    *
-   * <p>A time that a clock change skips is due at the end of the gap. A repeated time is due once.
+   * <p>A time that a clock change skips is due at the end of the gap. A time that it repeats is due
+   * twice if the minute or the hour starts with {@code *} or with an open step such as {@code
+   * 0/15}, and otherwise once.
    *
    * @param expression five fields, such as {@code 0 9 * * MON-FRI}, or a name such as
-   *     {@code @daily}
+   *     {@code @daily}. The day of the month can be {@code L} for the last day. The day of the week
+   *     can be {@code MON#1} for the first Monday, or {@code FRIL} for the last Friday. These three
+   *     forms need a relay of version 0.4.0 or later.
    * @throws IllegalArgumentException if the expression is invalid or ambiguous, or if the zone is
    *     neither a region nor UTC
    */

@@ -24,10 +24,10 @@ class ScheduleTest {
     Schedule hourly = Schedule.every(HOUR);
 
     assertRefused(() -> Schedule.every(Duration.ofMillis(9_999)), "at least 10 seconds");
-    assertRefused(() -> Schedule.cron("0 0 9 * * MON"), "Leave out the seconds");
+    assertRefused(() -> Schedule.cron("0 0 9 * * MON"), "Leave out seconds");
     assertRefused(() -> Schedule.cron("0 9 ? * MON"), "Quartz");
     assertRefused(() -> Schedule.cron("0 9 1 * MON"), "Set one of them to *");
-    assertRefused(() -> Schedule.cron("0 9 29 2 *"), "no date that every year has");
+    assertRefused(() -> Schedule.cron("0 9 29 2 *"), "a date that every year has");
     assertRefused(() -> Schedule.cron("0 22-2 * * *"), "runs backwards");
     assertRefused(() -> Schedule.cron("@daily", ZoneId.of("+01:00")), "not a region");
     assertRefused(() -> hourly.withStart(DUE).withEnd(DUE), "after its start");

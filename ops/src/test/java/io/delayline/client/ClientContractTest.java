@@ -215,35 +215,18 @@ class ClientContractTest {
         .isTrue();
   }
 
-  @Test
-  void acceptsExactlyTheCronExpressionsThatTheRelayAccepts() {
+  @ParameterizedTest
+  @ValueSource(strings = {"0 0 9 * * MON", "0 9 * * 5L", "*/90 * * * *", "0 9 30 2 *"})
+  void givesTheSameCronAdviceAsTheRelay(String text) {
     decoder = decoder.withIdIndex(TopicPatterns.ALL);
-    List<String> values =
-        List.of(
-            "*", "0", "1", "2", "6", "7", "8", "12", "13", "23", "24", "29", "30", "31", "32", "59",
-            "60", "sun", "MON", "FEB", "DEC", "?", "L", "");
-    Random random = new Random(1);
-    int accepted = 0;
-    for (int i = 0; i < 2_000; i++) {
-      String[] fields = {"*", "*", "*", "*", "*"};
-      for (int changes = random.nextInt(2); changes >= 0; changes--) {
-        String shape =
-            List.of("%s", "%s", "%s-%s", "%s/%s", "%s-%s/%s", "%s,%s", "%s %s")
-                .get(random.nextInt(7));
-        fields[random.nextInt(5)] =
-            shape.formatted(random.ints(3, 0, values.size()).mapToObj(values::get).toArray());
-      }
-      String text = String.join(" ", fields);
-      var raw = records.delay(order, Schedule.cron("@daily").withId("7"));
-      ControlHeader.CRON.set(raw, text);
+    var raw = records.delay(order, Schedule.cron("0 9 * * MON#1,FRIL").withId("7"));
+    assertThat(message(raw).due()).isEqualTo("2027-03-26T09:00:00Z");
+    ControlHeader.CRON.set(raw, text);
+    String detail = ((DecodedRecord.Rejected) decode(raw)).rejection().detail();
 
-      Throwable refusal = catchThrowable(() -> Schedule.cron(text));
-      assertThat(refusal == null)
-          .as("%s: %s", text, refusal)
-          .isEqualTo(decode(raw).messageToDeliver().isPresent());
-      accepted += refusal == null ? 1 : 0;
-    }
-    assertThat(accepted).isBetween(200, 1_800);
+    assertThat(catchThrowable(() -> Schedule.cron(text)))
+        .hasMessage(
+            detail.replace("delay-cron is", "The cron expression").replaceFirst(", which", ""));
   }
 
   private List<Instant> times(Schedule series) {

@@ -1,5 +1,7 @@
 package io.delayline.headers;
 
+import io.delayline.cron.CronParser;
+import io.delayline.model.CronSchedule;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DurationFormat;
 import io.delayline.model.Header;
@@ -89,8 +91,7 @@ public final class SeriesHeaderParser {
     Optional<String> cron = headers.get(HeaderNames.CRON);
     if (cron.isPresent()) {
       return zone(headers.get(HeaderNames.ZONE).orElse("UTC"))
-          .flatMap(zone -> CronExpressionParser.parse(cron.get(), zone))
-          .map(schedule -> schedule);
+          .flatMap(zone -> cron(cron.get(), zone));
     }
     String text = headers.get(HeaderNames.EVERY).orElseThrow();
     return DueTimeParser.duration(HeaderNames.EVERY, text)
@@ -101,6 +102,16 @@ public final class SeriesHeaderParser {
                         .formatted(PrintableText.quoted(text), DurationFormat.of(MIN_INTERVAL)))
                 : new ParseResult.Valid<>(
                     new Recurrence.Interval(start.orElse(timestamp.plus(period)), period)));
+  }
+
+  private static ParseResult<Recurrence.Rule> cron(String text, ZoneId zone) {
+    try {
+      return new ParseResult.Valid<>(new CronSchedule(CronParser.parse(text), zone));
+    } catch (IllegalArgumentException e) {
+      String mistake = PrintableText.sanitize(String.valueOf(e.getMessage()), Integer.MAX_VALUE);
+      return DueTimeParser.badTime(
+          "delay-cron is %s, which %s.".formatted(PrintableText.quoted(text), mistake));
+    }
   }
 
   /** Java also knows abbreviations and offsets, which are ambiguous or miss daylight saving. */

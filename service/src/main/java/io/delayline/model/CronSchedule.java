@@ -1,68 +1,68 @@
 package io.delayline.model;
 
+import io.delayline.cron.CronExpression;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.time.zone.ZoneOffsetTransition;
+import java.time.zone.ZoneRules;
 
 /**
  * The times at which a cron expression matches the clocks of a time zone. A time that a clock
- * change skips is due at the end of the gap. A time that it repeats is due once, the first time.
- *
- * <p>Each field is a set in which bit N stands for the value N. The weekdays are 0 (Sunday) to 6.
- * The fields must match some date, or {@link #after} does not return.
+ * change skips is due at the end of the gap. A time that it repeats is due twice, unless the
+ * expression has a fixed time. As in Debian's cron, that is due only the first time.
  */
-public record CronSchedule(
-    long minutes, long hours, long days, long months, long weekdays, ZoneId zone)
-    implements Recurrence.Rule {
+public record CronSchedule(CronExpression expression, ZoneId zone) implements Recurrence.Rule {
   @Override
   public Instant after(Instant time) {
-    LocalDateTime local = LocalDateTime.ofInstant(time, zone).truncatedTo(ChronoUnit.MINUTES);
-    while (true) {
-      if (!matches(local.toLocalDate())) {
-        local = local.toLocalDate().plusDays(1).atStartOfDay();
-      } else if (!has(hours, local.getHour())) {
-        local = local.withMinute(0).plusHours(1);
-      } else if (has(minutes, local.getMinute()) && toInstant(local).isAfter(time)) {
-        return toInstant(local);
-      } else {
-        local = local.plusMinutes(1);
+    ZoneRules rules = zone.getRules();
+    ZoneOffset offset = rules.getOffset(time);
+    LocalDateTime match = expression.firstMatch(nextMinute(time, offset));
+    ZoneOffsetTransition change = rules.nextTransition(time);
+    while (change != null && !match.isBefore(change.getDateTimeBefore())) {
+      if (match.isBefore(change.getDateTimeAfter())) {
+        return change.getInstant(); // The match is in the gap.
       }
+      if (change.isOverlap() && !expression.fixedTime()) {
+        match = expression.firstMatch(change.getDateTimeAfter());
+      }
+      offset = change.getOffsetAfter();
+      change = rules.nextTransition(change.getInstant());
     }
+    return match.toInstant(offset);
   }
 
-  /** Counts only whole days without a match, in six years that include a leap year. */
+  /** Returns the first local minute after this time that can be due. */
+  private LocalDateTime nextMinute(Instant time, ZoneOffset offset) {
+    LocalDateTime local = LocalDateTime.ofInstant(time, offset);
+    ZoneOffsetTransition overlap = zone.getRules().getTransition(local);
+    boolean isRepeated = overlap != null && offset.equals(overlap.getOffsetAfter());
+    return isRepeated && expression.fixedTime()
+        ? overlap.getDateTimeBefore()
+        : local.truncatedTo(ChronoUnit.MINUTES).plusMinutes(1);
+  }
+
+  /** Counts only whole days without a match, in every combination of dates and weekdays. */
   @Override
   public boolean hasPauseLongerThan(Duration limit) {
-    int idleDays = 0;
-    for (LocalDate date = LocalDate.of(2027, 1, 1);
-        date.getYear() < 2033;
-        date = date.plusDays(1)) {
-      idleDays = matches(date) ? 0 : idleDays + 1;
-      if (Duration.ofDays(idleDays).compareTo(limit) >= 0) {
+    long idleDays = limit.minusNanos(1).toDays() + 1;
+    LocalDate reached = CronExpression.CALENDAR_CYCLE.getFirst().atDay(1);
+    LocalDate end = reached.plusYears(CronExpression.CALENDAR_CYCLE.size());
+    while (reached.isBefore(end)) {
+      // Searching backwards from the limit skips the matches in between.
+      LocalDate date = reached.plusDays(idleDays);
+      while (!expression.matches(date)) {
+        date = date.minusDays(1);
+      }
+      if (!date.isAfter(reached)) {
         return true;
       }
+      reached = date;
     }
     return false;
-  }
-
-  /** Returns whether the expression matches some time of that date. */
-  public boolean matches(LocalDate date) {
-    return has(months, date.getMonthValue())
-        && has(days, date.getDayOfMonth())
-        && has(weekdays, date.getDayOfWeek().getValue() % 7);
-  }
-
-  private Instant toInstant(LocalDateTime local) {
-    ZoneOffsetTransition change = zone.getRules().getTransition(local);
-    // In an overlap, atZone chooses the earlier of the two instants.
-    return change != null && change.isGap() ? change.getInstant() : local.atZone(zone).toInstant();
-  }
-
-  private static boolean has(long values, int value) {
-    return (values >> value & 1) != 0;
   }
 }

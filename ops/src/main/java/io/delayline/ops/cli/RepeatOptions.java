@@ -28,7 +28,9 @@ final class RepeatOptions {
   @Option(
       names = "--cron",
       paramLabel = "EXPRESSION",
-      description = "Like --every, but at the times of five cron fields: '0 9 * * MON-FRI'.")
+      description =
+          "Like --every, but at the times of five cron fields: '0 9 * * MON-FRI'. L is the last day"
+              + " of the month, MON#1 its first Monday, and FRIL its last Friday.")
   private @Nullable String cron;
 
   @Option(

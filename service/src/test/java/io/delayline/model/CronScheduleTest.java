@@ -1,9 +1,10 @@
-package io.delayline.headers;
+package io.delayline.model;
 
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.delayline.model.CronSchedule;
+import io.delayline.cron.CronParser;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.scheduling.support.CronExpression;
 
 /** Compares with Spring's implementation, which is given local times only. */
-class CronExpressionParserTest {
+class CronScheduleTest {
   private static final int FACTOR = Integer.getInteger("fuzz.factor", 1);
   private static final List<String> MONTHS =
       List.of(
@@ -42,16 +44,15 @@ class CronExpressionParserTest {
               " ",
               field(0, 59, List.of()),
               field(0, 23, List.of()),
-              byWeekday ? "*" : field(1, 31, List.of()),
+              byWeekday ? "*" : random.nextInt(4) == 0 ? "L" : field(1, 31, List.of()),
               field(1, 12, MONTHS),
-              byWeekday ? field(0, 7, WEEKDAYS) : "*");
+              byWeekday ? weekdays() : "*");
       CronExpression spring = CronExpression.parse("0 " + text);
-      if (!(CronExpressionParser.parse(text, ZoneOffset.UTC)
-          instanceof ParseResult.Valid<CronSchedule>(var schedule))) {
-        LocalDateTime next = spring.next(LocalDateTime.of(2028, 3, 1, 0, 0));
-        assertThat(next == null || next.getYear() == 2032).as("%s is rejected", text).isTrue();
+      if (catchThrowable(() -> CronParser.parse(text)) != null) {
+        assertThat(skipsAYear(spring)).as("%s is rejected", text).isTrue();
         continue;
       }
+      CronSchedule schedule = parse(text, ZoneOffset.UTC);
       Instant time = Instant.ofEpochMilli(random.nextLong(1_700_000_000_000L, 2_500_000_000_000L));
       for (int step = 0; step < 10; step++, compared++) {
         LocalDateTime expected = spring.next(LocalDateTime.ofInstant(time, ZoneOffset.UTC));
@@ -65,7 +66,10 @@ class CronExpressionParserTest {
     assertThat(compared).isGreaterThan(9_000);
   }
 
-  /** The model watches a wall clock, and fires when it first reaches or passes a matching time. */
+  /**
+   * The model watches a wall clock, and fires when it first reaches or passes a matching time. With
+   * a wildcard, it also fires whenever the clock shows one.
+   */
   @Test
   void agreesWithAWallClockAroundClockChanges() {
     List<String> zones =
@@ -92,7 +96,7 @@ class CronExpressionParserTest {
       String text = field(0, 59, List.of()) + " " + hours + " * * *";
       Instant start = change.getInstant().minus(Duration.ofHours(5));
       Instant end = start.plus(Duration.ofHours(30));
-      List<Instant> expected = watchClock(CronExpression.parse("0 " + text), zone, start, end);
+      List<Instant> expected = watchClock(text, zone, start, end);
 
       CronSchedule schedule = parse(text, zone);
       assertThat(Stream.iterate(schedule.after(start), end::isAfter, schedule::after).toList())
@@ -117,22 +121,58 @@ class CronExpressionParserTest {
           30 2 * * * | Europe/Berlin | 2026-03-28T02:30+01:00 2026-03-29T03:00+02:00 2026-03-30T02:30+02:00
           30 2 * * * | Europe/Berlin | 2026-10-24T02:30+02:00 2026-10-25T02:30+02:00 2026-10-26T02:30+01:00
           */30 * * * * | Europe/Berlin | 2026-03-29T01:30+01:00 2026-03-29T03:00+02:00 2026-03-29T03:30+02:00
-          */30 * * * * | Europe/Berlin | 2026-10-25T02:00+02:00 2026-10-25T02:30+02:00 2026-10-25T03:00+01:00
+          */30 * * * * | Europe/Berlin | 2026-10-25T02:00+02:00 2026-10-25T02:30+02:00 2026-10-25T02:00+01:00
+          * * * * * | Europe/Berlin | 2026-10-25T02:59+02:00 2026-10-25T02:00+01:00 2026-10-25T02:01+01:00
+          @hourly | Europe/Berlin | 2026-10-25T02:00+02:00 2026-10-25T02:00+01:00 2026-10-25T03:00+01:00
+          0 0/1 * * * | Europe/Berlin | 2026-10-25T02:00+02:00 2026-10-25T02:00+01:00 2026-10-25T03:00+01:00
+          */45 2 * * * | Europe/Berlin | 2026-10-25T02:45+02:00 2026-10-25T02:00+01:00 2026-10-25T02:45+01:00
+          0 1-5 * * * | Europe/Berlin | 2026-10-25T02:00+02:00 2026-10-25T03:00+01:00 2026-10-25T04:00+01:00
+          0,30 2 * * * | Europe/Berlin | 2026-10-25T02:00+02:00 2026-10-25T02:30+02:00 2026-10-26T02:00+01:00
+          45 * * * * | Australia/Lord_Howe | 2025-04-06T01:45+11:00 2025-04-06T01:45+10:30 2025-04-06T02:45+10:30
+          15 * * * * | Australia/Lord_Howe | 2025-04-06T01:15+11:00 2025-04-06T02:15+10:30 2025-04-06T03:15+10:30
+          30 * * * SAT | America/Santiago | 2025-04-05T23:30-03:00 2025-04-05T23:30-04:00 2025-04-12T00:30-04:00
+          30 2 * 3,10 SUNL | Europe/Berlin | 2026-03-29T03:00+02:00 2026-10-25T02:30+02:00 2027-03-28T03:00+02:00
           15 2 * * * | Australia/Lord_Howe | 2025-10-04T02:15+10:30 2025-10-05T02:30+11:00 2025-10-06T02:15+11:00
           45 1 * * * | Australia/Lord_Howe | 2025-04-05T01:45+11:00 2025-04-06T01:45+11:00 2025-04-07T01:45+10:30
           0 0 * * SUN | America/Santiago | 2024-09-01T00:00-04:00 2024-09-08T01:00-03:00 2024-09-15T00:00-03:00
           0 9 * * * | Pacific/Apia | 2011-12-29T09:00-10:00 2011-12-31T00:00+14:00 2011-12-31T09:00+14:00
           """)
-  void isDueAtTheEndOfAGapAndOnceInARepeatedHour(String text, ZoneId zone, String times) {
+  void isDueAtTheEndOfAGapAndRepeatsOnlyWildcardsInARepeatedHour(
+      String text, ZoneId zone, String times) {
     List<Instant> expected =
         Stream.of(times.split(" ")).map(time -> OffsetDateTime.parse(time).toInstant()).toList();
 
     assertThat(Stream.iterate(expected.getFirst(), parse(text, zone)::after).limit(3))
         .isEqualTo(expected);
+    assertThat(expected)
+        .as("a definition that is written at a due time has that occurrence")
+        .allMatch(due -> parse(text, zone).after(due.minusNanos(1)).equals(due));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0 9 L * *, 31",
+    "0 9 L 2 *, 366",
+    "0 9 * * MON#1, 35",
+    "0 9 * * FRIL, 35",
+    "0 9 * * MON#5, 119",
+    "0 9 * 2 SUN#1, 371"
+  })
+  void needsAHorizonAsLongAsItsLongestPause(String text, int days) {
+    CronSchedule schedule = parse(text, ZoneOffset.UTC);
+    Instant end = Instant.parse("2099-01-01T00:00:00Z");
+
+    assertThat(
+            Stream.iterate(schedule.after(Instant.EPOCH), end::isAfter, schedule::after)
+                .map(due -> due.until(schedule.after(due)))
+                .max(Duration::compareTo))
+        .contains(Duration.ofDays(days));
+    assertThat(schedule.hasPauseLongerThan(Duration.ofDays(days))).isFalse();
+    assertThat(schedule.hasPauseLongerThan(Duration.ofDays(days - 1))).isTrue();
   }
 
   @Test
-  void acceptsOrRejectsAnyTextWithoutThrowing() {
+  void acceptsAnyTextOrExplainsWhyNot() {
     List<String> pieces =
         List.of(
             "*", "*", "/", "-", ",", "0", "1", "7", "31", "99", "SUN", "JUL", "WED", "L", "W", "#",
@@ -146,17 +186,20 @@ class CronExpressionParserTest {
               .collect(joining());
       String text = String.join(" ", fields);
 
-      switch (CronExpressionParser.parse(text, ZoneOffset.UTC)) {
-        case ParseResult.Valid<CronSchedule>(var schedule) ->
-            assertThat(schedule.after(Instant.EPOCH)).as(text).isBefore("1971-01-10T00:00:00Z");
-        case ParseResult.Invalid<CronSchedule>(var rejection) ->
-            assertThat(rejection.detail()).startsWith("delay-cron is '" + text + "', which ");
+      try {
+        assertThat(parse(text, ZoneOffset.UTC).after(Instant.EPOCH))
+            .as(text)
+            .isBefore("1971-01-10T00:00:00Z");
+      } catch (IllegalArgumentException mistake) {
+        assertThat(mistake).as(text).hasMessageMatching("(has|uses) .*\\. [A-Z].*");
       }
     }
   }
 
-  private static List<Instant> watchClock(
-      CronExpression cron, ZoneId zone, Instant start, Instant end) {
+  private static List<Instant> watchClock(String text, ZoneId zone, Instant start, Instant end) {
+    CronExpression cron = CronExpression.parse("0 " + text);
+    boolean wildcard =
+        Stream.of(text.split(" ")).limit(2).anyMatch(field -> field.matches("(\\*|\\d+/).*"));
     List<Instant> fired = new ArrayList<>();
     LocalDateTime next = cron.next(LocalDateTime.ofInstant(start, zone));
     for (Instant time = start; time.isBefore(end); time = time.plusSeconds(60)) {
@@ -164,13 +207,34 @@ class CronExpressionParserTest {
       if (!clock.isBefore(Objects.requireNonNull(next))) {
         fired.add(time);
         next = cron.next(clock);
+      } else if (wildcard
+          && time.isAfter(start)
+          && clock.equals(cron.next(clock.minusSeconds(1)))) {
+        fired.add(time);
       }
     }
     return fired;
   }
 
   private static CronSchedule parse(String text, ZoneId zone) {
-    return ((ParseResult.Valid<CronSchedule>) CronExpressionParser.parse(text, zone)).value();
+    return new CronSchedule(CronParser.parse(text), zone);
+  }
+
+  private static boolean skipsAYear(CronExpression cron) {
+    return IntStream.range(2000, 2028)
+        .anyMatch(year -> {
+          LocalDateTime next = cron.next(LocalDateTime.of(year, 12, 31, 23, 59));
+          return next == null || next.getYear() > year + 1;
+        });
+  }
+
+  private String weekdays() {
+    String name = WEEKDAYS.get(random.nextInt(7));
+    return switch (random.nextInt(4)) {
+      case 0 -> name + "L";
+      case 1 -> name + "#" + random.nextInt(1, 6);
+      default -> field(0, 7, WEEKDAYS);
+    };
   }
 
   private String field(int min, int max, List<String> names) {
