@@ -602,7 +602,7 @@ components:
     Series:
       type: object
       description: Has either `every` or `cron`. The detail explains the state.
-      required: [topic, id, state, detail, every, cron, zone, spread, origin, written, claimed, endsAt, next, notes]
+      required: [topic, id, state, detail, every, cron, zone, zoneRules, spread, origin, written, claimed, endsAt, next, notes]
       properties:
         topic: { type: string }
         id: { type: string }
@@ -611,6 +611,9 @@ components:
         every: { type: [string, 'null'] }
         cron: { type: [string, 'null'] }
         zone: { type: string }
+        zoneRules:
+          description: The version of the time zone rules that gave `next`. Null for an interval.
+          type: [string, 'null']
         spread: { type: [string, 'null'] }
         origin: { type: string }
         written: { type: string, format: date-time }

@@ -32,7 +32,7 @@ export const seriesNotes = (series) => [...new Set(series.flatMap(({ notes }) =>
 
 /** @type {(series: Api['Series'], session: Api['Session'], stop: () => void) => Content} */
 export function seriesPanel(series, session, stop) {
-  const { topic, id, state, detail, claimed, endsAt, written, origin } = series;
+  const { topic, id, state, detail, zoneRules, claimed, endsAt, written, origin } = series;
   return html`
     <article class="panel">
       <div class="row spread">
@@ -48,6 +48,7 @@ export function seriesPanel(series, session, stop) {
           ${facts([
             ['Target', userText(topic)],
             ['Schedule', seriesSchedule(series)],
+            ['Zone rules', zoneRules],
             ['Last claimed', claimed ? time(claimed) : 'No occurrence yet'],
             ['Ends', endsAt && time(endsAt)],
             ['Defined', time(written)],

@@ -16,6 +16,7 @@ import io.delayline.checkpoint.Frontier;
 import io.delayline.checkpoint.InvalidCheckpointException;
 import io.delayline.config.Config;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.model.TimeZoneRules;
 import io.delayline.resilience.CallRetrier;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.ConfigurationException;
@@ -56,6 +57,7 @@ final class InstallationCheck {
     runCheck(this::checkKafkaPermissions);
     runCheck(this::checkAws);
     runCheck(this::checkCloudWatch);
+    found("time zone rules " + TimeZoneRules.VERSION + " in this Java runtime");
     clock.unreadyReason().ifPresent(problems::add);
     problems.forEach(problem -> findings.accept(new CheckFinding(Kind.PROBLEM, problem)));
     return problems.size();

@@ -56,7 +56,8 @@ class CheckCommandIT {
             site.deadLetterTopic(),
             "check-queue",
             site.tickQueue(),
-            site.table());
+            site.table())
+        .containsPattern("time zone rules 20\\d\\d[a-z]");
   }
 
   @Test

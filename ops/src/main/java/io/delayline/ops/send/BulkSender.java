@@ -6,15 +6,18 @@ import io.delayline.model.DelayedMessage;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.RejectReason;
 import io.delayline.model.SourceRecord;
+import io.delayline.model.TimeZoneRules;
 import io.delayline.ops.send.SendResult.SendFailure;
 import io.delayline.ops.send.SendResult.SentRecord;
 import io.delayline.ops.terminal.ProgressReporter;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -42,11 +45,12 @@ public final class BulkSender {
   private final RejectionForecast forecast;
   private final Consumer<String> warnings;
   private final Map<RejectReason, Long> rejections = new EnumMap<>(RejectReason.class);
+  private final Set<String> zoneWarnings = new HashSet<>();
   private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
   private final Acknowledgements acks = new Acknowledgements();
 
   /**
-   * @param warnings receives the first expected rejection of each kind
+   * @param warnings receives the first expected rejection of each kind, and each misleading zone
    */
   public BulkSender(
       Producer<byte[], byte[]> producer,
@@ -109,6 +113,10 @@ public final class BulkSender {
                         line == 0 ? "" : " on line " + line,
                         rejection.reason(),
                         rejection.detail())));
+    SeriesHeaderParser.recurrenceOf(draft.headers(), now, record.target(), "")
+        .flatMap(TimeZoneRules::signWarning)
+        .filter(zoneWarnings::add)
+        .ifPresent(warnings);
     var produced = new ProducerRecord<byte[], byte[]>(delayTopic, record.key(), record.value());
     draft.headers().forEach(header -> produced.headers().add(header.name(), header.value()));
     inFlight.acquireUninterruptibly();

@@ -9,10 +9,11 @@ import org.jspecify.annotations.Nullable;
  * A series as queries report it. It has either {@code every} or {@code cron}.
  *
  * @param detail explains the state in sentences
+ * @param zoneRules the version of the time zone rules that gave {@code next}; null for an interval
  * @param origin the position of the definition in its delay topic
  * @param claimed the due time of the latest occurrence that a replica has taken for delivery
  * @param endsAt no occurrence is due at or after this time
- * @param notes the reasons why the state may be wrong or unknown
+ * @param notes the reasons why the state may be wrong or unknown, and warnings about the schedule
  */
 public record SeriesView(
     String topic,
@@ -22,6 +23,7 @@ public record SeriesView(
     @Nullable String every,
     @Nullable String cron,
     String zone,
+    @Nullable String zoneRules,
     @Nullable String spread,
     RecordOrigin origin,
     Instant written,

@@ -10,6 +10,7 @@ import io.delayline.index.SeriesState;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.MessageId;
 import io.delayline.model.Recurrence;
+import io.delayline.model.TimeZoneRules;
 import io.delayline.ops.client.ConcurrentReads;
 import java.time.Duration;
 import java.time.Instant;
@@ -145,6 +146,7 @@ public record StoredSeries(SeriesState state, Optional<Recurrence> recurrence) {
         schedule.get(HeaderNames.EVERY),
         schedule.get(HeaderNames.CRON),
         zone,
+        schedule.containsKey(HeaderNames.CRON) ? TimeZoneRules.VERSION : null,
         schedule.get(HeaderNames.SPREAD),
         position().origin(),
         position().timestamp(),
@@ -157,8 +159,11 @@ public record StoredSeries(SeriesState state, Optional<Recurrence> recurrence) {
                     due,
                     LOCAL_TIME.format(due.atZone(zoneId(zone))),
                     isCancelled.test(occurrence(due)))),
-        Stream.concat(Stream.of(UNREADABLE).filter(_ -> recurrence.isEmpty()), purgeNote.stream())
-            .toList());
+        Stream.concat(scheduleNote().stream(), purgeNote.stream()).toList());
+  }
+
+  private Optional<String> scheduleNote() {
+    return recurrence.map(TimeZoneRules::signWarning).orElse(Optional.of(UNREADABLE));
   }
 
   private static ZoneId zoneId(String zone) {

@@ -49,6 +49,9 @@ public final class SeriesText {
     lines.add("SERIES " + series.state() + ": " + series.detail());
     lines.add("  id        " + series.id() + ", to " + series.topic());
     lines.add("  schedule  " + schedule(series));
+    if (series.zoneRules() != null) {
+      lines.add("  zone      rules " + series.zoneRules() + ", from this command's Java runtime");
+    }
     lines.add("  defined   " + series.written() + ", by " + series.origin());
     lines.add("  claimed   " + Objects.toString(series.claimed(), "no occurrence yet"));
     lines.add("  ends      " + Objects.toString(series.endsAt(), "never"));

@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.MockProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -89,6 +91,23 @@ class BulkSenderTest {
             "The first occurrences of 'daily' are due 2026-03-27T08:00:00Z, 2026-03-30T07:00:00Z,"
                 + " 2026-03-31T07:00:00Z.");
     assertThat(send(VALID).firstOccurrences()).isEmpty();
+  }
+
+  @Test
+  void warnsOnceOfEachZoneWhoseSignIsInverted() {
+    settings = Map.of("DELAYLINE_CANCEL", "on", "DELAYLINE_ID_INDEX", "on");
+    String line = "{\"value\":1,\"id\":\"a\",\"cron\":\"@daily\",\"zone\":\"Etc/GMT@\"}\n";
+
+    SendText text =
+        send(
+            Stream.of("+3", "+3", "+0", "-14")
+                .map(hours -> line.replace("GMT@", "GMT" + hours))
+                .collect(Collectors.joining()));
+
+    assertThat(text.result().sent()).isEqualTo(4);
+    assertThat(warnings)
+        .map(warning -> warning.substring(0, warning.indexOf(',')))
+        .containsExactly("Etc/GMT+3 means UTC-03:00", "Etc/GMT-14 means UTC+14:00");
   }
 
   @Test

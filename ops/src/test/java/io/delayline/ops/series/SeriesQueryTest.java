@@ -33,6 +33,18 @@ class SeriesQueryTest {
   }
 
   @Test
+  void showsTheZoneRulesAndWarnsOfAnInvertedSign() {
+    fixture.define("a", 0, Map.of("delay-cron", "0 9 L * *", "delay-zone", "Etc/GMT+3"));
+    fixture.everyMinute("interval", 0);
+
+    assertThat(String.join("\n", SeriesText.details(show("a"))))
+        .containsPattern("zone +rules 20\\d\\d[a-z]")
+        .contains("Wed 2027-03-31 09:00:00 -03:00", "Etc/GMT+3 means UTC-03:00");
+    assertThat(show("interval").zoneRules()).isNull();
+    assertThat(show("interval").notes()).isEmpty();
+  }
+
+  @Test
   void isOverdueAMinuteAfterAnUnclaimedOccurrence() {
     IndexEntry broken = fixture.everyMinute("broken", 0);
     IndexEntry healthy = fixture.everyMinute("healthy", 0);

@@ -1,7 +1,7 @@
 package io.delayline.adapter.kafka.consumer;
 
 import io.delayline.intake.SettledRanges;
-import java.time.zone.ZoneRulesProvider;
+import io.delayline.model.TimeZoneRules;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -27,7 +27,7 @@ public record ReadAheadMetadata(
     String zoneRules,
     SettledRanges settled,
     String logId) {
-  static final String ZONE_RULES = ZoneRulesProvider.getVersions("Europe/London").lastKey();
+  static final String ZONE_RULES = TimeZoneRules.VERSION;
 
   private static final Pattern VERSION_1 =
       Pattern.compile("ahead-v1:(\\d{1,18}):(\\d{1,9}) (\\S+)");
