@@ -1,10 +1,8 @@
 package io.delayline.cancel;
 
-import io.delayline.cancel.CancelMarker.MarkerState;
 import io.delayline.model.ServiceUnavailableException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,19 +16,23 @@ public final class CancelDecider {
    */
   public static final Duration MIN_WINDOW = Duration.ofSeconds(5);
 
-  private final MarkerStore store;
-  private final CancelMarkerResolver resolver;
-  private final CancelWatermark watermark;
-  private final InstantSource wall;
-  private final CancelPolicy policy;
+  /** Stores the markers of the requests that are in time. */
+  interface MarkerWriter {
+    /**
+     * Returns whether the marker takes effect. If it does not, no other marker can be added for the
+     * subject.
+     *
+     * @param requested the timestamp of the cancelling record
+     */
+    boolean tryWrite(CancelKey subject, CancelMarker marker, Instant requested);
+  }
 
-  CancelDecider(
-      MarkerStore store, CancelWatermark watermark, InstantSource wall, CancelPolicy policy) {
-    this.store = store;
+  private final CancelMarkerResolver resolver;
+  private final MarkerWriter writer;
+
+  CancelDecider(MarkerStore store, MarkerWriter writer) {
     this.resolver = new CancelMarkerResolver(store);
-    this.watermark = watermark;
-    this.wall = wall;
-    this.policy = policy;
+    this.writer = writer;
   }
 
   /**
@@ -41,8 +43,9 @@ public final class CancelDecider {
    *     late to cancel any of them
    * @throws ServiceUnavailableException if the cancel cannot be decided yet
    */
-  @Nullable RecordWriteOrder cancel(CancelKey subject, RecordWriteOrder position) {
-    boolean effective = tryMarker(subject, CancelMarker.of(subject, position));
+  public @Nullable RecordWriteOrder cancel(CancelKey subject, RecordWriteOrder position) {
+    boolean effective =
+        writer.tryWrite(subject, CancelMarker.of(subject, position), position.timestamp());
     // An earlier cancel may have been in time.
     return effective ? position : resolver.resolve(subject).upTo(subject);
   }
@@ -66,48 +69,11 @@ public final class CancelDecider {
         message.timestamp().isBefore(request.timestamp())
             ? CancelMarker.of(subject, message)
             : CancelMarker.forSingleMessage(subject, message);
-    return tryMarker(subject, marker) || resolver.resolve(subject).contains(subject, message);
+    return writer.tryWrite(subject, marker, request.timestamp())
+        || resolver.resolve(subject).contains(subject, message);
   }
 
-  /** Returns whether the marker takes effect. If it does not, the due second is closed. */
-  private boolean tryMarker(CancelKey subject, CancelMarker marker) {
-    Instant now = wall.instant();
-    if (isPastDeadline(subject, marker.upTo())
-        || !now.isBefore(subject.due().minus(policy.window()))) {
-      closeDueSecond(subject, now);
-      return false;
-    }
-    return writeAndDecide(marker, subject.due().plus(policy.markerRetention()));
-  }
-
-  private static boolean isPastDeadline(CancelKey subject, RecordWriteOrder position) {
+  static boolean isPastDeadline(CancelKey subject, RecordWriteOrder position) {
     return position.timestamp().isAfter(subject.due().minus(MIN_WINDOW));
-  }
-
-  /**
-   * Writes the marker and returns whether it takes effect. That requires its second to be open
-   * after the write: readers close the second first, so all of them will see the marker.
-   */
-  private boolean writeAndDecide(CancelMarker marker, Instant expiresAt) {
-    MarkerState state = store.createIfAbsent(marker, expiresAt);
-    if (state == MarkerState.ASKED) {
-      boolean open = store.readWatermark() <= marker.key().second();
-      state = store.decide(marker, open ? MarkerState.CANCELLED : MarkerState.TOO_LATE);
-    }
-    return state == MarkerState.CANCELLED;
-  }
-
-  /**
-   * Closes the message's second, because "too late" is final only when no other replica can cancel
-   * the message. Fails until the cancel window has begun for the whole second.
-   */
-  private void closeDueSecond(CancelKey subject, Instant now) {
-    long second = subject.due().getEpochSecond();
-    if (now.isBefore(Instant.ofEpochSecond(second + 1).minus(policy.window()))) {
-      throw new ServiceUnavailableException(
-          "other messages due in the same second can still be cancelled; this normal wait ends"
-              + " within a second");
-    }
-    watermark.close(second);
   }
 }

@@ -32,7 +32,11 @@ public final class CancellationService {
         new CancelMarkerReader(store, watermark, reads, registry.counter(MeterNames.CANCELLED));
     this.handler =
         new CancelHandler(
-            new CancelDecider(store, watermark, wall, policy), events, writes, wall, registry);
+            new CancelDecider(store, new ReplicaMarkerWriter(store, watermark, wall, policy)),
+            events,
+            writes,
+            wall,
+            registry);
   }
 
   public CancellationCheck check() {

@@ -1,0 +1,50 @@
+package io.delayline.cancel;
+
+import io.delayline.cancel.CancelMarker.MarkerState;
+import io.delayline.model.ServiceUnavailableException;
+import java.time.Instant;
+import java.time.InstantSource;
+
+/** Decides by the clock and the cancel watermark whether a cancel is in time. Thread-safe. */
+record ReplicaMarkerWriter(
+    MarkerStore store, CancelWatermark watermark, InstantSource wall, CancelPolicy policy)
+    implements CancelDecider.MarkerWriter {
+
+  @Override
+  public boolean tryWrite(CancelKey subject, CancelMarker marker, Instant requested) {
+    Instant now = wall.instant();
+    if (CancelDecider.isPastDeadline(subject, marker.upTo())
+        || !now.isBefore(subject.due().minus(policy.window()))) {
+      closeDueSecond(subject, now);
+      return false;
+    }
+    return writeAndDecide(marker, subject.due().plus(policy.markerRetention()));
+  }
+
+  /**
+   * Writes the marker and returns whether it takes effect. That requires its second to be open
+   * after the write: readers close the second first, so all of them will see the marker.
+   */
+  private boolean writeAndDecide(CancelMarker marker, Instant expiresAt) {
+    MarkerState state = store.createIfAbsent(marker, expiresAt);
+    if (state == MarkerState.ASKED) {
+      boolean open = store.readWatermark() <= marker.key().second();
+      state = store.decide(marker, open ? MarkerState.CANCELLED : MarkerState.TOO_LATE);
+    }
+    return state == MarkerState.CANCELLED;
+  }
+
+  /**
+   * Closes the message's second, because "too late" is final only when no other replica can cancel
+   * the message. Fails until the cancel window has begun for the whole second.
+   */
+  private void closeDueSecond(CancelKey subject, Instant now) {
+    long second = subject.due().getEpochSecond();
+    if (now.isBefore(Instant.ofEpochSecond(second + 1).minus(policy.window()))) {
+      throw new ServiceUnavailableException(
+          "other messages due in the same second can still be cancelled; this normal wait ends"
+              + " within a second");
+    }
+    watermark.close(second);
+  }
+}
