@@ -36,7 +36,7 @@ public record BacklogMinute(long start, long records, long bytes, long secondMas
   }
 
   /** The count for a single record. */
-  static BacklogMinute of(Instant due, long bytes) {
+  public static BacklogMinute of(Instant due, long bytes) {
     long second = due.getEpochSecond();
     return new BacklogMinute(second - second % SECONDS, 1, bytes, 1L << (second % SECONDS));
   }
@@ -47,7 +47,7 @@ public record BacklogMinute(long start, long records, long bytes, long secondMas
   }
 
   /** Adds another count for the same minute. */
-  BacklogMinute plus(BacklogMinute other) {
+  public BacklogMinute plus(BacklogMinute other) {
     return new BacklogMinute(
         start, records + other.records, bytes + other.bytes, secondMask | other.secondMask);
   }

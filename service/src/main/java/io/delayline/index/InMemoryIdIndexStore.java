@@ -179,6 +179,7 @@ public class InMemoryIdIndexStore implements IdIndexStore {
         .toList();
   }
 
+  @Override
   public synchronized Optional<SeriesState> state(IndexEntry definition) {
     return item(definition).flatMap(Item::series);
   }

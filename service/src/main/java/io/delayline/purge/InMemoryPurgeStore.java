@@ -30,6 +30,11 @@ public class InMemoryPurgeStore implements PurgeStore, PurgeCheck {
     return follows;
   }
 
+  /** Writes the rules unconditionally. */
+  public synchronized void put(PurgeRules written) {
+    rules = written;
+  }
+
   @Override
   public boolean covers(DelayedMessage message) {
     return rules.find(message).isPresent();

@@ -38,6 +38,8 @@ public final class CallRetrier {
     /** For idempotent calls whose failure causes a duplicate or a stall. Outlasts two timeouts. */
     EXTENDED(12, Duration.ofSeconds(8), true),
 
+    /** For the idempotent calls of a bulk job, which DynamoDB may throttle for a long time. */
+    BULK(Integer.MAX_VALUE, Duration.ofMinutes(1), true),
     /** For idempotent calls with a fallback, which an overloaded service must not delay. */
     BRIEF(3, Duration.ofMillis(250), true),
 
@@ -79,6 +81,11 @@ public final class CallRetrier {
   /** Makes an idempotent call of a command, which has no loop that would repeat it later. */
   public static <T> T forCommand(Supplier<T> call) {
     return new CallRetrier(Host.real(), Policy.EXTENDED).get(call);
+  }
+
+  /** Like {@link #forCommand}, for a command that would have to repeat hours of work. */
+  public static <T> T forBulkCommand(Supplier<T> call) {
+    return new CallRetrier(Host.real(), Policy.BULK).get(call);
   }
 
   private boolean mayRetryAfter(Duration elapsed) {

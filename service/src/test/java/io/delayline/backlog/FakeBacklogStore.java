@@ -14,6 +14,10 @@ public final class FakeBacklogStore implements BacklogStore {
     unavailable = value;
   }
 
+  public synchronized void clear() {
+    minutes.clear();
+  }
+
   /** The number of successful writes. */
   synchronized int writes() {
     return writes;

@@ -73,6 +73,11 @@ public final class FakeDelayTopics {
     return committed.getOrDefault(partition, PartitionOffsets.at(0));
   }
 
+  /** Sets the committed offset from outside the group. */
+  public synchronized void resetOffset(SourcePartition partition, long offset) {
+    committed.put(partition, PartitionOffsets.at(offset));
+  }
+
   /** The offset that the next record gets. */
   public synchronized long end(SourcePartition partition) {
     return log(partition).size();
@@ -99,6 +104,10 @@ public final class FakeDelayTopics {
   public synchronized void expel(FakeMessageSource member) {
     members.remove(member);
     owners.values().removeIf(owner -> owner == member);
+  }
+
+  public synchronized int memberCount() {
+    return members.size();
   }
 
   synchronized boolean isMember(FakeMessageSource member) {
@@ -143,7 +152,7 @@ public final class FakeDelayTopics {
   }
 
   /** The records of a partition from an offset on. */
-  synchronized List<SourceRecord> read(SourcePartition partition, long from, int max) {
+  public synchronized List<SourceRecord> read(SourcePartition partition, long from, int max) {
     List<SourceRecord> records = new ArrayList<>();
     List<@Nullable SourceRecord> log = log(partition);
     for (int i = (int) from; i < log.size() && records.size() < max; i++) {

@@ -6,6 +6,9 @@ import io.delayline.codec.BatchSplitter;
 import io.delayline.codec.BundleBase64;
 import io.delayline.model.Bundle;
 import io.delayline.model.SendOutcome;
+import io.delayline.queue.DelayQueue.OutgoingBundle;
+import io.delayline.queue.DelayQueue.QueueLimits;
+import io.delayline.queue.DelayQueue.ReceivedMessage;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -146,6 +149,12 @@ public class FakeDelayQueue implements DelayQueue {
   /** The bodies of all messages, oldest first. */
   public synchronized List<String> bodies() {
     return messages.values().stream().map(StoredMessage::body).toList();
+  }
+
+  /** Deletes all messages, as PurgeQueue does. */
+  public synchronized void purge() {
+    messages.clear();
+    byVisibility.clear();
   }
 
   /** Enqueues an arbitrary body, bypassing validation and faults. */

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Collects the result events of cancellations and replacements, and checks them against deliveries.
@@ -30,6 +31,12 @@ final class CancelResultChecker {
   /** The results of requests by id, which {@link IdIndexOracle} checks. */
   List<LifecycleEvent> resultsById() {
     return resultsById;
+  }
+
+  /** The results of all requests. */
+  List<LifecycleEvent> allResults() {
+    return Stream.concat(resultsById.stream(), results.values().stream().flatMap(List::stream))
+        .toList();
   }
 
   void onResult(LifecycleEvent event, SimProcess by) {

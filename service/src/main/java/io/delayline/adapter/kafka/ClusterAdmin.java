@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
@@ -161,6 +162,12 @@ public final class ClusterAdmin implements AutoCloseable {
           }
         });
     return offsets;
+  }
+
+  /** Sets committed offsets. Kafka refuses that while the group has members. */
+  public void commitOffsets(String group, Map<TopicPartition, OffsetAndMetadata> offsets) {
+    var options = new AlterConsumerGroupOffsetsOptions().timeoutMs(timeoutMs);
+    await(() -> admin.alterConsumerGroupOffsets(group, offsets, options).all());
   }
 
   /** Throws {@link GroupIdNotFoundException} if the group does not exist. */

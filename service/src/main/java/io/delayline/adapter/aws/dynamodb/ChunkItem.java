@@ -2,6 +2,8 @@ package io.delayline.adapter.aws.dynamodb;
 
 import io.delayline.payload.ChunkStore.Chunk;
 import io.delayline.payload.ChunkStore.ChunkKey;
+import java.time.Instant;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.enhanced.dynamodb.Key;
@@ -43,6 +45,13 @@ final class ChunkItem extends AbstractKeyedItem {
 
   static Key key(ChunkKey key) {
     return Key.builder().partitionValue(partitionKey(key)).sortValue(TableAttributes.CHUNK).build();
+  }
+
+  /** Returns the chunk that this item holds; empty if the item is malformed. */
+  Optional<Chunk> toChunk(ChunkKey key) {
+    return bytes == null || expiresAt == null
+        ? Optional.empty()
+        : Optional.of(new Chunk(key, bytes(), Instant.ofEpochSecond(expiresAt)));
   }
 
   /** Empty for a malformed item, which must not look missing: a missing chunk means "delivered". */

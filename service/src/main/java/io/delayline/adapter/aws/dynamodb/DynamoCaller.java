@@ -35,7 +35,7 @@ import software.amazon.awssdk.services.dynamodb.model.UpdateItemResponse;
  */
 record DynamoCaller(DynamoDbClient dynamo, String table, DynamoMetrics metrics) {
   /** Makes a call. A failed condition is rethrown unchanged. */
-  private <R> R call(AwsAction action, Supplier<R> call) {
+  <R> R call(AwsAction action, Supplier<R> call) {
     metrics.calls().called(action);
     return invoke(action, call);
   }

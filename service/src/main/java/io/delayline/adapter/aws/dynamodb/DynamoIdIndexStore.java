@@ -252,7 +252,8 @@ final class DynamoIdIndexStore implements IdIndexStore {
                             + " retried.")));
   }
 
-  private Optional<SeriesState> state(IndexEntry definition) {
+  @Override
+  public Optional<SeriesState> state(IndexEntry definition) {
     return toState(definition, calls.get(GET, IdIndexItem.key(definition)).item());
   }
 

@@ -20,8 +20,7 @@ import software.amazon.awssdk.services.dynamodb.model.UpdateItemRequest;
 /** Stores all purge rules in one item, which docs/storage.md describes. Thread-safe. */
 record DynamoPurgeStore(DynamoCaller calls) implements PurgeStore {
   private static final long VERSION = 1;
-  private static final Map<String, AttributeValue> KEY =
-      TableAttributes.key(PARTITION_KEY, "rules");
+  static final Map<String, AttributeValue> KEY = TableAttributes.key(PARTITION_KEY, "rules");
 
   @Override
   public PurgeRules read() {

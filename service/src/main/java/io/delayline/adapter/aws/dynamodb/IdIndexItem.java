@@ -135,7 +135,7 @@ final class IdIndexItem extends AbstractKeyedItem {
     return prefix(range.kind()) + range.upper();
   }
 
-  private static String prefix(EntryKind kind) {
+  static String prefix(EntryKind kind) {
     return switch (kind) {
       case MESSAGE -> "m#";
       case REQUEST -> "r#";

@@ -1,0 +1,132 @@
+package io.delayline.adapter.aws.dynamodb;
+
+import io.delayline.adapter.aws.AwsAction;
+import io.delayline.cancel.CancelMarker;
+import io.delayline.cancel.CancelMarkerKey;
+import io.delayline.index.IndexEntry.EntryKind;
+import io.delayline.index.IndexKey;
+import io.delayline.model.RowPartitionKey;
+import io.delayline.park.ParkedStore;
+import io.delayline.park.RowKey;
+import io.delayline.payload.ChunkStore.ChunkKey;
+import io.delayline.resilience.CallRetrier;
+import io.delayline.runtime.CallPurpose;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
+import software.amazon.awssdk.services.dynamodb.model.QueryResponse;
+import software.amazon.awssdk.services.dynamodb.model.ScanRequest;
+import software.amazon.awssdk.services.dynamodb.model.ScanResponse;
+
+/** Scans and repairs a DynamoDB table. Thread-safe. */
+public final class DynamoTableMaintenance implements TableMaintenance {
+
+  /** Not a {@link DynamoAction}, because replicas neither call it nor have its permission. */
+  private record ScanAction(String call, String permission, CallPurpose purpose)
+      implements AwsAction {}
+
+  private static final AwsAction SCAN = new ScanAction("Scan", "dynamodb:Scan", CallPurpose.IDLE);
+
+  private final DynamoCaller calls;
+
+  public DynamoTableMaintenance(DynamoClients clients, String table, MeterRegistry registry) {
+    this.calls = new DynamoCaller(clients.client(), table, new DynamoMetrics(registry));
+  }
+
+  @Override
+  public void scan(int segment, Consumer<ScannedItem> visitor) {
+    ScanRequest.Builder request =
+        ScanRequest.builder()
+            .tableName(calls.table())
+            .consistentRead(true)
+            .segment(segment)
+            .totalSegments(SEGMENTS);
+    ScanResponse page;
+    do {
+      page = CallRetrier.forBulkCommand(() -> calls.call(SCAN, () -> completePage(request)));
+      page.items().forEach(item -> parse(item).ifPresent(visitor));
+      request.exclusiveStartKey(page.lastEvaluatedKey());
+    } while (!page.lastEvaluatedKey().isEmpty());
+  }
+
+  /** Mistaking a truncated response for the last page would lose the remaining items. */
+  private ScanResponse completePage(ScanRequest.Builder request) {
+    ScanResponse page = calls.dynamo().scan(request.build());
+    if (!page.hasItems()) {
+      throw new IllegalStateException("truncated response: Items is missing");
+    }
+    return page;
+  }
+
+  private static Optional<ScannedItem> parse(Map<String, AttributeValue> item) {
+    String partitionKey = item.getOrDefault(TableAttributes.PK, TableAttributes.text("")).s();
+    String[] parts = partitionKey.split("#", 3);
+    if (parts.length < 3) {
+      return RowPartitionKey.parse(partitionKey).flatMap(key -> row(key, item));
+    }
+    return switch (parts[0]) {
+      case TableAttributes.CHUNK -> chunk(parts[1], parts[2], item);
+      case TableAttributes.MARKER ->
+          RowPartitionKey.parse(parts[1] + "#" + parts[2])
+              .flatMap(key -> marker(new CancelMarkerKey(key.second(), key.shard()), item));
+      case TableAttributes.ID_INDEX -> entry(new IndexKey(parts[1], parts[2]), item);
+      default -> Optional.empty();
+    };
+  }
+
+  private static Optional<ScannedItem> row(RowPartitionKey key, Map<String, AttributeValue> item) {
+    return ParkedRowItemMapper.parse(item) instanceof ParkedStore.StoredRow row
+        ? Optional.of(new ScannedItem.Row(new RowKey(key, row.sortKey()), row.bundle()))
+        : Optional.empty();
+  }
+
+  private static Optional<ScannedItem> chunk(
+      String id, String number, Map<String, AttributeValue> item) {
+    return number.matches("\\d{1,9}")
+        ? AbstractKeyedItem.read(ChunkItem.SCHEMA, item)
+            .toChunk(new ChunkKey(id, Integer.parseInt(number)))
+            .map(ScannedItem.Chunk::new)
+        : Optional.empty();
+  }
+
+  private static Optional<ScannedItem> marker(
+      CancelMarkerKey key, Map<String, AttributeValue> item) {
+    Map<CancelMarker, CancelMarker.MarkerState> found = new HashMap<>();
+    CancelMarkerItemMapper.read(key, item, found);
+    return found.entrySet().stream()
+        .findAny()
+        .map(marker -> new ScannedItem.Marker(marker.getKey(), marker.getValue()));
+  }
+
+  private static Optional<ScannedItem> entry(IndexKey key, Map<String, AttributeValue> attributes) {
+    IdIndexItem item = AbstractKeyedItem.read(IdIndexItem.SCHEMA, attributes);
+    for (EntryKind kind : EntryKind.values()) {
+      if (ParkedRowItemMapper.sortKey(attributes).startsWith(IdIndexItem.prefix(kind))) {
+        return item.toEntry(key, kind)
+            .map(entry -> new ScannedItem.Entry(entry, item.toState(key)));
+      }
+    }
+    return Optional.empty();
+  }
+
+  @Override
+  public void deleteCheckpoint() {
+    calls.delete(DynamoAction.DELETE, CheckpointItemMapper.frontierKey());
+    var query = DynamoCaller.prefixQuery(TableAttributes.CONTROL, TableAttributes.CURSOR);
+    QueryResponse page;
+    do {
+      page = calls.page(DynamoAction.QUERY, query);
+      page.items()
+          .forEach(item -> calls.delete(DynamoAction.DELETE, ParkedRowItemMapper.keyOf(item)));
+      query.exclusiveStartKey(page.lastEvaluatedKey());
+    } while (!page.lastEvaluatedKey().isEmpty());
+  }
+
+  @Override
+  public void deletePurgeRules() {
+    calls.delete(DynamoAction.DELETE, DynamoPurgeStore.KEY);
+  }
+}

@@ -1,0 +1,26 @@
+package io.delayline.adapter.aws.dynamodb;
+
+import io.delayline.cancel.CancelMarker;
+import io.delayline.index.IndexEntry;
+import io.delayline.index.SeriesState;
+import io.delayline.model.Bundle;
+import io.delayline.park.RowKey;
+import io.delayline.payload.ChunkStore;
+import java.util.Optional;
+
+/** A well-formed table item that holds a message, a part of one, or a request. */
+public sealed interface ScannedItem {
+
+  record Row(RowKey key, Bundle bundle) implements ScannedItem {}
+
+  record Chunk(ChunkStore.Chunk chunk) implements ScannedItem {}
+
+  record Marker(CancelMarker marker, CancelMarker.MarkerState state) implements ScannedItem {}
+
+  /**
+   * An entry of the id index.
+   *
+   * @param series present if the entry defines a series
+   */
+  record Entry(IndexEntry entry, Optional<SeriesState> series) implements ScannedItem {}
+}
