@@ -29,20 +29,31 @@ class OperatorPolicyTest {
   private static final Pattern RELAY_COMMANDS =
       Pattern.compile(".*/(setup/.*|testrelay/.*|(Check|Run|Setup|Shards|TestRelay)Command.*)");
 
-  private static final Set<String> NO_CALLS = Set.of("builder", "close");
+  /** Only what the command reaches counts, because a dry run uses a part of these classes. */
+  private static final String RECOVERY = "io/delayline/ops/recovery/";
+
+  private static final Set<String> NO_CALLS =
+      Set.of("builder", "close", "serviceClientConfiguration");
   private static final Map<String, String> RENAMED =
-      Map.of("s3:GetObjectAsBytes", "s3:GetObject", "s3:ListObjectsV2", "s3:ListBucket");
+      Map.of(
+          "s3:GetObjectAsBytes",
+          "s3:GetObject",
+          "s3:ListObjectsV2",
+          "s3:ListBucket",
+          "s3:GetBucketLifecycleConfiguration",
+          "s3:GetLifecycleConfiguration",
+          "s3:PutBucketLifecycleConfiguration",
+          "s3:PutLifecycleConfiguration");
 
   /**
-   * The runbooks read quotas and backups, S3 needs ListBucket to report a missing object as 404,
-   * and {@code recover --dry-run} scans.
+   * The runbooks read quotas and backups, and S3 needs ListBucket to report a missing object as
+   * 404.
    */
   private static final Set<String> WITHOUT_CALL =
       Set.of(
           "dynamodb:DescribeContinuousBackups",
           "dynamodb:DescribeLimits",
           "dynamodb:ListBackups",
-          "dynamodb:Scan",
           "s3:ListBucket");
 
   @Test
@@ -52,7 +63,7 @@ class OperatorPolicyTest {
     Set<String> granted =
         ACTION.matcher(readOnly).results().map(action -> action.group(1)).collect(toSet());
 
-    Set<String> called = calls(OperatorPolicyTest::changesPurges);
+    Set<String> called = calls(method -> changesPurges(method) || recovers(method));
 
     assertThat(granted).containsAll(called);
     assertThat(granted).filteredOn(action -> !called.contains(action)).isSubsetOf(WITHOUT_CALL);
@@ -60,8 +71,8 @@ class OperatorPolicyTest {
 
   @Test
   void policyWithChangesGrantsWhatAPurgeCalls() throws IOException, URISyntaxException {
-    Set<String> writes = new HashSet<>(calls(_ -> false));
-    writes.removeAll(calls(OperatorPolicyTest::changesPurges));
+    Set<String> writes = new HashSet<>(calls(OperatorPolicyTest::recovers));
+    writes.removeAll(calls(method -> changesPurges(method) || recovers(method)));
 
     assertThat(writes).containsExactly("dynamodb:UpdateItem");
     assertThat(POLICIES)
@@ -70,6 +81,22 @@ class OperatorPolicyTest {
     assertThat(POLICIES.resolveSibling("relay-role.tf"))
         .content()
         .contains("\"dynamodb:UpdateItem\"");
+  }
+
+  @Test
+  void policyWithChangesGrantsWhatARecoveryCalls() throws IOException, URISyntaxException {
+    String policies =
+        Files.readString(POLICIES) + Files.readString(POLICIES.resolveSibling("relay-role.tf"));
+
+    assertThat(calls(_ -> false))
+        .contains("dynamodb:BatchWriteItem", "s3:PutObject")
+        .isSubsetOf(ACTION.matcher(policies).results().map(action -> action.group(1)).toList());
+  }
+
+  /** Whether a method creates resources or carries out a recovery, which a dry run does not. */
+  private static boolean recovers(CallGraph.Method method) {
+    return (method.owner().equals(RECOVERY + "Recovery") && method.name().equals("run"))
+        || method.owner().startsWith("io/delayline/ops/setup/");
   }
 
   private static boolean changesPurges(CallGraph.Method method) {
@@ -82,7 +109,9 @@ class OperatorPolicyTest {
     return new CallGraph(DeploymentClient.class, Config.class)
             .reachableFrom(
                 type ->
-                    type.startsWith("io/delayline/ops/") && !RELAY_COMMANDS.matcher(type).matches(),
+                    type.startsWith("io/delayline/ops/")
+                        && !type.startsWith(RECOVERY)
+                        && !RELAY_COMMANDS.matcher(type).matches(),
                 excluded)
             .stream()
             .filter(call -> CLIENT.matcher(call.owner()).matches())

@@ -36,6 +36,8 @@ public final class DelaylineCli {
           new Subcommand("pending", "List parked messages by due time.", PendingCommand.class),
           new Subcommand("backlog", "Show how much is waiting, and the lag.", BacklogCommand.class),
           new Subcommand("dead-letters", "List or resend dead letters.", DeadLettersCommand.class),
+          new Subcommand(
+              "recover", "Restore what a table, queue or bucket has lost.", RecoverCommand.class),
           new Subcommand("inspect", "Decode an SQS message or a table item.", InspectCommand.class),
           new Subcommand("console", "Serve the web console.", ConsoleCommand.class),
           new Subcommand("smoke", "Test every path of an installation.", SmokeCommand.class),

@@ -2,6 +2,8 @@ package io.delayline.ops.client;
 
 import io.delayline.adapter.aws.dynamodb.DynamoClients;
 import io.delayline.adapter.aws.dynamodb.DynamoStores;
+import io.delayline.adapter.aws.dynamodb.DynamoTableMaintenance;
+import io.delayline.adapter.aws.dynamodb.TableMaintenance;
 import io.delayline.adapter.aws.s3.S3ObjectStore;
 import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.adapter.kafka.OperatorClients;
@@ -123,13 +125,26 @@ public final class DeploymentClient implements AutoCloseable {
    * @throws io.delayline.model.ServiceUnavailableException if DynamoDB is unavailable
    */
   public synchronized DynamoStores table() {
+    if (table == null) {
+      table = table(config.parking().table());
+    }
+    return table;
+  }
+
+  /** Like {@link #table()}, for any table. */
+  public DynamoStores table(String name) {
+    return DynamoStores.open(clients(), name, metrics).withRetries();
+  }
+
+  public TableMaintenance maintenance(String tableName) {
+    return new DynamoTableMaintenance(clients(), tableName, metrics);
+  }
+
+  private synchronized DynamoClients clients() {
     if (clients == null) {
       clients = DynamoClients.create(clock, MAX_CONCURRENT_READS);
     }
-    if (table == null) {
-      table = DynamoStores.open(clients, config.parking().table(), metrics).withRetries();
-    }
-    return table;
+    return clients;
   }
 
   /** Returns the meters that count this client's DynamoDB calls and capacity units. */
@@ -152,7 +167,7 @@ public final class DeploymentClient implements AutoCloseable {
     return new SliceSchedule(limits, InstantSource.system());
   }
 
-  private synchronized ObjectStore objects() {
+  public synchronized ObjectStore objects() {
     if (objects == null) {
       objects = S3ObjectStore.create(clock, metrics);
     }

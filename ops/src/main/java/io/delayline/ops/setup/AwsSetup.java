@@ -46,6 +46,22 @@ public final class AwsSetup {
    * @throws ConfigurationException with one line for each problem
    */
   public static void run(Config config, Consumer<String> output) {
+    withResources(config, resources -> createAll(resources, output));
+  }
+
+  /** Returns the kind and name of each missing resource, such as {@code table delayline}. */
+  public static List<String> missing(Config config) {
+    List<String> labels = new ArrayList<>();
+    withResources(
+        config,
+        resources ->
+            resources.stream()
+                .filter(each -> !each.exists())
+                .forEach(each -> labels.add(each.label())));
+    return labels;
+  }
+
+  private static void withResources(Config config, Consumer<List<ResourceCreator>> action) {
     var clock =
         new ClockSkewMonitor(
             InstantSource.system(), System::nanoTime, config.service().maxClockSkew());
@@ -63,7 +79,7 @@ public final class AwsSetup {
       resources.add(new QueueCreator(sqs, clock, config.parking().tickQueue(), Role.TICKS));
       resources.add(new TableCreator(dynamo, clock, config.parking().table()));
       config.tier().bucket().ifPresent(name -> resources.add(new BucketCreator(s3, clock, name)));
-      createAll(resources, output);
+      action.accept(resources);
     }
   }
 

@@ -1,0 +1,51 @@
+package io.delayline.ops.recovery;
+
+import io.delayline.backlog.BacklogMinute;
+import io.delayline.backlog.BacklogStore;
+import io.delayline.model.DelayedMessage;
+import io.delayline.resilience.CallRetrier;
+import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Counts the messages in the table, to repair the backlog counts. Scaling for bursts and the
+ * searches of the commands rely on those. Thread-safe.
+ */
+final class BacklogTotals {
+
+  private final Map<Long, BacklogMinute> minutes = new TreeMap<>();
+
+  synchronized void add(DelayedMessage message) {
+    long bytes =
+        message.chunks().map(chunks -> (long) chunks.footprint()).orElse(message.source().size());
+    BacklogMinute count = BacklogMinute.of(message.due(), bytes);
+    minutes.merge(count.start(), count, BacklogMinute::plus);
+  }
+
+  /** Adds what the stored counts of future minutes lack, so repeating it changes nothing. */
+  synchronized void raise(BacklogStore store, Instant now) {
+    Map<Long, BacklogMinute> stored =
+        CallRetrier.forBulkCommand(() -> store.read(now.getEpochSecond(), Long.MAX_VALUE)).stream()
+            .collect(Collectors.toMap(BacklogMinute::start, minute -> minute));
+    minutes.values().stream()
+        .filter(minute -> minute.start() > now.getEpochSecond())
+        .map(minute ->
+            difference(
+                minute,
+                stored.getOrDefault(minute.start(), new BacklogMinute(minute.start(), 0, 0))))
+        .filter(lacking -> lacking.records() > 0)
+        .collect(Collectors.groupingBy(minute -> BacklogMinute.hour(minute.start())))
+        .values()
+        .forEach(store::add);
+  }
+
+  private static BacklogMinute difference(BacklogMinute counted, BacklogMinute stored) {
+    return new BacklogMinute(
+        counted.start(),
+        counted.records() - stored.records(),
+        Math.max(0, counted.bytes() - stored.bytes()),
+        counted.secondMask());
+  }
+}

@@ -1,0 +1,50 @@
+package io.delayline.ops.recovery;
+
+import io.delayline.cancel.RecordWriteOrder;
+import io.delayline.model.RecordOrigin;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * A set of delay topic records, at about one bit each under heavy load. A record is identified by
+ * its origin and its approximate timestamp, because a recreated or truncated topic reuses offsets.
+ * Thread-safe.
+ */
+final class PositionSet {
+
+  private static final int PAGE_OFFSETS = 4_096;
+
+  /** About the time that Kafka needs to replace a leader, which can truncate a log. */
+  private static final int PAGE_SECONDS = 10;
+
+  private record Page(String topic, int partition, long offsets, long seconds) {}
+
+  private final Map<Page, BitSet> pages = new HashMap<>();
+
+  /** Returns whether the position was absent. */
+  synchronized boolean add(RecordWriteOrder position) {
+    BitSet page = pages.computeIfAbsent(page(position), _ -> new BitSet());
+    boolean absent = !page.get(bit(position));
+    page.set(bit(position));
+    return absent;
+  }
+
+  synchronized boolean contains(RecordWriteOrder position) {
+    BitSet page = pages.get(page(position));
+    return page != null && page.get(bit(position));
+  }
+
+  private static Page page(RecordWriteOrder position) {
+    RecordOrigin origin = position.origin();
+    return new Page(
+        origin.topic().intern(),
+        origin.partition(),
+        origin.offset() / PAGE_OFFSETS,
+        position.timestamp().getEpochSecond() / PAGE_SECONDS);
+  }
+
+  private static int bit(RecordWriteOrder position) {
+    return (int) (position.origin().offset() % PAGE_OFFSETS);
+  }
+}

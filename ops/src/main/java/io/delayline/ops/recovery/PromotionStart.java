@@ -1,0 +1,103 @@
+package io.delayline.ops.recovery;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.delayline.checkpoint.CheckpointSnapshot;
+import io.delayline.checkpoint.Cursor;
+import io.delayline.checkpoint.Frontier;
+import io.delayline.checkpoint.InvalidCheckpointException;
+import io.delayline.checkpoint.ValidatingCheckpointStore;
+import io.delayline.config.Config;
+import io.delayline.park.RowKey;
+import io.delayline.resilience.CallRetrier;
+import io.delayline.runtime.ClockSkewMonitor;
+import io.delayline.runtime.Host;
+import io.delayline.runtime.Tuning;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Where promotion continues after a recovery. Rows ahead of the cursors will be delivered. Rows
+ * behind them will not, so their messages must be stored again if they are still needed.
+ *
+ * @param isNew whether this checkpoint has yet to replace the table's own
+ */
+record PromotionStart(Frontier frontier, Map<Integer, Cursor> cursors, boolean isNew) {
+
+  /**
+   * Keeps a valid checkpoint, unless the table is a restored copy. A copy's cursors would promote
+   * the rows again that were delivered after it was taken.
+   */
+  static PromotionStart of(RecoveryContext context, Optional<RecoveryTable> table) {
+    Optional<CheckpointSnapshot> stored = table.flatMap(each -> read(context, each));
+    if (stored.isPresent() && !context.tableIsCopy()) {
+      return new PromotionStart(stored.get().frontier(), stored.get().cursors(), false);
+    }
+    long now = context.startedAt().getEpochSecond();
+    long second = Math.max(now, stored.map(old -> old.frontier().second()).orElse(now));
+    int shards =
+        stored
+            .or(() -> context.copy().flatMap(copy -> read(context, copy)))
+            .map(old -> old.frontier().shards())
+            .orElse(Tuning.INITIAL_SHARDS);
+    return new PromotionStart(
+        new Frontier(second, shards),
+        IntStream.range(0, shards)
+            .boxed()
+            .collect(Collectors.toMap(shard -> shard, _ -> Cursor.at(second))),
+        true);
+  }
+
+  /** Returns empty if any item of the checkpoint is missing or invalid. */
+  static Optional<CheckpointSnapshot> read(RecoveryContext context, RecoveryTable table) {
+    Config config = context.config();
+    Host host = context.host();
+    var checkpoints =
+        new ValidatingCheckpointStore(
+            table.stores().checkpoints(),
+            host.wall(),
+            new ClockSkewMonitor(host.wall(), host.nanos(), config.service().maxClockSkew()),
+            ValidatingCheckpointStore.PlausibleRange.of(
+                config.rules().horizon(),
+                config.parking().ttlGrace(),
+                config.shortDelay().shortDelayMax()));
+    try {
+      return checkpoints
+          .frontier()
+          .map(frontier -> CheckpointSnapshot.read(frontier, checkpoints))
+          .filter(snapshot -> snapshot.problems().isEmpty());
+    } catch (InvalidCheckpointException _) {
+      return Optional.empty();
+    }
+  }
+
+  boolean willPromote(RowKey row) {
+    Cursor cursor = cursors.get(row.key().shard());
+    long second = row.key().second();
+    return cursor != null
+        && (second == cursor.second()
+            ? Arrays.compareUnsigned(row.sortKey().getBytes(UTF_8), cursor.after().getBytes(UTF_8))
+                > 0
+            : second > cursor.second());
+  }
+
+  Instant lowestCursor() {
+    return Instant.ofEpochSecond(Collections.min(cursors.values()).second());
+  }
+
+  /** Writes the frontier last, so that an interrupted write leaves no valid checkpoint. */
+  void storeIfNew(RecoveryTable table) {
+    if (isNew) {
+      CallRetrier.forBulkCommand(() -> {
+        table.maintenance().deleteCheckpoint();
+        cursors.forEach(table.stores().checkpoints()::createCursor);
+        return table.stores().checkpoints().createFrontier(frontier);
+      });
+    }
+  }
+}

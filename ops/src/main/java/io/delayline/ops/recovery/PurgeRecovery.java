@@ -1,0 +1,65 @@
+package io.delayline.ops.recovery;
+
+import io.delayline.purge.InvalidPurgeRulesException;
+import io.delayline.purge.PurgeRule;
+import io.delayline.purge.PurgeRules;
+import io.delayline.purge.PurgeStore;
+import io.delayline.runtime.ConfigurationException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The purge rules after a recovery. They are not in the delay topic, so only the table knows the
+ * purges and undos since its copy was taken.
+ *
+ * @param stored the table's rules; empty if they are malformed
+ * @param added the copy's rules that the table has lost
+ * @param isComplete whether the table's rules are known to include every purge and undo
+ */
+record PurgeRecovery(Optional<PurgeRules> stored, List<PurgeRule> added, boolean isComplete) {
+
+  static PurgeRecovery of(RecoveryContext context, Optional<RecoveryTable> table) {
+    Optional<PurgeRules> stored =
+        table.map(PurgeRecovery::read).orElse(Optional.of(PurgeRules.NONE));
+    PurgeRules current = stored.orElse(PurgeRules.NONE);
+    PurgeRules copied = context.copy().flatMap(PurgeRecovery::read).orElse(PurgeRules.NONE);
+    List<PurgeRule> absent =
+        without(copied, current)
+            .filter(rule -> rule.expiresAt().isAfter(context.startedAt()))
+            .toList();
+    // Each purge and each undo raises the revision. Otherwise the item was lost and started anew.
+    long changes = absent.size() + without(current, copied).count();
+    boolean followsCopy =
+        current.revision() > 0 && current.revision() - copied.revision() >= changes;
+    return new PurgeRecovery(
+        stored, followsCopy ? List.of() : absent, followsCopy && !context.tableIsCopy());
+  }
+
+  private static Optional<PurgeRules> read(RecoveryTable table) {
+    try {
+      return Optional.of(table.stores().purges().read());
+    } catch (InvalidPurgeRulesException _) {
+      return Optional.empty();
+    }
+  }
+
+  private static Stream<PurgeRule> without(PurgeRules rules, PurgeRules others) {
+    return rules.rules().stream().filter(rule -> !others.rules().contains(rule));
+  }
+
+  List<PurgeRule> rules() {
+    return Stream.concat(stored.orElse(PurgeRules.NONE).rules().stream(), added.stream()).toList();
+  }
+
+  void store(RecoveryTable table) {
+    if (stored.isEmpty()) {
+      table.maintenance().deletePurgeRules();
+    }
+    var next = new PurgeRules(stored.orElse(PurgeRules.NONE).revision() + 1, rules());
+    PurgeStore store = table.stores().purges();
+    if (!added.isEmpty() && !store.replace(next) && !store.read().equals(next)) {
+      throw new ConfigurationException("The purge rules have changed since the plan was made.");
+    }
+  }
+}

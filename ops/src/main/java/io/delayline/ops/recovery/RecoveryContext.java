@@ -1,0 +1,50 @@
+package io.delayline.ops.recovery;
+
+import io.delayline.config.Config;
+import io.delayline.model.DelayedMessage;
+import io.delayline.runtime.Host;
+import io.delayline.tier.ObjectStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * What every step of one recovery works with.
+ *
+ * @param startedAt replaces the clock wherever the plan and its execution must agree
+ * @param copy the restored copy, unless there is none or it is the installation's table
+ * @param tableIsCopy whether the installation's table is itself a restored copy
+ */
+public record RecoveryContext(
+    Config config,
+    Instant damagedAt,
+    Instant startedAt,
+    Optional<RecoveryTable> copy,
+    boolean tableIsCopy,
+    RecoveryKafka kafka,
+    ObjectStore objects,
+    Host host) {
+
+  /** Covers deliveries that were a little late, and a time of the damage that is a little off. */
+  static final Duration MARGIN = Duration.ofMinutes(5);
+
+  /** Messages that were due and written before this time count as delivered. */
+  Instant cutoff() {
+    return damagedAt.minus(MARGIN);
+  }
+
+  /** Whether a surviving delay queue can have the message, if its row was promoted. */
+  boolean isDueSoon(DelayedMessage message) {
+    Duration queueRange = config.shortDelay().shortDelayMax().plus(config.shortDelay().lead());
+    return message.due().isBefore(startedAt.plus(queueRange));
+  }
+
+  /**
+   * A copy of this time still has the rows of all messages that a lost delay queue held. By
+   * default, it is 30 minutes before the damage.
+   */
+  Instant restoreTo() {
+    Duration queueRange = config.shortDelay().shortDelayMax();
+    return cutoff().minus(queueRange).minus(MARGIN.multipliedBy(2));
+  }
+}

@@ -1,0 +1,37 @@
+package io.delayline.ops.recovery;
+
+import io.delayline.model.SourceRecord;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** What a recovery reads from Kafka, and the one thing that it writes there. Thread-safe. */
+public interface RecoveryKafka {
+
+  /**
+   * Visits a topic's committed records up to its present end.
+   *
+   * @param since the timestamp to seek to; empty for the beginning
+   */
+  void read(String topic, Optional<Instant> since, Consumer<SourceRecord> visitor);
+
+  /** Whether the next replica skips this record of a delay topic. */
+  boolean isSettled(SourceRecord record);
+
+  /**
+   * Returns the time since which the delay topics have all their records; empty if they have never
+   * deleted one.
+   */
+  Optional<Instant> completeSince();
+
+  /** The number of members of the relay's consumer group. */
+  int runningReplicas();
+
+  /**
+   * Whether the group has no offsets. The records before the damage then count as settled, and
+   * {@link #commitExpiredOffsets} makes that true.
+   */
+  boolean haveOffsetsExpired();
+
+  void commitExpiredOffsets();
+}

@@ -1,0 +1,104 @@
+package io.delayline.ops.recovery;
+
+import io.delayline.adapter.aws.dynamodb.ScannedItem;
+import io.delayline.codec.BundleCodec;
+import io.delayline.codec.NewerBundleVersionException;
+import io.delayline.codec.SliceReferenceCodec;
+import io.delayline.codec.UnreadableBundleException;
+import io.delayline.model.ChunkReference;
+import io.delayline.model.DelayedMessage;
+import io.delayline.model.SliceReference;
+import io.delayline.payload.ChunkStore;
+import io.delayline.payload.PayloadChunker;
+import io.delayline.resilience.CallRetrier;
+import io.delayline.runtime.ConfigurationException;
+import io.delayline.tier.SliceReader;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Reads the messages of rows, slices and chunks, and notes the slices that are lost. Thread-safe.
+ */
+final class RowContents {
+
+  private final BundleCodec codec = new BundleCodec();
+  private final SliceReader slices;
+  private final PayloadChunker chunker;
+  private final List<ChunkStore> chunkStores;
+  private final Set<String> lostSlices = ConcurrentHashMap.newKeySet();
+
+  /** A read that is retried while its service is unavailable. */
+  private interface Read<T> {
+    T get() throws UnreadableBundleException, NewerBundleVersionException;
+  }
+
+  /** Looks for chunks in the copy too, because a recovery restores them. */
+  RowContents(RecoveryContext context, Optional<RecoveryTable> table) {
+    var tier = new RecoveryTier(context);
+    this.slices = tier.reader();
+    this.chunker = new PayloadChunker(codec, ChunkStore.MAX_CHUNK_BYTES, tier.payloads());
+    this.chunkStores =
+        Stream.concat(table.stream(), context.copy().stream())
+            .map(each -> each.stores().chunkStore())
+            .toList();
+  }
+
+  /**
+   * Returns a row's messages; empty if the row or its slice is unreadable.
+   *
+   * @param dueFrom a slice that has only earlier messages is not read
+   */
+  Optional<List<DelayedMessage>> messages(ScannedItem.Row row, Instant dueFrom) {
+    return read(() ->
+        row.bundle().isReference()
+            ? slice(SliceReferenceCodec.decode(row.bundle()).getFirst(), dueFrom)
+            : codec.decode(row.bundle()));
+  }
+
+  private List<DelayedMessage> slice(SliceReference slice, Instant dueFrom)
+      throws UnreadableBundleException {
+    try {
+      return slice.lastDue().isBefore(dueFrom) ? List.of() : slices.read(slice);
+    } catch (UnreadableBundleException e) {
+      lostSlices.add(slice.checksum());
+      throw e;
+    }
+  }
+
+  /** Whether a stored message has its payload inline or in intact chunks. */
+  boolean hasPayload(DelayedMessage message) {
+    return message.chunks().isEmpty()
+        || read(() -> chunker.join(message, chunks(message.chunks().get()))).isPresent();
+  }
+
+  private List<byte[]> chunks(ChunkReference chunks) {
+    return IntStream.range(0, chunks.count())
+        .mapToObj(number -> new ChunkStore.ChunkKey(chunks.id(), number))
+        .flatMap(key -> chunkStores.stream().flatMap(store -> store.read(key).stream()).limit(1))
+        .toList();
+  }
+
+  int lostSlices() {
+    return lostSlices.size();
+  }
+
+  private static <T> Optional<T> read(Read<T> read) {
+    return CallRetrier.forBulkCommand(() -> {
+      try {
+        return Optional.of(read.get());
+      } catch (UnreadableBundleException _) {
+        return Optional.empty();
+      } catch (NewerBundleVersionException e) {
+        throw new ConfigurationException(
+            "A newer Delayline has written some of the stored messages. Run the command of the"
+                + " replicas' version.",
+            e);
+      }
+    });
+  }
+}

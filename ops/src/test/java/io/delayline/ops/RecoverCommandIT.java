@@ -1,0 +1,122 @@
+package io.delayline.ops;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.delayline.local.drill.Site;
+import io.delayline.ops.client.QueryJson;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * The command's refusals, its plan, and what it does with Kafka. The drill {@code recover} covers
+ * the manual's steps.
+ */
+@Tag("drill")
+@Tag("short-drill")
+@ExtendWith(OpsTestDeployment.DeploymentResolver.class)
+class RecoverCommandIT {
+
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+  private final Site site;
+  private final String target;
+  private final BashRunner shell;
+  private final String bootstrap;
+
+  RecoverCommandIT(OpsTestDeployment deployment) {
+    site = deployment.newSite("recover");
+    target = site.target("orders", 1);
+    bootstrap = deployment.bootstrap();
+    shell =
+        OpsTestDeployment.shell(site.environment())
+            .with(Map.of("CLASSPATH", System.getProperty("java.class.path")));
+  }
+
+  @Test
+  void setsExpiredOffsetsWithoutRepeatingOldRecords() throws Exception {
+    try (site;
+        var producer = site.kafka().producer(Map.of());
+        var admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
+      Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+      Instant old = now.minus(Duration.ofHours(1));
+      Instant stopped = now.minusSeconds(60);
+      // No replica has run, so the group has no offsets, and the table has none of these records.
+      send(producer, "deleted", old.minusSeconds(1), now);
+      send(producer, "long-delivered", old, old);
+      send(producer, "pending", old, now);
+      send(producer, "just-delivered", old, stopped);
+      send(producer, "unread", now, old);
+      var delivered =
+          TestRelayFixture.record(
+              target,
+              "just-delivered",
+              "delayed-origin=" + site.delayTopic() + "-0-3",
+              "delayed-created=" + old.toEpochMilli());
+      producer.send(delivered).get();
+      admin
+          .deleteRecords(
+              Map.of(new TopicPartition(site.delayTopic(), 0), RecordsToDelete.beforeOffset(1)))
+          .all()
+          .get();
+      String recover = "recover --damaged-at " + stopped;
+
+      assertThat(run(2, recover)).contains("Add --yes or --dry-run");
+      assertThat(run(2, "recover --damaged-at 2999-01-01T00:00:00Z")).contains("in the future");
+      assertThat(run(1, recover + " --dry-run --restored-table absent"))
+          .contains("absent", "Check --restored-table");
+      assertThat(run(0, recover + " --dry-run"))
+          .contains(
+              "store 1 message", "missing offsets", "written before " + old, "Nothing was changed");
+      assertThat(site.rows().control()).isEmpty();
+
+      JsonNode report = QueryJson.MAPPER.readTree(run(0, recover + " --yes --json 2>/dev/null"));
+      assertThat(report.path("recovered").asBoolean()).isTrue();
+      assertThat(report.at("/plan/messages").asInt()).isOne();
+
+      site.awaitServing(List.of(site.start(Map.of())));
+      assertThat(run(1, recover + " --yes")).contains("needs all replicas stopped");
+      Awaitility.await()
+          .atMost(TIMEOUT)
+          .untilAsserted(() ->
+              assertThat(TestRelayFixture.read(site.kafka(), target))
+                  .extracting(record -> TestRelayFixture.text(record.key()))
+                  .containsExactlyInAnyOrder("just-delivered", "pending", "unread"));
+    }
+  }
+
+  private void send(Producer<byte[], byte[]> producer, String key, Instant written, Instant due)
+      throws Exception {
+    var template =
+        TestRelayFixture.record(
+            site.delayTopic(), key, "delay-topic=" + target, "delay-until=" + due.toEpochMilli());
+    producer
+        .send(
+            new ProducerRecord<>(
+                site.delayTopic(),
+                0,
+                written.toEpochMilli(),
+                template.key(),
+                template.value(),
+                template.headers()))
+        .get();
+  }
+
+  private String run(int exitCode, String arguments) {
+    BashRunner.ScriptResult result = shell.run(OpsTestDeployment.DELAYLINE + " " + arguments);
+    assertThat(result.exitCode()).as(result.output()).isEqualTo(exitCode);
+    return result.output();
+  }
+}
