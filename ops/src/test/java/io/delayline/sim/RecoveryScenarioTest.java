@@ -1,0 +1,291 @@
+package io.delayline.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.delayline.backlog.BacklogMinute;
+import io.delayline.events.LifecycleEvent;
+import io.delayline.intake.SourcePartition;
+import io.delayline.ops.recovery.Recovery;
+import io.delayline.ops.recovery.RecoveryPlan;
+import io.delayline.runtime.MeterNames;
+import io.delayline.sim.IdIndexWorkload.Placement;
+import io.delayline.sim.Incident.Copy;
+import io.delayline.sim.Incident.Damage;
+import io.delayline.sim.SeriesWorkload.Timetable;
+import io.delayline.sim.SimLedger.TrackedRecord;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Single incidents with real periods. The damage is at second 600 unless a test says otherwise. */
+@SuppressWarnings("NullAway.Init") // Each test first calls prepare.
+class RecoveryScenarioTest {
+
+  private static final ScenarioConfig SETUP =
+      ScenarioConfig.DEFAULT
+          .replicas(1)
+          .with("CANCEL", "on")
+          .with("ID_INDEX", "on")
+          .with("EVENTS_TOPIC", SimRecoveryKafka.EVENTS_TOPIC);
+
+  private Scenario s;
+  private Incident incident;
+  private RecoveryWorkload workload;
+
+  @BeforeAll
+  static void muteLogs() {
+    SimulationRunner.muteLogs();
+  }
+
+  @AfterAll
+  static void restoreLogs() {
+    SimulationRunner.restoreLogs();
+  }
+
+  private void prepare(ScenarioConfig setup, double damagedAt, Damage damage) {
+    s = new Scenario(1, setup);
+    incident = new Incident(s, setup, damagedAt, EnumSet.of(damage));
+    workload = new RecoveryWorkload(s, incident);
+  }
+
+  private RecoveryPlan recoverAndCheck(double until) {
+    RecoveryPlan plan = incident.run();
+    s.run(until);
+    assertThat(workload.violations(plan, true)).isEmpty();
+    return plan;
+  }
+
+  private void retainFrom(double seconds) {
+    incident.beforeRecovery = () -> incident.kafka.retainFrom(SimEnvironment.instant(seconds));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"UNDER_ANOTHER_NAME", "IN_PLACE"})
+  void restoresRowsAroundTheFrontierThatOnlyTheCopyHas(Copy copy) {
+    prepare(SETUP, 630, Damage.TABLE_DELETED);
+    incident.withCopy(copy, 100);
+    retainFrom(90);
+    IntStream.range(0, 100).forEach(i -> workload.message(10, 1_450 + i));
+
+    RecoveryPlan plan = recoverAndCheck(1_600);
+
+    assertThat(plan.restoreTo()).isEqualTo(SimEnvironment.instant(630 - 1_800));
+    assertThat(plan.unrecoverable())
+        .anyMatch(limit -> limit.contains("written before " + SimEnvironment.instant(90)));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"UNDER_ANOTHER_NAME", "IN_PLACE"})
+  void restoresSlicesThatWereRegroupedAfterTheCopy(Copy copy) {
+    prepare(RecoverySimulationTest.withTier(SETUP), 600, Damage.TABLE_DELETED);
+    incident.withCopy(copy, 30);
+    retainFrom(25);
+    IntStream.range(0, 300)
+        .forEach(i -> workload.messageWithoutId(10 + i * 0.01, s.between(1_600, 3_000)));
+
+    recoverAndCheck(3_100);
+
+    assertThat(s.counterSum(MeterNames.TIER_RECORDS, "kind", "regrouped")).isGreaterThan(100);
+    assertThat(s.duplicateCount()).isZero();
+  }
+
+  @Test
+  void keepsMessagesCancelledThatBecomeDueBeforeTheRestart() {
+    prepare(SETUP, 600, Damage.TABLE_DELETED);
+    incident.withCopy(Copy.UNDER_ANOTHER_NAME, 100);
+    TrackedRecord byId = workload.message(200, 500);
+    TrackedRecord byDue = workload.message(200, 500);
+    TrackedRecord kept = workload.message(200, 500);
+    workload.cancelById(byId, 300);
+    workload.cancelByDue(byDue, 300);
+
+    recoverAndCheck(1_000);
+
+    assertThat(List.of(byId, byDue, kept))
+        .filteredOn(TrackedRecord::delivered)
+        .containsExactly(kept);
+  }
+
+  @Test
+  void keepsAMessageCancelledWhoseRequestOnlyTheCopyHas() {
+    prepare(SETUP, 600, Damage.TABLE_DELETED);
+    incident.withCopy(Copy.UNDER_ANOTHER_NAME, 100);
+    retainFrom(90);
+    TrackedRecord cancelled = workload.message(10, 1_100);
+    workload.cancelByDue(cancelled, 20);
+
+    recoverAndCheck(1_200);
+
+    assertThat(cancelled.delivered()).isFalse();
+  }
+
+  @Test
+  void deliversAMessageWhoseCancelWasReportedAsTooLate() {
+    prepare(SETUP, 600, Damage.QUEUES_PURGED);
+    TrackedRecord message = workload.message(10, 620);
+    var lagging = new SourcePartition(SimEnvironment.DELAY_TOPIC, 0);
+    CancelGenerator.write(s.env(), lagging, 500, message.due, new CancelIntent(message, false));
+    s.at(400, () -> s.env().topics().withhold(lagging));
+    s.at(640, () -> s.env().topics().offer(lagging));
+
+    recoverAndCheck(1_000);
+
+    assertThat(s.env().cancelResults().count(LifecycleEvent.EventType.TOO_LATE)).isOne();
+    assertThat(message.appends).hasSize(1);
+  }
+
+  @Test
+  void ignoresACancelThatWasRejectedForItsFutureTimestamp() {
+    prepare(SETUP, 600, Damage.QUEUES_PURGED);
+    TrackedRecord message = workload.message(10, 700);
+    TrackedRecord cancel =
+        new IdIndexWorkload(s.env()).cancel(message.id, new Placement(0, 500, -400));
+
+    recoverAndCheck(1_000);
+
+    assertThat(cancel.rejectedBy).hasSize(1);
+    assertThat(message.appends).hasSize(1);
+  }
+
+  @Test
+  void continuesASeriesWhoseSuccessorWasInTheQueueAndKeepsAStoppedOneStopped() {
+    prepare(SETUP, 600, Damage.TABLE_DELETED);
+    incident.withCopy(Copy.UNDER_ANOTHER_NAME, 101);
+    retainFrom(90);
+    var running =
+        s.env().series().define("running", "t0", Placement.on(0, 10), Timetable.every(1_200, 100));
+    var stopped =
+        s.env().series().define("stopped", "t0", Placement.on(0, 10), Timetable.every(1_200, 100));
+    s.env().series().stop("stopped", "t0", Placement.on(0, 300));
+
+    recoverAndCheck(2_600);
+
+    assertThat(running.delivered()).containsExactly(100.0, 1_300.0, 2_500.0);
+    assertThat(stopped.delivered()).containsExactly(100.0);
+  }
+
+  @Test
+  void deliversTheLostOccurrenceOfASeriesThatWasDefinedAgainSince() {
+    prepare(SETUP, 600, Damage.QUEUES_PURGED);
+    var first =
+        s.env().series().define("daily", "t0", Placement.on(0, 10), Timetable.every(86_400, 620));
+    s.env().series().define("daily", "t0", Placement.on(0, 640), Timetable.every(86_400, 620));
+
+    recoverAndCheck(1_000);
+
+    assertThat(first.delivered()).containsExactly(620.0);
+  }
+
+  @Test
+  void repeatsNothingThatTheTargetReceivedBeforeAPurgeWasNoticed() {
+    prepare(SETUP, 600, Damage.QUEUES_PURGED);
+    incident.stoppedAt = 2_000;
+    incident.recoveredAt = 2_100;
+    incident.restartedAt = 2_110;
+    IntStream.range(0, 340).forEach(i -> workload.messageWithoutId(1 + i * 5, 100));
+
+    RecoveryPlan plan = recoverAndCheck(2_300);
+
+    assertThat(plan.messages()).as("due from 606 to 696").isEqualTo(19);
+    assertThat(s.duplicateCount()).isZero();
+  }
+
+  @Test
+  void restoresAMessageThatWasWrittenLongAfterItsDueTime() {
+    prepare(SETUP, 600, Damage.QUEUES_PURGED);
+    s.env().targetTopics().delete("t0");
+    s.at(700, () -> s.env().targetTopics().create("t0", 3));
+    TrackedRecord overdue = workload.message(590, -500);
+
+    recoverAndCheck(1_000);
+
+    assertThat(overdue.appends).hasSize(1);
+  }
+
+  @Test
+  void skipsOldRecordsAfterTheOffsetsHaveExpired() {
+    prepare(SETUP, 600, Damage.OFFSETS_EXPIRED);
+    incident.stoppedAt = 600;
+    incident.kafka.deny("t0");
+    List<TrackedRecord> old =
+        IntStream.range(0, 50).mapToObj(i -> workload.message(1 + i, 100)).toList();
+    TrackedRecord parked = workload.message(500, 1_300);
+    TrackedRecord unread = workload.message(700, 5);
+
+    RecoveryPlan plan = recoverAndCheck(1_900);
+
+    assertThat(plan.commitsOffsets()).isTrue();
+    assertThat(Stream.concat(old.stream(), Stream.of(parked, unread)))
+        .allMatch(record -> record.appends.size() == 1);
+  }
+
+  @Test
+  void restoresDeletedObjectsAndLeavesNoDeadLetters() {
+    prepare(RecoverySimulationTest.withTier(SETUP), 600, Damage.OBJECTS_DELETED);
+    IntStream.range(0, 200)
+        .forEach(i -> workload.messageWithoutId(10 + i, s.between(2_200, 2_800)));
+    incident.beforeRecovery = () -> s.env().bucket().objects().clear();
+
+    RecoveryPlan plan = recoverAndCheck(3_100);
+
+    assertThat(plan.messages()).isEqualTo(200);
+    assertThat(plan.unrecoverable())
+        .anyMatch(limit -> limit.contains("slices are missing from S3"));
+    assertThat(s.counterSum(MeterNames.SLICES_LOST)).isZero();
+  }
+
+  @Test
+  void restoresTheBacklogCountsAndTheShardCountOnce() {
+    prepare(SETUP.shards(8), 600, Damage.TABLE_EMPTIED);
+    incident.withCopy(Copy.UNDER_ANOTHER_NAME, 100);
+    s.at(601, () -> s.env().fleet().kill("a", 1));
+    IntStream.range(0, 40).forEach(i -> workload.messageWithoutId(10 + i, 90_000));
+
+    incident.run();
+    incident.recoverUntilInterrupted(-1);
+
+    assertThat(
+            s.env().table().backlog().read(0, Long.MAX_VALUE).stream()
+                .mapToLong(BacklogMinute::records)
+                .sum())
+        .isEqualTo(40);
+    assertThat(s.env().table().checkpoints().frontier().orElseThrow().shards()).isEqualTo(8);
+  }
+
+  @Test
+  void namesWhatNoSourceHas() {
+    prepare(SETUP, 600, Damage.QUEUES_PURGED);
+    retainFrom(400);
+    s.env().produce(450, 5, "");
+
+    RecoveryPlan plan = incident.run();
+
+    assertThat(plan.unrecoverable())
+        .anyMatch(limit -> limit.contains("restore a copy of the table to " + plan.restoreTo()))
+        .anyMatch(limit -> limit.contains("1 MISSING_TARGET"));
+  }
+
+  @Test
+  void refusesWhileAReplicaRunsOrAfterOneHasRun() {
+    prepare(SETUP, 600, Damage.QUEUES_PURGED);
+    incident.runUntilRecovery();
+    Recovery recovery = incident.plan();
+    s.run(1_000);
+
+    assertThatThrownBy(() -> recovery.run(incident.table()))
+        .hasMessageContaining("needs all replicas stopped");
+
+    s.at(1_001, () -> s.env().fleet().stop("a", 1e6));
+    s.run(1_100);
+
+    assertThatThrownBy(() -> recovery.run(incident.table()))
+        .hasMessageContaining("A replica has run");
+  }
+}

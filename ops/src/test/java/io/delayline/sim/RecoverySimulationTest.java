@@ -1,0 +1,159 @@
+package io.delayline.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.delayline.intake.SourcePartition;
+import io.delayline.ops.recovery.RecoveryPlan;
+import io.delayline.sim.Incident.Copy;
+import io.delayline.sim.Incident.Damage;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Runs the code of {@code delayline recover} on simulated replicas with real periods. */
+class RecoverySimulationTest {
+
+  private static final double END = 5_400;
+
+  @BeforeAll
+  static void muteLogs() {
+    SimulationRunner.muteLogs();
+  }
+
+  @AfterAll
+  static void restoreLogs() {
+    SimulationRunner.restoreLogs();
+  }
+
+  static LongStream seeds() {
+    long first = Long.getLong("simulation.first", 0);
+    return LongStream.range(first, first + Integer.getInteger("simulation.recovery.seeds", 6));
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void keepsItsPromisesWhateverIsLost(long seed) {
+    var random = new Random(new SplittableRandom(seed).nextLong());
+    boolean tier = random.nextBoolean();
+    boolean cancels = random.nextInt(5) > 0;
+    boolean index = cancels && random.nextInt(4) > 0;
+    boolean events = random.nextInt(4) > 0;
+    ScenarioConfig setup =
+        ScenarioConfig.DEFAULT
+            .replicas(1 + random.nextInt(2))
+            .with("EVENTS_TOPIC", SimRecoveryKafka.EVENTS_TOPIC);
+    setup = tier ? withTier(setup) : setup;
+    setup = cancels ? setup.with("CANCEL", "on") : setup;
+    setup = index ? setup.with("ID_INDEX", "on") : setup;
+    setup = random.nextInt(3) == 0 ? setup.with("CLEANUP", "ttl") : setup;
+    setup = random.nextInt(4) == 0 ? setup.with("BURST_QUEUE", "burst") : setup;
+    var s = new Scenario(seed, setup);
+    if (random.nextBoolean()) {
+      s.env().catalog().useLargeRecords(25, s.env().table());
+    }
+    Incident incident = drawIncident(s, setup, tier);
+    String lag = drawLagAndRetention(s, incident);
+    if (!events) {
+      incident.kafka.deny(SimRecoveryKafka.EVENTS_TOPIC);
+    }
+    if (random.nextBoolean()) {
+      incident.kafka.deny("t0");
+    }
+    var workload = new RecoveryWorkload(s, incident);
+    workload.drawMessages(1_500, END, cancels, index);
+    workload.drawSeries(index ? 24 : 0, END);
+    drawPurges(s, incident);
+
+    RecoveryPlan plan = incident.run();
+    long stillMissing = incident.plan().plan().messages();
+    s.run(END + 300);
+
+    String description = "seed %d: %s; %s; %s".formatted(seed, incident, lag, setup.variables());
+    assertThat(workload.violations(plan, events).stream().limit(5)).as(description).isEmpty();
+    assertThat(stillMissing).as("missing after the recovery of " + description).isZero();
+  }
+
+  /** These prices make S3 the cheaper store even for a few records. */
+  static ScenarioConfig withTier(ScenarioConfig setup) {
+    return setup
+        .with("S3_BUCKET", "bucket")
+        .with("PRICES", "sqs=0,fifo=0,write=1,read=0,s3put=0,s3get=0");
+  }
+
+  private static Incident drawIncident(Scenario s, ScenarioConfig setup, boolean tier) {
+    Random random = s.random();
+    Set<Damage> damages = EnumSet.noneOf(Damage.class);
+    while (damages.isEmpty()) {
+      Stream.of(Damage.TABLE_DELETED, Damage.TABLE_EMPTIED, Damage.ITEMS_DELETED)
+          .skip(random.nextInt(4))
+          .limit(1)
+          .forEach(damages::add);
+      Stream.of(Damage.QUEUES_PURGED, Damage.OBJECTS_DELETED)
+          .filter(damage -> random.nextInt(3) == 0 && (tier || damage == Damage.QUEUES_PURGED))
+          .forEach(damages::add);
+      Stream.of(Damage.OFFSETS_EXPIRED).filter(_ -> random.nextInt(8) == 0).forEach(damages::add);
+    }
+    var incident = new Incident(s, setup, s.between(2_100, 3_000), damages);
+    incident.withCopy(
+        Copy.values()[random.nextInt(Copy.values().length)],
+        incident.damagedAt - (random.nextBoolean() ? 1_800 : s.between(1, 2_000)));
+    incident.stoppedAt =
+        incident.damagedAt + (damages.contains(Damage.OFFSETS_EXPIRED) ? 0.5 : s.between(1, 600));
+    incident.recoveredAt = incident.stoppedAt + s.between(100, 600);
+    incident.restartedAt = incident.recoveredAt + s.between(1, 600);
+    incident.killsReplicas = random.nextInt(3) == 0;
+    incident.interruptions = random.nextInt(3);
+    return incident;
+  }
+
+  /**
+   * Makes one partition lag, or rows overflow to the queue, at the time of the copy. The delay
+   * topic deletes what the manual allows: records that were parked well before a copy of the
+   * advised time.
+   */
+  private static String drawLagAndRetention(Scenario s, Incident incident) {
+    Random random = s.random();
+    double from = Math.max(1, incident.copiedAt - s.between(0, 600));
+    boolean expires = incident.damages.contains(Damage.OFFSETS_EXPIRED);
+    double to =
+        Math.min(
+            s.between(incident.copiedAt, incident.stoppedAt + 300),
+            expires ? incident.damagedAt - 60 : incident.recoveredAt);
+    String lag = List.of("no lag", "lag", "overflow").get(to > from ? random.nextInt(3) : 0);
+    var partition = new SourcePartition(SimEnvironment.DELAY_TOPIC, 0);
+    if (lag.equals("lag")) {
+      s.at(from, () -> s.env().topics().withhold(partition));
+      s.at(to, () -> s.env().topics().offer(partition));
+    } else if (lag.equals("overflow")) {
+      s.failCalls(from, to, RemoteOperation.PUT_ROWS, CallFaultSchedule.CallFault.THROTTLE, 1);
+    }
+    boolean deletes =
+        incident.copy != Copy.NONE
+            && incident.copiedAt <= incident.damagedAt - 1_800
+            && !incident.damages.contains(Damage.OBJECTS_DELETED);
+    if (deletes) {
+      incident.beforeRecovery = () -> incident.kafka.retainFrom(SimEnvironment.instant(from - 60));
+    }
+    return "%s from %.0f to %.0f, old records %s"
+        .formatted(lag, from, to, deletes ? "deleted" : "retained");
+  }
+
+  private static void drawPurges(Scenario s, Incident incident) {
+    for (int i = s.random().nextInt(3); i > 0; i--) {
+      double at = s.between(200, incident.damagedAt - 20);
+      double from = s.between(0, at - 100);
+      var purge = s.env().purges().add(at, "t0", from, from + 100);
+      if (s.random().nextInt(3) == 0) {
+        s.env().purges().undo(s.between(at + 1, incident.damagedAt - 1), purge);
+      }
+    }
+  }
+}

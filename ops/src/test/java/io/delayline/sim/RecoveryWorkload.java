@@ -1,0 +1,290 @@
+package io.delayline.sim;
+
+import io.delayline.events.LifecycleEvent;
+import io.delayline.intake.SourcePartition;
+import io.delayline.model.MessageId;
+import io.delayline.ops.recovery.RecoveryPlan;
+import io.delayline.sim.IdIndexWorkload.Placement;
+import io.delayline.sim.SeriesWorkload.Timetable;
+import io.delayline.sim.SimLedger.TrackedRecord;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Plans messages, requests and series around an {@link Incident}, and checks the promises of a
+ * recovery. All times are in seconds.
+ */
+final class RecoveryWorkload {
+
+  private static final int PARTITIONS = 4;
+  private static final double MARGIN = 300;
+
+  private final Scenario scenario;
+  private final SimEnvironment env;
+  private final Incident incident;
+  private final IdIndexWorkload ids;
+
+  /** Each message has at most one request. */
+  private final Map<TrackedRecord, TrackedRecord> requests = new HashMap<>();
+
+  RecoveryWorkload(Scenario scenario, Incident incident) {
+    this.scenario = scenario;
+    this.env = scenario.env();
+    this.incident = incident;
+    this.ids = new IdIndexWorkload(env);
+  }
+
+  Placement anywhere(double created) {
+    return Placement.on(scenario.random().nextInt(PARTITIONS), created);
+  }
+
+  TrackedRecord messageWithoutId(double created, double delay) {
+    return ids.messageWithoutId(anywhere(created), delay);
+  }
+
+  TrackedRecord message(double created, double delay) {
+    return env.produce(created, delay, "t0");
+  }
+
+  void cancelByDue(TrackedRecord message, double at) {
+    request(message, byDue(at, message.due, new CancelIntent(message, false)));
+  }
+
+  TrackedRecord replaceByDue(TrackedRecord message, double at, double delay) {
+    return request(
+        message, byDue(at, SimEnvironment.instant(at + delay), new CancelIntent(message, true)));
+  }
+
+  private TrackedRecord byDue(double at, Instant due, CancelIntent intent) {
+    var partition = new SourcePartition(SimEnvironment.DELAY_TOPIC, anywhere(at).partition());
+    return CancelGenerator.write(env, partition, at, due, intent);
+  }
+
+  void cancelById(TrackedRecord message, double at) {
+    request(message, ids.cancel(message.id, anywhere(at)));
+  }
+
+  TrackedRecord replaceById(TrackedRecord message, double at, double delay) {
+    TrackedRecord replacement = ids.replace(message.id, anywhere(at), delay);
+    env.catalog().registerReplacement(message.id, replacement.due, replacement.number);
+    return request(message, replacement);
+  }
+
+  private TrackedRecord request(TrackedRecord message, TrackedRecord request) {
+    requests.put(message, request);
+    return request;
+  }
+
+  /** Draws short and long delays that are written and due before {@code end}. */
+  void drawMessages(int count, double end, boolean cancels, boolean index) {
+    Random random = scenario.random();
+    for (int i = 0; i < count; i++) {
+      double created = scenario.between(1, end - 1000);
+      double delay = scenario.between(1, random.nextInt(3) == 0 ? 900 : end - created);
+      if (random.nextInt(4) == 0) {
+        messageWithoutId(created, delay);
+      } else {
+        TrackedRecord message = message(created, delay);
+        if (cancels && random.nextInt(3) == 0) {
+          drawRequest(message, end, index);
+        }
+      }
+    }
+  }
+
+  /** A request by id would also cancel a message that its predecessor was too late for. */
+  private void drawRequest(TrackedRecord message, double end, boolean index) {
+    Random random = scenario.random();
+    double created = seconds(message.created);
+    double due = seconds(message.due);
+    double at =
+        Math.max(
+            created + 0.01,
+            random.nextInt(5) == 0
+                ? due - scenario.between(2, 14)
+                : scenario.between(created, due));
+    double delay = scenario.between(30, Math.max(31, end - at));
+    boolean byId = index && random.nextBoolean();
+    if (random.nextBoolean() || message.cancelIntent != null) {
+      if (byId) {
+        cancelById(message, at);
+      } else {
+        cancelByDue(message, at);
+      }
+    } else if (byId) {
+      replaceById(message, at, delay);
+    } else {
+      TrackedRecord replacement = replaceByDue(message, at, delay);
+      if (due - at > 60 && random.nextBoolean()) {
+        drawRequest(replacement, end, index);
+      }
+    }
+  }
+
+  /** Draws series that go on, are defined again as at an application's start, or are stopped. */
+  void drawSeries(int count, double end) {
+    Random random = scenario.random();
+    for (int i = 0; i < count; i++) {
+      double defined = scenario.between(1, incident.stoppedAt);
+      var times =
+          Timetable.every(
+              List.of(60, 400, 1_100, 2_500).get(random.nextInt(4)),
+              defined + scenario.between(20, 1_200));
+      Placement first = anywhere(defined);
+      env.series().define("s" + i, "t0", first, times);
+      var later =
+          Placement.on(
+              first.partition(),
+              scenario.between(defined + 1, Math.min(end, incident.restartedAt)));
+      switch (random.nextInt(3)) {
+        case 0 -> env.series().stop("s" + i, "t0", later);
+        case 1 -> env.series().define("s" + i, "t0", later, times);
+        default -> {}
+      }
+    }
+  }
+
+  /**
+   * @param knowsResults whether the recovery could read the events topic
+   */
+  List<String> violations(RecoveryPlan plan, boolean knowsResults) {
+    Map<String, Boolean> reportedInTime = new HashMap<>();
+    for (LifecycleEvent result : env.cancelResults().allResults()) {
+      if (result.kind() != LifecycleEvent.EventType.NOT_FOUND) {
+        reportedInTime.merge(
+            String.valueOf(result.properties().get("id")),
+            result.kind() != LifecycleEvent.EventType.TOO_LATE,
+            Boolean::logicalOr);
+      }
+    }
+    List<String> violations = new ArrayList<>(new InvariantChecker(env).early(Duration.ZERO));
+    violations.addAll(new InvariantChecker(env).altered());
+    long duplicates = 0;
+    for (TrackedRecord record : env.ledger().entries()) {
+      if (!CancelIntent.cancels(record)) {
+        Optional<Boolean> reported =
+            Optional.ofNullable(
+                reportedInTime.get(new MessageId(record.id, record.due).toString()));
+        violation(record, reported, knowsResults)
+            .ifPresent(text -> violations.add(text + ": " + record));
+        duplicates += Math.max(0, record.appends.size() - 1 - record.allowedDuplicates);
+      }
+    }
+    if (duplicates > plan.possibleDuplicates() + replayedByExpiredOffsets()) {
+      violations.add(
+          "%d duplicates, but the plan allowed %d"
+              .formatted(duplicates, plan.possibleDuplicates()));
+    }
+    env.series().requests().stream()
+        .collect(Collectors.groupingBy(request -> request.id, TreeMap::new, Collectors.toList()))
+        .values()
+        .forEach(history ->
+            seriesViolation(history).ifPresent(text -> violations.add(text + ": " + history)));
+    return violations;
+  }
+
+  /** The replicas went on reading for a moment after the time to which the offsets are set. */
+  private long replayedByExpiredOffsets() {
+    return env.ledger().entries().stream()
+        .filter(_ -> incident.damages.contains(Incident.Damage.OFFSETS_EXPIRED))
+        .filter(record ->
+            seconds(record.created) >= incident.damagedAt
+                && seconds(record.created) < incident.stoppedAt + 1)
+        .count();
+  }
+
+  private Optional<String> violation(
+      TrackedRecord record, Optional<Boolean> reportedInTime, boolean knowsResults) {
+    boolean deliveredAfter =
+        record.appends.stream().anyMatch(append -> seconds(append.at()) > incident.recoveredAt);
+    TrackedRecord request = requests.get(record);
+    boolean writtenInTime =
+        request != null && seconds(record.due) - seconds(request.created) > CancelGenerator.WINDOW;
+    boolean cancelled =
+        reportedInTime.orElse(
+            request != null && writtenInTime && seconds(request.created) < incident.recoveredAt);
+    boolean mayBeCancelled =
+        cancelled || (writtenInTime && (reportedInTime.isEmpty() || !knowsResults));
+    if (deliveredAfter && cancelled) {
+      return Optional.of("delivered although cancelled");
+    }
+    if (deliveredAfter && env.purges().forbids(record, record.appends.getLast().at())) {
+      return Optional.of("delivered although purged");
+    }
+    if (deliveredAfter && seconds(record.firstDeliveredAt()) < incident.damagedAt - MARGIN) {
+      return Optional.of("repeated long after its delivery");
+    }
+    if (!record.delivered()) {
+      return mayBeCancelled || env.purges().mayDrop(record)
+          ? Optional.empty()
+          : Optional.of("lost");
+    }
+    boolean dueAfterCatchUp = seconds(record.due) > incident.restartedAt + 120;
+    return dueAfterCatchUp && record.lateness().toMillis() > 2_000
+        ? Optional.of("late by " + record.lateness())
+        : Optional.empty();
+  }
+
+  /** The history of an id is a definition, optionally followed by the same one or by a stop. */
+  private Optional<String> seriesViolation(List<SeriesWorkload.Request> history) {
+    SeriesWorkload.Request last = history.getLast();
+    double now = env.now();
+    double end = last.timetable == null ? seconds(last.tracked.created) : now - 5;
+    Map<Double, List<Double>> deliveries = new TreeMap<>();
+    history.stream()
+        .flatMap(request -> request.outputs.stream())
+        .forEach(output ->
+            deliveries
+                .computeIfAbsent(seconds(output.due()), _ -> new ArrayList<>())
+                .add(seconds(output.at())));
+    for (var each : deliveries.entrySet()) {
+      boolean deliveredAfter = Collections.max(each.getValue()) > incident.recoveredAt;
+      if (deliveredAfter
+          && last.timetable == null
+          && each.getKey() > end + 3
+          && end < incident.recoveredAt) {
+        return Optional.of("restarted with the occurrence of " + each.getKey());
+      }
+      if (deliveredAfter && Collections.min(each.getValue()) < incident.damagedAt - MARGIN) {
+        return Optional.of("repeated the occurrence of " + each.getKey());
+      }
+    }
+    if (history.stream().anyMatch(request -> env.purges().covers(request.tracked))) {
+      return Optional.empty();
+    }
+    List<Double> due =
+        history.getFirst().dueBefore(SimEnvironment.instant(end)).stream()
+            .map(RecoveryWorkload::seconds)
+            .toList();
+    List<Double> missed =
+        due.stream()
+            .filter(time -> time >= incident.damagedAt && time <= incident.restartedAt + 120)
+            .toList();
+    if (!missed.isEmpty() && missed.stream().noneMatch(deliveries::containsKey)) {
+      return Optional.of("delivered none of the occurrences " + missed);
+    }
+    List<Double> later = due.stream().filter(time -> time > incident.restartedAt + 120).toList();
+    if (!deliveries.keySet().containsAll(later)) {
+      return Optional.of("did not continue: delivered " + deliveries.keySet() + " of " + later);
+    }
+    return later.stream()
+                .filter(time -> deliveries.getOrDefault(time, List.of()).size() > 1)
+                .count()
+            > 2
+        ? Optional.of("forked: " + deliveries)
+        : Optional.empty();
+  }
+
+  private static double seconds(Instant time) {
+    return SeriesWorkload.seconds(time);
+  }
+}
