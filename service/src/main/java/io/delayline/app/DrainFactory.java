@@ -189,12 +189,7 @@ final class DrainFactory {
         new BundleRerouter(
             StorageFactory.CODEC, writer, overflowParker, sender, limits, host.wall(), metrics),
         new LeaseFinalizer(
-            queue,
-            new BundleDeleter(queue, host::newSleeper),
-            writer,
-            storage.packer(),
-            host.nanos(),
-            metrics),
+            queue, new BundleDeleter(queue, host), writer, storage.packer(), host.nanos(), metrics),
         budget,
         storage.queueLag(),
         limits.lead(),

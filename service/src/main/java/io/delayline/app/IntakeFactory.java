@@ -93,19 +93,18 @@ final class IntakeFactory {
    */
   private static SendExecutors.BatchExecutors onWholeSeconds(
       Host host, SendExecutors.BatchExecutors pool) {
-    Executor afterLinger =
+    Executor lingerTimer =
         flush -> {
           Duration rest =
               Tuning.LONG_LINGER.minusMillis(Math.floorMod(host.wall().millis(), 1_000));
-          host.delayedExecutor(rest, pool.calls()).execute(flush);
+          host.timer(rest).execute(flush);
         };
-    return new SendExecutors.BatchExecutors(pool.calls(), afterLinger, pool.limit(), pool.wall());
+    return new SendExecutors.BatchExecutors(pool.calls(), lingerTimer, pool.limit(), pool.wall());
   }
 
   private static SendExecutors.BatchExecutors createPool(Host host, Duration linger, int maxCalls) {
     var limit = new AdaptiveConcurrencyLimit(Tuning.MIN_POOL_CALLS, maxCalls, host.nanos());
     var calls = new BoundedExecutor(host.threads(), limit::get, Tuning.POOL_BYTES);
-    return new SendExecutors.BatchExecutors(
-        calls, host.delayedExecutor(linger, calls), limit, host.wall());
+    return new SendExecutors.BatchExecutors(calls, host.timer(linger), limit, host.wall());
   }
 }

@@ -3,88 +3,73 @@ package io.delayline.drain;
 import io.delayline.codec.BundlePacker;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.SendOutcome;
+import io.delayline.queue.LingeringBatcher;
 import io.delayline.queue.QueueWriter;
+import io.delayline.queue.QueueWriter.QueueEntry;
 import io.delayline.runtime.BoundedExecutor;
 import io.delayline.runtime.Host;
+import io.delayline.runtime.InFlightBudget;
 import io.delayline.runtime.Tuning;
-import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
  * Sends the next occurrences of series to the delay queue. Those of all leases share bundles and
  * calls. The drain parks a distant one when it receives it, as it does overflow. Thread-safe.
  */
-public final class SuccessorWriter {
-  private record Successor(DelayedMessage message, Consumer<SendOutcome> callback) {}
+public final class SuccessorWriter extends LingeringBatcher<SuccessorWriter.Successor, QueueEntry> {
+  record Successor(DelayedMessage message, Consumer<SendOutcome> callback) {}
 
   private final BundlePacker packer;
   private final QueueWriter queue;
   private final Consumer<DelayedMessage> onStored;
-  private final Executor calls;
-  private final Executor afterLinger;
-
-  private List<Successor> waiting = new ArrayList<>();
 
   /**
    * @param onStored receives each message that SQS has acknowledged
    */
   public SuccessorWriter(
       BundlePacker packer, QueueWriter queue, Consumer<DelayedMessage> onStored, Host host) {
+    super(
+        new BoundedExecutor(host.threads(), Tuning.QUEUE_CALLS),
+        host.timer(Tuning.SHORT_LINGER),
+        new InFlightBudget(Long.MAX_VALUE, Long.MAX_VALUE));
     this.packer = packer;
     this.queue = queue;
     this.onStored = onStored;
-    this.calls = new BoundedExecutor(host.threads(), Tuning.QUEUE_CALLS);
-    this.afterLinger = host.delayedExecutor(Tuning.SHORT_LINGER, calls);
   }
 
-  /** Does not block. Calls back once, unless the replica closes first. */
+  /** Does not block. Calls back exactly once. */
   void send(DelayedMessage message, Consumer<SendOutcome> callback) {
-    boolean first;
-    synchronized (this) {
-      first = waiting.isEmpty();
-      waiting.add(new Successor(message, callback));
-    }
-    if (first) {
-      afterLinger.execute(this::flush);
-    }
+    add(List.of(new Successor(message, callback)), 0);
   }
 
-  private synchronized List<Successor> takeWaiting() {
-    List<Successor> taken = waiting;
-    waiting = new ArrayList<>();
-    return taken;
+  @Override
+  protected List<List<BatchEntry<Successor, QueueEntry>>> pack(List<Successor> successors) {
+    IdentityHashMap<DelayedMessage, Successor> byMessage = new IdentityHashMap<>();
+    successors.forEach(successor -> byMessage.put(successor.message(), successor));
+    List<BatchEntry<Successor, QueueEntry>> entries =
+        packer.pack(successors.stream().map(Successor::message).toList()).stream()
+            .map(p ->
+                new BatchEntry<>(
+                    QueueEntry.of(p), p.messages().stream().map(byMessage::get).toList()))
+            .toList();
+    return queue.batches(entries, entry -> entry.content().bundle());
   }
 
-  private void flush() {
-    List<Successor> successors = takeWaiting();
-    IdentityHashMap<DelayedMessage, Consumer<SendOutcome>> callbacks = new IdentityHashMap<>();
-    successors.forEach(successor -> callbacks.put(successor.message(), successor.callback()));
-    List<BundlePacker.PackedBundle> bundles =
-        packer.pack(successors.stream().map(Successor::message).toList());
-    int start = 0;
-    for (List<QueueWriter.QueueEntry> batch :
-        queue.batches(bundles.stream().map(QueueWriter.QueueEntry::of).toList())) {
-      List<BundlePacker.PackedBundle> contents = bundles.subList(start, start + batch.size());
-      start += batch.size();
-      calls.execute(() -> report(contents, queue.send(batch), callbacks));
-    }
+  @Override
+  protected List<SendOutcome> call(List<QueueEntry> entries) {
+    return queue.send(entries);
   }
 
-  private void report(
-      List<BundlePacker.PackedBundle> bundles,
-      List<SendOutcome> outcomes,
-      IdentityHashMap<DelayedMessage, Consumer<SendOutcome>> callbacks) {
-    for (int i = 0; i < bundles.size(); i++) {
-      for (DelayedMessage message : bundles.get(i).messages()) {
-        if (outcomes.get(i) instanceof SendOutcome.Acknowledged) {
-          onStored.accept(message);
-        }
-        Objects.requireNonNull(callbacks.get(message)).accept(outcomes.get(i));
+  @Override
+  protected void onOutcome(List<Successor> successors, SendOutcome outcome) {
+    try {
+      if (outcome instanceof SendOutcome.Acknowledged) {
+        successors.forEach(successor -> onStored.accept(successor.message()));
       }
+    } finally {
+      runForAll(successors, successor -> successor.callback().accept(outcome));
     }
   }
 }

@@ -2,6 +2,7 @@ package io.delayline.intake;
 
 import io.delayline.model.SendOutcome;
 import io.delayline.park.ParkedRow;
+import io.delayline.queue.LingeringBatcher.BatchEntry;
 import io.delayline.queue.QueueWriter;
 import io.delayline.runtime.InFlightBudget;
 import io.delayline.runtime.Tuning;
@@ -60,12 +61,12 @@ final class AccumulatorRouter {
    * Parks a batch of overflow after all if the table has caught up while the batch waited. That
    * saves an SQS round trip per row, and keeps a slow queue from blocking offset commits.
    */
-  private boolean parkIfSlotsAreFree(List<BatchAccumulator.BatchItem<ParkedRow>> batch) {
+  private boolean parkIfSlotsAreFree(List<BatchEntry<InFlightRecord, ParkedRow>> batch) {
     if (slots.isFull()) {
       return false;
     }
-    for (var item : batch) {
-      for (InFlightRecord inFlight : item.records()) {
+    for (var entry : batch) {
+      for (InFlightRecord inFlight : entry.items()) {
         slots.acquire(1, inFlight.source().footprint());
       }
     }

@@ -25,12 +25,12 @@ public record SendExecutors(
   /**
    * The executors of one {@link BatchAccumulator}.
    *
-   * @param afterLinger submits a task to {@code calls} once the linger time has passed
+   * @param lingerTimer runs a short task once the linger time has passed
    * @param limit the task limit of {@code calls}
    */
   public record BatchExecutors(
       BoundedExecutor calls,
-      Executor afterLinger,
+      Executor lingerTimer,
       AdaptiveConcurrencyLimit limit,
       InstantSource wall) {}
 }

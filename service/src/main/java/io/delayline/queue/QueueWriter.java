@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
@@ -105,7 +106,11 @@ public final class QueueWriter {
 
   /** Splits entries into batches that each fit one call. */
   public List<List<QueueEntry>> batches(List<QueueEntry> entries) {
-    return queue.limits().split(entries, QueueEntry::bundle);
+    return batches(entries, QueueEntry::bundle);
+  }
+
+  public <T> List<List<T>> batches(List<T> items, Function<T, Bundle> bundle) {
+    return queue.limits().split(items, bundle);
   }
 
   /** Sends one batch and returns one outcome per entry, in order. Never throws. */

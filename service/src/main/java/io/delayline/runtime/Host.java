@@ -41,6 +41,11 @@ public interface Host {
   /** Hands each task to another executor after a delay. */
   Executor delayedExecutor(Duration delay, Executor delegate);
 
+  /** Runs each task after a delay, even if the host has closed. The tasks must not block. */
+  default Executor timer(Duration delay) {
+    return delayedExecutor(delay, Runnable::run);
+  }
+
   /** Starts a long-lived thread. */
   ThreadHandle start(String name, Runnable body);
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.delayline.model.SendOutcome;
 import io.delayline.queue.DelayQueue;
 import io.delayline.queue.DelayQueue.ReceivedMessage;
-import io.delayline.runtime.Sleeper;
+import io.delayline.runtime.Host;
 import io.delayline.runtime.Tuning;
 import java.lang.reflect.Proxy;
 import java.time.Instant;
@@ -22,7 +22,7 @@ class BundleDeleterTest {
   private final AtomicInteger running = new AtomicInteger();
   private final AtomicInteger maxRunning = new AtomicInteger();
   private final AtomicInteger maxBatch = new AtomicInteger();
-  private final BundleDeleter deleter = new BundleDeleter(slowQueue(), Sleeper::real);
+  private final BundleDeleter deleter = new BundleDeleter(slowQueue(), Host.real());
 
   @Test
   @Timeout(60)

@@ -138,7 +138,7 @@ final class DrainFixture {
 
   /** Lingers on a clock of its own, which leaves the test's times unchanged. */
   static BundleDeleter deleter(FakeDelayQueue queue) {
-    return new BundleDeleter(queue, () -> new FakeSleeper(new ManualClock(SampleMessages.NOON)));
+    return new BundleDeleter(queue, new FakeHost(new ManualClock(SampleMessages.NOON)));
   }
 
   private OccurrenceHandler occurrences() {

@@ -61,7 +61,7 @@ class BatchAccumulatorTest {
         new BatchAccumulator<>(new SingleMessageSink(), (records, outcome) -> {}, pool);
     var batches =
         new ArrayList<>(
-            accumulator.toBatches(LongStream.range(0, 3).mapToObj(this::inFlightRecord).toList()));
+            accumulator.pack(LongStream.range(0, 3).mapToObj(this::inFlightRecord).toList()));
     var completed = new WeakReference<>(batches.removeFirst().getFirst());
     System.gc();
     assertThat(completed.get()).isNull();
