@@ -141,19 +141,14 @@ public final class CancelMarkerReader implements CancellationCheck {
             .tryAcquire()
             .orElseThrow(() ->
                 new ServiceUnavailableException("DynamoDB is unavailable (circuit breaker open)"));
-    boolean responded = false;
-    try {
-      T markers = reading.get();
-      responded = true;
-      return markers;
-    } catch (ThrottledException e) {
-      responded = true;
-      throw e;
-    } finally {
-      if (responded) {
+    try (ticket) {
+      try {
+        T markers = reading.get();
         ticket.onSuccess();
-      } else {
-        ticket.onFailure();
+        return markers;
+      } catch (ThrottledException e) {
+        ticket.onSuccess();
+        throw e;
       }
     }
   }

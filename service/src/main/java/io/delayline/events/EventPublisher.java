@@ -10,7 +10,6 @@ import io.micrometer.core.instrument.Counter;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Publishes lifecycle events asynchronously, on a best-effort basis. Events that fail or exceed the
@@ -30,7 +29,6 @@ public final class EventPublisher {
   private final RateLimitedLogger warnings;
   private final CircuitBreaker breaker = new CircuitBreaker();
   private final InFlightBudget budget = new InFlightBudget(MAX_IN_FLIGHT, Long.MAX_VALUE);
-  private final AtomicInteger failures = new AtomicInteger();
 
   /**
    * @param executor runs the sends, which may block, with bounded concurrency
@@ -62,25 +60,19 @@ public final class EventPublisher {
     OnceOnlyCallback once =
         new OnceOnlyCallback(outcome -> onOutcome(ticket.get(), outcome, callback));
     try {
-      int failuresBefore = failures.get();
-      executor.execute(() -> once.runGuarded(() -> send(event, failuresBefore, once)));
+      executor.execute(() -> once.runGuarded(() -> send(event, ticket.get(), once)));
     } catch (RejectedExecutionException e) {
       once.accept(SendOutcome.notApplied("stopping"));
     }
   }
 
   /** Drops events that were queued behind a failed send, because each would block again. */
-  private void send(LifecycleEvent event, int failuresBefore, OnceOnlyCallback once) {
-    if (failures.get() != failuresBefore) {
+  private void send(LifecycleEvent event, CircuitBreaker.CallPermit ticket, OnceOnlyCallback once) {
+    if (ticket.isRevoked()) {
       once.accept(SendOutcome.notApplied("the events topic is unavailable"));
-      return;
+    } else {
+      topic.send(event, once);
     }
-    topic.send(
-        event,
-        outcome -> {
-          failures.addAndGet(outcome instanceof SendOutcome.Retriable ? 1 : 0);
-          once.accept(outcome);
-        });
   }
 
   private void onOutcome(CircuitBreaker.CallPermit ticket, SendOutcome outcome, Runnable callback) {

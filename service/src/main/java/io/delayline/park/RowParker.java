@@ -14,7 +14,6 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -123,9 +122,13 @@ public final class RowParker {
   }
 
   private void write(List<ParkAttempt> candidates) {
-    Optional<CircuitBreaker.CallPermit> ticket =
-        candidates.isEmpty() ? Optional.empty() : breaker.tryAcquire();
-    ticket.ifPresent(permit -> {
+    if (!candidates.isEmpty()) {
+      breaker.tryAcquire().ifPresent(permit -> write(candidates, permit));
+    }
+  }
+
+  private void write(List<ParkAttempt> candidates, CircuitBreaker.CallPermit permit) {
+    try (permit) {
       List<ParkAttempt> tried = permit.isProbe() ? candidates.subList(0, 1) : candidates;
       Instant start = wallClock.instant();
       boolean responded = put(tried);
@@ -137,10 +140,8 @@ public final class RowParker {
       } else if (frontierRead
           && wallClock.instant().isBefore(start.plus(CircuitBreaker.FAST_FAILURE))) {
         permit.onFastFailure();
-      } else {
-        permit.onFailure();
       }
-    });
+    }
   }
 
   /** Writes the rows. Returns whether the outcome of at least one is known. */

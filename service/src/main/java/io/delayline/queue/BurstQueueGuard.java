@@ -2,7 +2,7 @@ package io.delayline.queue;
 
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
-import io.delayline.runtime.ErrorBudget;
+import io.delayline.runtime.CircuitBreaker;
 import io.delayline.runtime.Host;
 import io.delayline.runtime.Sleeper;
 import java.time.Duration;
@@ -27,42 +27,45 @@ final class BurstQueueGuard {
 
   private final DelayQueue delayQueue;
   private final Host host;
-  private final ErrorBudget errors = new ErrorBudget(1);
+  private final CircuitBreaker breaker;
   private volatile long respondedNanos;
-  private volatile long pausedUntilNanos;
 
   BurstQueueGuard(DelayQueue delayQueue, Host host) {
     this.delayQueue = delayQueue;
     this.host = host;
     this.respondedNanos = host.nanos().getAsLong();
-    this.pausedUntilNanos = respondedNanos;
+    this.breaker = new CircuitBreaker(PAUSE, host.nanos());
   }
 
   /** Makes a call to the burst queue with this many entries, and returns their outcomes. */
   List<SendOutcome> send(int entries, Supplier<List<SendOutcome>> call) {
-    if (host.nanos().getAsLong() - pausedUntilNanos < 0) {
-      return Collections.nCopies(entries, SendOutcome.notApplied("the burst queue is failing"));
-    }
+    return breaker
+        .tryAcquire()
+        .map(permit -> send(entries, call, permit))
+        .orElseGet(() ->
+            Collections.nCopies(entries, SendOutcome.notApplied("the burst queue is failing")));
+  }
+
+  private List<SendOutcome> send(
+      int entries, Supplier<List<SendOutcome>> call, CircuitBreaker.CallPermit permit) {
     var outcomes = new AtomicReference<List<SendOutcome>>(List.of());
     List<SendOutcome> unknown =
         Collections.nCopies(
             entries, SendOutcome.unknownOutcome("the burst queue does not respond"));
     Sleeper sleeper = host.newSleeper();
-    try {
+    try (permit) {
       host.threads()
           .execute(() -> {
             try {
-              outcomes.set(observe(call.get()));
+              outcomes.set(observe(call.get(), permit));
             } finally { // End the wait even after an Error.
               outcomes.updateAndGet(known -> known.isEmpty() ? unknown : known);
               sleeper.wake();
             }
           });
-      while (outcomes.get().isEmpty()) {
-        if (hangs(sleeper, outcomes)) {
-          pause();
-          break;
-        }
+      boolean abandoned = false;
+      while (outcomes.get().isEmpty() && !abandoned) {
+        abandoned = hangs(sleeper, outcomes);
       }
     } catch (RejectedExecutionException e) {
       return call.get();
@@ -89,17 +92,14 @@ final class BurstQueueGuard {
     return outcomes.get().isEmpty() && responded == respondedNanos;
   }
 
-  private synchronized List<SendOutcome> observe(List<SendOutcome> outcomes) {
+  /** The late response to an abandoned send does not close the breaker. */
+  private List<SendOutcome> observe(List<SendOutcome> outcomes, CircuitBreaker.CallPermit permit) {
     if (outcomes.stream().anyMatch(QueueWriter::isKnown)) {
       respondedNanos = host.nanos().getAsLong();
-      errors.recordSuccess();
-    } else if (!errors.tolerateFailure()) {
-      pause();
+      permit.onSuccess();
+    } else {
+      permit.onFastFailure();
     }
     return outcomes;
-  }
-
-  private void pause() {
-    pausedUntilNanos = host.nanos().getAsLong() + PAUSE.toNanos();
   }
 }

@@ -134,17 +134,17 @@ public final class QueueWriter {
   }
 
   private List<SendOutcome> call(List<QueueEntry> batch, CircuitBreaker.CallPermit ticket) {
-    Instant start = wall.instant();
-    List<SendOutcome> outcomes =
-        sendGuarded(batch.stream().map(entry -> schedule(entry, start)).toList());
-    if (outcomes.stream().anyMatch(QueueWriter::isKnown)) {
-      ticket.onSuccess();
-    } else if (wall.instant().isBefore(start.plus(CircuitBreaker.FAST_FAILURE))) {
-      ticket.onFastFailure();
-    } else {
-      ticket.onFailure();
+    try (ticket) {
+      Instant start = wall.instant();
+      List<SendOutcome> outcomes =
+          sendGuarded(batch.stream().map(entry -> schedule(entry, start)).toList());
+      if (outcomes.stream().anyMatch(QueueWriter::isKnown)) {
+        ticket.onSuccess();
+      } else if (wall.instant().isBefore(start.plus(CircuitBreaker.FAST_FAILURE))) {
+        ticket.onFastFailure();
+      }
+      return outcomes;
     }
-    return outcomes;
   }
 
   private ScheduledBundle schedule(QueueEntry entry, Instant now) {

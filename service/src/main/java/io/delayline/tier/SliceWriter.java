@@ -8,6 +8,7 @@ import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SliceReference;
 import io.delayline.payload.PayloadWriter;
 import io.delayline.runtime.CallPurpose;
+import io.delayline.runtime.CircuitBreaker;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.Host;
 import java.nio.ByteBuffer;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 
 /** Encodes slices and writes them as one object. Thread-safe. */
 public final class SliceWriter {
@@ -27,8 +29,7 @@ public final class SliceWriter {
   private final Duration keptAfterDue;
   private final Host host;
   private final ClockSkewMonitor clock;
-  private boolean failing;
-  private long pausedUntilNanos;
+  private final CircuitBreaker breaker;
 
   /**
    * @param ttlGrace how long a row is kept after its due time
@@ -46,6 +47,7 @@ public final class SliceWriter {
     this.keptAfterDue = ttlGrace.plus(PayloadWriter.EXTRA_RETENTION);
     this.host = host;
     this.clock = clock;
+    this.breaker = new CircuitBreaker(PAUSE_AFTER_FAILURE, host.nanos());
   }
 
   /** The class that outlives a message's row and its time in the delay queue. */
@@ -64,7 +66,7 @@ public final class SliceWriter {
    */
   List<SliceReference> write(List<List<DelayedMessage>> slices, CallPurpose purpose) {
     RetentionClass retention = retentionOf(slices.getLast().getLast());
-    if (!clock.isTrusted() || !mayCall()) {
+    if (!clock.isTrusted() || breaker.isBlocked()) {
       return List.of();
     }
     List<byte[]> encoded = slices.stream().map(codec::encodeSlice).toList();
@@ -78,29 +80,17 @@ public final class SliceWriter {
       references.add(reference(range, checksums.get(i), slices.get(i)));
       object.put(encoded.get(i));
     }
-    try {
-      store.put(bucket, key, object.array(), purpose);
-      setFailing(false);
-      return references;
-    } catch (ServiceUnavailableException e) { // CallFailureMonitor reports the cause
-      setFailing(true);
+    Optional<CircuitBreaker.CallPermit> ticket = breaker.tryAcquire();
+    if (ticket.isEmpty()) {
       return List.of();
     }
-  }
-
-  /** After a pause, one caller probes S3. Several could occupy all payload writers. */
-  private synchronized boolean mayCall() {
-    long now = host.nanos().getAsLong();
-    if (failing && now - pausedUntilNanos < 0) {
-      return false;
+    try (CircuitBreaker.CallPermit permit = ticket.get()) {
+      store.put(bucket, key, object.array(), purpose);
+      permit.onSuccess();
+      return references;
+    } catch (ServiceUnavailableException e) { // CallFailureMonitor reports the cause
+      return List.of();
     }
-    pausedUntilNanos = now + PAUSE_AFTER_FAILURE.toNanos();
-    return true;
-  }
-
-  private synchronized void setFailing(boolean value) {
-    failing = value;
-    pausedUntilNanos = host.nanos().getAsLong() + PAUSE_AFTER_FAILURE.toNanos();
   }
 
   private static SliceReference reference(

@@ -56,6 +56,11 @@ public final class FakeParkedStore implements ParkedStore {
     script.fail(call, faults);
   }
 
+  /** Runs an action during each later call of this kind. */
+  public synchronized void during(ParkedStoreCall call, Runnable action) {
+    script.during(call, action);
+  }
+
   /** Discards the remaining scripted faults. */
   public synchronized void heal() {
     script.clearFaults();

@@ -2,6 +2,7 @@ package io.delayline.park;
 
 import static io.delayline.park.ParkFixture.dueIn;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.delayline.checkpoint.ShardCountCache;
 import io.delayline.events.LifecycleEventRecorder;
@@ -170,6 +171,23 @@ class RowParkerTest {
 
     fixture.parker.park(fixture.anHourAhead(10));
     assertThat(fixture.store.size()).isEqualTo(10);
+  }
+
+  @Test
+  void anErrorDuringTheProbeDoesNotEndParking() {
+    fixture.store.fail(ParkedStoreCall.PUT, CallFault.LOST_REQUEST);
+    fixture.parker.park(fixture.anHourAhead(1));
+    fixture.store.during(
+        ParkedStoreCall.PUT,
+        () -> {
+          throw new StackOverflowError();
+        });
+    assertThatThrownBy(() -> fixture.parker.park(fixture.anHourAhead(1)))
+        .isInstanceOf(StackOverflowError.class);
+
+    fixture.store.during(ParkedStoreCall.PUT, () -> {});
+    fixture.parker.park(fixture.anHourAhead(1));
+    assertThat(fixture.parked()).containsExactly(0L);
   }
 
   @Test

@@ -17,11 +17,14 @@ import io.delayline.runtime.FakeHost;
 import io.delayline.runtime.ManualClock;
 import io.delayline.runtime.Tuning;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Random;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,6 +39,8 @@ class BurstRouterTest {
   private final ManualClock clock = new ManualClock(SampleMessages.NOON);
   private final FakeDelayQueue delayQueue = new FakeDelayQueue(() -> SampleMessages.NOON);
   private final FakeDelayQueue burstQueue = new FakeDelayQueue(clock);
+  private final Queue<Runnable> hangingCalls = new ArrayDeque<>();
+  private boolean hangs;
   private final QueueWriter router =
       new QueueWriter(
           delayQueue,
@@ -45,7 +50,12 @@ class BurstRouterTest {
                   burstQueue,
                   BurstDetector.RECORDS_PER_SECOND,
                   DRAIN_BYTES,
-                  new FakeHost(clock))),
+                  new FakeHost(clock) {
+                    @Override
+                    public Executor threads() {
+                      return hangs ? hangingCalls::add : Runnable::run;
+                    }
+                  })),
           clock,
           new ClockSkewMonitor(clock, clock::nanos, Duration.ofSeconds(2)),
           new Route.Limits(Duration.ofSeconds(2), Duration.ofMinutes(15)),
@@ -96,6 +106,19 @@ class BurstRouterTest {
 
     clock.advance(Duration.ofSeconds(30));
     router.send(List.of(bundle(BULK)));
+    assertThat(burstQueue.calls(QueueCall.SEND)).isEqualTo(2);
+  }
+
+  @Test
+  void avoidsAHangingBurstQueueEvenAfterItsLateResponse() {
+    router.sendAll(List.of(bundle(BULK)));
+    hangs = true;
+    assertThat(router.send(List.of(bundle(BULK))))
+        .containsExactly(SendOutcome.unknownOutcome("the burst queue does not respond"));
+    hangs = false;
+    hangingCalls.remove().run();
+
+    assertThat(router.send(List.of(bundle(BULK)))).containsExactly(SendOutcome.ACKNOWLEDGED);
     assertThat(burstQueue.calls(QueueCall.SEND)).isEqualTo(2);
   }
 

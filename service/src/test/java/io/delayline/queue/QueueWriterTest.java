@@ -1,6 +1,7 @@
 package io.delayline.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.delayline.codec.BundleCounts;
 import io.delayline.codec.SampleMessages;
@@ -56,6 +57,21 @@ class QueueWriterTest {
     assertThat(queue.visible()).isZero();
     clock.advance(Duration.ofMillis(1));
     assertThat(queue.visible()).as("visible at the start of the lead time").isEqualTo(1);
+  }
+
+  @Test
+  void anErrorDuringTheProbeDoesNotBlockLaterSends() {
+    queue.fail(QueueCall.SEND, CallFault.LOST_RESPONSE);
+    writer.send(entries(1, 10));
+    queue.during(
+        QueueCall.SEND,
+        () -> {
+          throw new StackOverflowError();
+        });
+    assertThatThrownBy(() -> writer.send(entries(1, 10))).isInstanceOf(StackOverflowError.class);
+
+    queue.during(QueueCall.SEND, () -> {});
+    assertThat(writer.send(entries(1, 10))).containsExactly(SendOutcome.ACKNOWLEDGED);
   }
 
   @Test

@@ -2,6 +2,8 @@ package io.delayline.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -62,6 +64,32 @@ class CircuitBreakerTest {
     assertThat(breaker.isBlocked()).isTrue();
     probe.onSuccess();
     assertThat(breaker.isBlocked()).isFalse();
+  }
+
+  @Test
+  void permitsNoProbeDuringThePauseAfterEachFailure() {
+    var clock = new ManualClock(Instant.EPOCH);
+    var pausing = new CircuitBreaker(Duration.ofSeconds(10), clock::nanos);
+    for (int failure = 0; failure < 2; failure++) {
+      pausing.tryAcquire().orElseThrow().onFailure();
+      clock.advance(Duration.ofMillis(9_999));
+      assertThat(pausing.tryAcquire()).isEmpty();
+      clock.advance(Duration.ofMillis(1));
+    }
+
+    assertThat(pausing.tryAcquire().orElseThrow().isProbe()).isTrue();
+    assertThat(pausing.tryAcquire()).isEmpty();
+  }
+
+  @Test
+  void aPermitThatIsClosedWithoutAResultHasFailed() {
+    breaker.tryAcquire().orElseThrow().close();
+    CircuitBreaker.CallPermit probe = breaker.tryAcquire().orElseThrow();
+    assertThat(probe.isProbe()).isTrue();
+
+    probe.close();
+    probe.onSuccess();
+    assertThat(breaker.tryAcquire().orElseThrow().isProbe()).as("too late to count").isTrue();
   }
 
   @Test
