@@ -28,6 +28,11 @@ public record BundleCounts(Map<String, Integer> recordsByTarget, long rawBytes) 
     return recordsByTarget.values().stream().mapToInt(Integer::intValue).sum();
   }
 
+  /** Whether these records are within the limits of one bundle, apart from its encoded size. */
+  public boolean fitsOneBundle() {
+    return records() <= BundlePacker.MAX_MESSAGES && rawBytes <= BundlePacker.MAX_RAW_BYTES;
+  }
+
   /** Returns the counts of the two bundles after they are joined. */
   public BundleCounts plus(BundleCounts other) {
     Map<String, Integer> byTarget = new HashMap<>(recordsByTarget);

@@ -57,6 +57,9 @@ public record Bundle(byte[] bytes) {
    * copying their parts.
    */
   public static Bundle joined(List<Bundle> bundles) {
+    if (bundles.size() == 1) {
+      return bundles.getFirst();
+    }
     ByteArrayOutputStream joined = new ByteArrayOutputStream();
     joined.write(bundles.getFirst().version());
     bundles.forEach(bundle -> joined.write(bundle.bytes, 1, bundle.bytes.length - 1));

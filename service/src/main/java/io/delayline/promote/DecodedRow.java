@@ -2,7 +2,6 @@ package io.delayline.promote;
 
 import io.delayline.codec.BundleBase64;
 import io.delayline.codec.BundleCounts;
-import io.delayline.codec.BundlePacker;
 import io.delayline.model.Bundle;
 import io.delayline.park.RowKey;
 import io.delayline.queue.QueueWriter;
@@ -17,10 +16,8 @@ import java.util.List;
  *
  * @param due the earliest due time of the records
  * @param records the record count; 0 if the bundle's version is newer than this code
- * @param rawBytes the approximate decoded size
  */
-record DecodedRow(
-    RowKey key, Bundle bundle, Instant due, int records, long rawBytes, BundleCounts counts) {
+record DecodedRow(RowKey key, Bundle bundle, Instant due, int records, BundleCounts counts) {
   /** Rows that are sent as one bundle. */
   record JoinedRows(List<DecodedRow> rows) {
     JoinedRows {
@@ -31,8 +28,7 @@ record DecodedRow(
       List<Bundle> bundles = rows.stream().map(DecodedRow::bundle).toList();
       BundleCounts counts =
           rows.stream().map(DecodedRow::counts).reduce(BundleCounts::plus).orElseThrow();
-      return new QueueWriter.QueueEntry(
-          bundles.size() == 1 ? bundles.getFirst() : Bundle.joined(bundles), due(), counts);
+      return new QueueWriter.QueueEntry(Bundle.joined(bundles), due(), counts);
     }
 
     Instant due() {
@@ -88,13 +84,12 @@ record DecodedRow(
 
   private static boolean fits(List<DecodedRow> group, DecodedRow row, int bundleBytes) {
     long bytes = 1 + row.bundle().size() + group.stream().mapToLong(r -> r.bundle().size()).sum();
-    long raw = row.rawBytes() + group.stream().mapToLong(DecodedRow::rawBytes).sum();
-    int records = row.records() + group.stream().mapToInt(DecodedRow::records).sum();
+    BundleCounts counts =
+        group.stream().map(DecodedRow::counts).reduce(row.counts(), BundleCounts::plus);
     return !row.hasNewerVersion()
         && !group.getFirst().hasNewerVersion()
         && row.due().getEpochSecond() == group.getFirst().due().getEpochSecond()
         && BundleBase64.size(bytes) <= bundleBytes
-        && raw <= BundlePacker.MAX_RAW_BYTES
-        && records <= BundlePacker.MAX_MESSAGES;
+        && counts.fitsOneBundle();
   }
 }

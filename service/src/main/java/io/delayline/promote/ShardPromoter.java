@@ -173,8 +173,7 @@ public final class ShardPromoter {
           } catch (NewerBundleVersionException e) { // a newer replica will decode it from the queue
             metrics.newerVersion(key, e);
             yield pendingRows.add(
-                new DecodedRow(
-                    key, bundle, key.key().start(), 0, bundle.size(), BundleCounts.NONE));
+                new DecodedRow(key, bundle, key.key().start(), 0, BundleCounts.NONE));
           } catch (UnreadableBundleException e) {
             yield deadLetter(key, bundle.bytes(), String.valueOf(e.getMessage()));
           }
@@ -200,7 +199,6 @@ public final class ShardPromoter {
               SliceReferenceCodec.encode(List.of(slice)),
               joiner.queueDue(slice),
               slice.count(),
-              slice.footprint(),
               BundleCounts.NONE));
     }
 
@@ -237,8 +235,7 @@ public final class ShardPromoter {
 
   private static DecodedRow inspect(RowKey key, Bundle bundle, List<DelayedMessage> messages) {
     Instant due = Collections.min(messages.stream().map(DelayedMessage::due).toList());
-    long raw = messages.stream().mapToLong(message -> message.source().footprint()).sum();
-    return new DecodedRow(key, bundle, due, messages.size(), raw, BundleCounts.of(messages));
+    return new DecodedRow(key, bundle, due, messages.size(), BundleCounts.of(messages));
   }
 
   /**

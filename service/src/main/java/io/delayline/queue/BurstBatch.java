@@ -1,7 +1,7 @@
 package io.delayline.queue;
 
 import io.delayline.codec.BundleBase64;
-import io.delayline.codec.BundlePacker;
+import io.delayline.codec.BundleCounts;
 import io.delayline.model.Bundle;
 import io.delayline.model.SendOutcome;
 import io.delayline.queue.DelayQueue.OutgoingBundle;
@@ -23,8 +23,7 @@ final class BurstBatch {
     final long dueSecond;
     final int delaySeconds;
     long encodedBytes;
-    long rawBytes;
-    int records;
+    BundleCounts counts = BundleCounts.NONE;
 
     Message(long dueSecond, int delaySeconds) {
       this.dueSecond = dueSecond;
@@ -47,8 +46,6 @@ final class BurstBatch {
   void add(int index, ScheduledBundle entry, int prefetchSeconds) {
     long second = entry.dueSecond();
     int delay = earlier(entry.delaySeconds(), prefetchSeconds);
-    int records = entry.counts().records();
-    long rawBytes = entry.counts().rawBytes();
     Message last = messages.isEmpty() ? null : messages.getLast();
     boolean joins =
         prefetchSeconds > 0
@@ -56,8 +53,7 @@ final class BurstBatch {
             && last.dueSecond == second
             && last.delaySeconds == delay
             && last.bundles.size() < MAX_JOINED
-            && last.records + records <= BundlePacker.MAX_MESSAGES
-            && last.rawBytes + rawBytes <= BundlePacker.MAX_RAW_BYTES
+            && last.counts.plus(entry.counts()).fitsOneBundle()
             && BundleBase64.size(last.encodedBytes + entry.bundle().size()) <= maxMessageBytes;
     if (!joins) {
       messages.add(new Message(second, delay));
@@ -66,8 +62,7 @@ final class BurstBatch {
     message.indexes.add(index);
     message.bundles.add(entry.bundle());
     message.encodedBytes += entry.bundle().size();
-    message.rawBytes += rawBytes;
-    message.records += records;
+    message.counts = message.counts.plus(entry.counts());
   }
 
   /**
@@ -84,12 +79,8 @@ final class BurstBatch {
 
   List<OutgoingBundle> messages() {
     return messages.stream()
-        .map(message -> new OutgoingBundle(join(message.bundles), message.delaySeconds))
+        .map(message -> new OutgoingBundle(Bundle.joined(message.bundles), message.delaySeconds))
         .toList();
-  }
-
-  private static Bundle join(List<Bundle> bundles) {
-    return bundles.size() == 1 ? bundles.getFirst() : Bundle.joined(bundles);
   }
 
   /** Gives each entry the outcome of its message. */

@@ -24,7 +24,7 @@ class PromotedRowDeleterTest {
   }
 
   private static DecodedRow inspected(ParkedRow row, int records) {
-    return new DecodedRow(row.rowKey(), row.bundle(), row.due(), records, 100, BundleCounts.NONE);
+    return new DecodedRow(row.rowKey(), row.bundle(), row.due(), records, BundleCounts.NONE);
   }
 
   private void deleteAll() {
