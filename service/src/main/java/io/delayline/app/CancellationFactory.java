@@ -4,14 +4,19 @@ import io.delayline.cancel.CancelHandler;
 import io.delayline.cancel.CancelPolicy;
 import io.delayline.cancel.CancellationCheck;
 import io.delayline.cancel.CancellationService;
+import io.delayline.codec.NewerBundleVersionException;
+import io.delayline.codec.UnreadableBundleException;
 import io.delayline.config.Config;
 import io.delayline.events.EventPublisher;
 import io.delayline.events.LifecycleEventRecorder;
 import io.delayline.index.IdIndexer;
+import io.delayline.model.Bundle;
+import io.delayline.model.DelayedMessage;
 import io.delayline.payload.PayloadWriter;
 import io.delayline.runtime.MeterNames;
 import io.delayline.runtime.Tuning;
 import java.time.Duration;
+import java.util.List;
 
 /** Builds cancellation, the id index and the publishers of events. */
 final class CancellationFactory {
@@ -57,8 +62,17 @@ final class CancellationFactory {
   static LifecycleEventRecorder createHistory(ReplicaContext context) {
     return context.config().cancellation().history() == Config.HistoryMode.ON
         ? LifecycleEventRecorder.of(
-            createPublisher(context), context.wall(), StorageFactory::decodeOrEmpty)
+            createPublisher(context), context.wall(), CancellationFactory::describe)
         : LifecycleEventRecorder.NONE;
+  }
+
+  /** Events have no payload, and many threads report rows of up to 16 MiB at once. */
+  private static List<DelayedMessage> describe(Bundle bundle) {
+    try {
+      return StorageFactory.CODEC.decodeWithoutPayloads(bundle);
+    } catch (UnreadableBundleException | NewerBundleVersionException e) {
+      return List.of(); // the drain reports an unreadable bundle
+    }
   }
 
   /** History and cancel results use separate publishers, so a burst of history drops no result. */

@@ -9,12 +9,8 @@ import io.delayline.checkpoint.ValidatingCheckpointStore;
 import io.delayline.codec.BundleBase64;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
-import io.delayline.codec.NewerBundleVersionException;
-import io.delayline.codec.UnreadableBundleException;
 import io.delayline.config.Config;
 import io.delayline.events.LifecycleEventRecorder;
-import io.delayline.model.Bundle;
-import io.delayline.model.DelayedMessage;
 import io.delayline.park.AdaptiveRateLimiter;
 import io.delayline.park.ParkMetrics;
 import io.delayline.park.ParkedRow;
@@ -140,14 +136,6 @@ final class StorageFactory {
             config.parking().ttlGrace(),
             config.shortDelay().shortDelayMax());
     return new ValidatingCheckpointStore(store, wall, clock, bounds);
-  }
-
-  static List<DelayedMessage> decodeOrEmpty(Bundle bundle) {
-    try {
-      return CODEC.decode(bundle);
-    } catch (UnreadableBundleException | NewerBundleVersionException e) {
-      return List.of(); // the drain reports an unreadable bundle
-    }
   }
 
   private static Optional<BurstRouter> createBurstRouter(ReplicaContext context) {

@@ -1,15 +1,19 @@
 package io.delayline.codec;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
 import com.github.luben.zstd.Zstd;
+import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import io.delayline.model.Bundle;
 import io.delayline.model.DelayedMessage;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -78,13 +82,21 @@ public final class BundleCodec {
       throw new IllegalArgumentException(
           "A part cannot hold " + messages.size() + " messages totalling " + rawBytes + " bytes");
     }
-    ByteArrayOutputStream joined = new ByteArrayOutputStream((int) rawBytes);
-    messages.forEach(joined::writeBytes);
-    byte[] raw = joined.toByteArray();
+    byte[] raw = concatenate(messages);
     byte[] frame = Zstd.compress(raw, COMPRESSION_LEVEL);
     boolean smaller = frame.length < raw.length;
     byte[] bytes = encodePart(messages.size(), raw.length, smaller, smaller ? frame : raw);
     return new EncodedBundlePart(bytes, messages.size(), raw.length);
+  }
+
+  /** Makes at most one copy, because the arrays can be large. */
+  public static byte[] concatenate(List<byte[]> arrays) {
+    if (arrays.size() == 1) {
+      return arrays.getFirst();
+    }
+    var joined = ByteBuffer.allocate(arrays.stream().mapToInt(bytes -> bytes.length).sum());
+    arrays.forEach(joined::put);
+    return joined.array();
   }
 
   private byte[] encodePart(int count, int rawBytes, boolean compressed, byte[] content) {
@@ -111,17 +123,43 @@ public final class BundleCodec {
    */
   public List<DelayedMessage> decode(Bundle bundle)
       throws UnreadableBundleException, NewerBundleVersionException {
+    return decode(bundle, true);
+  }
+
+  /**
+   * Like {@link #decode}, but leaves keys, values and header values empty, so that it needs little
+   * memory whatever their size. The result must not be stored or sent.
+   */
+  public List<DelayedMessage> decodeWithoutPayloads(Bundle bundle)
+      throws UnreadableBundleException, NewerBundleVersionException {
+    return decode(bundle, false);
+  }
+
+  private List<DelayedMessage> decode(Bundle bundle, boolean withPayloads)
+      throws UnreadableBundleException, NewerBundleVersionException {
+    checkVersion(bundle);
+    List<DelayedMessage> messages = decodeParts(bundle.bytes(), withPayloads);
+    if (messages.stream().mapToLong(DelayedMessage::dueSecond).distinct().count() != 1) {
+      throw new UnreadableBundleException("The bundle's messages are not due in the same second.");
+    }
+    return messages;
+  }
+
+  /** Reads only the sizes that the parts declare. Throws like {@link #decode}. */
+  public DecodedSize decodedSize(Bundle bundle)
+      throws UnreadableBundleException, NewerBundleVersionException {
+    checkVersion(bundle);
+    return readParts(bundle.bytes(), false, (_, _, _) -> {});
+  }
+
+  private static void checkVersion(Bundle bundle)
+      throws UnreadableBundleException, NewerBundleVersionException {
     if (bundle.isNewer()) {
       throw new NewerBundleVersionException(bundle.version());
     }
     if (bundle.version() != Bundle.VERSION) {
       throw new UnreadableBundleException("Invalid bundle version " + bundle.version() + ".");
     }
-    List<DelayedMessage> messages = decodeSlice(bundle.bytes());
-    if (messages.stream().mapToLong(DelayedMessage::dueSecond).distinct().count() != 1) {
-      throw new UnreadableBundleException("The bundle's messages are not due in the same second.");
-    }
-    return messages;
   }
 
   /** Encodes a slice of an S3 object: a bundle whose messages may be due in different seconds. */
@@ -133,46 +171,62 @@ public final class BundleCodec {
 
   /** Decodes the result of {@link #encodeSlice}. */
   public List<DelayedMessage> decodeSlice(byte[] bytes) throws UnreadableBundleException {
-    try {
-      return decodeParts(bytes);
+    return decodeParts(bytes, true);
+  }
+
+  private List<DelayedMessage> decodeParts(byte[] bytes, boolean withPayloads)
+      throws UnreadableBundleException {
+    List<DelayedMessage> messages = new ArrayList<>();
+    readParts(
+        bytes,
+        true,
+        (size, compressed, content) -> {
+          try (JsonParser parser = openContent(size, compressed, content)) {
+            readMessages(new CborReader(parser, withPayloads), size.records(), messages);
+          }
+        });
+    return messages;
+  }
+
+  private interface PartReader {
+    void read(DecodedSize size, boolean compressed, byte[] content)
+        throws IOException, UnreadableBundleException;
+  }
+
+  private DecodedSize readParts(byte[] bytes, boolean withContent, PartReader reader)
+      throws UnreadableBundleException {
+    int records = 0;
+    int rawBytes = 0;
+    try (var parser = cbor.createParser(bytes, 1, bytes.length - 1)) {
+      CborReader parts = new CborReader(parser, withContent);
+      while (parts.nextArray()) {
+        var size =
+            new DecodedSize(
+                parts.intValue("a count", 1, MAX_MESSAGES - records),
+                parts.intValue("a raw size", 1, MAX_RAW_BYTES - rawBytes));
+        boolean compressed = parts.intValue("a compression flag", 0, 1) == 1;
+        byte[] content = parts.bytes("a part's content");
+        parts.endArray("a part");
+        records += size.records();
+        rawBytes += size.rawBytes();
+        reader.read(size, compressed, content);
+      }
     } catch (IOException | RuntimeException e) {
       // runtime exceptions too: on malformed input the libraries throw many kinds
       throw new UnreadableBundleException("Not a well-formed bundle: " + e.getMessage(), e);
     }
+    return new DecodedSize(records, rawBytes);
   }
 
-  private List<DelayedMessage> decodeParts(byte[] bytes)
-      throws IOException, UnreadableBundleException {
-    List<DelayedMessage> messages = new ArrayList<>();
-    int rawLeft = MAX_RAW_BYTES;
-    try (var parser = cbor.createParser(bytes, 1, bytes.length - 1)) {
-      CborReader parts = new CborReader(parser);
-      while (parts.nextArray()) {
-        int count = parts.intValue("a count", 1, MAX_MESSAGES - messages.size());
-        int rawBytes = parts.intValue("a raw size", 1, rawLeft);
-        boolean compressed = parts.intValue("a compression flag", 0, 1) == 1;
-        byte[] content = parts.bytes("a part's content");
-        parts.endArray("a part");
-        rawLeft -= rawBytes;
-        decodeContent(decompress(content, rawBytes, compressed), count, messages);
-      }
-    }
-
-    return messages;
-  }
-
-  private void decodeContent(byte[] raw, int count, List<DelayedMessage> messages)
+  private void readMessages(CborReader sequence, int count, List<DelayedMessage> messages)
       throws IOException, UnreadableBundleException {
     int before = messages.size();
-    try (var parser = cbor.createParser(raw)) {
-      CborReader sequence = new CborReader(parser);
-      while (sequence.nextArray()) {
-        if (messages.size() - before == count) {
-          throw new UnreadableBundleException(
-              "A part holds more than the " + count + " messages it declares.");
-        }
-        messages.add(messageCodec.read(sequence));
+    while (sequence.nextArray()) {
+      if (messages.size() - before == count) {
+        throw new UnreadableBundleException(
+            "A part holds more than the " + count + " messages it declares.");
       }
+      messages.add(messageCodec.read(sequence));
     }
     if (messages.size() - before < count) {
       throw new UnreadableBundleException(
@@ -180,24 +234,25 @@ public final class BundleCodec {
     }
   }
 
-  private static byte[] decompress(byte[] content, int rawBytes, boolean compressed)
-      throws UnreadableBundleException {
-    byte[] raw = content;
-    if (compressed) {
-      if (Zstd.getFrameContentSize(content) != rawBytes) {
+  /** A large frame is streamed, which is slower but needs no uncompressed copy. */
+  private JsonParser openContent(DecodedSize size, boolean compressed, byte[] content)
+      throws IOException, UnreadableBundleException {
+    int rawBytes = size.rawBytes();
+    if (!compressed) {
+      if (content.length != rawBytes) {
         throw new UnreadableBundleException(
-            "A part's zstd frame is not the declared " + rawBytes + " bytes when decompressed.");
+            "The bundle is corrupt: a part holds %d bytes instead of the declared %d."
+                .formatted(content.length, rawBytes));
       }
-      raw = Zstd.decompress(content, rawBytes);
+      return cbor.createParser(content);
     }
-    if (raw.length != rawBytes) {
+    if (Zstd.getFrameContentSize(content) != rawBytes
+        || Zstd.findFrameCompressedSize(content) != content.length) {
       throw new UnreadableBundleException(
-          "The bundle is corrupt: a part holds "
-              + raw.length
-              + " bytes instead of the declared "
-              + rawBytes
-              + ".");
+          "A part's zstd frame is not the declared " + rawBytes + " bytes when decompressed.");
     }
-    return raw;
+    return size.isLarge()
+        ? cbor.createParser(new ZstdInputStreamNoFinalizer(new ByteArrayInputStream(content)))
+        : cbor.createParser(Zstd.decompress(content, rawBytes));
   }
 }

@@ -7,10 +7,21 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads a CBOR sequence strictly: a value of an unexpected type makes the bundle unreadable. */
 final class CborReader {
+  private static final byte[] SKIPPED = {};
+
   private final JsonParser parser;
+  private final boolean readsBytes;
 
   CborReader(JsonParser parser) {
+    this(parser, true);
+  }
+
+  /**
+   * @param readsBytes false to skip each byte string and return an empty one
+   */
+  CborReader(JsonParser parser, boolean readsBytes) {
     this.parser = parser;
+    this.readsBytes = readsBytes;
   }
 
   /** Enters the next array of the sequence, or returns false at the end of the input. */
@@ -99,7 +110,7 @@ final class CborReader {
 
   private byte[] currentBytes(String description) throws IOException, UnreadableBundleException {
     expect(parser.currentToken() == JsonToken.VALUE_EMBEDDED_OBJECT, description);
-    return parser.getBinaryValue();
+    return readsBytes ? parser.getBinaryValue() : SKIPPED;
   }
 
   private long currentLong(String description) throws IOException, UnreadableBundleException {

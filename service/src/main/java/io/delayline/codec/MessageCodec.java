@@ -44,7 +44,7 @@ public final class MessageCodec {
    *     so cannot have come from Kafka
    */
   byte[] write(DelayedMessage message) {
-    ByteArrayOutputStream out = new ByteArrayOutputStream(1024);
+    ByteArrayOutputStream out = new ByteArrayOutputStream(Math.toIntExact(upperBound(message)));
     try (JsonGenerator array = cbor.createGenerator(out)) {
       SourceRecord source = message.source();
       boolean chunked = message.chunks().isPresent();

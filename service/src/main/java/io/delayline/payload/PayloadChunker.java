@@ -8,7 +8,6 @@ import io.delayline.model.ChunkReference;
 import io.delayline.model.DelayedMessage;
 import io.delayline.payload.ChunkStore.Chunk;
 import io.delayline.payload.ChunkStore.ChunkKey;
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -84,12 +83,11 @@ public final class PayloadChunker {
       throw new UnreadableBundleException(
           "The stored payload of a large record does not match its checksum.");
     }
-    ByteArrayOutputStream joined = new ByteArrayOutputStream();
-    pieces.forEach(joined::writeBytes);
-    if (joined.size() < 2) {
+    byte[] joined = BundleCodec.concatenate(pieces);
+    if (joined.length < 2) {
       throw new UnreadableBundleException("The stored payload of a large record is empty.");
     }
-    Bundle bundle = new Bundle(joined.toByteArray());
+    Bundle bundle = new Bundle(joined);
     List<DelayedMessage> messages =
         bundle.isReference() ? offloader.load(bundle) : codec.decode(bundle);
     DelayedMessage whole = messages.getFirst();

@@ -169,7 +169,7 @@ public final class ShardPromoter {
           try {
             yield (bundle.isReference() && sliceJoiner.isPresent())
                 ? addReference(key, bundle, sliceJoiner.get())
-                : pendingRows.add(inspect(key, bundle, codec.decode(bundle)));
+                : pendingRows.add(inspect(key, bundle));
           } catch (NewerBundleVersionException e) { // a newer replica will decode it from the queue
             metrics.newerVersion(key, e);
             yield pendingRows.add(
@@ -233,9 +233,14 @@ public final class ShardPromoter {
     }
   }
 
-  private static DecodedRow inspect(RowKey key, Bundle bundle, List<DelayedMessage> messages) {
+  /** Skips the payloads, because several promoters run at once and a small row can hold 16 MiB. */
+  private DecodedRow inspect(RowKey key, Bundle bundle)
+      throws UnreadableBundleException, NewerBundleVersionException {
+    List<DelayedMessage> messages = codec.decodeWithoutPayloads(bundle);
     Instant due = Collections.min(messages.stream().map(DelayedMessage::due).toList());
-    return new DecodedRow(key, bundle, due, messages.size(), BundleCounts.of(messages));
+    int raw = codec.decodedSize(bundle).rawBytes();
+    var counts = new BundleCounts(BundleCounts.of(messages).recordsByTarget(), raw);
+    return new DecodedRow(key, bundle, due, messages.size(), counts);
   }
 
   /**

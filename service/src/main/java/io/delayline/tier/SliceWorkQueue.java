@@ -3,6 +3,7 @@ package io.delayline.tier;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.SliceReference;
 import io.delayline.runtime.InFlightBudget;
+import io.delayline.runtime.Tuning;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,6 +20,9 @@ import java.util.concurrent.RejectedExecutionException;
 public final class SliceWorkQueue {
   private static final int MAX_RUNNING = 4;
   private static final int MAX_WAITING = 64;
+
+  /** The record, its encoded form and the compressor's buffer. */
+  private static final long ENCODING_COPIES = 3;
 
   private record ReceivedSlices(
       List<SliceReference> slices, SliceReferenceLease lease, Instant firstDue, long footprint) {}
@@ -42,13 +46,18 @@ public final class SliceWorkQueue {
   /** Takes over one SQS message without blocking, and completes its lease exactly once. */
   public void submit(List<SliceReference> slices, SliceReferenceLease lease) {
     Instant firstDue = Collections.min(slices.stream().map(SliceReference::firstDue).toList());
-    long footprint = slices.stream().mapToLong(SliceReference::footprint).sum();
+    long footprint = slices.stream().mapToLong(SliceWorkQueue::memoryFor).sum();
     synchronized (this) {
       waiting.add(new ReceivedSlices(slices, lease, firstDue, footprint));
       waiting.sort(Comparator.comparing(ReceivedSlices::firstDue));
     }
     startWaiting();
     releaseExcess();
+  }
+
+  /** A record that exceeds a slice cannot be encoded again in small groups, as others are. */
+  private static long memoryFor(SliceReference slice) {
+    return slice.footprint() * (slice.footprint() > Tuning.SLICE_FOOTPRINT ? ENCODING_COPIES : 1);
   }
 
   /**

@@ -12,6 +12,7 @@ import io.delayline.park.FakeParkedStore;
 import io.delayline.promote.TickMessage.Assignment;
 import io.delayline.queue.FakeDelayQueue;
 import io.delayline.queue.FakeDelayQueue.CallFault;
+import io.delayline.runtime.Allocations;
 import io.delayline.runtime.MeterNames;
 import java.time.Duration;
 import java.util.List;
@@ -41,6 +42,20 @@ class ShardPromoterTest {
     assertThat(fixture.counter(MeterNames.RECORDS_PROMOTED)).isEqualTo(2);
     assertThat(fixture.promote()).isTrue();
     assertThat(fixture.queued()).as("no duplicates").hasSize(2);
+  }
+
+  @Test
+  void promotesLargeRecordsWithoutDecodingOrJoiningThem() throws Exception {
+    int size = 9_000_000;
+    fixture.park(0, 0);
+    fixture.frontier(1);
+    fixture.promote(); // loads the classes
+    fixture.park(SampleMessages.message(1, SampleMessages.NOON.plusSeconds(1), new byte[size]));
+    fixture.park(SampleMessages.message(2, SampleMessages.NOON.plusSeconds(1), new byte[size]));
+    fixture.frontier(2);
+
+    assertThat(Allocations.of(fixture::promote)).isLessThan(size);
+    assertThat(fixture.queued()).containsExactlyInAnyOrder(0L, 1L, 2L);
   }
 
   @Test

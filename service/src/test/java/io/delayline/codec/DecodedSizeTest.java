@@ -1,0 +1,69 @@
+package io.delayline.codec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.delayline.model.Bundle;
+import io.delayline.model.DelayedMessage;
+import io.delayline.runtime.Allocations;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class DecodedSizeTest {
+  private static final int LARGE = 15_000_000;
+
+  private final BundleCodec codec = new BundleCodec();
+  private final Bundle large =
+      SampleMessages.bundle(SampleMessages.message(1, SampleMessages.NOON, new byte[LARGE]));
+
+  @Test
+  void theSizeAndThePayloadFreeMessagesAgreeWithDecoding() throws Exception {
+    var random = new Random(1);
+    for (int run = 0; run < 100; run++) {
+      List<DelayedMessage> messages =
+          Stream.generate(() -> SampleMessages.edgeCase(random, SampleMessages.SECOND))
+              .limit(random.nextInt(1, 6))
+              .toList();
+      Bundle bundle = Bundle.joined(messages.stream().map(SampleMessages::bundle).toList());
+      int rawBytes = messages.stream().mapToInt(message -> codec.write(message).length).sum();
+
+      assertThat(codec.decodedSize(bundle)).isEqualTo(new DecodedSize(messages.size(), rawBytes));
+      assertThat(codec.decodeWithoutPayloads(bundle).stream().map(DelayedMessage::id))
+          .containsExactlyElementsOf(messages.stream().map(DelayedMessage::id).toList());
+    }
+  }
+
+  @Test
+  void aLargeRecordIsMeasuredAndDescribedWithoutItsMemory() throws Exception {
+    assertThat(codec.decode(large).getFirst().source().value()).hasSize(LARGE);
+    assertThat(codec.decodedSize(large).isLarge()).isTrue();
+
+    assertThat(Allocations.of(() -> codec.decodedSize(large))).isLessThan(100_000);
+    assertThat(Allocations.of(() -> codec.decodeWithoutPayloads(large))).isLessThan(1_000_000);
+  }
+
+  /** The drain relies on this when it decodes a bundle that it has only described before. */
+  @Test
+  void bothWaysOfDecodingAgreeOnADamagedLargeRecord() {
+    var random = new Random(2);
+    byte[] intact =
+        SampleMessages.bundle(SampleMessages.message(1, SampleMessages.NOON, new byte[1_100_000]))
+            .bytes();
+    int unreadable = 0;
+    for (int at = 1; at < intact.length; at++) {
+      var damaged = new Bundle(intact.clone());
+      damaged.bytes()[at] ^= (byte) random.nextInt(1, 256);
+      try {
+        codec.decode(damaged);
+      } catch (UnreadableBundleException | NewerBundleVersionException e) {
+        unreadable++;
+        assertThatThrownBy(() -> codec.decodeWithoutPayloads(damaged))
+            .as("byte %d", at)
+            .isInstanceOf(UnreadableBundleException.class);
+      }
+    }
+    assertThat(unreadable).isGreaterThan(intact.length / 4);
+  }
+}
