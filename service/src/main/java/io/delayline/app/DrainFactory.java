@@ -6,6 +6,7 @@ import io.delayline.app.StorageFactory.Storage;
 import io.delayline.cancel.CancellationCheck;
 import io.delayline.drain.BundleDeleter;
 import io.delayline.drain.BundleRerouter;
+import io.delayline.drain.DecodeQueue;
 import io.delayline.drain.DrainMetrics;
 import io.delayline.drain.LeaseFinalizer;
 import io.delayline.drain.LeaseManager;
@@ -83,6 +84,7 @@ final class DrainFactory {
   private final CancellationCheck cancellation;
   private final Delivery delivery;
   private final OccurrenceHandler occurrences;
+  private final DecodeQueue largeBundles;
 
   private DrainFactory(
       ReplicaContext context, Storage storage, CancellationCheck cancellation, Delivery delivery) {
@@ -90,6 +92,8 @@ final class DrainFactory {
     this.storage = storage;
     this.cancellation = cancellation;
     this.delivery = delivery;
+    this.largeBundles =
+        createDecodeQueue(storage.drainBudget().newChild(Tuning.PAYLOAD_BUDGET_DIVISOR));
     this.occurrences = createOccurrenceHandler(context, storage);
   }
 
@@ -103,24 +107,21 @@ final class DrainFactory {
     Optional<SliceWorkQueue> slices =
         storage.tier().map(tier -> tier.workQueue(storage, delivery.deliverer()));
     ServicePorts ports = context.ports();
-    InFlightBudget budget = storage.drainBudget();
-    List<QueueDrain> queues =
-        ports.burstQueue().isEmpty()
-            ? List.of(factory.createQueueDrain(false, ports.queue(), budget, slices, metrics))
-            : List.of(
-                factory.createQueueDrain(false, ports.queue(), budget.newChild(), slices, metrics),
-                factory.createQueueDrain(
-                    true, ports.burstQueue().get(), budget.newChild(), slices, metrics));
+    List<QueueDrain> queues = new ArrayList<>();
+    queues.add(factory.createQueueDrain(false, ports.queue(), slices, metrics));
+    ports
+        .burstQueue()
+        .ifPresent(queue -> queues.add(factory.createQueueDrain(true, queue, slices, metrics)));
     return new Drain(queues, slices);
   }
 
   private QueueDrain createQueueDrain(
       boolean isBurstQueue,
       DelayQueue queue,
-      InFlightBudget budget,
       Optional<SliceWorkQueue> slices,
       DrainMetrics metrics) {
     Host host = context.host();
+    InFlightBudget budget = storage.drainBudget().newChild();
     String loopPrefix = isBurstQueue ? "burst-" : "";
     LeaseTimes times = LeaseTimes.covering(context.limits().lead(), sendTimeout());
     Sleeper sleeper = host.newSleeper();
@@ -153,6 +154,10 @@ final class DrainFactory {
         .forEach(i -> receivers.add(context.newLoop(loopPrefix + "receive-" + i, receiver)));
     receivers.addAll(standby.loops(loopPrefix + "receive", drainer::receiveBacklog));
     return new QueueDrain(receivers, workers, leases, prefetch);
+  }
+
+  private DecodeQueue createDecodeQueue(InFlightBudget budget) {
+    return new DecodeQueue(storage.drainBudget(), budget, context.host().threads());
   }
 
   private PrefetchBuffer createPrefetchBuffer(
@@ -190,7 +195,8 @@ final class DrainFactory {
             StorageFactory.CODEC, writer, overflowParker, sender, limits, host.wall(), metrics),
         new LeaseFinalizer(
             queue, new BundleDeleter(queue, host), writer, storage.packer(), host.nanos(), metrics),
-        budget,
+        createDecodeQueue(budget),
+        largeBundles,
         storage.queueLag(),
         limits.lead(),
         host.wall(),

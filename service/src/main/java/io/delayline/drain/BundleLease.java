@@ -1,6 +1,5 @@
 package io.delayline.drain;
 
-import io.delayline.delivery.PreparedDelivery;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.SendOutcome;
 import io.delayline.queue.DelayQueue.ReceivedMessage;
@@ -8,7 +7,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -22,7 +20,7 @@ import java.util.function.LongSupplier;
  * expired lease cannot be renewed. The states and transitions are:
  *
  * <pre>
- * ACTIVE   to DRAINING  given up while records are settled or in flight
+ * ACTIVE   to DRAINING  given up while records are settled or in flight, or timed out
  * ACTIVE   to LOST      given up with no such record, renewal rejected, released, or abandoned
  * DRAINING to LOST      the same causes
  * </pre>
@@ -48,32 +46,32 @@ final class BundleLease {
   private final BitSet inFlight = new BitSet();
   private final Consumer<BundleLease> onComplete;
   private final LongSupplier nanos;
-  private volatile List<DelayedMessage> messages = List.of();
-  private volatile int size;
-  private volatile long footprint;
+  private final int size;
+  private volatile LeaseContents contents;
   private LeaseState state = LeaseState.ACTIVE;
   private DuplicateRisk risk;
   private long deadline;
   private boolean renewing;
+  private boolean progressed = true;
+  private long idleSince;
+  private boolean timedOut;
   private Optional<Duration> deferredRelease = Optional.empty();
 
   /**
-   * @param messages the decoded records; empty for an undecodable or a prefetched bundle, which is
-   *     tracked as one record with index 0
    * @param previous the progress under this replica's earlier leases on the bundle
    * @param deadline when the lease expires, on the {@code nanos} clock
    * @param onComplete called once, when every previously unsettled record has an outcome
    */
   BundleLease(
       ReceivedMessage incoming,
-      List<DelayedMessage> messages,
+      LeaseContents contents,
       RedeliveryCache.BundleProgress previous,
       long deadline,
       LongSupplier nanos,
       Consumer<BundleLease> onComplete) {
-    this.incoming = incoming;
-    this.footprint = incoming.body().length();
-    setMessages(messages);
+    this.incoming = incoming.withoutBody();
+    this.contents = contents;
+    this.size = contents.count();
     this.settled = (BitSet) previous.settled().clone();
     this.completed = (BitSet) settled.clone();
     boolean receivedElsewhere = incoming.receiveCount() > previous.receiveCount() + 1;
@@ -85,49 +83,31 @@ final class BundleLease {
     this.onComplete = onComplete;
   }
 
-  static Instant earliestDue(List<DelayedMessage> messages) {
-    return Collections.min(messages.stream().map(DelayedMessage::due).toList());
+  LeaseContents contents() {
+    return contents;
   }
 
-  static long footprint(List<DelayedMessage> messages) {
-    long bytes = 0;
-    for (DelayedMessage message : messages) {
-      bytes += message.source().footprint() + PreparedDelivery.OVERHEAD_BYTES;
+  /** Replaces the encoded contents. Returns false if the lease is no longer active. */
+  synchronized boolean attach(LeaseContents.Records decoded) {
+    boolean active = isActive();
+    if (active) {
+      contents = decoded;
     }
-    return bytes;
+    return active;
   }
 
-  /** An upper estimate of the heap used, in bytes. */
-  long footprint() {
-    return footprint;
+  synchronized boolean isActive() {
+    return state == LeaseState.ACTIVE && covers(Duration.ZERO);
   }
 
-  /** Supplies the records of a prefetched bundle. Returns false if the lease has ended. */
-  synchronized boolean attach(List<DelayedMessage> decoded) {
-    boolean held = covers(Duration.ZERO);
-    if (held) {
-      setMessages(decoded);
-    }
-    return held;
-  }
-
-  private synchronized void setMessages(List<DelayedMessage> decoded) {
-    messages = decoded;
-    size = decoded.size();
-    footprint += footprint(decoded);
-  }
-
+  /** The SQS message, without its body. */
   ReceivedMessage incoming() {
     return incoming;
   }
 
-  /** Available until all records are settled. */
+  /** Available from decoding until all records are settled. */
   DelayedMessage message(int index) {
-    return messages.get(index);
-  }
-
-  int size() {
-    return size;
+    return ((LeaseContents.Records) contents).messages().get(index);
   }
 
   /** Whether any replica may have sent the records before this lease began. */
@@ -135,9 +115,13 @@ final class BundleLease {
     return possibleDuplicate;
   }
 
-  /** The due time of the earliest record. */
-  Instant due() {
-    return earliestDue(messages);
+  /** The due time of the earliest record, if the message holds the records itself. */
+  Optional<Instant> due() {
+    return switch (contents) {
+      case LeaseContents.Encoded encoded -> Optional.of(encoded.due());
+      case LeaseContents.Records records -> Optional.of(records.due());
+      case LeaseContents.References _, LeaseContents.Unreadable _ -> Optional.empty();
+    };
   }
 
   /**
@@ -163,6 +147,7 @@ final class BundleLease {
 
   private boolean markInFlight(List<Integer> records, boolean allowed) {
     records.forEach(index -> inFlight.set(index, allowed));
+    progressed = true;
     return allowed;
   }
 
@@ -197,10 +182,10 @@ final class BundleLease {
 
   private void notifyIfLast(boolean last) {
     if (last) {
-      if (allSettled()) {
+      if (allSettled() && contents instanceof LeaseContents.Records all) {
         // A prefetched lease is in the old generation. Even as garbage, it would make young
         // collections copy its records.
-        messages = List.of();
+        contents = new LeaseContents.Records(List.of(), all.due(), size, all.footprint());
       }
       onComplete.accept(this);
     }
@@ -210,6 +195,7 @@ final class BundleLease {
     boolean first = !completed.get(index);
     if (first) {
       completed.set(index);
+      progressed = true;
       applyOutcome(index, outcome);
     }
     return first;
@@ -221,7 +207,7 @@ final class BundleLease {
   }
 
   private boolean allCompleted() {
-    return completed.cardinality() == Math.max(1, size());
+    return completed.cardinality() == size;
   }
 
   /** Completes all unsettled records, which were in flight together or not at all. */
@@ -252,15 +238,14 @@ final class BundleLease {
 
   synchronized List<Integer> unsettled() {
     List<Integer> open = new ArrayList<>();
-    int end = Math.max(1, size);
-    for (int i = settled.nextClearBit(0); i < end; i = settled.nextClearBit(i + 1)) {
+    for (int i = settled.nextClearBit(0); i < size; i = settled.nextClearBit(i + 1)) {
       open.add(i);
     }
     return open;
   }
 
   synchronized boolean allSettled() {
-    return settled.cardinality() == Math.max(1, size());
+    return settled.cardinality() == size;
   }
 
   synchronized boolean noneSettled() {
@@ -302,7 +287,7 @@ final class BundleLease {
 
   /** Returns whether a renewal may start. The caller must then call {@link #endRenewal}. */
   synchronized boolean beginRenewal() {
-    boolean begins = !renewing && covers(Duration.ZERO);
+    boolean begins = !renewing && !timedOut && covers(Duration.ZERO);
     renewing |= begins;
     return begins;
   }
@@ -340,7 +325,7 @@ final class BundleLease {
   boolean giveUp() {
     boolean finishes;
     synchronized (this) {
-      boolean first = state == LeaseState.ACTIVE && covers(Duration.ZERO);
+      boolean first = isActive();
       if (settled.isEmpty() && inFlight.isEmpty()) {
         state = LeaseState.LOST;
         return first && release(Duration.ZERO);
@@ -352,6 +337,33 @@ final class BundleLease {
     }
     notifyIfLast(finishes);
     return false;
+  }
+
+  /** Shows that long work on a record is still running. */
+  synchronized void reportProgress() {
+    progressed = true;
+  }
+
+  /**
+   * Fails the remaining records and stops the renewals if no record has started or completed for
+   * this long, as after a lost callback. Must be called regularly.
+   *
+   * @return whether this call timed the lease out
+   */
+  boolean timeOutAfter(Duration maxAge, long now) {
+    SendOutcome outcome;
+    synchronized (this) {
+      idleSince = progressed ? now : idleSince;
+      progressed = false;
+      if (timedOut || now - idleSince < maxAge.toNanos()) {
+        return false;
+      }
+      timedOut = true;
+      state = state == LeaseState.LOST ? state : LeaseState.DRAINING;
+      outcome = new SendOutcome.Retriable("the lease timed out", !inFlight.isEmpty());
+    }
+    completeAll(outcome);
+    return true;
   }
 
   private boolean failIdleRecords() {

@@ -66,7 +66,7 @@ public final class BundleRerouter {
     private final List<EarlyBundle> toPark = new ArrayList<>();
 
     void add(BundleLease lease, Bundle bundle) {
-      if (Route.of(lease.due(), wall.instant(), limits) instanceof Route.Park) {
+      if (Route.of(lease.due().orElseThrow(), wall.instant(), limits) instanceof Route.Park) {
         // Parking is idempotent, so it is safe even after an attempt with an unknown outcome.
         List<Integer> rest = lease.unsettled();
         toPark.add(

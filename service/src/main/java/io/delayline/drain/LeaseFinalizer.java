@@ -71,7 +71,7 @@ public final class LeaseFinalizer {
 
   private void requeueRemainder(BundleLease lease) {
     boolean needsRequeue = !lease.noneSettled() || invisible.atLimit();
-    if (lease.size() == 0
+    if (!(lease.contents() instanceof LeaseContents.Records)
         || !needsRequeue
         || lease.isPossiblyRequeued()
         || !lease.beginRequeue(REQUEUE_TIME)) {
@@ -152,10 +152,11 @@ public final class LeaseFinalizer {
   /** A bundle that is not due yet becomes visible in time, however often it has been received. */
   private static Duration visibilityTimeout(BundleLease lease, Instant now) {
     Duration backoff = backoff(lease);
-    if (lease.size() == 0 || !lease.due().isAfter(now)) {
+    Instant due = lease.due().orElse(now);
+    if (!due.isAfter(now)) {
       return backoff;
     }
-    long secondsToSpare = Duration.between(now, lease.due()).toSeconds() - 1;
+    long secondsToSpare = Duration.between(now, due).toSeconds() - 1;
     return Duration.ofSeconds(Math.clamp(secondsToSpare, 1, backoff.toSeconds()));
   }
 

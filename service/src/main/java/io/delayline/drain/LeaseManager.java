@@ -4,7 +4,6 @@ import io.delayline.codec.BatchSplitter;
 import io.delayline.model.SendOutcome;
 import io.delayline.queue.DelayQueue;
 import io.delayline.queue.DelayQueue.ReceivedMessage;
-import io.delayline.runtime.AdaptiveConcurrencyLimit;
 import io.delayline.runtime.BoundedExecutor;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.Host;
@@ -21,12 +20,15 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Tracks this replica's leases. Renews them before they expire, and releases them on clock skew or
- * shutdown.
+ * Tracks this replica's leases. Renews them before they expire, times out those without progress,
+ * and releases them on clock skew or shutdown.
  */
 public final class LeaseManager implements LoopStep {
+  private static final Logger log = LoggerFactory.getLogger(LeaseManager.class);
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
   private static final Duration SKEW_CHECK_INTERVAL = Duration.ofSeconds(2);
 
@@ -36,7 +38,7 @@ public final class LeaseManager implements LoopStep {
   private final Host host;
   private final LongSupplier nanos;
 
-  /** Makes calls concurrently while SQS is fast, because a prefetched burst needs hundreds. */
+  /** Has a fixed limit, so that slow calls do not take it from the others. They are idempotent. */
   private final Executor executor;
 
   private final Sleeper sleeper;
@@ -48,8 +50,7 @@ public final class LeaseManager implements LoopStep {
     this.queue = queue;
     this.clock = clock;
     this.host = host;
-    var limit = new AdaptiveConcurrencyLimit(1, Tuning.RENEWAL_CALLS, host.nanos());
-    this.executor = BoundedExecutor.adaptive(host.threads(), limit, () -> Tuning.RENEWAL_CALLS);
+    this.executor = new BoundedExecutor(host.threads(), Tuning.RENEWAL_CALLS);
     this.nanos = host.nanos();
     this.sleeper = sleeper;
   }
@@ -68,6 +69,7 @@ public final class LeaseManager implements LoopStep {
 
   @Override
   public boolean runOnce() throws InterruptedException {
+    timeOutStalledLeases();
     if (clock.isTrusted()) {
       renew();
       sleeper.sleep(CHECK_INTERVAL);
@@ -78,6 +80,18 @@ public final class LeaseManager implements LoopStep {
       sleeper.sleep(SKEW_CHECK_INTERVAL);
     }
     return true;
+  }
+
+  private void timeOutStalledLeases() {
+    Duration maxAge = times.maxAge();
+    long now = nanos.getAsLong();
+    long count = open.stream().filter(lease -> lease.timeOutAfter(maxAge, now)).count();
+    if (count > 0) {
+      log.warn(
+          "{} bundles made no progress for {} s. They return to SQS and are retried.",
+          count,
+          maxAge.toSeconds());
+    }
   }
 
   /** Does not wait for the calls, so that one that hangs delays no other renewal. */

@@ -16,6 +16,13 @@ public record LeaseTimes(Duration duration, Duration renewBelow) {
   /** The last record of a bundle is due up to this long after the first. */
   private static final Duration BUNDLE_SPAN = Duration.ofSeconds(1);
 
+  private static final int MAX_AGE_IN_LEASES = 20;
+
+  /** How long a lease is kept without progress: 5 minutes with the default settings. */
+  Duration maxAge() {
+    return duration.multipliedBy(MAX_AGE_IN_LEASES);
+  }
+
   /**
    * Adds up the long poll, the wait in the delivery timer, and a send or a requeue.
    *

@@ -150,12 +150,12 @@ public final class LeasedRecordSender {
   }
 
   /** Dead-letters the body of an SQS message that cannot be decoded. */
-  void deadLetterUnreadable(BundleLease lease, String cause) {
+  void deadLetterUnreadable(BundleLease lease, LeaseContents.Unreadable contents) {
     DeadLetter letter =
         DeadLetter.ofBytes(
             "delay-queue-" + lease.incoming().messageId(),
-            lease.incoming().body().getBytes(StandardCharsets.UTF_8),
-            new Rejection(RejectReason.UNREADABLE, cause));
+            contents.body().getBytes(StandardCharsets.UTF_8),
+            new Rejection(RejectReason.UNREADABLE, contents.cause()));
     Consumer<SendOutcome> callback = outcome -> lease.completeSend(0, outcome);
     if (beginSend(lease, 0, callback)) {
       deliverer.reject(letter, callback);

@@ -48,24 +48,8 @@ public final class PrefetchBuffer implements LoopStep {
   /** Short, because the wall clock may step, and because budget also frees up without a wake-up. */
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
 
-  /**
-   * A leased bundle whose records are not in memory.
-   *
-   * @param due the due time of its earliest record
-   * @param encodedBytes its size now
-   * @param decodedBytes the footprint of its records
-   * @param open decodes the records, charges them to the queue's budget and schedules them
-   */
-  record Entry(
-      BundleLease lease,
-      Instant due,
-      int encodedBytes,
-      int records,
-      long decodedBytes,
-      Runnable open) {}
-
   /** An opened bundle, which counts as open until it is done or until the given time. */
-  private record OpenBundle(BundleLease lease, Instant until) {}
+  private record OpenBundle(BundleLease lease, int records, Instant until) {}
 
   private final InFlightBudget drainBudget;
   private final InFlightBudget queueBudget;
@@ -75,7 +59,7 @@ public final class PrefetchBuffer implements LoopStep {
   private final Sleeper sleeper;
 
   /** Bundles with one due time keep their order, so those of one receive share a delete. */
-  private final NavigableMap<Instant, Queue<Entry>> entries = new TreeMap<>();
+  private final NavigableMap<Instant, Queue<WaitingBundle>> entries = new TreeMap<>();
 
   /** Used only by the loop's thread. */
   private final List<OpenBundle> opened = new ArrayList<>();
@@ -106,16 +90,16 @@ public final class PrefetchBuffer implements LoopStep {
   }
 
   /** Adds a bundle, unless it is due too late or does not fit. */
-  synchronized boolean offer(Entry entry) {
-    long needed = footprint(entry);
+  synchronized boolean offer(WaitingBundle entry) {
+    long needed = entry.footprint();
     if (stopping
-        || entry.due().isAfter(wall.instant().plus(horizon))
+        || entry.contents().due().isAfter(wall.instant().plus(horizon))
         || size == MAX_BUNDLES
         || bytes + needed > Tuning.prefetchBytes(drainBudget.maxBytes())
         || drainBudget.bytes() + needed > drainBudget.maxBytes()) {
       return false;
     }
-    entries.computeIfAbsent(entry.due(), _ -> new ArrayDeque<>(1)).add(entry);
+    entries.computeIfAbsent(entry.contents().due(), _ -> new ArrayDeque<>(1)).add(entry);
     size++;
     bytes += needed;
     drainBudget.acquire(0, needed);
@@ -143,7 +127,7 @@ public final class PrefetchBuffer implements LoopStep {
   @Override
   public boolean runOnce() throws InterruptedException {
     releaseIfUnusable();
-    Optional<Entry> next = reserveNext();
+    Optional<WaitingBundle> next = reserveNext();
     if (next.isPresent()) {
       open(next.get());
     } else {
@@ -169,8 +153,9 @@ public final class PrefetchBuffer implements LoopStep {
     }
   }
 
-  private synchronized Optional<Entry> reserveNext() {
-    Entry first = size == 0 ? null : entries.firstEntry().getValue().element();
+  private synchronized Optional<WaitingBundle> reserveNext() {
+    LeaseContents.Encoded first =
+        size == 0 ? null : entries.firstEntry().getValue().element().contents();
     Instant now = wall.instant();
     waitsForRoom = first != null && !first.due().isAfter(now.plus(OPEN_AHEAD));
     opened.removeIf(bundle -> bundle.lease().isDone() || bundle.until().isBefore(now));
@@ -178,40 +163,32 @@ public final class PrefetchBuffer implements LoopStep {
       hasPriority = false;
       return Optional.empty();
     }
-    boolean mayOpen =
-        opened.stream().mapToInt(bundle -> bundle.lease().size()).sum() < MAX_OPEN_RECORDS;
-    boolean reserved = mayOpen && queueBudget.tryReserve(first.records(), first.decodedBytes());
+    boolean mayOpen = opened.stream().mapToInt(OpenBundle::records).sum() < MAX_OPEN_RECORDS;
+    boolean reserved = mayOpen && queueBudget.tryReserve(first.count(), first.decodedBytes());
     hasPriority = !first.due().isAfter(now) || (mayOpen && !reserved);
     return reserved ? Optional.of(removeFirst()) : Optional.empty();
   }
 
-  private void open(Entry entry) {
+  private void open(WaitingBundle entry) {
+    LeaseContents.Encoded contents = entry.contents();
     try {
-      entry.open().run();
-      Instant sent = Collections.max(List.of(entry.due(), wall.instant()));
-      opened.add(new OpenBundle(entry.lease(), sent.plus(MAX_OPEN_TIME)));
-    } catch (RuntimeException e) {
-      entry.lease().markLost(); // SQS returns the bundle when the lease ends
-      entry.lease().completeAll(SendOutcome.unknownOutcome(e.toString()));
-      throw e;
+      entry.open();
+      Instant sent = Collections.max(List.of(contents.due(), wall.instant()));
+      opened.add(new OpenBundle(entry.lease(), contents.count(), sent.plus(MAX_OPEN_TIME)));
     } finally {
-      queueBudget.unreserve(entry.records(), entry.decodedBytes());
+      queueBudget.unreserve(contents.count(), contents.decodedBytes());
     }
   }
 
-  private Entry removeFirst() {
-    Queue<Entry> earliest = entries.firstEntry().getValue();
-    Entry entry = earliest.remove();
+  private WaitingBundle removeFirst() {
+    Queue<WaitingBundle> earliest = entries.firstEntry().getValue();
+    WaitingBundle entry = earliest.remove();
     if (earliest.isEmpty()) {
       entries.pollFirstEntry();
     }
     size--;
-    bytes -= footprint(entry);
-    drainBudget.release(0, footprint(entry));
+    bytes -= entry.footprint();
+    drainBudget.release(0, entry.footprint());
     return entry;
-  }
-
-  private static long footprint(Entry entry) {
-    return Tuning.prefetchFootprint(entry.encodedBytes());
   }
 }

@@ -24,12 +24,12 @@ public final class QueueDrainer implements LoopStep {
    */
   public static final Duration POLL_WAIT = Duration.ofSeconds(2);
 
-  /** The expected maximum of one bundle; reserved until the actual size is known. */
+  /** The expected maximum of one bundle; a larger one may have to wait in {@link DecodeQueue}. */
   private static final int RESERVED_RECORDS = 50;
 
   private static final int RESERVED_BYTES = 200 * 1024;
 
-  /** Standby receivers are many, so they reserve full bundles and cannot overshoot the budget. */
+  /** Standby receivers are many, so they reserve full bundles and their bundles need not wait. */
   private static final int STANDBY_RESERVED_BYTES = BundlePacker.MAX_RAW_BYTES;
 
   /** The shortest long poll: it frees that reservation soon after the backlog has ended. */
@@ -67,6 +67,9 @@ public final class QueueDrainer implements LoopStep {
    */
   private final long regularRecords;
 
+  /** Likewise, it must fit the part of a small budget that is guaranteed to this queue. */
+  private final long regularBytes;
+
   /**
    * What a standby receiver asks for: about as many messages as SQS currently returns. Asking for
    * ten while SQS returns two would leave memory for too few receivers.
@@ -94,6 +97,7 @@ public final class QueueDrainer implements LoopStep {
     this.onBacklog = onBacklog;
     this.regularRecords =
         Math.min(DelayQueue.MAX_BATCH * RESERVED_RECORDS, budget.maxRecords() / 4);
+    this.regularBytes = Math.min(DelayQueue.MAX_BATCH * RESERVED_BYTES, budget.maxBytes() / 8);
     this.backlog = new BacklogDetector(nanos);
   }
 
@@ -117,8 +121,10 @@ public final class QueueDrainer implements LoopStep {
   private ReceiveResult receive(boolean standby) {
     int maxMessages = standby ? standbyBatch : DelayQueue.MAX_BATCH;
     long records = standby ? (long) maxMessages * RESERVED_RECORDS : regularRecords;
-    int bytes = maxMessages * (standby ? STANDBY_RESERVED_BYTES : RESERVED_BYTES);
-    if (!mayReceive.getAsBoolean() || !budget.tryReserve(records, bytes)) {
+    long bytes = standby ? (long) maxMessages * STANDBY_RESERVED_BYTES : regularBytes;
+    if (!mayReceive.getAsBoolean()
+        || processor.lacksMemory()
+        || !budget.tryReserve(records, bytes)) {
       return ReceiveResult.SKIPPED;
     }
     receiving.incrementAndGet();

@@ -2,16 +2,22 @@ package io.delayline.drain;
 
 import io.delayline.codec.BundleBase64;
 import io.delayline.codec.BundleCodec;
+import io.delayline.codec.DecodedSize;
 import io.delayline.codec.NewerBundleVersionException;
 import io.delayline.codec.SliceReferenceCodec;
 import io.delayline.codec.UnreadableBundleException;
+import io.delayline.delivery.PreparedDelivery;
+import io.delayline.drain.BundleRerouter.RerouteBatch;
+import io.delayline.drain.LeaseContents.Encoded;
+import io.delayline.drain.LeaseContents.Records;
+import io.delayline.drain.LeaseContents.References;
+import io.delayline.drain.LeaseContents.Unreadable;
 import io.delayline.model.Bundle;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.SendOutcome;
-import io.delayline.model.SliceReference;
+import io.delayline.model.SourceRecord;
 import io.delayline.queue.DelayQueue.ReceivedMessage;
 import io.delayline.queue.QueueLagTracker;
-import io.delayline.runtime.InFlightBudget;
 import io.delayline.runtime.Sleeper;
 import io.delayline.runtime.Tuning;
 import io.delayline.tier.SliceWorkQueue;
@@ -19,11 +25,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
@@ -44,12 +52,16 @@ public final class ReceivedBatchProcessor {
   /** Arbitrary: a completed lease always ends the sleep. */
   private static final Duration IDLE_SLEEP = Duration.ofSeconds(10);
 
+  private static final long RECORD_OVERHEAD_BYTES =
+      SourceRecord.OVERHEAD_BYTES + PreparedDelivery.OVERHEAD_BYTES;
+
   private final BundleCodec codec;
   private final LeaseManager leaseManager;
   private final LeasedRecordSender sender;
   private final BundleRerouter rerouter;
   private final LeaseFinalizer finalizer;
-  private final InFlightBudget budget;
+  private final DecodeQueue ordinary;
+  private final DecodeQueue large;
   private final QueueLagTracker lag;
   private final Duration leadTime;
   private final InstantSource wall;
@@ -61,6 +73,8 @@ public final class ReceivedBatchProcessor {
   private final Optional<PrefetchBuffer> prefetch;
 
   /**
+   * @param large takes the {@linkplain DecodedSize#isLarge large} bundles, so that no others wait
+   *     behind them
    * @param sleepers creates one sleeper per batch
    * @param executor runs each batch on its own thread
    * @param slices empty without the S3 tier
@@ -72,7 +86,8 @@ public final class ReceivedBatchProcessor {
       LeasedRecordSender sender,
       BundleRerouter rerouter,
       LeaseFinalizer finalizer,
-      InFlightBudget budget,
+      DecodeQueue ordinary,
+      DecodeQueue large,
       QueueLagTracker lag,
       Duration leadTime,
       InstantSource wall,
@@ -87,7 +102,8 @@ public final class ReceivedBatchProcessor {
     this.sender = sender;
     this.rerouter = rerouter;
     this.finalizer = finalizer;
-    this.budget = budget;
+    this.ordinary = ordinary;
+    this.large = large;
     this.lag = lag;
     this.leadTime = leadTime;
     this.wall = wall;
@@ -100,7 +116,7 @@ public final class ReceivedBatchProcessor {
   }
 
   /**
-   * Decodes the bundles and charges them to the budget before returning. Remote calls run on the
+   * Leases the bundles and charges them to the budget before returning. Remote calls run on the
    * executor.
    *
    * @param deadline when the leases expire, in monotonic nanoseconds counted from before the
@@ -120,6 +136,11 @@ public final class ReceivedBatchProcessor {
     }
   }
 
+  /** Whether bundles wait for memory that newly received ones would also need. */
+  boolean lacksMemory() {
+    return ordinary.hasWaiting();
+  }
+
   /**
    * Whether a bundle is due soon enough for the delivery timer. While the clock is skewed the
    * remaining delay is unknown, so no bundle is rerouted.
@@ -129,12 +150,80 @@ public final class ReceivedBatchProcessor {
     return due.isBefore(horizon) || !leaseManager.isClockInSync();
   }
 
+  private static Instant earliestDue(List<DelayedMessage> messages) {
+    return Collections.min(messages.stream().map(DelayedMessage::due).toList());
+  }
+
+  private void openWaiting(BundleLease lease, Encoded contents, DecodeQueue memory) {
+    RerouteBatch reroutes = rerouter.newBatch();
+    try {
+      dispatch(lease, contents, decodeAgain(contents), memory, reroutes);
+    } finally {
+      memory.unreserve(contents.decodedBytes());
+    }
+    reroutes.send();
+  }
+
+  private void openPrefetched(BundleLease lease, Encoded contents) {
+    if (attach(lease, contents, decodeAgain(contents), 0, ordinary)) {
+      schedule(lease);
+    }
+  }
+
+  private List<DelayedMessage> decodeAgain(Encoded contents) {
+    try {
+      return codec.decode(contents.bundle());
+    } catch (UnreadableBundleException | NewerBundleVersionException e) {
+      throw new IllegalStateException("The bundle was readable when it was received", e);
+    }
+  }
+
+  private void dispatch(
+      BundleLease lease,
+      Encoded contents,
+      List<DelayedMessage> messages,
+      DecodeQueue memory,
+      RerouteBatch reroutes) {
+    if (waitsInMemory(contents.due())) {
+      if (attach(lease, contents, messages, 0, memory)) {
+        schedule(lease);
+      }
+    } else if (attach(lease, contents, messages, contents.bundle().size(), memory)) {
+      reroutes.add(lease, contents.bundle());
+    }
+  }
+
+  /**
+   * @param keptBytes the size of the encoded form, if it stays in memory
+   */
+  private static boolean attach(
+      BundleLease lease,
+      Encoded contents,
+      List<DelayedMessage> messages,
+      int keptBytes,
+      DecodeQueue memory) {
+    long footprint = Records.footprint(messages) + keptBytes;
+    if (!lease.attach(new Records(messages, contents.due(), contents.count(), footprint))) {
+      lease.completeAll(SendOutcome.notApplied("the lease has ended"));
+      return false;
+    }
+    memory.acquire(contents.count(), footprint);
+    return true;
+  }
+
+  private void schedule(BundleLease lease) {
+    lease.unsettled().forEach(index -> sender.schedule(lease, index));
+  }
+
   private final class ReceivedBatch implements Runnable {
     private final long deadline;
-    private final Set<BundleLease> leases = new LinkedHashSet<>();
+
+    /** Each open lease, and where its memory is charged. */
+    private final Map<BundleLease, DecodeQueue> leases = new LinkedHashMap<>();
+
     private final Queue<BundleLease> completed = new ConcurrentLinkedQueue<>();
     private final Sleeper sleeper = sleepers.get();
-    private final BundleRerouter.RerouteBatch reroutes = rerouter.newBatch();
+    private final RerouteBatch reroutes = rerouter.newBatch();
     private int promptBundles;
 
     ReceivedBatch(long deadline) {
@@ -145,95 +234,67 @@ public final class ReceivedBatchProcessor {
       try {
         Bundle bundle = BundleBase64.parse(incoming.body());
         if (bundle.isReference() && slices.isPresent()) {
-          resolve(incoming, SliceReferenceCodec.decode(bundle));
+          var references = new References(SliceReferenceCodec.decode(bundle));
+          acquire(incoming, references, ordinary)
+              .map(ReferenceBundleLease::new)
+              .ifPresent(lease -> slices.orElseThrow().submit(references.slices(), lease));
         } else {
-          dispatch(incoming, bundle, codec.decode(bundle));
+          openRecords(incoming, bundle);
         }
       } catch (UnreadableBundleException e) {
-        deadLetter(acquire(incoming), String.valueOf(e.getMessage()));
+        var contents = new Unreadable(incoming.body(), String.valueOf(e.getMessage()));
+        acquire(incoming, contents, ordinary)
+            .ifPresent(lease -> {
+              metrics.recordUnreadable(incoming.messageId(), contents.cause());
+              sender.deadLetterUnreadable(lease, contents);
+            });
       } catch (NewerBundleVersionException e) {
         metrics.recordNewerVersion(incoming.messageId(), e);
-        acquire(incoming).completeAll(SendOutcome.notApplied(String.valueOf(e.getMessage())));
+        var contents = new Unreadable(incoming.body(), String.valueOf(e.getMessage()));
+        acquire(incoming, contents, ordinary)
+            .ifPresent(lease -> lease.completeAll(SendOutcome.notApplied(contents.cause())));
       }
     }
 
-    private void dispatch(ReceivedMessage incoming, Bundle bundle, List<DelayedMessage> messages) {
-      Instant due = BundleLease.earliestDue(messages);
-      boolean inMemory = waitsInMemory(due);
-      var previous = finalizer.progress(incoming.messageId());
-      boolean prefetchable = !inMemory && prefetch.isPresent() && previous.settled().isEmpty();
-      // The body is as large as the decoded records, and only rerouting keeps the encoded form.
-      BundleLease lease =
-          acquire(
-              inMemory || prefetchable ? incoming.withoutBody() : incoming,
-              prefetchable ? List.of() : messages,
-              previous);
-      if (lease.unsettled().isEmpty()) {
-        onComplete(lease); // settled under an earlier lease; only the delete remains
+    private void openRecords(ReceivedMessage incoming, Bundle bundle)
+        throws UnreadableBundleException, NewerBundleVersionException {
+      DecodedSize size = codec.decodedSize(bundle);
+      long bytes = size.rawBytes() + size.records() * RECORD_OVERHEAD_BYTES;
+      if (size.isLarge() || !ordinary.tryReserve(bytes)) {
+        Instant due = earliestDue(codec.decodeWithoutPayloads(bundle));
+        var contents = new Encoded(bundle, due, size.records(), bytes);
+        DecodeQueue memory = size.isLarge() ? large : ordinary;
+        acquire(incoming, contents, memory)
+            .ifPresent(lease ->
+                memory.add(
+                    new WaitingBundle(
+                        lease, contents, () -> openWaiting(lease, contents, memory))));
         return;
       }
-      promptBundles += lag.received(lease.incoming(), due) ? 1 : 0;
-      if (inMemory) {
-        schedule(lease);
-      } else if (!prefetchable) {
-        reroutes.add(lease, bundle);
-      } else if (!prefetch.orElseThrow().offer(entry(lease, bundle, messages, due))
-          && attach(lease, messages)) {
-        reroutes.add(lease, bundle);
-      }
-    }
-
-    /** The entry must not refer to the messages, or they would stay in memory. */
-    private PrefetchBuffer.Entry entry(
-        BundleLease lease, Bundle bundle, List<DelayedMessage> messages, Instant due) {
-      return new PrefetchBuffer.Entry(
-          lease,
-          due,
-          bundle.size(),
-          messages.size(),
-          BundleLease.footprint(messages),
-          () -> openPrefetched(lease, bundle));
-    }
-
-    private void openPrefetched(BundleLease lease, Bundle bundle) {
       try {
-        if (attach(lease, codec.decode(bundle))) {
-          schedule(lease);
-        }
-      } catch (UnreadableBundleException | NewerBundleVersionException e) {
-        lease.completeAll(SendOutcome.notApplied(e.toString())); // it has been decoded before
+        List<DelayedMessage> messages = codec.decode(bundle);
+        var contents =
+            new Encoded(bundle, earliestDue(messages), size.records(), Records.footprint(messages));
+        acquire(incoming, contents, ordinary)
+            .ifPresent(lease -> {
+              promptBundles += lag.received(incoming, contents.due()) ? 1 : 0;
+              if (!tryPrefetch(lease, contents)) {
+                dispatch(lease, contents, messages, ordinary, reroutes);
+              }
+            });
+      } finally {
+        ordinary.unreserve(bytes);
       }
     }
 
-    private boolean attach(BundleLease lease, List<DelayedMessage> messages) {
-      if (!lease.attach(messages)) {
-        lease.completeAll(SendOutcome.notApplied("the lease has ended"));
-        return false;
-      }
-      budget.acquire(messages.size(), BundleLease.footprint(messages));
-      return true;
-    }
-
-    private void schedule(BundleLease lease) {
-      lease.unsettled().forEach(index -> sender.schedule(lease, index));
-    }
-
-    private void resolve(ReceivedMessage incoming, List<SliceReference> references) {
-      BundleLease lease = acquire(incoming.withoutBody());
-      if (lease.allSettled()) {
-        onComplete(lease); // resolved under an earlier lease; only the delete remains
-      } else {
-        slices.orElseThrow().submit(references, new ReferenceBundleLease(lease));
-      }
-    }
-
-    private void deadLetter(BundleLease lease, String cause) {
-      if (lease.allSettled()) {
-        onComplete(lease); // dead-lettered under an earlier lease; only the delete remains
-      } else {
-        metrics.recordUnreadable(lease.incoming().messageId(), cause);
-        sender.deadLetterUnreadable(lease, cause);
-      }
+    /** A partly settled bundle is not kept: whoever received it after a stop would repeat it. */
+    private boolean tryPrefetch(BundleLease lease, Encoded contents) {
+      return prefetch.isPresent()
+          && !waitsInMemory(contents.due())
+          && lease.noneSettled()
+          && prefetch
+              .get()
+              .offer(new WaitingBundle(lease, contents, () -> openPrefetched(lease, contents)));
     }
 
     @Override
@@ -270,7 +331,7 @@ public final class ReceivedBatchProcessor {
 
     /** Drops the remaining leases. SQS redelivers their bundles after the visibility timeout. */
     void abandon() {
-      for (BundleLease lease : List.copyOf(leases)) {
+      for (BundleLease lease : List.copyOf(leases.keySet())) {
         finalizer.abandon(lease);
         unregister(lease);
       }
@@ -303,26 +364,31 @@ public final class ReceivedBatchProcessor {
       prefetch.ifPresent(PrefetchBuffer::onProgress);
     }
 
-    /** Leases a message that is tracked as one record. */
-    private BundleLease acquire(ReceivedMessage incoming) {
-      return acquire(incoming, List.of(), finalizer.progress(incoming.messageId()));
-    }
-
-    private BundleLease acquire(
-        ReceivedMessage incoming,
-        List<DelayedMessage> messages,
-        RedeliveryCache.BundleProgress previous) {
-      var lease = new BundleLease(incoming, messages, previous, deadline, nanos, this::onComplete);
-      leases.add(lease);
+    /** Returns empty if an earlier lease has settled the message, and only its delete remains. */
+    private Optional<BundleLease> acquire(
+        ReceivedMessage incoming, LeaseContents contents, DecodeQueue memory) {
+      var previous = finalizer.progress(incoming.messageId());
+      var lease = new BundleLease(incoming, contents, previous, deadline, nanos, this::onComplete);
+      leases.put(lease, memory);
       leaseManager.add(lease);
-      budget.acquire(lease.size(), lease.footprint());
-      return lease;
+      if (contents instanceof Unreadable unreadable) {
+        memory.acquire(0, unreadable.body().length());
+      }
+      if (lease.allSettled()) {
+        onComplete(lease);
+        return Optional.empty();
+      }
+      return Optional.of(lease);
     }
 
     private void unregister(BundleLease lease) {
-      leases.remove(lease);
+      DecodeQueue memory = Objects.requireNonNull(leases.remove(lease));
       leaseManager.remove(lease);
-      budget.release(lease.size(), lease.footprint());
+      switch (lease.contents()) {
+        case Records records -> memory.release(records.count(), records.footprint());
+        case Unreadable unreadable -> memory.release(0, unreadable.body().length());
+        case Encoded _, References _ -> {} // charged by the queue in which they wait
+      }
       prefetch.ifPresent(PrefetchBuffer::onProgress);
     }
   }

@@ -4,10 +4,7 @@ import io.delayline.model.SendOutcome;
 import io.delayline.tier.SliceReferenceLease;
 import java.time.Duration;
 
-/**
- * Presents the lease on a bundle of slice references to the S3 tier. The bundle counts as one
- * record.
- */
+/** Presents the lease on a bundle of slice references to the S3 tier. */
 record ReferenceBundleLease(BundleLease lease) implements SliceReferenceLease {
   /**
    * Below the time at which {@link LeaseManager} renews a lease, so only failed renewals stop the
@@ -22,6 +19,7 @@ record ReferenceBundleLease(BundleLease lease) implements SliceReferenceLease {
 
   @Override
   public boolean isHeld() {
+    lease.reportProgress(); // asked before each write
     return lease.covers(Duration.ZERO);
   }
 

@@ -21,7 +21,7 @@ public record SourceRecord(
     List<Header> headers,
     @Nullable Rejection skipped) {
   /** An upper estimate of a record's memory use beyond its payload. */
-  private static final int OVERHEAD_BYTES = 256;
+  public static final int OVERHEAD_BYTES = 256;
 
   private static final int HEADER_OVERHEAD_BYTES = 64;
 

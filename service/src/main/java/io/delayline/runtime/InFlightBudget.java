@@ -42,6 +42,23 @@ public final class InFlightBudget {
     return new InFlightBudget(maxRecords, maxBytes, this);
   }
 
+  /** Like {@link #newChild()}, with the byte limit divided by {@code parts}. */
+  public InFlightBudget newChild(int parts) {
+    return new InFlightBudget(maxRecords, maxBytes / parts, this);
+  }
+
+  /**
+   * Adds usage if its bytes fit, or if no record is in use. Ignores reservations, which only
+   * estimate what their readers will pass to this method.
+   */
+  public synchronized boolean tryAcquire(long recordCount, long byteCount) {
+    boolean fits = records == 0 || hasRoomFor(byteCount, false);
+    if (fits) {
+      acquire(recordCount, byteCount);
+    }
+    return fits;
+  }
+
   /** Adds usage, even beyond the limits. */
   public synchronized void acquire(long recordCount, long byteCount) {
     records += recordCount;
@@ -57,7 +74,7 @@ public final class InFlightBudget {
    */
   public synchronized boolean tryReserve(long wantedRecords, long wantedBytes) {
     long allRecords = records + reservedRecords;
-    boolean fits = allRecords + wantedRecords <= maxRecords && hasRoomFor(wantedBytes);
+    boolean fits = allRecords + wantedRecords <= maxRecords && hasRoomFor(wantedBytes, true);
     if (fits || allRecords == 0) {
       reserve(wantedRecords, wantedBytes);
       return true;
@@ -65,11 +82,12 @@ public final class InFlightBudget {
     return false;
   }
 
-  private synchronized boolean hasRoomFor(long wantedBytes) {
-    long total = bytes + reservedBytes + wantedBytes;
-    return parent == null
-        ? total <= maxBytes
-        : total <= maxBytes / GUARANTEED_DIVISOR || parent.hasRoomFor(wantedBytes);
+  private synchronized boolean hasRoomFor(long wantedBytes, boolean withReservations) {
+    long total = bytes + (withReservations ? reservedBytes : 0) + wantedBytes;
+    return total <= maxBytes
+        && (parent == null
+            || total <= maxBytes / GUARANTEED_DIVISOR
+            || parent.hasRoomFor(wantedBytes, withReservations));
   }
 
   private synchronized void reserve(long recordCount, long byteCount) {

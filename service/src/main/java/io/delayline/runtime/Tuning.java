@@ -102,7 +102,7 @@ public final class Tuning {
   /** Large records stored concurrently: at 20 ms per chunk, more than a table's write quota. */
   public static final int PAYLOAD_WRITERS = 4;
 
-  /** Loaded payloads may use the drain budget divided by this. */
+  /** Loaded payloads may use the drain budget divided by this, and so may large inline ones. */
   public static final int PAYLOAD_BUDGET_DIVISOR = 4;
 
   /** Ten chunks per second use 4,000 write units, the capacity of a new on-demand table. */

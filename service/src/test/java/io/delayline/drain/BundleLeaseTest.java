@@ -22,7 +22,12 @@ class BundleLeaseTest {
     var messages = List.of(DrainFixture.dueAfter(1, 500), DrainFixture.dueAfter(2, 100));
     var incoming = new ReceivedMessage("m", "r", "body", receives, Instant.EPOCH);
     return new BundleLease(
-        incoming, messages, before, clock.nanos() + TEN.toNanos(), clock::nanos, finished::add);
+        incoming,
+        DrainFixture.records(messages),
+        before,
+        clock.nanos() + TEN.toNanos(),
+        clock::nanos,
+        finished::add);
   }
 
   private BundleLease lease() {
@@ -56,7 +61,7 @@ class BundleLeaseTest {
 
   @Test
   void isDueWithItsEarliestRecord() {
-    assertThat(lease().due()).isEqualTo(SampleMessages.NOON.plusMillis(100));
+    assertThat(lease().due()).contains(SampleMessages.NOON.plusMillis(100));
   }
 
   @Test

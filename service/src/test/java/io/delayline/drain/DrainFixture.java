@@ -42,6 +42,8 @@ import io.delayline.runtime.ManualClock;
 import io.delayline.runtime.MeterNames;
 import io.delayline.runtime.QueuedExecutor;
 import io.delayline.runtime.RateLimitedLogger;
+import io.delayline.runtime.Sleeper;
+import io.delayline.runtime.Tuning;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,6 +52,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** A drainer over fakes, at noon; the topic {@code orders} exists. */
 final class DrainFixture {
@@ -72,7 +75,8 @@ final class DrainFixture {
   final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   final QueuedExecutor batches = new QueuedExecutor();
   final Route.Limits limits = new Route.Limits(Duration.ofSeconds(2), Duration.ofMinutes(15));
-  final InFlightBudget budget = new InFlightBudget(5_000, 100_000_000);
+  final InFlightBudget budget;
+  final InFlightBudget queueBudget;
   final BundlePacker packer = new BundlePacker(new BundleCodec(), 61_440);
   final QueueWriter writer = new QueueWriter(queue, clock, skewMonitor, limits, new Random(1));
   final FakeOverflowSink parking = new FakeOverflowSink();
@@ -99,7 +103,18 @@ final class DrainFixture {
   boolean mayReceive = true;
   int backlogReports;
 
+  final FakeSleeper prefetchSleeper = new FakeSleeper(new ManualClock(SampleMessages.NOON));
+  final PrefetchBuffer prefetch;
+  private Runnable duringSleeps = () -> {};
+
   DrainFixture() {
+    this(100_000_000, false);
+  }
+
+  DrainFixture(long maxBytes, boolean prefetches) {
+    this.budget = new InFlightBudget(5_000, maxBytes);
+    this.queueBudget = budget.newChild();
+    this.prefetch = new PrefetchBuffer(budget, queueBudget, leases, limits, clock, prefetchSleeper);
     topics.create("orders", 3);
     chunks.chunkBytes(CHUNK_BYTES);
     var memory = new PayloadLoader.PayloadMemoryLimit(budget, MAX_LOADED_BYTES);
@@ -115,22 +130,23 @@ final class DrainFixture {
             sender,
             new BundleRerouter(codec, writer, parking, sender, limits, clock, metrics),
             new LeaseFinalizer(queue, deleter(queue), writer, packer, clock::nanos, metrics),
-            budget,
+            new DecodeQueue(budget, queueBudget, Runnable::run),
+            new DecodeQueue(budget, budget.newChild(Tuning.PAYLOAD_BUDGET_DIVISOR), Runnable::run),
             new QueueLagTracker(clock, clock::nanos, limits.lead()),
             limits.lead(),
             clock,
             clock::nanos,
-            () -> new FakeSleeper(clock),
+            this::batchSleeper,
             batches,
             metrics,
             Optional.empty(),
-            Optional.empty());
+            prefetches ? Optional.of(prefetch) : Optional.empty());
     this.drainer =
         new QueueDrainer(
             queue,
             LEASE,
             processor,
-            budget,
+            queueBudget,
             clock::nanos,
             () -> mayReceive,
             () -> backlogReports++);
@@ -211,10 +227,67 @@ final class DrainFixture {
   /** Receives once, runs the delivery timer until it is empty, and finalizes the leases. */
   void drain() throws InterruptedException {
     drainer.runOnce();
-    while (timer.size() > 0) {
-      timer.runOnce();
-    }
+    runTimer();
     batches.runAll();
+  }
+
+  /** Runs the delivery timer until it is empty. */
+  void runTimer() {
+    runTimerDownTo(0);
+  }
+
+  void runTimerDownTo(int tasks) {
+    try {
+      while (timer.size() > tasks) {
+        timer.runOnce();
+      }
+    } catch (InterruptedException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Finalizes the leases, and sends the records of the bundles that are opened meanwhile. */
+  void finishBatches() {
+    duringSleeps(this::runTimer);
+    batches.runAll();
+  }
+
+  /** Runs an action whenever a batch's thread sleeps. */
+  void duringSleeps(Runnable action) {
+    duringSleeps = action;
+  }
+
+  private Sleeper batchSleeper() {
+    var sleeper = new FakeSleeper(clock);
+    return new Sleeper() {
+      @Override
+      public void sleep(Duration duration) throws InterruptedException {
+        duringSleeps.run();
+        sleeper.sleep(duration);
+      }
+
+      @Override
+      public void wake() {
+        sleeper.wake();
+      }
+    };
+  }
+
+  /** Leases a new message, without registering the lease. */
+  BundleLease lease(LeaseContents contents, Consumer<BundleLease> onComplete) {
+    queue.put("body", Duration.ZERO);
+    return new BundleLease(
+        queue.receive(1, Duration.ZERO, LEASE).getFirst(),
+        contents,
+        RedeliveryCache.BundleProgress.NONE,
+        clock.nanos() + LEASE.toNanos(),
+        clock::nanos,
+        onComplete);
+  }
+
+  static LeaseContents.Records records(List<DelayedMessage> messages) {
+    Instant due = messages.stream().map(DelayedMessage::due).min(Instant::compareTo).orElseThrow();
+    return new LeaseContents.Records(messages, due, messages.size(), 0);
   }
 
   void advance(Duration time) {

@@ -77,7 +77,9 @@ class LeaseFinalizerTest {
     List<DelayedMessage> messages = new BundleCodec().decode(BundleBase64.parse(incoming.body()));
     long deadline = clock.nanos() + DrainFixture.LEASE.toNanos();
     var previous = finalizer.progress(incoming.messageId());
-    var lease = new BundleLease(incoming, messages, previous, deadline, clock::nanos, any -> {});
+    var lease =
+        new BundleLease(
+            incoming, DrainFixture.records(messages), previous, deadline, clock::nanos, any -> {});
     lease.completeAll(SendOutcome.notApplied("no leader"));
     return lease;
   }

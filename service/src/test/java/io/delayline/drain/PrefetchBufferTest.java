@@ -4,16 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.delayline.codec.SampleMessages;
-import io.delayline.model.DelayedMessage;
+import io.delayline.model.Bundle;
 import io.delayline.model.SendOutcome;
+import io.delayline.queue.FakeDelayQueue.QueueCall;
 import io.delayline.runtime.FakeSleeper;
 import io.delayline.runtime.InFlightBudget;
 import io.delayline.runtime.ManualClock;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class PrefetchBufferTest {
@@ -24,14 +25,10 @@ class PrefetchBufferTest {
   private final DrainFixture drain = new DrainFixture();
   private final InFlightBudget drainBudget = new InFlightBudget(DRAIN_RECORDS, DRAIN_BYTES);
   private final InFlightBudget queueBudget = drainBudget.newChild();
+  private final FakeSleeper sleeper = new FakeSleeper(new ManualClock(SampleMessages.NOON));
   private final PrefetchBuffer buffer =
       new PrefetchBuffer(
-          drainBudget,
-          queueBudget,
-          drain.leases,
-          drain.limits,
-          drain.clock,
-          new FakeSleeper(new ManualClock(SampleMessages.NOON)));
+          drainBudget, queueBudget, drain.leases, drain.limits, drain.clock, sleeper);
   private final List<BundleLease> opened = new ArrayList<>();
   private final List<BundleLease> finished = new ArrayList<>();
 
@@ -126,7 +123,7 @@ class PrefetchBufferTest {
 
   @Test
   void aBundleThatCannotBeOpenedIsNotSettled() {
-    PrefetchBuffer.Entry entry =
+    WaitingBundle entry =
         entry(
             5_000,
             1,
@@ -141,12 +138,57 @@ class PrefetchBufferTest {
     assertThat(queueBudget.tryReserve(DRAIN_RECORDS, DRAIN_BYTES)).isTrue();
   }
 
+  @Test
+  void holdsAtMostTenThousandBundles() {
+    var roomy = new InFlightBudget(DRAIN_RECORDS, Long.MAX_VALUE);
+    var large = new PrefetchBuffer(roomy, roomy, drain.leases, drain.limits, drain.clock, sleeper);
+    WaitingBundle entry = entry(5_000, 1, opened::add);
+
+    assertThat(IntStream.range(0, 10_001).filter(_ -> large.offer(entry)).count())
+        .isEqualTo(10_000);
+  }
+
+  @Test
+  void hasPriorityWhileADueBundleWaitsForTheOpenOnes() throws InterruptedException {
+    offer(5_000, 5_000);
+    offer(5_000, 1);
+
+    runAt(4_999);
+    assertThat(buffer.hasPriority()).isFalse();
+    runAt(5_000);
+    assertThat(buffer.hasPriority()).isTrue();
+  }
+
+  @Test
+  void aSkewedClockMakesTheBundlesVisible() throws InterruptedException {
+    BundleLease lease = offer(5_000, 1);
+
+    drain.clock.step(Duration.ofSeconds(-10));
+    buffer.runOnce();
+
+    assertThat(drain.queue.calls(QueueCall.CHANGE_VISIBILITY)).isOne();
+    assertLeftToSqs(lease);
+  }
+
+  @Test
+  void progressWakesTheLoopOnlyWhileABundleWaitsForRoom() throws InterruptedException {
+    offer(5_000, 1);
+    queueBudget.acquire(DRAIN_RECORDS, 0);
+
+    runAt(3_000);
+    buffer.onProgress();
+    assertThat(sleeper.woken()).isFalse();
+    runAt(4_000);
+    buffer.onProgress();
+    assertThat(sleeper.woken()).isTrue();
+  }
+
   /** The lease is finalized without a delete, and the buffer's memory is free. */
   private void assertLeftToSqs(BundleLease lease) {
     assertThat(opened).isEmpty();
     assertThat(finished).containsExactly(lease);
     assertThat(lease.noneSettled()).isTrue();
-    assertThat(lease.attach(List.of(DrainFixture.dueAfter(1, 0)))).isFalse();
+    assertThat(lease.isActive()).isFalse();
     assertThat(drainBudget.bytes()).isZero();
   }
 
@@ -161,27 +203,17 @@ class PrefetchBufferTest {
   }
 
   private BundleLease offer(long dueMillis, int records) {
-    PrefetchBuffer.Entry entry = entry(dueMillis, records, opened::add);
+    WaitingBundle entry = entry(dueMillis, records, opened::add);
     assertThat(buffer.offer(entry)).isTrue();
     return entry.lease();
   }
 
-  private PrefetchBuffer.Entry entry(long dueMillis, int records, Consumer<BundleLease> onOpen) {
-    drain.queue.put("body", Duration.ZERO);
-    var lease =
-        new BundleLease(
-            drain.queue.receive(1, Duration.ZERO, DrainFixture.LEASE).getFirst(),
-            List.of(),
-            RedeliveryCache.BundleProgress.NONE,
-            drain.clock.nanos() + DrainFixture.LEASE.toNanos(),
-            drain.clock::nanos,
-            finished::add);
-    DelayedMessage message = DrainFixture.dueAfter(1, dueMillis);
-    Runnable open =
-        () -> {
-          onOpen.accept(lease);
-          assertThat(lease.attach(Collections.nCopies(records, message))).isTrue();
-        };
-    return new PrefetchBuffer.Entry(lease, message.due(), BUNDLE_BYTES, records, records, open);
+  private WaitingBundle entry(long dueMillis, int records, Consumer<BundleLease> onOpen) {
+    var bundle = new Bundle(new byte[BUNDLE_BYTES]);
+    var contents =
+        new LeaseContents.Encoded(
+            bundle, SampleMessages.NOON.plusMillis(dueMillis), records, records);
+    BundleLease lease = drain.lease(contents, finished::add);
+    return new WaitingBundle(lease, contents, () -> onOpen.accept(lease));
   }
 }

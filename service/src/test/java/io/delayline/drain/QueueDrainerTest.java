@@ -104,10 +104,10 @@ class QueueDrainerTest {
     fixture.mayReceive = false;
     assertThat(fixture.drainer.runOnce()).isFalse();
     fixture.mayReceive = true;
-    fixture.budget.acquire(4_501, 0);
+    fixture.queueBudget.acquire(4_501, 0);
     assertThat(fixture.drainer.runOnce()).isFalse();
     assertThat(fixture.queue.calls(QueueCall.RECEIVE)).isZero();
-    fixture.budget.release(4_501, 0);
+    fixture.queueBudget.release(4_501, 0);
   }
 
   @Test

@@ -63,7 +63,7 @@ class StandbyReceiveTest {
   @Test
   void standbyReceiverNeedsMemoryForTenFullBundles() {
     enqueue(10);
-    fixture.budget.acquire(1, 91_000_000);
+    fixture.queueBudget.acquire(1, 91_000_000);
 
     assertThat(fixture.drainer.receiveBacklog()).isFalse();
     assertThat(fixture.queue.calls(FakeDelayQueue.QueueCall.RECEIVE)).isZero();

@@ -44,6 +44,7 @@ final class RecordCatalog {
   private final Map<String, Integer> origins = new HashMap<>();
   private final FakeObjectStore intactObjects = new FakeObjectStore();
   private final Set<Integer> small = new HashSet<>();
+  private final Map<Integer, Integer> zeros = new HashMap<>();
   private int randomValueBytes;
   private int largeInterval;
   private int chunkBytes = CHUNK_BYTES;
@@ -67,6 +68,11 @@ final class RecordCatalog {
     randomValueBytes = bytes;
   }
 
+  /** Gives a record a value of this size that compresses to almost nothing. */
+  void useZeros(int number, int bytes) {
+    zeros.put(number, bytes);
+  }
+
   /** Every object as it was written, to identify the records behind a reference. */
   FakeObjectStore intactObjects() {
     return intactObjects;
@@ -83,6 +89,9 @@ final class RecordCatalog {
 
   /** The value that a record is produced with, and must arrive with. */
   byte[] value(int number) {
+    if (zeros.containsKey(number)) {
+      return new byte[zeros.get(number)];
+    }
     if (randomValueBytes > 0) {
       return SampleMessages.random(new Random(number), randomValueBytes);
     }

@@ -8,6 +8,7 @@ import io.delayline.local.drill.Counters;
 import io.delayline.local.drill.ScaledTimes;
 import io.delayline.local.drill.Site;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -44,6 +45,35 @@ class CompressedBacklogIT {
           .pollInterval(Duration.ofMillis(500))
           .untilAsserted(
               () -> assertThat(Counters.of(List.of(relay)).delivered()).isEqualTo(RECORDS));
+    }
+  }
+
+  /** Each record is a few hundred bytes in the table and in SQS. */
+  @Test
+  void deliversLargeRecordsThatAreDueTogether(World world) {
+    int records = 30;
+    try (Site site = Site.in(world, "together")) {
+      String target =
+          site.target("large", 1, Map.of(TopicConfig.MAX_MESSAGE_BYTES_CONFIG, "16000000"));
+      RelayProcess relay = site.start(ScaledTimes.EIGHT_SECONDS);
+      relay.awaitReady(Site.START_LIMIT);
+      Map<String, String> settings =
+          Map.of(
+              ProducerConfig.COMPRESSION_TYPE_CONFIG, "zstd",
+              ProducerConfig.MAX_REQUEST_SIZE_CONFIG, "16000000");
+      Instant due = Instant.now().plusSeconds(45);
+      try (KafkaProducer<byte[], byte[]> producer = site.kafka().producer(settings)) {
+        TestRecordBuilder draft =
+            TestRecordBuilder.to(target, "delay-until", due.toString()).value(new byte[15_000_000]);
+        for (int i = 0; i < records; i++) {
+          var _ = producer.send(draft.build(site.delayTopic()));
+        }
+      }
+      Awaitility.await()
+          .atMost(Duration.ofSeconds(120))
+          .pollInterval(Duration.ofMillis(500))
+          .untilAsserted(
+              () -> assertThat(Counters.of(List.of(relay)).delivered()).isEqualTo(records));
     }
   }
 
