@@ -98,8 +98,7 @@ public final class Schedule {
    * start in the past delivers no past occurrences.
    *
    * @throws IllegalStateException if this is not a series
-   * @throws IllegalArgumentException unless the time is within the years 2001 to 9999, and before
-   *     the end
+   * @throws IllegalArgumentException unless the time is within the years 2001 to 9999
    */
   public Schedule withStart(Instant start) {
     return withSeries(ControlHeader.UNTIL, HeaderValues.dueTime(start));
@@ -115,12 +114,11 @@ public final class Schedule {
   }
 
   /**
-   * Returns a copy of a series with no occurrence at or after this time. The relay rejects a series
-   * that is left without any occurrence.
+   * Returns a copy of a series with no occurrence at or after this time. If that leaves no
+   * occurrence, the definition ends the series that has its id.
    *
    * @throws IllegalStateException if this is not a series
-   * @throws IllegalArgumentException unless the time is within the years 2001 to 9999, and after
-   *     the start
+   * @throws IllegalArgumentException unless the time is within the years 2001 to 9999
    */
   public Schedule withEnd(Instant end) {
     return withSeries(ControlHeader.ENDS, HeaderValues.dueTime(end));
@@ -197,11 +195,6 @@ public final class Schedule {
       copy.remove(ControlHeader.FOR);
     }
     copy.put(header, value);
-    String start = copy.get(ControlHeader.UNTIL);
-    String end = copy.get(ControlHeader.ENDS);
-    if (start != null && end != null && Long.parseLong(end) <= Long.parseLong(start)) {
-      throw new IllegalArgumentException("The end of the series must be after its start.");
-    }
     return new Schedule(copy);
   }
 

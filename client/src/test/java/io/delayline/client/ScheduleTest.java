@@ -30,8 +30,6 @@ class ScheduleTest {
     assertRefused(() -> Schedule.cron("0 9 29 2 *"), "a date that every year has");
     assertRefused(() -> Schedule.cron("0 22-2 * * *"), "runs backwards");
     assertRefused(() -> Schedule.cron("@daily", ZoneId.of("+01:00")), "not a region");
-    assertRefused(() -> hourly.withStart(DUE).withEnd(DUE), "after its start");
-    assertRefused(() -> hourly.withEnd(DUE).withStart(DUE), "after its start");
     assertRefused(() -> records.delay(order, hourly), "Schedule.withId");
     assertRefused(
         () -> records.reschedule(order, hourly.withId("7"), DUE), "Omit the old due time");

@@ -92,6 +92,20 @@ class IdIndexStoreContractIT extends IdIndexStoreContract {
     }
   }
 
+  /** The contract reads the same entries back, so the fixture stays readable too. */
+  @Test
+  void writesChangesOfSeriesInFormatVersion1() throws IOException {
+    DynamoStores table = tables.create();
+    SERIES_CHANGES.forEach(entry -> table.idIndex().put(entry, DUE));
+
+    try (DynamoDbClient client = Tables.client(tables.server)) {
+      assertThat(client.scan(request -> request.tableName(table.name())).items())
+          .map(DynamoJson::toJson)
+          .containsExactlyInAnyOrderElementsOf(
+              Files.readAllLines(Path.of("src/test/resources/series-changes-v1.jsonl")));
+    }
+  }
+
   @Test
   void writesDefinitionsInFormatVersion1() throws IOException {
     DynamoStores table = tables.create();

@@ -194,6 +194,16 @@ class ClientContractTest {
   }
 
   @Test
+  void anEndThatLeavesNoOccurrenceOnlyEndsTheSeries() {
+    decoder = decoder.withIdIndex(TopicPatterns.ALL);
+    Schedule ended = Schedule.every(Duration.ofHours(1)).withId("7").withEnd(DUE);
+
+    assertThat(List.of(ended, ended.withStart(DUE), ended.withStart(DUE.plusSeconds(1))))
+        .map(schedule -> (DecodedRecord.Indexed) decode(records.delay(order, schedule)))
+        .allMatch(request -> request.next().isEmpty() && request.entry().isDefinition());
+  }
+
+  @Test
   void occurrencesAreNotDuplicatesOfEachOther() {
     decoder = decoder.withIdIndex(TopicPatterns.ALL);
     var definition = records.delay(order, Schedule.every(Duration.ofHours(1)).withId("7"));
@@ -226,7 +236,10 @@ class ClientContractTest {
 
     assertThat(catchThrowable(() -> Schedule.cron(text)))
         .hasMessage(
-            detail.replace("delay-cron is", "The cron expression").replaceFirst(", which", ""));
+            detail
+                .replace("delay-cron is", "The cron expression")
+                .replaceFirst(", which", "")
+                .replace(" If this id already has a series, the old series continues.", ""));
   }
 
   private List<Instant> times(Schedule series) {

@@ -9,6 +9,7 @@ import io.delayline.codec.UnreadableBundleException;
 import io.delayline.config.Config;
 import io.delayline.events.EventPublisher;
 import io.delayline.events.LifecycleEventRecorder;
+import io.delayline.headers.Occurrence;
 import io.delayline.index.IdIndexer;
 import io.delayline.model.Bundle;
 import io.delayline.model.DelayedMessage;
@@ -50,6 +51,7 @@ final class CancellationFactory {
         new IdIndexer(
             context.ports().idIndex(),
             service.handler(),
+            Occurrence::recurrenceOf,
             context.wall(),
             ttlGrace,
             context.host().bulkExecutor(Tuning.INDEX_CALLS),

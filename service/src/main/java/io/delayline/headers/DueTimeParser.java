@@ -111,8 +111,10 @@ record DueTimeParser(List<Duration> levels, Duration horizon) {
         : duration(HeaderNames.FOR, delay.get()).map(timestamp::plus).map(Optional::of);
   }
 
-  /** Validates the times of a definition, and returns the due time of its first occurrence. */
-  ParseResult<Instant> firstOccurrence(
+  /**
+   * Validates the times of a definition, and returns its first due time unless it ends before that.
+   */
+  ParseResult<Optional<Instant>> firstOccurrence(
       ControlHeaders headers, Instant timestamp, String topic, String id, Instant now) {
     if (headers.has(HeaderNames.EVERY) && headers.has(HeaderNames.CRON)) {
       return ambiguous(List.of(HeaderNames.EVERY, HeaderNames.CRON));
@@ -122,22 +124,21 @@ record DueTimeParser(List<Duration> levels, Duration horizon) {
         .flatMap(series -> firstOccurrence(headers, series, now));
   }
 
-  private ParseResult<Instant> firstOccurrence(
+  private ParseResult<Optional<Instant>> firstOccurrence(
       ControlHeaders headers, Recurrence series, Instant now) {
     String name = headers.has(HeaderNames.EVERY) ? HeaderNames.EVERY : HeaderNames.CRON;
     String text = headers.get(name).orElseThrow();
     Optional<Instant> first = series.first();
+    if (first.isEmpty()) {
+      return new ParseResult.Valid<>(first);
+    }
     if (series.rule().hasPauseLongerThan(horizon)) {
       return ParseResult.invalid(
           RejectReason.TOO_FAR,
           "%s is %s, which leaves more than the maximum delay of %s between two occurrences. Repeat more often or raise DELAYLINE_HORIZON."
               .formatted(name, quote(text), DurationFormat.of(horizon)));
     }
-    return first.isPresent()
-        ? withinHorizon(first.get(), now, name, text)
-        : badTime(
-            "delay-ends is %s, which is not after the first occurrence, so nothing would be delivered. Set a later end. To stop a series, send delay-cancel."
-                .formatted(quote(headers.get(HeaderNames.ENDS).orElseThrow())));
+    return withinHorizon(first.get(), now, name, text).map(Optional::of);
   }
 
   /** Rejects zero, which means "never" in some systems and "at once" in others. */

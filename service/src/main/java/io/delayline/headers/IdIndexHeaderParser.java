@@ -63,33 +63,45 @@ record IdIndexHeaderParser(TopicPatterns targets) {
             HeaderNames.REPLACES);
   }
 
+  /** Without a first occurrence, the definition only ends the series that it replaces. */
   ParseResult<DecodedRecord> parseDefinition(
-      ControlHeaders headers, DelayedMessage first, Instant now) {
-    String topic = first.target().topic();
+      ControlHeaders headers,
+      SourceRecord record,
+      String topic,
+      Optional<DelayedMessage> first,
+      Instant now) {
     return targets.matches(topic)
-        ? request(headers, first.source(), topic, Optional.of(first), now)
+        ? request(headers, record, topic, first, now)
         : ParseResult.invalid(
             RejectReason.BAD_HEADER,
             "A series needs the id index, which is off for the target %s. Set DELAYLINE_CANCEL=on and add the target to DELAYLINE_ID_INDEX on every replica, then send the record again."
                 .formatted(PrintableText.quoted(topic)));
   }
 
-  /** Adds an entry if the record schedules a cancellable message for an indexed target. */
+  /**
+   * Adds an entry if the record schedules a cancellable message for an indexed target, or moves
+   * one. A later definition must find a moved occurrence even if that was due at once.
+   */
   DecodedRecord withMessageEntry(ControlHeaders headers, DecodedRecord decoded) {
     Optional<String> id = headers.get(HeaderNames.ID);
     if (id.isEmpty() || targets.isEmpty()) {
       return decoded;
     }
+    Optional<Instant> movedFrom =
+        decoded instanceof DecodedRecord.Cancellation(var cancel, _)
+            ? Optional.of(cancel.subject().id().due())
+            : Optional.empty();
     return decoded
         .messageToDeliver()
         .filter(message -> targets.matches(message.target().topic()))
-        .filter(CancelMarkerReader::canBeCancelled)
+        .filter(message -> movedFrom.isPresent() || CancelMarkerReader.canBeCancelled(message))
         .map(message ->
             new IndexEntry(
-                new IndexKey(message.target().topic(), id.get()),
-                EntryKind.MESSAGE,
-                RecordWriteOrder.of(message.source()),
-                Optional.of(message.id())))
+                    new IndexKey(message.target().topic(), id.get()),
+                    EntryKind.MESSAGE,
+                    RecordWriteOrder.of(message.source()),
+                    Optional.of(message.id()))
+                .withMovedFrom(movedFrom))
         .<DecodedRecord>map(entry -> new DecodedRecord.Indexed(entry, Optional.of(decoded)))
         .orElse(decoded);
   }

@@ -5,9 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryTarget;
 import io.delayline.model.HeaderNames;
+import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.MessageId;
 import io.delayline.model.PrintableText;
 import io.delayline.model.RejectReason;
+import io.delayline.model.Rejection;
 import io.delayline.model.RetryAttempt;
 import io.delayline.model.RetryPolicy;
 import io.delayline.model.SourceRecord;
@@ -91,8 +93,16 @@ public final class RecordDecoder {
     return switch (parse(record, now)) {
       case ParseResult.Valid<DecodedRecord>(var decoded) -> decoded;
       case ParseResult.Invalid<DecodedRecord>(var rejection) ->
-          new DecodedRecord.Rejected(rejection);
+          new DecodedRecord.Rejected(withConsequence(rejection, record));
     };
+  }
+
+  /** Any series header counts, because the mistake can be a misspelled {@code delay-cron}. */
+  private static Rejection withConsequence(Rejection rejection, SourceRecord record) {
+    return HeaderNormalizer.normalize(record.headers()).stream()
+            .anyMatch(header -> HeaderNames.SERIES.contains(header.name()))
+        ? rejection.withNote("If this id already has a series, the old series continues.")
+        : rejection;
   }
 
   private ParseResult<DecodedRecord> parse(SourceRecord record, Instant now) {
@@ -122,7 +132,7 @@ public final class RecordDecoder {
                     .map(decoded -> idIndex.withMessageEntry(headers, decoded)));
   }
 
-  /** A definition is its own first occurrence, and replaces everything that has its id. */
+  /** A definition is its own first occurrence, and replaces the series that has its id. */
   private ParseResult<DecodedRecord> definition(
       ControlHeaders headers, SourceRecord record, DeliveryTarget target, Instant now) {
     Optional<String> id = headers.get(HeaderNames.ID);
@@ -140,9 +150,10 @@ public final class RecordDecoder {
     return CancelHeaderParser.checkIdAndTimestamp(headers, record)
         .flatMap(_ ->
             dueTime.firstOccurrence(headers, record.timestamp(), target.topic(), id.get(), now))
-        .flatMap(due -> id(headers, record, target, due))
-        .flatMap(first ->
-            idIndex.parseDefinition(headers, new DelayedMessage(record, target, first), now));
+        .flatMap(due ->
+            id(headers, record, target, due.orElse(Instant.EPOCH))
+                .map(first -> due.map(_ -> new DelayedMessage(record, target, first))))
+        .flatMap(first -> idIndex.parseDefinition(headers, record, target.topic(), first, now));
   }
 
   private ParseResult<DecodedRecord> classify(

@@ -10,15 +10,21 @@ import java.util.stream.Stream;
 public record IdIndexQuery(IdIndexStore store) {
   /**
    * Returns the {@code limit} most recently written messages of an id, latest first, in two reads.
-   * Replacements that are older than the last {@code limit} requests are omitted.
+   * Replacements that are older than the last {@code limit} requests are omitted, and so are all
+   * definitions but the latest, of which every start of an application can add one.
    *
    * @throws io.delayline.model.ServiceUnavailableException if the table is unavailable
    */
   public List<IndexedMessage> latest(IndexKey key, int limit) {
-    return Stream.of(IndexEntry.EntryKind.values())
-        .flatMap(kind -> store.latest(IndexRange.all(key, kind), limit).stream())
-        .sorted(Comparator.comparing(IndexEntry::order).reversed())
-        .flatMap(entry -> entry.message().stream())
+    List<IndexedMessage> all =
+        Stream.of(IndexEntry.EntryKind.values())
+            .flatMap(kind -> store.latest(IndexRange.all(key, kind), limit).stream())
+            .sorted(Comparator.comparing(IndexEntry::order).reversed())
+            .flatMap(entry -> entry.message().stream())
+            .toList();
+    Optional<IndexedMessage> definition = all.stream().filter(IndexedMessage::series).findFirst();
+    return all.stream()
+        .filter(message -> !message.series() || definition.equals(Optional.of(message)))
         .limit(limit)
         .toList();
   }

@@ -4,6 +4,7 @@ import io.delayline.cancel.CancelHandler;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.OnceOnlyCallback;
 import io.delayline.model.RecordOrigin;
+import io.delayline.model.Recurrence;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.runtime.BoundedExecutor;
@@ -26,6 +27,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +64,7 @@ public final class IdIndexer {
 
   private final IdIndexStore store;
   private final CancelHandler cancels;
+  private final ScheduleComparison schedules;
   private final InstantSource wall;
   private final Duration retention;
   private final BoundedExecutor executor;
@@ -77,18 +80,21 @@ public final class IdIndexer {
   /**
    * Creates an idle indexer.
    *
+   * @param recurrences returns the due times of a definition, and empty for any other entry
    * @param retention how long an entry is kept after it is written and its message is due
    * @param executor runs the table calls by their {@link IndexDeadlines}
    */
   public IdIndexer(
       IdIndexStore store,
       CancelHandler cancels,
+      Function<IndexEntry, Optional<Recurrence>> recurrences,
       InstantSource wall,
       Duration retention,
       BoundedExecutor executor,
       MeterRegistry registry) {
     this.store = new FailFastIdIndexStore(store, new CircuitBreaker());
     this.cancels = cancels;
+    this.schedules = new ScheduleComparison(recurrences);
     this.wall = wall;
     this.retention = retention;
     this.executor = executor;
@@ -121,7 +127,7 @@ public final class IdIndexer {
    * @param onEventsDone runs once it is complete and its result events are published or dropped
    */
   public IndexOperation newOperation(IndexEntry entry, Runnable onEventsDone) {
-    return new IndexOperation(entry, store, cancels, wall, retention, onEventsDone);
+    return new IndexOperation(entry, store, cancels, schedules, wall, retention, onEventsDone);
   }
 
   /**

@@ -4,6 +4,7 @@ import io.delayline.cancel.CancelKey;
 import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -15,7 +16,9 @@ import java.util.Optional;
  * @param scheduled the message that the record schedules; empty for a cancel
  * @param upTo for a copy of a request, the earlier position up to which it cancels
  * @param schedule for the definition of a series, the headers that determine its due times;
- *     otherwise empty. Such an entry is a request, and schedules the first occurrence.
+ *     otherwise empty. Such an entry is a request, and schedules the first occurrence if there is
+ *     one.
+ * @param movedFrom for a replacement by due time, the due time that it replaces
  */
 public record IndexEntry(
     IndexKey key,
@@ -23,9 +26,21 @@ public record IndexEntry(
     RecordWriteOrder position,
     Optional<MessageId> scheduled,
     Optional<RecordWriteOrder> upTo,
-    Map<String, String> schedule) {
+    Map<String, String> schedule,
+    Optional<Instant> movedFrom) {
   public IndexEntry {
     schedule = Map.copyOf(schedule);
+  }
+
+  /** Creates the entry of a record that is not a replacement by due time. */
+  public IndexEntry(
+      IndexKey key,
+      EntryKind kind,
+      RecordWriteOrder position,
+      Optional<MessageId> scheduled,
+      Optional<RecordWriteOrder> upTo,
+      Map<String, String> schedule) {
+    this(key, kind, position, scheduled, upTo, schedule, Optional.empty());
   }
 
   /** Creates the entry of a record that does not define a series. */
@@ -71,8 +86,22 @@ public record IndexEntry(
         origin.offset());
   }
 
+  /** Returns whether the entry starts a series, and so has a {@link SeriesState}. */
   public boolean isSeries() {
+    return isDefinition() && scheduled.isPresent();
+  }
+
+  /** Also true if {@code delay-ends} leaves no occurrence. Such a definition only ends a series. */
+  public boolean isDefinition() {
     return !schedule.isEmpty();
+  }
+
+  public IndexEntry withMovedFrom(Optional<Instant> due) {
+    return new IndexEntry(key, kind, position, scheduled, upTo, schedule, due);
+  }
+
+  boolean isBefore(IndexEntry other) {
+    return order().compareTo(other.order()) < 0;
   }
 
   /** Returns a request's entry at the position up to which it cancels. */

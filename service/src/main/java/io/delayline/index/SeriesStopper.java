@@ -33,7 +33,7 @@ public record SeriesStopper(SeriesStore store, InstantSource wall, Duration rete
    * <p>A series is claimed only after it has ended its predecessors and noted their claims. The
    * search therefore goes back only until it finds a claim.
    */
-  Instant stopUpTo(IndexEntry request, Instant endsAt) {
+  public Instant stopUpTo(IndexEntry request, Instant endsAt) {
     Optional<SeriesState> own = request.isSeries() ? end(request, endsAt) : Optional.empty();
     if (own.filter(SeriesStopper::wasClaimed).isPresent()) {
       return own.get().lastClaimed();

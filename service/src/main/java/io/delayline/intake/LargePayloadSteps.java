@@ -29,7 +29,7 @@ record LargePayloadSteps(
           new Rejection(
               RejectReason.TOO_LARGE,
               "The definition of a series must fit into one SQS message. Make it smaller, or raise"
-                  + " the queue's MaximumMessageSize."));
+                  + " the queue's MaximumMessageSize. If this id had a series, that has ended."));
 
   /** Returns whether the record must pass {@link #store} before it can be batched. */
   boolean mustStore(InFlightRecord record) {

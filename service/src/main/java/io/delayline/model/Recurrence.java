@@ -54,6 +54,22 @@ public record Recurrence(Rule rule, Duration spread, Instant earliest, Optional<
     return ends.isEmpty() || due.isBefore(ends.get()) ? Optional.of(due) : Optional.empty();
   }
 
+  /** Returns whether the rule has this due time, even before the start or after the end. */
+  public boolean matches(Instant due) {
+    return rule.after(due.minus(spread).minusNanos(1)).plus(spread).equals(due);
+  }
+
+  /**
+   * Returns whether both have the same rule and end, and so far as they have any, the same times.
+   */
+  public boolean hasSameTimes(Recurrence other) {
+    boolean sameRule =
+        (rule instanceof Interval one && other.rule instanceof Interval another)
+            ? one.period().equals(another.period())
+            : rule.equals(other.rule);
+    return sameRule && ends.equals(other.ends) && first().equals(other.first());
+  }
+
   /** Returns the due times after the given time, in order. Without an end, the stream has none. */
   public Stream<Instant> allAfter(Instant time) {
     return Stream.iterate(

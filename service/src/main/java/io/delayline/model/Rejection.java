@@ -14,6 +14,9 @@ public record Rejection(
     RejectReason reason, String detail, Optional<String> topic, boolean unauthorized) {
   private static final int MAX_DETAIL = 500;
 
+  /** Leaves room for a space and the mark of a truncation. */
+  private static final int NOTE_MARGIN = 4;
+
   public Rejection {
     detail = PrintableText.sanitize(detail, MAX_DETAIL);
   }
@@ -29,6 +32,12 @@ public record Rejection(
   /** The rejection of a record whose topic the relay has no permission to write. */
   public static Rejection unauthorized(String detail) {
     return new Rejection(RejectReason.TARGET_REFUSED, detail, Optional.empty(), true);
+  }
+
+  /** Appends a short sentence, and truncates the detail instead of it. */
+  public Rejection withNote(String note) {
+    String cause = PrintableText.sanitize(detail, MAX_DETAIL - note.length() - NOTE_MARGIN);
+    return new Rejection(reason, cause + " " + note, topic, unauthorized);
   }
 
   /** Wraps a permanent failure to write the record to SQS or DynamoDB. */

@@ -120,8 +120,6 @@ class SeriesHeaderParserTest {
           for=1h;ends=2026-02-01T00:00Z | BAD_HEADER | delay-expires-after
           every=1h;ends=30d | BAD_TIME | delay-ends is '30d'
           every=1h;ends=1803895200 | BAD_TIME | not seconds
-          every=1h;ends=2026-01-01T00:00Z | BAD_TIME | Set a later end
-          every=1h;until=2026-02-01T00:00Z;ends=2026-02-01T00:00Z | BAD_TIME | Set a later end
           cron=@daily;zone=CST | BAD_TIME | several meanings
           cron=@daily;zone=CET | BAD_TIME | is not a region
           cron=@daily;zone=+01:00 | BAD_TIME | daylight saving

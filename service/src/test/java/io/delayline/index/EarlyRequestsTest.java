@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.cancel.CancellationFixture;
 import io.delayline.cancel.RecordWriteOrder;
+import io.delayline.headers.Occurrence;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SendOutcome;
 import io.delayline.runtime.BoundedExecutor;
@@ -75,6 +76,7 @@ class EarlyRequestsTest {
     return new IdIndexer(
         store,
         cancellation.service.handler(),
+        Occurrence::recurrenceOf,
         clock,
         Duration.ofDays(1),
         new BoundedExecutor(calls::add, 4),

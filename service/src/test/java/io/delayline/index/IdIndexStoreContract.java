@@ -34,6 +34,19 @@ public abstract class IdIndexStoreContract {
 
   protected static final IndexEntry DEFINITION = definition("orders", KEY.delayId(), 20);
 
+  /** A moved occurrence, and a definition whose end leaves no occurrence. */
+  protected static final List<IndexEntry> SERIES_CHANGES =
+      List.of(
+          entry(EntryKind.MESSAGE, 2, 30, KEY.delayId())
+              .withMovedFrom(Optional.of(DUE.plusSeconds(3_600))),
+          new IndexEntry(
+              KEY,
+              EntryKind.REQUEST,
+              entry(EntryKind.REQUEST, 2, 31, null).position(),
+              Optional.empty(),
+              Optional.empty(),
+              Map.of("delay-cron", "0 * * * *", "delay-ends", Long.toString(DUE.toEpochMilli()))));
+
   /** Returns an empty store. */
   protected abstract IdIndexStore newStore();
 
@@ -66,6 +79,18 @@ public abstract class IdIndexStoreContract {
     assertThat(
             store.earliest(IndexRange.all(new IndexKey("audit", KEY.delayId()), EntryKind.MESSAGE)))
         .isEmpty();
+  }
+
+  @Test
+  public void keepsAMoveAndADefinitionWithoutOccurrencesButStartsNoSeries() {
+    IdIndexStore store = newStore();
+    SERIES_CHANGES.forEach(entry -> store.put(entry, DUE));
+
+    assertThat(SERIES_CHANGES)
+        .flatMap(entry -> store.latest(IndexRange.all(KEY, entry.kind()), 9))
+        .isEqualTo(SERIES_CHANGES);
+    assertThat(store.states(IndexRange.all(KEY, EntryKind.REQUEST), 9)).isEmpty();
+    assertThat(store.list(Optional.empty(), Optional.empty(), 9)).isEmpty();
   }
 
   @Test

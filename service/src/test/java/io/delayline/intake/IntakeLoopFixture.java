@@ -18,6 +18,7 @@ import io.delayline.delivery.FakeTopicMetadata;
 import io.delayline.delivery.MessageDeliverer;
 import io.delayline.delivery.TargetStatusCache;
 import io.delayline.events.LifecycleEventRecorder;
+import io.delayline.headers.Occurrence;
 import io.delayline.headers.RecordDecoder;
 import io.delayline.index.FakeIdIndexStore;
 import io.delayline.index.IdIndexer;
@@ -178,6 +179,7 @@ final class IntakeLoopFixture {
     return new IdIndexer(
         new FakeIdIndexStore(),
         cancels.service.handler(),
+        Occurrence::recurrenceOf,
         clock,
         Duration.ofDays(7),
         new BoundedExecutor(calls, Integer.MAX_VALUE),

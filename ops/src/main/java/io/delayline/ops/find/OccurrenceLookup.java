@@ -28,12 +28,9 @@ record OccurrenceLookup(DeploymentClient client, FindOptions options, Search sea
     FindResult run(String topic, MessageId id, boolean accepted);
   }
 
-  /** Replaces the latest definition with its current occurrences, and omits the earlier ones. */
+  /** Replaces a definition with its current occurrences. */
   List<IndexedMessage> withCurrentOccurrences(List<IndexedMessage> latest) {
-    Optional<IndexedMessage> definition =
-        latest.stream().filter(IndexedMessage::series).findFirst();
     return latest.stream()
-        .filter(message -> !message.series() || message.equals(definition.orElseThrow()))
         .flatMap(message ->
             seriesOf(message)
                 .map(series -> series.currentOccurrences(Instant.now()))

@@ -85,6 +85,7 @@ final class RequestReplay {
         new IdIndexer(
             index,
             cancels,
+            Occurrence::recurrenceOf,
             wall,
             ttlGrace,
             new BoundedExecutor(Runnable::run, Integer.MAX_VALUE),

@@ -75,14 +75,16 @@ public final class ScheduleHeaders {
   /** Decodes a record whose only possible mistake is this value. */
   private static void validate(String name, String text) {
     if (name.equals(HeaderNames.ENDS)) {
-      DueHeaders.at(text); // Whether it leaves an occurrence depends on the other headers.
+      DueHeaders.at(text);
       return;
     }
     List<Header> headers = new ArrayList<>();
     headers.add(Header.of(HeaderNames.TOPIC, "target"));
     headers.add(Header.of(HeaderNames.ID, "id"));
     headers.add(Header.of(name, text));
-    if (!SeriesHeaderParser.isSeries(headers)) {
+    if (name.equals(HeaderNames.SPREAD)) {
+      headers.add(Header.of(HeaderNames.FOR, "0s"));
+    } else if (!SeriesHeaderParser.isSeries(headers)) {
       headers.add(Header.of(HeaderNames.CRON, "@daily"));
     }
     Instant now = MessageId.EARLIEST_DUE;

@@ -16,6 +16,7 @@ import io.delayline.drain.SeriesReporter;
 import io.delayline.events.EventPublisher;
 import io.delayline.events.LifecycleEventRecorder;
 import io.delayline.headers.DecodedRecord;
+import io.delayline.headers.Occurrence;
 import io.delayline.headers.RecordDecoder;
 import io.delayline.index.IdIndexQuery;
 import io.delayline.index.IdIndexer;
@@ -90,6 +91,7 @@ final class ReplicaComponents {
         new IdIndexer(
             index,
             cancellation.handler(),
+            Occurrence::recurrenceOf,
             clock,
             config.parking().ttlGrace(),
             new BoundedExecutor(CALLING_THREAD, Integer.MAX_VALUE),

@@ -33,6 +33,8 @@ final class IdIndexItem extends AbstractKeyedItem {
               number(TableAttributes.CREATED, it -> it.created, (it, v) -> it.created = v))
           .addAttribute(number(TableAttributes.DUE, it -> it.due, (it, v) -> it.due = v))
           .addAttribute(
+              number(TableAttributes.MOVED_FROM, it -> it.movedFrom, (it, v) -> it.movedFrom = v))
+          .addAttribute(
               text(TableAttributes.ID_SUFFIX, it -> it.idSuffix, (it, v) -> it.idSuffix = v))
           .addAttribute(
               number(TableAttributes.EXPIRES_AT, it -> it.expiresAt, (it, v) -> it.expiresAt = v))
@@ -65,6 +67,7 @@ final class IdIndexItem extends AbstractKeyedItem {
   private @Nullable String by;
   private @Nullable Long created;
   private @Nullable Long due;
+  private @Nullable Long movedFrom;
   private @Nullable String idSuffix;
   private @Nullable Long expiresAt;
   private @Nullable Map<String, String> schedule;
@@ -109,7 +112,8 @@ final class IdIndexItem extends AbstractKeyedItem {
           item.idSuffix = suffix.isEmpty() ? null : suffix;
           item.due = id.due().toEpochMilli();
         });
-    item.schedule = entry.isSeries() ? entry.schedule() : null;
+    item.movedFrom = entry.movedFrom().map(Instant::toEpochMilli).orElse(null);
+    item.schedule = entry.isDefinition() ? entry.schedule() : null;
     return item;
   }
 
@@ -161,7 +165,8 @@ final class IdIndexItem extends AbstractKeyedItem {
                 position,
                 scheduled,
                 Optional.empty(),
-                Objects.requireNonNullElse(schedule, Map.of())))
+                Objects.requireNonNullElse(schedule, Map.of()),
+                Optional.ofNullable(movedFrom).map(Instant::ofEpochMilli)))
         .filter(entry -> sortKey.contains(entry.order()));
   }
 

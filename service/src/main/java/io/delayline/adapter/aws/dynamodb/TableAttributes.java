@@ -17,6 +17,9 @@ final class TableAttributes {
   /** Row and index attribute (N): the earliest due time, in epoch milliseconds. */
   static final String DUE = "due";
 
+  /** Index attribute (N): the due time that a message replaces, in epoch milliseconds. */
+  static final String MOVED_FROM = "movedFrom";
+
   /** Row attribute (N): the number of records. */
   static final String COUNT = "count";
 

@@ -1,0 +1,255 @@
+package io.delayline.ops.testrelay;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.delayline.config.ConfigReader;
+import io.delayline.delivery.FakeDeadLetterSink;
+import io.delayline.delivery.FakeEmitter;
+import io.delayline.delivery.FakeTopicMetadata;
+import io.delayline.events.FakeEventSink;
+import io.delayline.events.LifecycleEvent;
+import io.delayline.model.Header;
+import io.delayline.model.RecordOrigin;
+import io.delayline.model.SourceRecord;
+import io.delayline.runtime.RateLimitedLogger;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Follows the advice to send a definition at every start. All times are on one day, in UTC. */
+class RedefinitionTest {
+  private static final String DAILY = "cron=0 9 * * *";
+  private static final Map<String, String> SETTINGS =
+      Map.of(
+          "DELAYLINE_KAFKA_BOOTSTRAP_SERVERS", "127.0.0.1:1",
+          "DELAYLINE_CANCEL", "on",
+          "DELAYLINE_ID_INDEX", "on",
+          "DELAYLINE_EVENTS_TOPIC", "events",
+          "DELAYLINE_RETRY_SLOW", "6h");
+
+  private Instant now = at("00:00");
+  private long offset;
+  private final FakeEmitter emitter = new FakeEmitter(() -> now);
+  private final FakeDeadLetterSink deadLetters = new FakeDeadLetterSink();
+  private final FakeEventSink events = new FakeEventSink();
+  private final FakeTopicMetadata topics = new FakeTopicMetadata();
+  private final MessageScheduler scheduler =
+      new MessageScheduler(
+          new ConfigReader(1L << 30, _ -> Optional.empty()).read(SETTINGS),
+          new OutputPorts(emitter, deadLetters, events, topics),
+          new RateLimitedLogger(() -> 0, _ -> {}));
+
+  RedefinitionTest() {
+    topics.create("reports", 1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "15:00, 12:00",
+    "15:00, 07:00",
+    "15:00, 07:00 07:00 08:00 12:00 12:00",
+    "15:00, 08:59:49",
+    "15:00, 08:59:52",
+    "15:00, 08:59:52 08:59:58 09:00",
+    "08:00, 07:30",
+    "08:00, 08:30",
+    "07:00, 08:30"
+  })
+  void aMovedOccurrenceArrivesOnceAtItsNewTime(String movedTo, String restarts) {
+    send("06:00", DAILY);
+    move("07:00", "09:00", movedTo);
+    Stream.of(restarts.split(" ")).forEach(time -> send(time, DAILY));
+
+    assertThat(deliveries()).containsExactly(at(movedTo));
+    runUntil(at("09:00").plusSeconds(86_400));
+    assertThat(emitter.delivered()).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"09:00", "16:00"})
+  void anOccurrenceThatIsMovedTwiceArrivesOnce(String movedTo) {
+    send("06:00", DAILY);
+    move("07:00", "09:00", "15:00");
+    send("07:10", DAILY);
+    move("07:20", "15:00", movedTo);
+    send("07:30", DAILY);
+
+    assertThat(deliveries()).containsExactly(at(movedTo));
+  }
+
+  @Test
+  void aMoveThatWasTooLateLeavesTheOccurrence() {
+    send("06:00", DAILY);
+    move("08:59:52", "09:00", "15:00");
+    send("08:59:54", DAILY);
+
+    assertThat(deliveries()).containsExactly(at("09:00"), at("15:00"));
+  }
+
+  @Test
+  void aSkippedOccurrenceComesBack() {
+    send("06:00", DAILY);
+    send("07:00", "cancel=true;until=" + at("09:00"));
+    send("08:00", DAILY);
+
+    assertThat(deliveries()).containsExactly(at("09:00"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          cron=0 9 * * *                      | cron=0 9 * * *                           | true
+          cron=0 9 * * *                      | cron=00  9 * JAN-DEC *;zone=Etc/UTC      | true
+          cron=0 0 * * *                      | cron=@daily;until=2026-01-01T00:00Z      | true
+          cron=0 9 * * 0;zone=Asia/Calcutta   | cron=0 9 * * sun;zone=Asia/Kolkata       | true
+          every=1d                            | every=PT24H;replaces=any                 | true
+          every=1d;until=2026-01-01T09:00Z    | every=24h;until=2026-02-01T10:00+01:00   | true
+          every=1d;spread=1h                  | every=1d;spread=60m                      | true
+          cron=0 9 * * *                      | cron=0 9 * * 1-5                         | false
+          cron=0 9 * * *                      | cron=0 9 * * *;zone=Europe/London        | false
+          cron=0 9 * * *                      | cron=0 9 * * *;ends=2027-01-01T00:00Z    | false
+          cron=0 9 * * *                      | cron=0 9 * * *;until=2026-04-01T00:00Z   | false
+          every=1d;until=2026-01-01T09:00Z    | every=1d;until=2026-01-01T10:00Z         | false
+          every=1d;until=2026-01-01T09:00Z    | every=2d;until=2026-01-01T09:00Z         | false
+          every=1d                            | every=1d;spread=1h                       | false
+          """)
+  void aRetrySurvivesOnlyAnUnchangedSchedule(String first, String second, boolean unchanged) {
+    send("06:00", first);
+    send("09:01", "retry=slow");
+    send("12:00", second);
+
+    assertThat(deliveries().contains(at("15:01"))).isEqualTo(unchanged);
+    assertThat(deadLetters.letters()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"cancel=true", "cron=0 5 * * *", "for=2d;replaces=any"})
+  void aRealChangeCancelsWhatUnchangedDefinitionsHaveLeft(String request) {
+    send("06:00", DAILY);
+    move("07:00", "09:00", "15:00");
+    send("08:00", DAILY);
+    send("09:01", "retry=slow");
+    IntStream.range(0, 300).forEach(_ -> send("10:00", DAILY));
+    int before = events.events().size();
+    send("11:00", request);
+
+    assertThat(deliveries()).isEmpty();
+    assertThat(events.events().stream().skip(before))
+        .map(event -> event.properties().get(LifecycleEvent.RESULTS))
+        .containsExactly(null, null, 3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"cancel=true", "cron=0 9 * * 1-5"})
+  void theOccurrenceComesBackOnceItsMoveIsCancelled(String request) {
+    send("06:00", DAILY);
+    move("07:00", "09:00", "15:00");
+    send("07:10", DAILY);
+    send("07:20", request);
+    send("07:30", DAILY);
+    send("07:40", DAILY);
+
+    assertThat(deliveries()).containsExactly(at("09:00"));
+  }
+
+  @Test
+  void aFirstDefinitionCancelsTheMessagesWithItsIdAndAStopDoesNotReportThemAgain() {
+    IntStream.range(0, 600).forEach(_ -> send("05:00", "for=10h"));
+    send("06:00", DAILY);
+    send("07:00", DAILY);
+    send("10:00", "cancel=true");
+    send("10:00", "cancel=true");
+
+    assertThat(deliveries()).containsExactly(at("09:00"));
+    assertThat(events.events().stream().skip(599))
+        .map(event -> event.kind().label() + " " + event.properties().get(LifecycleEvent.RESULTS))
+        .containsExactly("moved 600", "stopped 1", "stopped 1", "not-found 0");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", ";until=2026-03-05T00:00Z"})
+  void anEndThatLeavesNoOccurrenceEndsTheSeries(String start) {
+    send("06:00", DAILY);
+    Stream.of("12:00", "13:00", "19:00")
+        .forEach(time -> send(time, DAILY + ";ends=" + at("18:00") + start));
+    runUntil(now.plusSeconds(7 * 86_400));
+
+    assertThat(emitter.delivered()).hasSize(1);
+    assertThat(deadLetters.letters()).isEmpty();
+    assertThat(events.events().get(1).time(LifecycleEvent.LAST_DUE)).contains(at("12:00"));
+  }
+
+  @Test
+  void aRestartAfterTheLastOccurrenceLeavesItsRetryAlone() {
+    String finite = DAILY + ";ends=" + at("10:00");
+    send("06:00", finite);
+    send("09:01", "retry=slow");
+    send("09:30", finite);
+    send("12:00", finite);
+
+    assertThat(deliveries()).containsExactly(at("09:00"), at("15:01"));
+    assertThat(deadLetters.letters()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "cron=0 9 * *",
+        "every=1s",
+        "every=1h;zone=UTC",
+        "cron=@daily;typo=1",
+        "cron=@daily;partition=x",
+        "crom=@daily;ends=2027-01-01T00:00Z"
+      })
+  void aRejectedDefinitionSaysThatTheOldSeriesContinues(String definition) {
+    send("06:00", DAILY);
+    send("07:00", definition);
+
+    assertThat(deliveries()).containsExactly(at("09:00"));
+    assertThat(deadLetters.letters())
+        .singleElement()
+        .matches(letter -> letter.rejection().detail().contains("the old series continues"));
+  }
+
+  private static Instant at(String time) {
+    return Instant.parse("2026-03-02T" + time + (time.length() == 5 ? ":00Z" : "Z"));
+  }
+
+  private void move(String time, String from, String to) {
+    send(time, "replaces=" + at(from) + ";until=" + at(to));
+  }
+
+  /** Takes the headers as {@code name=value;name=value}, without the prefix {@code delay-}. */
+  private void send(String time, String headers) {
+    runUntil(at(time));
+    List<Header> parsed =
+        Stream.of((headers + ";topic=reports;id=daily").split(";"))
+            .map(header -> header.split("=", 2))
+            .map(parts -> Header.of("delay-" + parts[0], parts[1]))
+            .toList();
+    var origin = new RecordOrigin("delay", 0, offset++);
+    scheduler.add(new SourceRecord(origin, now, null, headers.getBytes(UTF_8), parsed), now);
+    scheduler.runUntil(now);
+  }
+
+  private void runUntil(Instant time) {
+    now = time;
+    scheduler.runUntil(time);
+  }
+
+  /** Runs to the end of the day, and returns the due times of all deliveries. */
+  private List<Instant> deliveries() {
+    runUntil(at("23:59"));
+    return emitter.delivered().stream().map(emission -> emission.message().due()).toList();
+  }
+}

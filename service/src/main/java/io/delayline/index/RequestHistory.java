@@ -1,0 +1,68 @@
+package io.delayline.index;
+
+import io.delayline.index.IndexEntry.EntryKind;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the request that cancels a message, for an id that has a series. That is the first later
+ * request, apart from the definitions that leave the schedule unchanged.
+ *
+ * <p>It reads the id's requests backwards, a page at a time and only as far as it must. Not
+ * thread-safe.
+ */
+final class RequestHistory {
+  private static final int PAGE_SIZE = 256;
+
+  private final IdIndexReader reader;
+  private final ScheduleComparison schedules;
+  private final Deque<IndexEntry> page = new ArrayDeque<>();
+  private @Nullable IndexRange unread;
+
+  /** The earliest request that the search has passed. */
+  private @Nullable IndexEntry next;
+
+  /** The first request after {@link #next} that is not an unchanged definition. */
+  private @Nullable IndexEntry nextChange;
+
+  RequestHistory(IndexKey key, IdIndexReader reader, ScheduleComparison schedules) {
+    this.reader = reader;
+    this.schedules = schedules;
+    this.unread = IndexRange.all(key, EntryKind.REQUEST);
+  }
+
+  /** Returns empty if no request cancels the message. Pass the messages latest first. */
+  Optional<IndexEntry> cancellerOf(IndexEntry message) {
+    IndexEntry previous = peek();
+    while (previous != null && message.isBefore(previous)) {
+      if (next != null && !schedules.isUnchanged(previous, next)) {
+        nextChange = next;
+      }
+      next = page.remove();
+      previous = peek();
+    }
+    return Optional.ofNullable(next != null && spares(next, previous, message) ? nextChange : next);
+  }
+
+  private boolean spares(IndexEntry request, @Nullable IndexEntry previous, IndexEntry message) {
+    // The definition whose occurrence was moved can be unread, or its entry can have expired.
+    if (previous == null) {
+      return schedules.isMovedOccurrence(message, request);
+    }
+    return schedules.isUnchanged(previous, request)
+        || (schedules.isMovedOccurrence(message, request)
+            && !schedules.isMovedOccurrence(message, previous));
+  }
+
+  private @Nullable IndexEntry peek() {
+    if (page.isEmpty() && unread != null) {
+      List<IndexEntry> read = reader.latest(unread, PAGE_SIZE);
+      unread = read.size() < PAGE_SIZE ? null : unread.before(read.getLast());
+      page.addAll(read);
+    }
+    return page.peek();
+  }
+}

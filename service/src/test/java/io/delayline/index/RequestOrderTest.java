@@ -1,0 +1,254 @@
+package io.delayline.index;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.delayline.cancel.CancelKey;
+import io.delayline.cancel.CancelStatusQuery;
+import io.delayline.cancel.CancellationFixture;
+import io.delayline.cancel.RecordWriteOrder;
+import io.delayline.events.LifecycleEvent;
+import io.delayline.headers.Occurrence;
+import io.delayline.index.IndexEntry.EntryKind;
+import io.delayline.model.MessageId;
+import io.delayline.model.RecordOrigin;
+import io.delayline.model.SendOutcome;
+import io.delayline.runtime.BoundedExecutor;
+import io.delayline.runtime.ClockSkewMonitor;
+import io.delayline.runtime.ManualClock;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Applies the records of one series in any order. A history has a letter for each record: A and B
+ * are definitions with two schedules, S is a stop, P a replacement by id, m a moved occurrence and
+ * r a retry.
+ */
+class RequestOrderTest {
+  private static final IndexKey KEY = new IndexKey("reports", "daily");
+  private static final Instant NOW = Instant.parse("2026-03-02T07:00:00Z");
+  private static final Instant FIRST = Instant.parse("2026-03-02T09:00:00Z");
+  private static final Instant MOVED_FROM = FIRST.plus(Duration.ofDays(60));
+  private static final Duration RETENTION = Duration.ofDays(7);
+
+  /** A table, and a replica that uses it. */
+  private static final class Replica {
+    final ManualClock clock = new ManualClock(NOW);
+    final FakeIdIndexStore store = new FakeIdIndexStore();
+    final CancellationFixture cancels =
+        new CancellationFixture(
+            clock,
+            new ClockSkewMonitor(clock, clock::nanos, Duration.ofSeconds(2)),
+            Runnable::run,
+            new SimpleMeterRegistry());
+    final IdIndexer indexer =
+        new IdIndexer(
+            store,
+            cancels.service.handler(),
+            Occurrence::recurrenceOf,
+            clock,
+            RETENTION,
+            new BoundedExecutor(Runnable::run, Integer.MAX_VALUE),
+            new SimpleMeterRegistry());
+
+    void apply(IndexEntry entry) {
+      List<SendOutcome> outcomes = new ArrayList<>();
+      indexer.submit(indexer.newOperation(entry, () -> {}), () -> true, outcomes::add);
+      assertThat(outcomes).containsExactly(SendOutcome.ACKNOWLEDGED);
+    }
+
+    void store(IndexEntry entry) {
+      store.put(entry, NOW.plus(RETENTION));
+    }
+
+    boolean isCancelled(IndexEntry message) {
+      return isCancelled(message, message.scheduled().orElseThrow());
+    }
+
+    boolean skipsTheMovedOccurrence(IndexEntry definition) {
+      return isCancelled(definition, new MessageId(KEY.delayId(), MOVED_FROM));
+    }
+
+    private boolean isCancelled(IndexEntry entry, MessageId id) {
+      return new CancelStatusQuery(cancels.store)
+          .isCancelled(new CancelKey(KEY.topic(), id), entry.position());
+    }
+  }
+
+  @Test
+  void aMovedOccurrenceSurvivesUnchangedDefinitionsInAnyOrder() {
+    List<IndexEntry> history = history("AmAA");
+    for (int seed = 0; seed < 100; seed++) {
+      var replica = new Replica();
+      shuffled(history, seed).forEach(replica::apply);
+
+      assertThat(replica.isCancelled(history.get(1))).as("seed %d", seed).isFalse();
+      assertThat(history.subList(2, 4)).allMatch(replica::skipsTheMovedOccurrence);
+    }
+  }
+
+  @Test
+  void aChangeCancelsEveryEarlierMessageInAnyOrder() {
+    for (int seed = 0; seed < 1_000; seed++) {
+      String letters = randomLetters(seed);
+      List<IndexEntry> history = history(letters);
+      var replica = new Replica();
+      shuffled(history, seed).forEach(replica::apply);
+
+      assertThat(cancelledIn(history, replica))
+          .as("%s, seed %d", letters, seed)
+          .containsAll(expectedCancels(letters));
+    }
+  }
+
+  /** An unread request can hide that a definition is unchanged, so this needs all entries. */
+  @Test
+  void storedEntriesGiveOneResultInAnyOrderAndWhenRepeated() {
+    for (int seed = 0; seed < 500; seed++) {
+      String letters = randomLetters(seed);
+      List<IndexEntry> history = history(letters);
+      var replica = new Replica();
+      history.forEach(replica::store);
+      for (int round = 0; round < 2; round++) {
+        shuffled(history, seed + round).forEach(replica::apply);
+
+        assertThat(cancelledIn(history, replica))
+            .as("%s, seed %d", letters, seed)
+            .isEqualTo(expectedCancels(letters));
+      }
+    }
+  }
+
+  /** A replica of 0.2.0 stores the entries of the requests in lower case, and stops nothing. */
+  @ParameterizedTest
+  @ValueSource(strings = {"ArAsS", "ArAsssssS", "ArApS", "ArApP", "ArAsB"})
+  void aRequestStopsASeriesThatAnOlderReleaseHasLeftRunning(String letters) {
+    List<IndexEntry> history = history(letters.replace('s', 'S').replace('p', 'P'));
+    var replica = new Replica();
+    history.subList(0, 3).forEach(replica::apply);
+    history.subList(3, history.size() - 1).forEach(replica::store);
+    replica.apply(history.getLast());
+
+    assertThat(replica.store.state(history.get(2)).map(SeriesState::endsAt))
+        .contains(history.getLast().position().timestamp());
+    assertThat(replica.isCancelled(history.get(1))).isTrue();
+    assertThat(replica.cancels.topic.events())
+        .filteredOn(event -> event.kind() == LifecycleEvent.EventType.STOPPED)
+        .map(event -> event.properties().get(LifecycleEvent.ORIGIN))
+        .containsExactly("delay-0-0", "delay-2-2");
+  }
+
+  @Test
+  void aMoveOutlivesTheEntryOfItsDefinitionUntilAStop() {
+    List<IndexEntry> history = history("AmrAAS");
+    var replica = new Replica();
+    history.subList(0, 4).forEach(replica::apply);
+    replica.store.expire(NOW.plus(Duration.ofDays(30)));
+    assertThat(replica.store.state(history.getFirst())).isEmpty();
+
+    replica.apply(history.get(4));
+    assertThat(replica.skipsTheMovedOccurrence(history.get(4))).isTrue();
+    assertThat(cancelledIn(history, replica)).isEmpty();
+
+    replica.apply(history.get(5));
+    assertThat(cancelledIn(history, replica)).containsExactly(1, 2);
+  }
+
+  @Test
+  void aCancelledMoveSkipsNothingAfterItsStopHasExpired() {
+    List<IndexEntry> history = history("AmSAA");
+    var replica = new Replica();
+    history.subList(0, 4).forEach(replica::apply);
+    replica.store.expire(NOW.plus(Duration.ofDays(8)));
+    replica.apply(history.get(4));
+
+    assertThat(history.subList(3, 5)).noneMatch(replica::skipsTheMovedOccurrence);
+  }
+
+  @Test
+  void manyDefinitionsDoNotHideAMessageFromOperators() {
+    List<IndexEntry> history = history("Am" + "A".repeat(20));
+    var replica = new Replica();
+    history.forEach(replica::apply);
+
+    assertThat(new IdIndexQuery(replica.store).latest(KEY, 10))
+        .map(IndexedMessage::position)
+        .containsExactly(history.getLast().position(), history.get(1).position());
+  }
+
+  private static String randomLetters(int seed) {
+    var random = new Random(seed);
+    var letters = new StringBuilder();
+    random.ints(9, 0, 9).forEach(i -> letters.append("AAAABSrrr".charAt(i)));
+    return letters.toString();
+  }
+
+  /** A retry is cancelled unless the request before it and all later ones are one definition. */
+  private static List<Integer> expectedCancels(String letters) {
+    return IntStream.range(0, letters.length())
+        .filter(i -> letters.charAt(i) == 'r')
+        .filter(i -> {
+          String before = "S" + letters.substring(0, i).replace("r", "");
+          String after = letters.substring(i).replace("r", "");
+          return !after.isEmpty() && !(before.charAt(before.length() - 1) + after).matches("A+|B+");
+        })
+        .boxed()
+        .toList();
+  }
+
+  private static List<Integer> cancelledIn(List<IndexEntry> history, Replica replica) {
+    return IntStream.range(0, history.size())
+        .filter(i -> history.get(i).kind() == EntryKind.MESSAGE)
+        .filter(i -> replica.isCancelled(history.get(i)))
+        .boxed()
+        .toList();
+  }
+
+  private static List<IndexEntry> shuffled(List<IndexEntry> history, int seed) {
+    List<IndexEntry> copy = new ArrayList<>(history);
+    Collections.shuffle(copy, new Random(31L * seed));
+    return copy;
+  }
+
+  private static List<IndexEntry> history(String letters) {
+    return IntStream.range(0, letters.length()).mapToObj(i -> entry(letters.charAt(i), i)).toList();
+  }
+
+  private static IndexEntry entry(char letter, int number) {
+    var position =
+        new RecordWriteOrder(
+            NOW.minusSeconds(100 - number), new RecordOrigin("delay", number % 4, number));
+    var soon = Optional.of(new MessageId(KEY.delayId(), FIRST.plusSeconds(1 + number)));
+    return switch (letter) {
+      case 'S' -> new IndexEntry(KEY, EntryKind.REQUEST, position, Optional.empty());
+      case 'P' -> new IndexEntry(KEY, EntryKind.REQUEST, position, soon);
+      case 'm' ->
+          new IndexEntry(KEY, EntryKind.MESSAGE, position, soon)
+              .withMovedFrom(Optional.of(MOVED_FROM));
+      case 'r' ->
+          new IndexEntry(
+              KEY,
+              EntryKind.MESSAGE,
+              position,
+              Optional.of(new MessageId(KEY.delayId() + "#1", MOVED_FROM.plusSeconds(number))));
+      default ->
+          new IndexEntry(
+              KEY,
+              EntryKind.REQUEST,
+              position,
+              Optional.of(new MessageId(KEY.delayId(), FIRST)),
+              Optional.empty(),
+              Map.of("delay-cron", letter == 'A' ? "0 9 * * *" : "0 9,21 * * *"));
+    };
+  }
+}
