@@ -24,6 +24,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Finds, lists, cancels and reschedules messages with the commands. There is no events topic. */
 @Tag("drill")
@@ -143,6 +145,25 @@ class ChangeCommandsIT {
     assertThat(run(2, "series stop " + series)).contains("Add --yes");
     assertThat(run(0, "series stop --yes " + series)).contains("STOPPED: ");
     assertThat(run(0, "pending --to 11d")).doesNotContain("report");
+  }
+
+  /** The command reads the same setting as replicas that no longer accept the target. */
+  @ParameterizedTest
+  @ValueSource(strings = {"TOPIC_TARGETS", "TARGETS_ALLOWED", "ID_INDEX"})
+  void stopsASeriesWhoseTargetWasTakenOutOfASetting(String setting) {
+    String series = indexed + " --id " + setting;
+    run(0, "send " + series + " --value x --every 1d");
+    await("series show " + series, "ACTIVE");
+    String value = setting.equals("TOPIC_TARGETS") ? site.delayTopic() + "=other" : "other";
+
+    BashRunner.ScriptResult result =
+        shell
+            .with(Map.of("DELAYLINE_" + setting, value))
+            .run(OpsTestDeployment.DELAYLINE + " series stop --yes " + series);
+
+    assertThat(result.output()).contains("STOPPED: ", "stopped in the table");
+    assertThat(result.exitCode()).isZero();
+    assertThat(run(0, "series show " + series)).contains("STOPPED");
   }
 
   @Test

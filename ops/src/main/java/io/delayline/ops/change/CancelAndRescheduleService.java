@@ -9,8 +9,11 @@ import io.delayline.client.Schedule;
 import io.delayline.config.Config;
 import io.delayline.headers.SeriesHeaderParser;
 import io.delayline.headers.UpToParameter;
+import io.delayline.index.IdIndexStore;
+import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexKey;
 import io.delayline.index.IndexedMessage;
+import io.delayline.index.SeriesStopper;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DurationFormat;
 import io.delayline.model.HeaderNames;
@@ -29,8 +32,10 @@ import io.delayline.ops.series.StoredSeries;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
@@ -102,17 +107,45 @@ public record CancelAndRescheduleService(DeploymentClient client, Duration timeo
             request -> Optional.of(unconfirmed(subject, request)));
   }
 
-  /** Like a cancel by id, but changes nothing unless the id has a series that has not ended. */
+  /**
+   * Like a cancel by id, but changes nothing unless the id has a series that has not ended. If the
+   * relay no longer accepts requests for the target, this stops the series in the table.
+   */
   public ChangeResult stopSeries(String topic, String id) {
-    index().requireIndexed(topic, id);
-    List<StoredSeries> definitions = SeriesQuery.of(client).definitions(topic, id);
-    if (definitions.isEmpty()) {
+    StoredSeries series = index().latestSeries(topic, id).orElse(null);
+    if (series == null) {
       return ChangeResult.of(ChangeOutcome.NOT_FOUND, null, SeriesQuery.NOT_FOUND);
     }
-    StoredSeries latest = definitions.getFirst();
-    return latest.isStoppable(Instant.now())
-        ? cancel(topic, id, null)
-        : ChangeResult.endedEarlier(null, latest.lastDue());
+    if (!series.isStoppable(Instant.now())) {
+      return ChangeResult.endedEarlier(null, series.lastDue());
+    }
+    if (index().isIndexed(topic) && client.config().cancellation().mode() == Config.CancelMode.ON) {
+      ChangeResult result = cancel(topic, id, null);
+      if (result.outcome() != ChangeOutcome.REJECTED) {
+        return result;
+      }
+    }
+    return stopInTable(series);
+  }
+
+  /** Needs write permission on the table, which operators have and producers do not. */
+  private ChangeResult stopInTable(StoredSeries series) {
+    IdIndexStore table = client.table().idIndex();
+    IndexEntry definition = series.state().definition();
+    Duration ttlGrace = client.config().parking().ttlGrace();
+    Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+    Instant endsAt = Collections.max(List.of(now, series.position().timestamp().plusMillis(1)));
+    // The stop has no record, so its entry borrows the definition's origin.
+    var position = new RecordWriteOrder(endsAt, series.position().origin());
+    table.put(
+        new IndexEntry(definition.key(), definition.kind(), position, Optional.empty()),
+        endsAt.plus(ttlGrace));
+    Instant claimed =
+        SeriesStopper.of(table, InstantSource.system(), ttlGrace).stopUpTo(definition, endsAt);
+    return ChangeResult.stopped(null, List.of(), Collections.max(List.of(claimed, endsAt)))
+        .withNote(
+            "The relay accepts no request for it, so it was stopped in the table. Other pending"
+                + " messages with this id were not cancelled.");
   }
 
   /**

@@ -66,7 +66,8 @@ public record ChangeResult(
         "The message was already cancelled or replaced, and will not be delivered at " + due + ".");
   }
 
-  static ChangeResult stopped(RecordOrigin request, List<AffectedMessage> others, Instant lastDue) {
+  static ChangeResult stopped(
+      @Nullable RecordOrigin request, List<AffectedMessage> others, Instant lastDue) {
     return new ChangeResult(
         ChangeOutcome.STOPPED,
         request,

@@ -58,8 +58,7 @@ public final class SeriesCommand {
     String id = "";
 
     Optional<StoredSeries> latest(DeploymentClient client) {
-      new IndexedMessageLookup(client).requireIndexed(topic, id);
-      return SeriesQuery.of(client).definitions(topic, id).stream().findFirst();
+      return new IndexedMessageLookup(client).latestSeries(topic, id);
     }
   }
 

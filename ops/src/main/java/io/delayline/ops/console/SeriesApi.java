@@ -27,9 +27,9 @@ record SeriesApi(DeploymentClient client, ConsoleAuditLog changes) {
   SeriesView show(ApiRequest request) {
     String topic = request.required("topic");
     String id = request.required("id");
-    new IndexedMessageLookup(client).requireIndexed(topic, id);
-    return SeriesQuery.of(client)
-        .show(topic, id, OCCURRENCES)
+    return new IndexedMessageLookup(client)
+        .latestSeries(topic, id)
+        .map(series -> SeriesQuery.of(client).view(series, OCCURRENCES))
         .orElseThrow(() -> new NotFoundResponse(SeriesQuery.NOT_FOUND));
   }
 

@@ -5,11 +5,14 @@ import io.delayline.index.IndexKey;
 import io.delayline.index.IndexedMessage;
 import io.delayline.model.MessageId;
 import io.delayline.model.PrintableText;
+import io.delayline.model.TargetRules;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.series.SeriesQuery;
+import io.delayline.ops.series.StoredSeries;
 import java.nio.charset.StandardCharsets;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Resolves a target topic and an id to messages, with two reads of the id index. */
@@ -24,14 +27,34 @@ public record IndexedMessageLookup(DeploymentClient client) {
     return new IdIndexQuery(client.table().idIndex()).latest(new IndexKey(topic, id), limit);
   }
 
-  /** Throws {@link IllegalArgumentException} if the id is invalid or the target has no index. */
-  public void requireIndexed(String topic, String id) {
+  /**
+   * Returns the id's latest series, which keeps running if its target is taken out of the index.
+   *
+   * @throws IllegalArgumentException if there is none, and the id is invalid or the target has no
+   *     index
+   */
+  public Optional<StoredSeries> latestSeries(String topic, String id) {
+    Optional<StoredSeries> series =
+        TargetRules.isLegalName(topic) && isValid(id)
+            ? SeriesQuery.of(client).definitions(topic, id).stream().findFirst()
+            : Optional.empty();
+    if (series.isEmpty()) {
+      requireIndexed(topic, id);
+    }
+    return series;
+  }
+
+  private static boolean isValid(String id) {
+    return !id.isEmpty() && id.getBytes(StandardCharsets.UTF_8).length <= MessageId.MAX_BYTES;
+  }
+
+  private void requireIndexed(String topic, String id) {
     if (!isIndexed(topic)) {
       throw new IllegalArgumentException(
           "The id index is off for the target %s. Give the message's due time, or add the target to DELAYLINE_ID_INDEX."
               .formatted(PrintableText.quoted(topic)));
     }
-    if (id.isEmpty() || id.getBytes(StandardCharsets.UTF_8).length > MessageId.MAX_BYTES) {
+    if (!isValid(id)) {
       throw new IllegalArgumentException(
           "%s is not a valid id. Give the delay-id, which has 1 to %d bytes."
               .formatted(PrintableText.quoted(id), MessageId.MAX_BYTES));
@@ -70,7 +93,7 @@ public record IndexedMessageLookup(DeploymentClient client) {
     return client.cancels().isCancelled(message.subject(), message.position());
   }
 
-  boolean isIndexed(String topic) {
+  public boolean isIndexed(String topic) {
     return client.config().cancellation().idIndex().matches(topic);
   }
 
