@@ -96,7 +96,8 @@ final class CombinedRun {
         ScenarioConfig.SCALED
             .replicas(2 + random.nextInt(2))
             .partitions(random.nextBoolean() ? 4 : 6)
-            .with(RetryingConsumer.VARIABLE, RetryingConsumer.SETTING);
+            .with(RetryingConsumer.VARIABLE, RetryingConsumer.SETTING)
+            .with("RETRY_SLOW", CombinedWorkload.SLOW_RETRY);
     for (Feature feature : features) {
       drawn =
           switch (feature) {

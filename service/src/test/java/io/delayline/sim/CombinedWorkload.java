@@ -17,8 +17,10 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Draws steady traffic of many kinds and up to two bulk loads. All times are in seconds. */
@@ -32,6 +34,7 @@ final class CombinedWorkload {
     REPEATED_MESSAGE(null),
     SPREAD(null),
     SERIES(Feature.ID_INDEX),
+    APPLICATION_RESTARTS(Feature.ID_INDEX),
     CANCEL(Feature.CANCELLATION),
     REPLACEMENT(Feature.CANCELLATION),
     CANCEL_BY_ID(Feature.ID_INDEX),
@@ -53,6 +56,9 @@ final class CombinedWorkload {
     REPLACEMENTS_BY_ID,
     CANCELS_BY_ID
   }
+
+  /** The policy with which a consumer retries an occurrence. */
+  static final String SLOW_RETRY = "30s";
 
   private static final double TRAFFIC_START = 4;
   private static final double TRAFFIC_END = 40;
@@ -120,6 +126,7 @@ final class CombinedWorkload {
       }
       case SPREAD -> writeSpread(at);
       case SERIES -> writeSeries(id, at);
+      case APPLICATION_RESTARTS -> writeRestarts(id, at);
       case CANCEL, REPLACEMENT -> {
         TrackedRecord message = env.produce(at, cancellable, target());
         boolean replaces = kind == RecordKind.REPLACEMENT;
@@ -180,6 +187,43 @@ final class CombinedWorkload {
               ? env.series().stop(id, target, later)
               : env.series().define(id, target, later, times);
     }
+  }
+
+  /**
+   * An application sends its definition at every start, while one occurrence is moved and another
+   * is retried. Both must arrive once, unless a stop follows. The last starts can be too late for
+   * any occurrence.
+   */
+  private void writeRestarts(String id, double at) {
+    var messages = new IdIndexWorkload(env);
+    int period = 10 + random.nextInt(11);
+    double start = Math.ceil(at) + 2;
+    double movedFrom = start + 2 * period;
+    Timetable times = Timetable.every(period, start).until(Math.min(movedFrom + 15, 85));
+    SeriesWorkload.Request first = env.series().define(id, "t0", anywhere(at), times);
+    boolean stops = random.nextInt(3) == 0;
+    for (int restart = 1 + random.nextInt(3); restart > 0; restart--) {
+      double restartAt = at + scenario.between(0.1, stops ? 18 : 40);
+      for (int instance = 1 + random.nextInt(2); instance > 0; instance--) {
+        env.series().define(id, "t0", anywhere(restartAt + scenario.between(0, 0.05)), times);
+      }
+    }
+    Optional<TrackedRecord> stop =
+        stops
+            ? Optional.of(env.series().stop(id, "t0", anywhere(at + 20)).tracked)
+            : Optional.empty();
+    Consumer<TrackedRecord> expect =
+        message -> stop.ifPresent(request -> cancelRequests.put(message, request));
+    double movedTo = Math.floor(at + scenario.between(stops ? 36 : 4, 44)) + 0.5;
+    expect.accept(messages.move(id, anywhere(at + 1), movedFrom, movedTo));
+    Placement failure = anywhere(at + 7);
+    env.at(
+        at + 6,
+        () -> {
+          if (!first.delivered().isEmpty()) {
+            expect.accept(messages.retry(id, failure, "slow", 30));
+          }
+        });
   }
 
   /** Most loads go to one partition, so that one replica gets all of the work. */

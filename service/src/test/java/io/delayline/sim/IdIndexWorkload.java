@@ -73,6 +73,16 @@ final class IdIndexWorkload {
     return plan(id, true, at, delay, delayFor(delay), Header.of(HeaderNames.REPLACES, "any"));
   }
 
+  /** Replaces the message or occurrence that is due at {@code from}. */
+  TrackedRecord move(String id, Placement at, double from, double to) {
+    Instant original = SimEnvironment.instant(from);
+    Header replaces = Header.of(HeaderNames.REPLACES, Long.toString(original.toEpochMilli()));
+    double delay = to - at.created();
+    TrackedRecord moved = plan(id, false, at, delay, delayFor(delay), replaces);
+    env.catalog().registerReplacement(id, original, moved.number);
+    return moved;
+  }
+
   TrackedRecord cancel(String id, Placement at) {
     TrackedRecord cancel = plan(id, true, at, 0, Header.of(HeaderNames.CANCEL, "true"));
     cancel.cancelsById = true;

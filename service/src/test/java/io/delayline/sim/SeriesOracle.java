@@ -75,7 +75,7 @@ record SeriesOracle(SimEnvironment env, Duration clockError) {
     for (List<Request> history : histories()) {
       for (Request request : history) {
         boolean runs =
-            request == history.getLast() && request.timetable != null && ended(request).isEmpty();
+            request == history.getLast() && request.startsSeries() && ended(request).isEmpty();
         long count = copies.getOrDefault(request.origin, 0L);
         boolean doubled = count == 2 && env.scheduler().instant().isBefore(request.secondCopyUntil);
         if (count != (runs ? 1 : 0) && !doubled) {
@@ -170,7 +170,7 @@ record SeriesOracle(SimEnvironment env, Duration clockError) {
   private void checkStop(List<Request> history, int index, List<String> violations) {
     Request definition = history.get(index);
     List<Instant> promises = lastDues(LifecycleEvent.ORIGIN, definition);
-    if (definition.timetable != null && index + 1 < history.size() && promises.isEmpty()) {
+    if (definition.startsSeries() && index + 1 < history.size() && promises.isEmpty()) {
       violations.add("no result for " + definition);
     }
     for (Instant lastDue : promises) {

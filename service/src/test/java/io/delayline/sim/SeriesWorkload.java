@@ -91,6 +91,13 @@ final class SeriesWorkload {
           .toList();
     }
 
+    /** Whether this is a definition whose end leaves it an occurrence. */
+    boolean startsSeries() {
+      return timetable != null
+          && (timetable.ends() == Timetable.NEVER
+              || !dueBefore(SimEnvironment.instant(timetable.ends())).isEmpty());
+    }
+
     /** Returns one occurrence in the form that the other oracles know, without its deliveries. */
     TrackedRecord occurrence(Instant due) {
       return new TrackedRecord(
@@ -233,6 +240,9 @@ final class SeriesWorkload {
     if (event.kind() == LifecycleEvent.EventType.STOPPED
         || event.kind() == LifecycleEvent.EventType.ENDED) {
       events.add(event);
+    } else if (event.kind() == LifecycleEvent.EventType.MOVED
+        && !event.properties().containsKey(LifecycleEvent.REQUEST)) {
+      cancelled.add(event.delayId() + event.time("due").orElseThrow());
     }
   }
 
