@@ -160,6 +160,16 @@ class PrefetchBufferTest {
   }
 
   @Test
+  void losesPriorityOnceTheDueBundlesAreOpen() throws InterruptedException {
+    BundleLease lease = offer(5_000, 1);
+
+    runAt(5_000);
+
+    assertThat(opened).containsExactly(lease);
+    assertThat(buffer.hasPriority()).isFalse();
+  }
+
+  @Test
   void aSkewedClockMakesTheBundlesVisible() throws InterruptedException {
     BundleLease lease = offer(5_000, 1);
 
