@@ -1,5 +1,7 @@
 package io.delayline.ops;
 
+import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -71,6 +73,7 @@ class RecoverCommandIT {
               Map.of(new TopicPartition(site.delayTopic(), 0), RecordsToDelete.beforeOffset(1)))
           .all()
           .get();
+      site.rows().control("cursor#9", "second", AttributeValue.fromS("malformed"));
       String recover = "recover --damaged-at " + stopped;
 
       assertThat(run(2, recover)).contains("Add --yes or --dry-run");
@@ -80,11 +83,13 @@ class RecoverCommandIT {
       assertThat(run(0, recover + " --dry-run"))
           .contains(
               "store 1 message", "missing offsets", "written before " + old, "Nothing was changed");
-      assertThat(site.rows().control()).isEmpty();
+      assertThat(site.rows().control()).hasSize(1);
+      assertThat(run(0, "recover --damaged-at 1m --dry-run")).contains("In every further run, use --damaged-at 2");
 
       JsonNode report = QueryJson.MAPPER.readTree(run(0, recover + " --yes --json 2>/dev/null"));
       assertThat(report.path("recovered").asBoolean()).isTrue();
       assertThat(report.at("/plan/messages").asInt()).isOne();
+      assertThat(site.rows().cursors()).containsOnly(site.rows().frontier()).hasSize(4);
 
       site.awaitServing(List.of(site.start(Map.of())));
       assertThat(run(1, recover + " --yes")).contains("needs all replicas stopped");

@@ -1,5 +1,11 @@
 package io.delayline.sim;
 
+import io.delayline.park.FakeParkedStore;
+import io.delayline.purge.PurgeRule;
+import io.delayline.queue.FakeDelayQueue;
+import java.time.Instant;
+import java.util.Collections;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -257,6 +263,45 @@ class RecoveryScenarioTest {
                 .sum())
         .isEqualTo(40);
     assertThat(s.env().table().checkpoints().frontier().orElseThrow().shards()).isEqualTo(8);
+  }
+
+  @Test
+  void storesEveryRowWhileTheTableProcessesOnlyPartsOfBatches() {
+    prepare(SETUP, 600, Damage.TABLE_DELETED);
+    IntStream.range(0, 60).forEach(i -> workload.messageWithoutId(10, 1_000 + i));
+    var faults = Collections.nCopies(8, FakeDelayQueue.CallFault.PARTLY_REFUSED).toArray(FakeDelayQueue.CallFault[]::new);
+    incident.beforeRecovery = () -> s.env().table().rows().fail(FakeParkedStore.ParkedStoreCall.PUT, faults);
+
+    assertThat(recoverAndCheck(1_200).messages()).isEqualTo(60);
+  }
+
+  @Test
+  void takesPurgesAndUndosSinceTheCopyFromTheTable() {
+    prepare(SETUP, 600, Damage.QUEUES_PURGED);
+    incident.withCopy(Copy.UNDER_ANOTHER_NAME, 100);
+    s.env().purges().undo(200, s.env().purges().add(50, "t0", 0, 10));
+    s.env().purges().add(300, "t0", 20, 30);
+
+    RecoveryPlan plan = incident.run();
+
+    assertThat(plan.purges()).containsExactly("p1");
+    assertThat(plan.unrecoverable()).noneMatch(limit -> limit.contains("purges"));
+  }
+
+  @Test
+  void keepsTheCopysPurgesBesideOneThatWasAddedToTheEmptiedTable() {
+    prepare(SETUP, 600, Damage.TABLE_EMPTIED);
+    incident.withCopy(Copy.UNDER_ANOTHER_NAME, 100);
+    s.env().purges().add(50, "t0", 0, 10);
+    Instant now = SimEnvironment.instant(620);
+    s.at(620, () -> s.env().table().purges().set(List.of(new PurgeRule("new", "t0", now, now, now, now.plusSeconds(9_000)))));
+
+    incident.runUntilRecovery();
+    RecoveryPlan plan = incident.plan().plan();
+    incident.recoverUntilInterrupted(-1);
+
+    assertThat(s.env().table().purges().read().rules()).extracting(PurgeRule::id).containsExactly("new", "p0");
+    assertThat(plan.unrecoverable()).anyMatch(limit -> limit.contains("repeat those purges and undos"));
   }
 
   @Test

@@ -59,7 +59,7 @@ public final class ConsumerGroupCheck {
       return partitions.stream().collect(groupingBy(PartitionLag::topic)).entrySet().stream()
           .filter(topic -> isUnread(topic.getValue()))
           .map(topic ->
-              "Consumer group %s has no committed offsets for topic %s, but table %s is already in use. The group reads the topic from the beginning, so records that another group has read are delivered again. If the group was not meant to change, correct DELAYLINE_GROUP_ID."
+              "Consumer group %s has no committed offsets for topic %s, but table %s is already in use. The group reads the topic from the beginning, so records that another group has read are delivered again. If the group was not meant to change, correct DELAYLINE_GROUP_ID. If its offsets have expired, run 'delayline recover' before a replica starts."
                   .formatted(PrintableText.quoted(group), topic.getKey(), config.parking().table()))
           .toList();
     } catch (ServiceUnavailableException e) {

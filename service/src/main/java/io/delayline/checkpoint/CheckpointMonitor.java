@@ -197,9 +197,8 @@ public final class CheckpointMonitor implements LoopStep {
     if (checkpoints.createFrontier(first)) {
       log.warn(
           "The table had no checkpoint; created {}. This is expected for a new table. On an"
-              + " existing table, rows due before that second are not promoted: set 'second' of"
-              + " each item with pk 'control' and sk 'cursor#N' to an epoch second before the"
-              + " checkpoint was lost.",
+              + " existing table, rows due before that second are not promoted: stop all replicas and"
+              + " run 'delayline recover'.",
           first);
     }
   }

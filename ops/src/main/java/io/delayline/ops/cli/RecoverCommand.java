@@ -123,6 +123,9 @@ final class RecoverCommand implements Callable<Integer> {
       var recovery =
           new Recovery(context, hasTable ? Optional.of(open(client, table)) : Optional.empty());
       output.printText(RecoveryText.plan(recovery.plan(), missing));
+      if (!TimeArguments.past(damagedAt, now.plusSeconds(1)).equals(damage)) {
+        output.printText(List.of("A duration counts from now. In every further run, use --damaged-at %s.".formatted(damage)));
+      }
       if (dryRun || !(confirmed || Confirmation.ask("Recover?", "Add --yes or --dry-run."))) {
         output.print(
             new RecoveryReport(recovery.plan(), missing, false), List.of("Nothing was changed."));

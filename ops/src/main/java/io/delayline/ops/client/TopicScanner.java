@@ -83,11 +83,11 @@ public final class TopicScanner {
         return false;
       }
       for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL_TIMEOUT)) {
-        idle = Deadline.after(IDLE_TIMEOUT);
         deadline = deadline == null ? Deadline.after(timeLimit) : deadline;
         if (isBefore(ends, record) && !visitor.test(record)) {
           return false;
         }
+        idle = Deadline.after(IDLE_TIMEOUT); // after the visitor, which may block
       }
       if (idle.hasPassed()) {
         throw new ServiceUnavailableException(

@@ -1,5 +1,7 @@
 package io.delayline.ops.recovery;
 
+import java.util.stream.IntStream;
+
 import io.delayline.checkpoint.Frontier;
 import io.delayline.checkpoint.ShardCountCache;
 import io.delayline.codec.BatchSplitter;
@@ -174,9 +176,23 @@ final class RowWriter {
       List<T> entries, ToLongFunction<T> bytes, Function<List<T>, List<SendOutcome>> call) {
     for (List<T> batch :
         BatchSplitter.split(entries, bytes, ParkedStore.MAX_BATCH, ParkedStore.MAX_BATCH_BYTES)) {
-      CallRetrier.forBulkCommand(
-          () -> call.apply(batch).stream().map(RowWriter::requireSuccess).toList());
+      List<T> remaining = batch;
+      while (!remaining.isEmpty()) {
+        List<T> attempt = remaining;
+        remaining = CallRetrier.forBulkCommand(() -> unprocessed(attempt, call.apply(attempt)));
+      }
     }
+  }
+
+  /** Throws unless the call has made progress. A throttled table processes only a part of a batch. */
+  private static <T> List<T> unprocessed(List<T> entries, List<SendOutcome> outcomes) {
+    if (!outcomes.contains(SendOutcome.ACKNOWLEDGED)) {
+      requireSuccess(outcomes.getFirst());
+    }
+    return IntStream.range(0, entries.size())
+        .filter(i -> !outcomes.get(i).equals(SendOutcome.ACKNOWLEDGED))
+        .mapToObj(entries::get)
+        .toList();
   }
 
   static SendOutcome requireSuccess(SendOutcome outcome) {

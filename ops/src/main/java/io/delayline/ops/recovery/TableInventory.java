@@ -39,7 +39,7 @@ final class TableInventory {
 
   final BacklogTotals backlog = new BacklogTotals();
 
-  /** The messages that the original of a restored table may have promoted to the delay queue. */
+  /** The messages that an earlier checkpoint may have promoted to the delay queue. */
   final AtomicLong possiblyPromoted = new AtomicLong();
 
   private final RecoveryContext context;
@@ -75,7 +75,7 @@ final class TableInventory {
         backlog.add(message);
       } else if (contents.hasPayload(message) && messages.add(position)) {
         backlog.add(message);
-        possiblyPromoted.addAndGet(context.tableIsCopy() && context.isDueSoon(message) ? 1 : 0);
+        possiblyPromoted.addAndGet(start.isNew() && context.isDueSoon(message) ? 1 : 0);
       }
     }
   }
