@@ -62,6 +62,7 @@ final class Incident {
   double stoppedAt;
   double recoveredAt;
   double restartedAt;
+  double overflowFrom = Double.MAX_VALUE;
   boolean killsReplicas;
   int interruptions;
 

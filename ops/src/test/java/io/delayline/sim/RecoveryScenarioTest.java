@@ -190,6 +190,34 @@ class RecoveryScenarioTest {
   }
 
   @Test
+  void keepsAnOccurrenceMovedAcrossAnUnchangedDefinition() {
+    prepare(SETUP, 600, Damage.TABLE_DELETED);
+    var times = Timetable.every(86_400, 700);
+    var first = s.env().series().define("daily", "t0", Placement.on(2, 10), times);
+    TrackedRecord moved = new IdIndexWorkload(s.env()).move("daily", Placement.on(1, 100), 700, 1_200);
+    var second = s.env().series().define("daily", "t0", Placement.on(0, 200), times);
+
+    incident.run();
+    s.run(1_300);
+
+    assertThat(moved.appends).hasSize(1);
+    assertThat(List.of(first, second)).allMatch(definition -> definition.outputs.isEmpty());
+  }
+
+  @Test
+  void deliversTheFirstOccurrenceOfADefinitionThatWasNotReadYet() {
+    prepare(SETUP, 600, Damage.TABLE_DELETED);
+    var lagging = new SourcePartition(SimEnvironment.DELAY_TOPIC, 0);
+    s.at(5, () -> s.env().topics().withhold(lagging));
+    s.at(700, () -> s.env().topics().offer(lagging));
+    var daily = s.env().series().define("daily", "t0", Placement.on(0, 10), Timetable.every(86_400, 100));
+
+    recoverAndCheck(1_000);
+
+    assertThat(daily.delivered()).containsExactly(100.0);
+  }
+
+  @Test
   void repeatsNothingThatTheTargetReceivedBeforeAPurgeWasNoticed() {
     prepare(SETUP, 600, Damage.QUEUES_PURGED);
     incident.stoppedAt = 2_000;

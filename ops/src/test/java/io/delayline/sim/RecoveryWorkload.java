@@ -147,7 +147,12 @@ final class RecoveryWorkload {
               scenario.between(defined + 1, Math.min(end, incident.restartedAt)));
       switch (random.nextInt(3)) {
         case 0 -> env.series().stop("s" + i, "t0", later);
-        case 1 -> env.series().define("s" + i, "t0", later, times);
+        case 1 -> {
+          // An unchanged definition leaves the other messages of its id alone.
+          var between = Placement.on(first.partition(), (defined + later.created()) / 2);
+          ids.message("s" + i, between, scenario.between(1, end - between.created()));
+          env.series().define("s" + i, "t0", later, times);
+        }
         default -> {}
       }
     }
@@ -175,11 +180,11 @@ final class RecoveryWorkload {
             Optional.ofNullable(
                 reportedInTime.get(new MessageId(record.id, record.due).toString()));
         violation(record, reported, knowsResults)
-            .ifPresent(text -> violations.add(text + ": " + record));
+            .ifPresent(text -> violations.add(text + ": " + record + ", request " + requests.get(record) + ", " + record.appends));
         duplicates += Math.max(0, record.appends.size() - 1 - record.allowedDuplicates);
       }
     }
-    if (duplicates > plan.possibleDuplicates() + replayedByExpiredOffsets()) {
+    if (duplicates > plan.possibleDuplicates() + unforeseeableDuplicates()) {
       violations.add(
           "%d duplicates, but the plan allowed %d"
               .formatted(duplicates, plan.possibleDuplicates()));
@@ -192,14 +197,14 @@ final class RecoveryWorkload {
     return violations;
   }
 
-  /** The replicas went on reading for a moment after the time to which the offsets are set. */
-  private long replayedByExpiredOffsets() {
-    return env.ledger().entries().stream()
-        .filter(_ -> incident.damages.contains(Incident.Damage.OFFSETS_EXPIRED))
-        .filter(record ->
-            seconds(record.created) >= incident.damagedAt
-                && seconds(record.created) < incident.stoppedAt + 1)
-        .count();
+  /**
+   * A plan cannot see old overflow in the queue, or that the replicas went on reading after the time
+   * to which expired offsets are set.
+   */
+  private long unforeseeableDuplicates() {
+    double from = Math.min(incident.overflowFrom, incident.damages.contains(Incident.Damage.OFFSETS_EXPIRED) ? incident.damagedAt : Double.MAX_VALUE);
+    double to = incident.damages.contains(Incident.Damage.OFFSETS_EXPIRED) ? incident.stoppedAt + 1 : incident.damagedAt - MARGIN;
+    return env.ledger().entries().stream().map(record -> seconds(record.created)).filter(created -> created >= from && created < to).count();
   }
 
   private Optional<String> violation(

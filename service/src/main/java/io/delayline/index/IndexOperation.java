@@ -99,7 +99,8 @@ public final class IndexOperation {
     return entry;
   }
 
-  void write() {
+  /** Stores the record's entries, which is the first step. */
+  public void write() {
     if (!written) {
       entry.stored().forEach(stored -> store.put(stored, expiry(entry)));
       written = true;

@@ -15,7 +15,7 @@ public record IndexRange(IndexKey key, EntryKind kind, String lower, String uppe
     return new IndexRange(key, kind, entry.order(), upper);
   }
 
-  IndexRange before(IndexEntry entry) {
+  public IndexRange before(IndexEntry entry) {
     return new IndexRange(key, kind, lower, entry.order());
   }
 }

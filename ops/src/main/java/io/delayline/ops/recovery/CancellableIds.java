@@ -30,9 +30,7 @@ final class CancellableIds {
 
   void onItem(ScannedItem item) {
     if (item instanceof ScannedItem.Entry(IndexEntry entry, var series)
-        && series
-            .map(state -> !state.hasEnded())
-            .orElseGet(() -> isWaiting(entry) && !isMarked(entry))) {
+        && series.map(state -> !state.endsAt().isBefore(waitingFrom)).orElseGet(() -> isWaiting(entry) && !isMarked(entry))) {
       add(entry.key());
     }
   }
@@ -43,8 +41,8 @@ final class CancellableIds {
   void onRecord(SourceReader.TopicRecord record) {
     if (record.decoded() instanceof DecodedRecord.Indexed(IndexEntry entry, var next)
         && entry.scheduled().isPresent()
-        && (isWaiting(entry) || !record.settled())
-        && (!isMarked(entry) || next.orElse(null) instanceof DecodedRecord.Cancellation)) {
+        && (isWaiting(entry) || entry.isSeries() || !record.settled())
+        && (!isMarked(entry) || entry.isSeries() || next.orElse(null) instanceof DecodedRecord.Cancellation)) {
       add(entry.key());
     }
   }

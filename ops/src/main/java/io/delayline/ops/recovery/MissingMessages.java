@@ -57,10 +57,12 @@ final class MissingMessages {
     }
   }
 
+  /** An unsettled definition counts, because its first occurrence may be long past. */
   void onRecord(SourceReader.TopicRecord record) {
-    if (record.settled() && !results.wasRejected(record.source())) {
-      record.decoded().messageToDeliver().ifPresent(this::examine);
-    }
+    record.decoded().messageToDeliver()
+        .filter(message -> record.settled() || Occurrence.is(message))
+        .filter(_ -> !results.wasRejected(record.source()))
+        .ifPresent(this::examine);
   }
 
   /** Whether this definition has been found with its content. */

@@ -137,26 +137,17 @@ public final class Recovery {
   /** The copy's markers come first, because they hold the results that replicas have reported. */
   private void restoreRequests(RecoveryTable table) {
     var requests = new RequestReplay(context, table, inventory, cancellable, results);
-    context
-        .copy()
-        .ifPresent(copy ->
-            reader.scan(
-                "Restoring markers and chunks",
-                copy,
-                item -> {
-                  switch (item) {
-                    case ScannedItem.Marker marker -> requests.restore(marker);
-                    case ScannedItem.Chunk(var chunk) ->
-                        CallRetrier.forBulkCommand(
-                            () -> RowWriter.requireSuccess(table.stores().chunkStore().put(chunk)));
-                    default -> {}
-                  }
-                }));
-    readSources(
-        "Applying the requests",
-        Optional.of(table),
-        (item, _) -> requests.onItem(item),
-        requests::onRecord);
+    Consumer<ScannedItem> restore =
+        item -> {
+          if (item instanceof ScannedItem.Chunk(var chunk)) {
+            CallRetrier.forBulkCommand(() -> RowWriter.requireSuccess(table.stores().chunkStore().put(chunk)));
+          } else {
+            requests.restore(item);
+          }
+        };
+    context.copy().ifPresent(copy -> reader.scan("Restoring requests and chunks", copy, restore));
+    reader.readTopics("Restoring requests", requests::restore);
+    reader.scan("Applying the requests", table, requests::replay);
   }
 
   private void restoreMessages(RecoveryTable table) {

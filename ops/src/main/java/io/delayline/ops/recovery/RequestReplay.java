@@ -1,5 +1,7 @@
 package io.delayline.ops.recovery;
 
+import io.delayline.index.IndexRange;
+
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
 import io.delayline.cancel.CancelHandler;
 import io.delayline.cancel.CancelMarker;
@@ -34,9 +36,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Restores the id index, the cancel markers and the ends of series, with the relay's own protocol.
- * That protocol gives the same result in any order and when it is repeated. It publishes no events
- * here. Thread-safe.
+ * Restores the id index and the cancel markers, and then applies the requests by id again with the
+ * relay's own protocol. Both steps can be repeated, and publish no events. Thread-safe.
  */
 final class RequestReplay {
 
@@ -49,7 +50,7 @@ final class RequestReplay {
   private final ReplayedMarkerWriter markers;
   private final CancelHandler cancels;
   private final IdIndexer indexer;
-  private final PositionSet replayed = new PositionSet();
+  private final PositionSet unsettledDefinitions = new PositionSet();
 
   RequestReplay(
       RecoveryContext context,
@@ -92,34 +93,40 @@ final class RequestReplay {
             registry);
   }
 
-  /** Takes an item of the table itself or of its copy. */
-  void onItem(ScannedItem item) {
-    if (item instanceof ScannedItem.Entry(IndexEntry entry, var series)) {
-      replay(entry);
-      series.ifPresent(state -> continueFrom(entry, state.lastClaimed(), state.endsAt()));
+  /** Stores an item of the copy that the table may lack. */
+  void restore(ScannedItem item) {
+    switch (item) {
+      case ScannedItem.Marker(CancelMarker marker, var state) -> restore(marker, state);
+      case ScannedItem.Entry(IndexEntry entry, var series) -> {
+        restore(entry);
+        series.filter(SeriesState::hasEnded).ifPresent(ended -> CallRetrier.forBulkCommand(() -> stopper.end(entry, ended.endsAt())));
+        series.ifPresent(copied -> skipUpTo(entry, copied.lastClaimed()));
+      }
+      default -> {}
     }
   }
 
   /** An undecided marker is left to its request, which is still in the delay topic. */
-  void restore(ScannedItem.Marker copied) {
-    CancelMarker marker = copied.marker();
+  private void restore(CancelMarker marker, CancelMarker.MarkerState state) {
     boolean isWaiting = marker.key().second() >= context.cutoff().getEpochSecond();
-    if (copied.state() != CancelMarker.MarkerState.ASKED
-        && (isWaiting || !inventory.markers.contains(marker.upTo()))) {
-      CallRetrier.forBulkCommand(() -> markers.write(marker, copied.state()));
+    if (state != CancelMarker.MarkerState.ASKED && (isWaiting || !inventory.markers.contains(marker.upTo()))) {
+      CallRetrier.forBulkCommand(() -> markers.write(marker, state));
     }
   }
 
-  /** Includes unsettled records, because a replica may have reported their results already. */
-  void onRecord(SourceReader.TopicRecord record) {
+  /**
+   * Stores a record's index entry and its cancel by due time. Includes unsettled records, because a
+   * replica may have reported their results already.
+   */
+  void restore(SourceReader.TopicRecord record) {
     if (results.wasRejected(record.source())) {
       return;
     }
     DecodedRecord decoded = record.decoded();
     if (decoded instanceof DecodedRecord.Indexed(IndexEntry entry, var next)) {
-      replay(entry);
-      if (entry.isSeries() && record.settled()) {
-        continueFrom(entry, Instant.EPOCH, SeriesState.OPEN);
+      restore(entry);
+      if (entry.isSeries() && !record.settled()) {
+        unsettledDefinitions.add(entry.position());
       }
       decoded = next.orElse(decoded);
     }
@@ -130,18 +137,13 @@ final class RequestReplay {
     }
   }
 
-  private void replay(IndexEntry entry) {
-    boolean isMissing = !inventory.indexEntries.contains(entry.position());
-    boolean needed =
-        entry.kind() == IndexEntry.EntryKind.REQUEST
-            ? isMissing || cancellable.mayContain(entry.key())
-            : isMissing && !hasExpired(entry);
-    if (needed && replayed.add(entry.position())) {
-      IndexOperation operation = indexer.newOperation(entry, () -> {});
+  /** A copy of a request has two entries, and the inventory does not show which of them exist. */
+  private void restore(IndexEntry entry) {
+    if ((entry.kind() == IndexEntry.EntryKind.REQUEST || !hasExpired(entry))
+        && (inventory.indexEntries.add(entry.position()) || entry.upTo().isPresent())) {
       CallRetrier.forBulkCommand(() -> {
-        var outcome = new CompletableFuture<SendOutcome>();
-        indexer.submit(operation, () -> true, outcome::complete);
-        return RowWriter.requireSuccess(outcome.join());
+        indexer.newOperation(entry, () -> {}).write();
+        return entry;
       });
     }
   }
@@ -152,26 +154,48 @@ final class RequestReplay {
   }
 
   /**
-   * Applies what one source knows of a series, and skips the occurrences before the cutoff. The
-   * table has lost the claims that show that they were delivered. An occurrence that still waits in
-   * the table is not skipped.
+   * Applies a request of the table's index again. Call it only after everything is restored, because
+   * a definition cancels messages unless it finds the same definition before it.
    */
-  private void continueFrom(IndexEntry definition, Instant lastClaimed, Instant endsAt) {
+  void replay(ScannedItem item) {
+    if (item instanceof ScannedItem.Entry(IndexEntry entry, var series)) {
+      if (entry.kind() == IndexEntry.EntryKind.REQUEST && cancellable.mayContain(entry.key())) {
+        IndexOperation operation = indexer.newOperation(entry, () -> {});
+        CallRetrier.forBulkCommand(() -> {
+          var outcome = new CompletableFuture<SendOutcome>();
+          indexer.submit(operation, () -> true, outcome::complete);
+          return RowWriter.requireSuccess(outcome.join());
+        });
+      }
+      series.ifPresent(state -> skipUpTo(entry, Collections.max(List.of(state.lastClaimed(), deliveredUpTo(entry)))));
+    }
+  }
+
+  /**
+   * The table may have lost the claims that show which occurrences were delivered. Those before the
+   * cutoff count as delivered, unless one still waits in the table or the series has yet to start.
+   */
+  private Instant deliveredUpTo(IndexEntry definition) {
+    if (unsettledDefinitions.contains(definition.position()) && !hasPredecessor(definition)) {
+      return Instant.EPOCH;
+    }
     Instant waiting = inventory.occurrences.getOrDefault(definition.position(), Instant.MAX);
-    Instant beforeNext = Collections.min(List.of(context.cutoff(), waiting)).minusMillis(1);
-    Instant delivered = Collections.max(List.of(lastClaimed, beforeNext));
+    return Collections.min(List.of(context.cutoff(), waiting)).minusMillis(1);
+  }
+
+  private boolean hasPredecessor(IndexEntry definition) {
+    IndexRange earlier = IndexRange.all(definition.key(), definition.kind()).before(definition);
+    return !CallRetrier.forBulkCommand(() -> index.states(earlier, 1)).isEmpty();
+  }
+
+  /** Writes only if the series would otherwise deliver an occurrence that is due by this time. */
+  private void skipUpTo(IndexEntry definition, Instant delivered) {
     CallRetrier.forBulkCommand(() -> {
-      Optional<SeriesState> state =
-          endsAt.isBefore(SeriesState.OPEN)
-              ? stopper.end(definition, endsAt)
-              : index.state(definition);
-      state
-          .flatMap(current ->
-              Occurrence.recurrenceOf(definition)
-                  .flatMap(times -> times.after(current.lastClaimed())))
-          .filter(next -> !next.isAfter(delivered))
-          .ifPresent(_ -> index.startAfter(definition, delivered));
-      return state;
+      Optional<Instant> next =
+          index.state(definition)
+              .flatMap(state -> Occurrence.recurrenceOf(definition).flatMap(times -> times.after(state.lastClaimed())));
+      next.filter(due -> !due.isAfter(delivered)).ifPresent(_ -> index.startAfter(definition, delivered));
+      return next;
     });
   }
 }
