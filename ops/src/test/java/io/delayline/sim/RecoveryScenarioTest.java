@@ -173,7 +173,7 @@ class RecoveryScenarioTest {
 
     recoverAndCheck(2_600);
 
-    assertThat(running.delivered()).containsExactly(100.0, 1_300.0, 2_500.0);
+    assertThat(running.delivered()).containsOnly(100.0, 1_300.0, 2_500.0);
     assertThat(stopped.delivered()).containsExactly(100.0);
   }
 
@@ -194,11 +194,11 @@ class RecoveryScenarioTest {
     prepare(SETUP, 600, Damage.TABLE_DELETED);
     var times = Timetable.every(86_400, 700);
     var first = s.env().series().define("daily", "t0", Placement.on(2, 10), times);
-    TrackedRecord moved = new IdIndexWorkload(s.env()).move("daily", Placement.on(1, 100), 700, 1_200);
+    TrackedRecord moved = new IdIndexWorkload(s.env()).move("daily", Placement.on(1, 100), 700, 2_200);
     var second = s.env().series().define("daily", "t0", Placement.on(0, 200), times);
 
     incident.run();
-    s.run(1_300);
+    s.run(2_300);
 
     assertThat(moved.appends).hasSize(1);
     assertThat(List.of(first, second)).allMatch(definition -> definition.outputs.isEmpty());

@@ -113,6 +113,7 @@ final class RecoveryWorkload {
                 ? due - scenario.between(2, 14)
                 : scenario.between(created, due));
     double delay = scenario.between(30, Math.max(31, end - at));
+    delay += Math.abs(at + delay - due) < 0.01 ? 1 : 0; // A replacement needs its own delayed-id.
     boolean byId = index && random.nextBoolean();
     if (random.nextBoolean() || message.cancelIntent != null) {
       if (byId) {
