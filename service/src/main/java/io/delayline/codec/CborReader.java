@@ -103,6 +103,12 @@ final class CborReader {
     return currentBytes(description);
   }
 
+  /** Like {@link #bytes}, for a byte string that is not payload and so is never skipped. */
+  byte[] unskippedBytes(String description) throws IOException, UnreadableBundleException {
+    expect(parser.nextToken() == JsonToken.VALUE_EMBEDDED_OBJECT, description);
+    return parser.getBinaryValue();
+  }
+
   byte @Nullable [] nullableBytes(String description)
       throws IOException, UnreadableBundleException {
     return parser.nextToken() == JsonToken.VALUE_NULL ? null : currentBytes(description);

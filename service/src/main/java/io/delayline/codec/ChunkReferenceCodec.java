@@ -35,7 +35,7 @@ final class ChunkReferenceCodec {
     if (message.endsOrStartsArray("the end of the message or a chunk reference")) {
       return Optional.empty();
     }
-    byte[] hash = message.bytes("the payload hash");
+    byte[] hash = message.unskippedBytes("the payload hash");
     if (hash.length != HASH_BYTES) {
       throw new UnreadableBundleException(
           "The payload hash has " + hash.length + " bytes instead of " + HASH_BYTES + ".");

@@ -1,5 +1,8 @@
 package io.delayline.codec;
 
+import io.delayline.model.ChunkReference;
+import java.time.Instant;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -33,6 +36,14 @@ class DecodedSizeTest {
       assertThat(codec.decodeWithoutPayloads(bundle).stream().map(DelayedMessage::id))
           .containsExactlyElementsOf(messages.stream().map(DelayedMessage::id).toList());
     }
+  }
+
+  @Test
+  void aChunkReferenceIsDecodedWithoutPayloadsToo() throws Exception {
+    var chunks = new ChunkReference("ab".repeat(32), 2, 500_000, Instant.ofEpochSecond(2_000_000_000));
+    DelayedMessage stored = SampleMessages.message(1, SampleMessages.NOON, new byte[1]).storedIn(chunks);
+
+    assertThat(codec.decodeWithoutPayloads(SampleMessages.bundle(stored)).getFirst().chunks()).contains(chunks);
   }
 
   @Test
