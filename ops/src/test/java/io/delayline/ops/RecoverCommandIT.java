@@ -1,7 +1,5 @@
 package io.delayline.ops;
 
-import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -21,6 +19,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
 /**
  * The command's refusals, its plan, and what it does with Kafka. The drill {@code recover} covers
@@ -84,7 +83,8 @@ class RecoverCommandIT {
           .contains(
               "store 1 message", "missing offsets", "written before " + old, "Nothing was changed");
       assertThat(site.rows().control()).hasSize(1);
-      assertThat(run(0, "recover --damaged-at 1m --dry-run")).contains("In every further run, use --damaged-at 2");
+      assertThat(run(0, "recover --damaged-at 1m --dry-run"))
+          .contains("In every further run, use --damaged-at 2");
 
       JsonNode report = QueryJson.MAPPER.readTree(run(0, recover + " --yes --json 2>/dev/null"));
       assertThat(report.path("recovered").asBoolean()).isTrue();

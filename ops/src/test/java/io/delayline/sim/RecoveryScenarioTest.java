@@ -1,11 +1,5 @@
 package io.delayline.sim;
 
-import io.delayline.park.FakeParkedStore;
-import io.delayline.purge.PurgeRule;
-import io.delayline.queue.FakeDelayQueue;
-import java.time.Instant;
-import java.util.Collections;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,12 +8,17 @@ import io.delayline.events.LifecycleEvent;
 import io.delayline.intake.SourcePartition;
 import io.delayline.ops.recovery.Recovery;
 import io.delayline.ops.recovery.RecoveryPlan;
+import io.delayline.park.FakeParkedStore;
+import io.delayline.purge.PurgeRule;
+import io.delayline.queue.FakeDelayQueue;
 import io.delayline.runtime.MeterNames;
 import io.delayline.sim.IdIndexWorkload.Placement;
 import io.delayline.sim.Incident.Copy;
 import io.delayline.sim.Incident.Damage;
 import io.delayline.sim.SeriesWorkload.Timetable;
 import io.delayline.sim.SimLedger.TrackedRecord;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -194,7 +193,8 @@ class RecoveryScenarioTest {
     prepare(SETUP, 600, Damage.TABLE_DELETED);
     var times = Timetable.every(86_400, 700);
     var first = s.env().series().define("daily", "t0", Placement.on(2, 10), times);
-    TrackedRecord moved = new IdIndexWorkload(s.env()).move("daily", Placement.on(1, 100), 700, 2_200);
+    TrackedRecord moved =
+        new IdIndexWorkload(s.env()).move("daily", Placement.on(1, 100), 700, 2_200);
     var second = s.env().series().define("daily", "t0", Placement.on(0, 200), times);
 
     incident.run();
@@ -210,7 +210,8 @@ class RecoveryScenarioTest {
     var lagging = new SourcePartition(SimEnvironment.DELAY_TOPIC, 0);
     s.at(5, () -> s.env().topics().withhold(lagging));
     s.at(700, () -> s.env().topics().offer(lagging));
-    var daily = s.env().series().define("daily", "t0", Placement.on(0, 10), Timetable.every(86_400, 100));
+    var daily =
+        s.env().series().define("daily", "t0", Placement.on(0, 10), Timetable.every(86_400, 100));
 
     recoverAndCheck(1_000);
 
@@ -297,8 +298,11 @@ class RecoveryScenarioTest {
   void storesEveryRowWhileTheTableProcessesOnlyPartsOfBatches() {
     prepare(SETUP, 600, Damage.TABLE_DELETED);
     IntStream.range(0, 60).forEach(i -> workload.messageWithoutId(10, 1_000 + i));
-    var faults = Collections.nCopies(8, FakeDelayQueue.CallFault.PARTLY_REFUSED).toArray(FakeDelayQueue.CallFault[]::new);
-    incident.beforeRecovery = () -> s.env().table().rows().fail(FakeParkedStore.ParkedStoreCall.PUT, faults);
+    var faults =
+        Collections.nCopies(8, FakeDelayQueue.CallFault.PARTLY_REFUSED)
+            .toArray(FakeDelayQueue.CallFault[]::new);
+    incident.beforeRecovery =
+        () -> s.env().table().rows().fail(FakeParkedStore.ParkedStoreCall.PUT, faults);
 
     assertThat(recoverAndCheck(1_200).messages()).isEqualTo(60);
   }
@@ -322,14 +326,23 @@ class RecoveryScenarioTest {
     incident.withCopy(Copy.UNDER_ANOTHER_NAME, 100);
     s.env().purges().add(50, "t0", 0, 10);
     Instant now = SimEnvironment.instant(620);
-    s.at(620, () -> s.env().table().purges().set(List.of(new PurgeRule("new", "t0", now, now, now, now.plusSeconds(9_000)))));
+    s.at(
+        620,
+        () ->
+            s.env()
+                .table()
+                .purges()
+                .set(List.of(new PurgeRule("new", "t0", now, now, now, now.plusSeconds(9_000)))));
 
     incident.runUntilRecovery();
     RecoveryPlan plan = incident.plan().plan();
     incident.recoverUntilInterrupted(-1);
 
-    assertThat(s.env().table().purges().read().rules()).extracting(PurgeRule::id).containsExactly("new", "p0");
-    assertThat(plan.unrecoverable()).anyMatch(limit -> limit.contains("repeat those purges and undos"));
+    assertThat(s.env().table().purges().read().rules())
+        .extracting(PurgeRule::id)
+        .containsExactly("new", "p0");
+    assertThat(plan.unrecoverable())
+        .anyMatch(limit -> limit.contains("repeat those purges and undos"));
   }
 
   @Test

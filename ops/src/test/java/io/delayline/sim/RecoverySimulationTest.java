@@ -133,7 +133,7 @@ class RecoverySimulationTest {
       s.at(from, () -> s.env().topics().withhold(partition));
       s.at(to, () -> s.env().topics().offer(partition));
     } else if (lag.equals("overflow")) {
-      incident.overflowFrom = from  - 2;
+      incident.overflowFrom = from - 2;
       s.failCalls(from, to, RemoteOperation.PUT_ROWS, CallFaultSchedule.CallFault.THROTTLE, 1);
     }
     boolean deletes =

@@ -181,7 +181,15 @@ final class RecoveryWorkload {
             Optional.ofNullable(
                 reportedInTime.get(new MessageId(record.id, record.due).toString()));
         violation(record, reported, knowsResults)
-            .ifPresent(text -> violations.add(text + ": " + record + ", request " + requests.get(record) + ", " + record.appends));
+            .ifPresent(text ->
+                violations.add(
+                    text
+                        + ": "
+                        + record
+                        + ", request "
+                        + requests.get(record)
+                        + ", "
+                        + record.appends));
         duplicates += Math.max(0, record.appends.size() - 1 - record.allowedDuplicates);
       }
     }
@@ -199,13 +207,24 @@ final class RecoveryWorkload {
   }
 
   /**
-   * A plan cannot see old overflow in the queue, or that the replicas went on reading after the time
-   * to which expired offsets are set.
+   * A plan cannot see old overflow in the queue, or that the replicas went on reading after the
+   * time to which expired offsets are set.
    */
   private long unforeseeableDuplicates() {
-    double from = Math.min(incident.overflowFrom, incident.damages.contains(Incident.Damage.OFFSETS_EXPIRED) ? incident.damagedAt : Double.MAX_VALUE);
-    double to = incident.damages.contains(Incident.Damage.OFFSETS_EXPIRED) ? incident.stoppedAt + 1 : incident.damagedAt - MARGIN;
-    return env.ledger().entries().stream().map(record -> seconds(record.created)).filter(created -> created >= from && created < to).count();
+    double from =
+        Math.min(
+            incident.overflowFrom,
+            incident.damages.contains(Incident.Damage.OFFSETS_EXPIRED)
+                ? incident.damagedAt
+                : Double.MAX_VALUE);
+    double to =
+        incident.damages.contains(Incident.Damage.OFFSETS_EXPIRED)
+            ? incident.stoppedAt + 1
+            : incident.damagedAt - MARGIN;
+    return env.ledger().entries().stream()
+        .map(record -> seconds(record.created))
+        .filter(created -> created >= from && created < to)
+        .count();
   }
 
   private Optional<String> violation(

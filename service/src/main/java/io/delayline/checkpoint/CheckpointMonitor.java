@@ -197,8 +197,8 @@ public final class CheckpointMonitor implements LoopStep {
     if (checkpoints.createFrontier(first)) {
       log.warn(
           "The table had no checkpoint; created {}. This is expected for a new table. On an"
-              + " existing table, rows due before that second are not promoted: stop all replicas and"
-              + " run 'delayline recover'.",
+              + " existing table, rows due before that second are not promoted: stop all replicas"
+              + " and run 'delayline recover'.",
           first);
     }
   }

@@ -1,14 +1,13 @@
 package io.delayline.codec;
 
-import io.delayline.model.ChunkReference;
-import java.time.Instant;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.delayline.model.Bundle;
+import io.delayline.model.ChunkReference;
 import io.delayline.model.DelayedMessage;
 import io.delayline.runtime.Allocations;
+import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -40,10 +39,13 @@ class DecodedSizeTest {
 
   @Test
   void aChunkReferenceIsDecodedWithoutPayloadsToo() throws Exception {
-    var chunks = new ChunkReference("ab".repeat(32), 2, 500_000, Instant.ofEpochSecond(2_000_000_000));
-    DelayedMessage stored = SampleMessages.message(1, SampleMessages.NOON, new byte[1]).storedIn(chunks);
+    var chunks =
+        new ChunkReference("ab".repeat(32), 2, 500_000, Instant.ofEpochSecond(2_000_000_000));
+    DelayedMessage stored =
+        SampleMessages.message(1, SampleMessages.NOON, new byte[1]).storedIn(chunks);
 
-    assertThat(codec.decodeWithoutPayloads(SampleMessages.bundle(stored)).getFirst().chunks()).contains(chunks);
+    assertThat(codec.decodeWithoutPayloads(SampleMessages.bundle(stored)).getFirst().chunks())
+        .contains(chunks);
   }
 
   @Test

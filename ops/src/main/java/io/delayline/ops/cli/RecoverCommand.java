@@ -124,7 +124,10 @@ final class RecoverCommand implements Callable<Integer> {
           new Recovery(context, hasTable ? Optional.of(open(client, table)) : Optional.empty());
       output.printText(RecoveryText.plan(recovery.plan(), missing));
       if (!TimeArguments.past(damagedAt, now.plusSeconds(1)).equals(damage)) {
-        output.printText(List.of("A duration counts from now. In every further run, use --damaged-at %s.".formatted(damage)));
+        output.printText(
+            List.of(
+                "A duration counts from now. In every further run, use --damaged-at %s."
+                    .formatted(damage)));
       }
       if (dryRun || !(confirmed || Confirmation.ask("Recover?", "Add --yes or --dry-run."))) {
         output.print(

@@ -30,7 +30,9 @@ final class CancellableIds {
 
   void onItem(ScannedItem item) {
     if (item instanceof ScannedItem.Entry(IndexEntry entry, var series)
-        && series.map(state -> !state.endsAt().isBefore(waitingFrom)).orElseGet(() -> isWaiting(entry) && !isMarked(entry))) {
+        && series
+            .map(state -> !state.endsAt().isBefore(waitingFrom))
+            .orElseGet(() -> isWaiting(entry) && !isMarked(entry))) {
       add(entry.key());
     }
   }
@@ -42,7 +44,9 @@ final class CancellableIds {
     if (record.decoded() instanceof DecodedRecord.Indexed(IndexEntry entry, var next)
         && entry.scheduled().isPresent()
         && (isWaiting(entry) || entry.isSeries() || !record.settled())
-        && (!isMarked(entry) || entry.isSeries() || next.orElse(null) instanceof DecodedRecord.Cancellation)) {
+        && (!isMarked(entry)
+            || entry.isSeries()
+            || next.orElse(null) instanceof DecodedRecord.Cancellation)) {
       add(entry.key());
     }
   }

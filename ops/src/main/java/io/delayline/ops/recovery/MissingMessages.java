@@ -59,7 +59,9 @@ final class MissingMessages {
 
   /** An unsettled definition counts, because its first occurrence may be long past. */
   void onRecord(SourceReader.TopicRecord record) {
-    record.decoded().messageToDeliver()
+    record
+        .decoded()
+        .messageToDeliver()
         .filter(message -> record.settled() || Occurrence.is(message))
         .filter(_ -> !results.wasRejected(record.source()))
         .ifPresent(this::examine);

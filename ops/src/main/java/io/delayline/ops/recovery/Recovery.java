@@ -140,7 +140,8 @@ public final class Recovery {
     Consumer<ScannedItem> restore =
         item -> {
           if (item instanceof ScannedItem.Chunk(var chunk)) {
-            CallRetrier.forBulkCommand(() -> RowWriter.requireSuccess(table.stores().chunkStore().put(chunk)));
+            CallRetrier.forBulkCommand(
+                () -> RowWriter.requireSuccess(table.stores().chunkStore().put(chunk)));
           } else {
             requests.restore(item);
           }

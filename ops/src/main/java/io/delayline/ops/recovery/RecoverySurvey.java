@@ -62,8 +62,7 @@ final class RecoverySurvey {
     switch (record.decoded()) {
       case DecodedRecord.Rejected(Rejection rejection) when record.settled() ->
           invalid.merge(rejection.reason(), 1L, Long::sum);
-      case DecodedRecord.Indexed(IndexEntry entry, _) when entry.isSeries() ->
-          onDefinition(entry);
+      case DecodedRecord.Indexed(IndexEntry entry, _) when entry.isSeries() -> onDefinition(entry);
       default -> {}
     }
   }

@@ -1,7 +1,5 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.index.IndexRange;
-
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
 import io.delayline.cancel.CancelHandler;
 import io.delayline.cancel.CancelMarker;
@@ -17,6 +15,7 @@ import io.delayline.index.IdIndexStore;
 import io.delayline.index.IdIndexer;
 import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexOperation;
+import io.delayline.index.IndexRange;
 import io.delayline.index.SeriesState;
 import io.delayline.index.SeriesStopper;
 import io.delayline.model.MessageId;
@@ -99,7 +98,10 @@ final class RequestReplay {
       case ScannedItem.Marker(CancelMarker marker, var state) -> restore(marker, state);
       case ScannedItem.Entry(IndexEntry entry, var series) -> {
         restore(entry);
-        series.filter(SeriesState::hasEnded).ifPresent(ended -> CallRetrier.forBulkCommand(() -> stopper.end(entry, ended.endsAt())));
+        series
+            .filter(SeriesState::hasEnded)
+            .ifPresent(
+                ended -> CallRetrier.forBulkCommand(() -> stopper.end(entry, ended.endsAt())));
         series.ifPresent(copied -> skipUpTo(entry, copied.lastClaimed()));
       }
       default -> {}
@@ -109,7 +111,8 @@ final class RequestReplay {
   /** An undecided marker is left to its request, which is still in the delay topic. */
   private void restore(CancelMarker marker, CancelMarker.MarkerState state) {
     boolean isWaiting = marker.key().second() >= context.cutoff().getEpochSecond();
-    if (state != CancelMarker.MarkerState.ASKED && (isWaiting || !inventory.markers.contains(marker.upTo()))) {
+    if (state != CancelMarker.MarkerState.ASKED
+        && (isWaiting || !inventory.markers.contains(marker.upTo()))) {
       CallRetrier.forBulkCommand(() -> markers.write(marker, state));
     }
   }
@@ -154,8 +157,8 @@ final class RequestReplay {
   }
 
   /**
-   * Applies a request of the table's index again. Call it only after everything is restored, because
-   * a definition cancels messages unless it finds the same definition before it.
+   * Applies a request of the table's index again. Call it only after everything is restored,
+   * because a definition cancels messages unless it finds the same definition before it.
    */
   void replay(ScannedItem item) {
     if (item instanceof ScannedItem.Entry(IndexEntry entry, var series)) {
@@ -167,7 +170,8 @@ final class RequestReplay {
           return RowWriter.requireSuccess(outcome.join());
         });
       }
-      series.ifPresent(state -> skipUpTo(entry, Collections.max(List.of(state.lastClaimed(), deliveredUpTo(entry)))));
+      series.ifPresent(state ->
+          skipUpTo(entry, Collections.max(List.of(state.lastClaimed(), deliveredUpTo(entry)))));
     }
   }
 
@@ -192,9 +196,13 @@ final class RequestReplay {
   private void skipUpTo(IndexEntry definition, Instant delivered) {
     CallRetrier.forBulkCommand(() -> {
       Optional<Instant> next =
-          index.state(definition)
-              .flatMap(state -> Occurrence.recurrenceOf(definition).flatMap(times -> times.after(state.lastClaimed())));
-      next.filter(due -> !due.isAfter(delivered)).ifPresent(_ -> index.startAfter(definition, delivered));
+          index
+              .state(definition)
+              .flatMap(state ->
+                  Occurrence.recurrenceOf(definition)
+                      .flatMap(times -> times.after(state.lastClaimed())));
+      next.filter(due -> !due.isAfter(delivered))
+          .ifPresent(_ -> index.startAfter(definition, delivered));
       return next;
     });
   }

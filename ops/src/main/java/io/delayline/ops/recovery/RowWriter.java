@@ -1,7 +1,5 @@
 package io.delayline.ops.recovery;
 
-import java.util.stream.IntStream;
-
 import io.delayline.checkpoint.Frontier;
 import io.delayline.checkpoint.ShardCountCache;
 import io.delayline.codec.BatchSplitter;
@@ -34,6 +32,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -184,7 +183,9 @@ final class RowWriter {
     }
   }
 
-  /** Throws unless the call has made progress. A throttled table processes only a part of a batch. */
+  /**
+   * Throws unless the call has made progress. A throttled table processes only a part of a batch.
+   */
   private static <T> List<T> unprocessed(List<T> entries, List<SendOutcome> outcomes) {
     if (!outcomes.contains(SendOutcome.ACKNOWLEDGED)) {
       requireSuccess(outcomes.getFirst());
