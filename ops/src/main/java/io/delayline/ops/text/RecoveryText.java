@@ -11,6 +11,8 @@ public final class RecoveryText {
   private RecoveryText() {}
 
   /**
+   * Describes the plan.
+   *
    * @param creates the missing queues, table and bucket
    */
   public static List<String> plan(RecoveryPlan plan, List<String> creates) {
