@@ -1,5 +1,6 @@
 package io.delayline.app;
 
+import io.delayline.drain.SeriesEnder;
 import io.delayline.app.DeliveryFactory.Delivery;
 import io.delayline.app.StorageFactory.Parking;
 import io.delayline.app.StorageFactory.Storage;
@@ -87,19 +88,19 @@ final class DrainFactory {
   private final DecodeQueue largeBundles;
 
   private DrainFactory(
-      ReplicaContext context, Storage storage, CancellationCheck cancellation, Delivery delivery) {
+      ReplicaContext context, Storage storage, CancellationCheck cancellation, Delivery delivery, OccurrenceHandler occurrences) {
     this.context = context;
     this.storage = storage;
     this.cancellation = cancellation;
     this.delivery = delivery;
     this.largeBundles =
         createDecodeQueue(storage.drainBudget().newChild(Tuning.PAYLOAD_BUDGET_DIVISOR));
-    this.occurrences = createOccurrenceHandler(context, storage);
+    this.occurrences = occurrences;
   }
 
   static Drain create(
-      ReplicaContext context, Storage storage, CancellationCheck cancellation, Delivery delivery) {
-    var factory = new DrainFactory(context, storage, cancellation, delivery);
+      ReplicaContext context, Storage storage, CancellationCheck cancellation, Delivery delivery, OccurrenceHandler occurrences) {
+    var factory = new DrainFactory(context, storage, cancellation, delivery, occurrences);
     var metrics =
         new DrainMetrics(
             context.registry(), context.newWarningLogger(QueueDrainer.class), context.nanos());
@@ -206,26 +207,6 @@ final class DrainFactory {
         metrics,
         slices,
         prefetch);
-  }
-
-  private static OccurrenceHandler createOccurrenceHandler(
-      ReplicaContext context, Storage storage) {
-    var index = new FailFastIdIndexStore(context.ports().idIndex(), new CircuitBreaker());
-    return new OccurrenceHandler(
-        SeriesStopper.of(index, context.wall(), context.config().parking().ttlGrace()),
-        new SuccessorWriter(
-            storage.packer(),
-            storage.queue().withPurpose(CallPurpose.DRAIN),
-            storage.backlog()::accepted,
-            context.host()),
-        storage.drainBudget().share(Tuning.CLAIM_BUDGET_DIVISOR),
-        context.clock(),
-        new SeriesReporter(
-            context.registry(),
-            CancellationFactory.createPublisher(context),
-            context.newWarningLogger(OccurrenceHandler.class),
-            context.wall()),
-        context.host());
   }
 
   private Duration sendTimeout() {

@@ -42,8 +42,9 @@ final class ReplicaFactory {
 
     // The stages that feed delivery.
     IntakeLoop intake = IntakeFactory.create(context, storage, cancellation, delivery, history);
+    var series = SeriesFactory.create(context, storage, delivery);
     var promotion = PromotionFactory.create(context, storage, delivery, history);
-    var drain = DrainFactory.create(context, storage, cancellation.check(), delivery);
+    var drain = DrainFactory.create(context, storage, cancellation.check(), delivery, series.occurrences());
 
     List<WorkerLoop> sources = new ArrayList<>();
     // On a new table, records taken in without a checkpoint would overflow for minutes.

@@ -61,30 +61,18 @@ public final class LeasedRecordSender {
   /** Delivers a record at its due time unless it is purged or cancelled. Does not block. */
   void schedule(BundleLease lease, int index) {
     DelayedMessage message = lease.message(index);
-    if (deliverer.purges().covers(message)) {
-      timer.schedule(new PurgeTask(lease, index, message));
-    } else {
-      scheduleUnlessCancelled(lease, index, message);
-    }
-  }
-
-  private void scheduleUnlessCancelled(BundleLease lease, int index, DelayedMessage message) {
+    Consumer<SendOutcome> ifUnsent = outcome -> completeUnsent(lease, index, message, outcome);
+    Runnable send = () -> checkCancellation(message, () -> timerTask(lease, index, message), ifUnsent);
     if (Occurrence.is(message)) {
-      deliverer.checkTarget(
+      occurrences.handle(
           message,
-          targetFailure ->
-              occurrences.handle(
-                  message,
-                  targetFailure,
-                  (single, callback) ->
-                      checkCancellation(
-                          single, () -> new SendTask(lease, index, single, callback), callback),
-                  outcome -> lease.completeSend(index, outcome)));
+          (single, callback) ->
+              checkCancellation(single, () -> new SendTask(lease, index, single, callback), callback),
+          outcome -> lease.completeSend(index, outcome));
+    } else if (deliverer.purges().covers(message)) {
+      timer.schedule(new PurgeTask(deliverer.purges(), message, ifUnsent, send));
     } else {
-      checkCancellation(
-          message,
-          () -> timerTask(lease, index, message),
-          outcome -> completeUnsent(lease, index, message, outcome));
+      send.run();
     }
   }
 
@@ -127,26 +115,12 @@ public final class LeasedRecordSender {
     if (message.chunks().isPresent()) {
       new PayloadLoadTask(lease, index, message).loadAndDeadLetter(rejection);
     } else if (Occurrence.is(message)) {
-      deliverer.reject(
-          DeadLetter.of(new Occurrence(message).asSingleMessage().source(), rejection),
-          endSeries(lease, index, message, rejection.reason().name()));
+      occurrences.deadLetter(message, rejection, outcome -> lease.completeSend(index, outcome));
     } else {
       deliverer.reject(
           DeadLetter.of(message.source(), rejection),
           outcome -> lease.completeSend(index, outcome));
     }
-  }
-
-  /** Returns the callback for an occurrence that is dropped before it could have a successor. */
-  private Consumer<SendOutcome> endSeries(
-      BundleLease lease, int index, DelayedMessage message, String reason) {
-    return outcome -> {
-      if (outcome instanceof SendOutcome.Settled) {
-        occurrences.end(message, reason, ended -> lease.completeSend(index, ended));
-      } else {
-        lease.completeSend(index, outcome);
-      }
-    };
   }
 
   /** Dead-letters the body of an SQS message that cannot be decoded. */
@@ -174,40 +148,6 @@ public final class LeasedRecordSender {
       onRefusal.accept(SendOutcome.notApplied("the lease may expire before the send completes"));
     }
     return begun;
-  }
-
-  /** Drops a purged record when it is due, without a cancellation check or a payload load. */
-  private final class PurgeTask implements DeliveryTimer.DueTask {
-    private final BundleLease lease;
-    private final int index;
-    private final DelayedMessage message;
-
-    PurgeTask(BundleLease lease, int index, DelayedMessage message) {
-      this.message = message;
-      this.lease = lease;
-      this.index = index;
-    }
-
-    @Override
-    public Instant due() {
-      return message().due();
-    }
-
-    @Override
-    public DelayedMessage message() {
-      return message;
-    }
-
-    @Override
-    public void fire() {
-      Consumer<SendOutcome> callback =
-          Occurrence.is(message())
-              ? endSeries(lease, index, message, SeriesReporter.PURGED)
-              : outcome -> completeUnsent(lease, index, message, outcome);
-      deliverer
-          .purges()
-          .drop(message(), callback, () -> scheduleUnlessCancelled(lease, index, message));
-    }
   }
 
   /** Sends a record whose payload is in memory. */

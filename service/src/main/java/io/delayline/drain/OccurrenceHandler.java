@@ -1,13 +1,14 @@
 package io.delayline.drain;
 
+import io.delayline.delivery.DeliveryTimer;
+import io.delayline.delivery.MessageDeliverer;
 import io.delayline.headers.Occurrence;
-import io.delayline.headers.SeriesHeaderParser;
 import io.delayline.index.SeriesState;
-import io.delayline.index.SeriesStopper;
+import io.delayline.index.SeriesStore;
+import io.delayline.model.DeadLetter;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.OnceOnlyCallback;
-import io.delayline.model.Recurrence;
-import io.delayline.model.RejectReason;
+import io.delayline.model.Rejection;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.runtime.BoundedExecutor;
@@ -17,17 +18,15 @@ import io.delayline.runtime.InFlightBudget;
 import io.delayline.runtime.Tuning;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Advances a series by one occurrence: claims it, has it delivered, sends its successor, and only
- * then lets it be settled. Thread-safe; no method blocks.
+ * Owns an occurrence from its receipt until it is settled: checks for a purge, claims it, has it
+ * delivered, and sends its successor. {@link OccurrenceStep} decides what follows the claim.
+ * Thread-safe; no method blocks.
  *
  * <p>A duplicate can send a second successor, but each has its own token and only one token gets
  * the next claim, so a series cannot fork. That token gets the claim again after a crash, so a
@@ -38,17 +37,25 @@ public final class OccurrenceHandler {
   private static final Duration SEND_RETRY_TIME = Duration.ofSeconds(10);
 
   private static final Duration SEND_RETRY_DELAY = Duration.ofMillis(500);
-
-  /** Bounds the CPU time after an outage: ten weeks of one occurrence per minute. */
-  private static final long MAX_MISSED = 100_000;
-
   private static final int MAX_UNSETTLED = 20_000;
 
-  private final SeriesStopper series;
+  /** Definitions that wait to be stored may use the budget of waiting claims divided by this. */
+  private static final int DEFINITION_BUDGET_DIVISOR = 4;
+
+  /** Delivers, dead-letters or cancels an occurrence as a single message. */
+  interface Delivery {
+    void start(DelayedMessage single, Consumer<SendOutcome> callback);
+  }
+
+  private final SeriesStore store;
+  private final SeriesEnder ender;
+  private final SeriesReporter reporter;
+  private final MessageDeliverer deliverer;
+  private final DeliveryTimer timer;
   private final SuccessorWriter successors;
   private final InFlightBudget waitingCalls;
+  private final InFlightBudget waitingDefinitions;
   private final ClockSkewMonitor clock;
-  private final SeriesReporter reporter;
   private final Host host;
   private final BoundedExecutor tableCalls;
 
@@ -60,17 +67,22 @@ public final class OccurrenceHandler {
    *     so that a slow table cannot use up the memory that other records need.
    */
   public OccurrenceHandler(
-      SeriesStopper series,
+      SeriesEnder ender,
+      MessageDeliverer deliverer,
+      DeliveryTimer timer,
       SuccessorWriter successors,
       InFlightBudget waitingCalls,
       ClockSkewMonitor clock,
-      SeriesReporter reporter,
       Host host) {
-    this.series = series;
+    this.store = ender.stopper().store();
+    this.ender = ender;
+    this.reporter = ender.reporter();
+    this.deliverer = deliverer;
+    this.timer = timer;
     this.successors = successors;
     this.waitingCalls = waitingCalls;
+    this.waitingDefinitions = waitingCalls.share(DEFINITION_BUDGET_DIVISOR);
     this.clock = clock;
-    this.reporter = reporter;
     this.host = host;
     this.tableCalls = host.bulkExecutor(Tuning.SERIES_CALLS);
   }
@@ -78,59 +90,114 @@ public final class OccurrenceHandler {
   /**
    * Processes a copy of an occurrence that is due within the lead time.
    *
-   * @param knownFailure why the delivery of an overdue occurrence would fail now
-   * @param deliver delivers, dead-letters or cancels the occurrence as a single message
-   * @param callback receives an acknowledgement once the series no longer needs this copy
+   * @param callback receives {@link SendOutcome.Settled} once the series no longer needs this copy
    */
-  void handle(
-      DelayedMessage message,
-      Optional<SendOutcome> knownFailure,
-      BiConsumer<DelayedMessage, Consumer<SendOutcome>> deliver,
-      Consumer<SendOutcome> callback) {
+  void handle(DelayedMessage message, Delivery delivery, Consumer<SendOutcome> callback) {
+    // Retries for a failing target would otherwise take the table calls from punctual occurrences.
+    Runnable claim =
+        () ->
+            deliverer.checkTarget(
+                message,
+                failure ->
+                    failure.ifPresentOrElse(
+                        callback,
+                        () -> callTable(message, callback, done -> claim(message, delivery, done))));
+    if (deliverer.purges().covers(message)) {
+      timer.schedule(
+          new PurgeTask(deliverer.purges(), message, afterDrop(message, SeriesReporter.PURGED, callback), claim));
+    } else {
+      claim.run();
+    }
+  }
+
+  /** Dead-letters a copy that cannot be stored. The callback is that of {@link #handle}. */
+  void deadLetter(DelayedMessage message, Rejection rejection, Consumer<SendOutcome> callback) {
+    deliverer.reject(
+        DeadLetter.of(new Occurrence(message).asSingleMessage().source(), rejection),
+        afterDrop(message, rejection.reason().name(), callback));
+  }
+
+  /**
+   * Ends the series if the dropped copy was its next occurrence. A copy of an earlier one says
+   * nothing about the next, but it may still owe the series a successor.
+   */
+  private Consumer<SendOutcome> afterDrop(DelayedMessage message, String reason, Consumer<SendOutcome> callback) {
+    var definition = SeriesStore.entryOf(message);
+    return outcome -> {
+      if (!(outcome instanceof SendOutcome.Settled)) {
+        callback.accept(outcome);
+        return;
+      }
+      callTable(
+          message,
+          callback,
+          done -> {
+            if (store.state(definition).filter(state -> message.due().isAfter(state.lastClaimed())).isPresent()) {
+              ender.end(definition, message.due(), reason);
+              done.accept(outcome);
+            } else {
+              claim(message, (_, delivered) -> delivered.accept(outcome), done);
+            }
+          });
+    };
+  }
+
+  private void claim(DelayedMessage message, Delivery delivery, Consumer<SendOutcome> callback) {
+    Instant now = host.wall().instant();
     if (!clock.isTrusted()) { // It may be months away, and a claim cannot be taken back.
       callback.accept(SendOutcome.notApplied("the clock is skewed"));
       return;
     }
-    // Retries for a failing target would otherwise take the table calls from punctual occurrences.
-    if (knownFailure.isPresent()) {
-      callback.accept(knownFailure.get());
+    var occurrence = new Occurrence(message);
+    Optional<SeriesState> claim = store.claim(occurrence.definition(), message.due(), occurrence.token(), now);
+    reporter.claimed(claim.isPresent());
+    if (claim.isEmpty()) {
+      onRefusal(occurrence, delivery, callback);
       return;
     }
-    var occurrence = new Occurrence(message);
-    callTable(
-        message,
-        callback,
-        done -> {
-          Optional<SeriesState> claim =
-              series.store().claim(occurrence.definition(), message.due(), occurrence.token());
-          reporter.claimed(claim.isPresent());
-          if (claim.isEmpty()) {
-            // The series has ended, or another copy continues it.
-            done.accept(SendOutcome.Dropped.DUPLICATE);
-            return;
-          }
-          var claimed = new ClaimedOccurrence(occurrence, claim.get(), done);
-          if (claimed.belongsToPredecessor() || wasDelivered(message)) {
-            claimed.onDelivery(SendOutcome.Dropped.DUPLICATE);
-          } else {
-            deliver.accept(occurrence.asSingleMessage(), claimed::onDelivery);
-          }
-        });
+    if (!claim.get().continuation().definitionStored() && !claim.get().hasEnded()) {
+      storeDefinition(message);
+    }
+    var step = OccurrenceStep.of(message, claim.get());
+    var claimed = new ClaimedOccurrence(occurrence, step, callback);
+    deliver(occurrence, step, delivery, claimed::onDelivery);
   }
 
-  /** Ends a series at an occurrence that will have no successor, unless it ended earlier. */
-  void end(DelayedMessage last, String reason, Consumer<SendOutcome> callback) {
-    Instant endsAt = last.due().plusMillis(1);
-    callTable(
-        last,
-        callback,
-        done -> {
-          series
-              .end(new Occurrence(last).definition(), endsAt)
-              .filter(state -> state.endsAt().equals(endsAt))
-              .ifPresent(_ -> reporter.ended(last, reason));
-          done.accept(SendOutcome.ACKNOWLEDGED);
-        });
+  /** The series has ended, or another copy continues it. */
+  private void onRefusal(Occurrence occurrence, Delivery delivery, Consumer<SendOutcome> callback) {
+    store
+        .state(occurrence.definition())
+        .filter(state -> state.continuation().keptTokens().contains(occurrence.token()))
+        .ifPresentOrElse(
+            state -> deliver(occurrence, OccurrenceStep.of(occurrence.message(), state), delivery, callback),
+            () -> callback.accept(SendOutcome.Dropped.DUPLICATE));
+  }
+
+  private void deliver(Occurrence occurrence, OccurrenceStep step, Delivery delivery, Consumer<SendOutcome> callback) {
+    if (step.delivers() && !wasDelivered(occurrence.message())) {
+      delivery.start(occurrence.asSingleMessage(), callback);
+    } else {
+      callback.accept(SendOutcome.Dropped.DUPLICATE);
+    }
+  }
+
+  /** Lets the sweep continue a series of 0.3.0. Claims go first, and the next one tries again. */
+  private void storeDefinition(DelayedMessage message) {
+    Instant now = host.wall().instant();
+    long bytes = message.source().footprint();
+    if (waitingDefinitions.tryReserve(1, bytes)) {
+      tableCalls
+          .dueAt(Instant.MAX, now)
+          .execute(() -> {
+            try {
+              store.putDefinition(message);
+            } catch (ServiceUnavailableException e) {
+              // The store's decorator reports the failure.
+            } finally {
+              waitingDefinitions.unreserve(1, bytes);
+            }
+          });
+    }
   }
 
   private void callTable(
@@ -173,76 +240,66 @@ public final class OccurrenceHandler {
     return message.source().origin() + " " + message.id();
   }
 
-  /** The steps after the claim. Each passes ownership to its callback. */
+  /** The steps after the delivery. Each passes ownership to its callback. */
   private final class ClaimedOccurrence {
     private final Occurrence occurrence;
-    private final DelayedMessage message;
-    private final SeriesState state;
-    private final Optional<Recurrence> recurrence;
+    private final OccurrenceStep step;
     private final Consumer<SendOutcome> callback;
     private long retryUntilNanos;
 
-    ClaimedOccurrence(Occurrence occurrence, SeriesState state, Consumer<SendOutcome> callback) {
+    ClaimedOccurrence(Occurrence occurrence, OccurrenceStep step, Consumer<SendOutcome> callback) {
       this.occurrence = occurrence;
-      this.message = occurrence.message();
-      this.state = state;
-      this.recurrence = SeriesHeaderParser.recurrenceOf(message);
+      this.step = step;
       this.callback = callback;
-    }
-
-    /** Whether the series that this one replaced had already claimed this time. */
-    boolean belongsToPredecessor() {
-      return !message.due().isAfter(state.startsAfter());
     }
 
     void onDelivery(SendOutcome outcome) {
       if (outcome instanceof SendOutcome.Settled) {
         retryUntilNanos = host.nanos().getAsLong() + SEND_RETRY_TIME.toNanos();
-        sendSuccessor();
+        advance();
       } else {
         callback.accept(outcome);
       }
     }
 
-    private void sendSuccessor() {
+    private void advance() {
       // A clock that has jumped ahead would suspend the series for as long.
-      Instant now = host.wall().instant();
-      boolean skipsMissed =
-          !belongsToPredecessor() && now.isAfter(message.due()) && clock.isTrusted();
-      Instant after = skipsMissed ? now : state.lastClaimed();
-      Optional<Instant> next = recurrence.flatMap(times -> times.after(after));
-      Consumer<SendOutcome> settle = outcome -> settle(outcome, skipsMissed ? now : message.due());
-      if (next.isEmpty()) {
-        end(
-            message,
-            recurrence.isPresent() ? SeriesReporter.FINISHED : RejectReason.BAD_HEADER.name(),
-            settle);
-      } else if (!next.get().isBefore(state.endsAt())) {
-        settle.accept(SendOutcome.ACKNOWLEDGED);
-      } else {
-        // A failed attempt may have taken effect, and two copies with one token are both delivered.
-        String token = Long.toUnsignedString(host.random().nextLong(), Character.MAX_RADIX);
-        successors.send(
-            occurrence.successor(next.get(), token),
-            outcome -> {
-              if (outcome instanceof SendOutcome.Settled
-                  || host.nanos().getAsLong() - retryUntilNanos > 0) {
-                settle.accept(outcome);
-              } else {
-                host.delayedExecutor(SEND_RETRY_DELAY, host.threads()).execute(this::sendSuccessor);
-              }
-            });
+      Instant wall = host.wall().instant();
+      Instant now = clock.isTrusted() ? wall : step.due();
+      Consumer<SendOutcome> settle = outcome -> settle(outcome, now);
+      switch (step.next(now)) {
+        case OccurrenceStep.Next.Successor(Instant due) -> sendSuccessor(due, settle);
+        case OccurrenceStep.Next.Stopped() -> settle.accept(SendOutcome.ACKNOWLEDGED);
+        case OccurrenceStep.Next.End(String reason) ->
+            callTable(
+                occurrence.message(),
+                settle,
+                done -> {
+                  ender.end(occurrence.definition(), step.due(), reason);
+                  done.accept(SendOutcome.ACKNOWLEDGED);
+                });
       }
     }
 
-    private void settle(SendOutcome outcome, Instant skippedUpTo) {
+    /** A failed attempt may have taken effect, so each has its own token. */
+    private void sendSuccessor(Instant due, Consumer<SendOutcome> settle) {
+      successors.send(
+          occurrence.newCopy(due, host.random()),
+          outcome -> {
+            if (outcome instanceof SendOutcome.Settled || host.nanos().getAsLong() - retryUntilNanos > 0) {
+              settle.accept(outcome);
+            } else {
+              host.delayedExecutor(SEND_RETRY_DELAY, host.threads()).execute(this::advance);
+            }
+          });
+    }
+
+    private void settle(SendOutcome outcome, Instant now) {
       if (outcome instanceof SendOutcome.Settled) {
         callback.accept(outcome);
-        Instant limit = Collections.min(List.of(skippedUpTo.plusNanos(1), state.endsAt()));
-        recurrence.ifPresent(times ->
-            reporter.missed(message, times.countBetween(message.due(), limit, MAX_MISSED)));
+        reporter.missed(occurrence.message(), step.missed(now));
       } else {
-        rememberDelivery(message);
+        rememberDelivery(occurrence.message());
         callback.accept(SendOutcome.unknownOutcome("the next occurrence could not be stored"));
       }
     }

@@ -1,5 +1,8 @@
 package io.delayline.drain;
 
+import java.time.Instant;
+import io.delayline.index.SeriesStore;
+import io.delayline.index.IndexEntry;
 import io.delayline.events.EventPublisher;
 import io.delayline.events.LifecycleEvent;
 import io.delayline.model.DelayedMessage;
@@ -29,38 +32,33 @@ public record SeriesReporter(
       warnings.log(
           "missed",
           "%s skipped %d occurrences, because the one due at %s was overdue. The series continues."
-              .formatted(name(overdue), occurrences, overdue.due()));
+              .formatted(name(SeriesStore.entryOf(overdue)), occurrences, overdue.due()));
     }
   }
 
-  /**
-   * Reports that a series has ended without a request.
-   *
-   * @param reason {@link #FINISHED}, {@link #PURGED} or an error code
-   */
-  public void ended(DelayedMessage last, String reason) {
+  void ended(IndexEntry definition, Instant lastDue, String reason) {
     registry.counter(MeterNames.SERIES_ENDED, "reason", reason).increment();
     events.publish(
         LifecycleEvent.ofId(
                 LifecycleEvent.EventType.ENDED,
-                last.target().topic(),
-                last.id().delayId(),
+                definition.key().topic(),
+                definition.key().delayId(),
                 wall.instant())
-            .with(LifecycleEvent.ORIGIN, last.source().origin().toString())
+            .with(LifecycleEvent.ORIGIN, definition.position().origin().toString())
             .with("reason", reason),
         () -> {});
     if (!reason.equals(FINISHED)) {
       warnings.log(
           "ended " + reason,
           "%s has ended at its occurrence due at %s (%s). To restart it, send its definition again."
-              .formatted(name(last), last.due(), reason));
+              .formatted(name(definition), lastDue, reason));
     }
   }
 
-  private static String name(DelayedMessage occurrence) {
+  static String name(IndexEntry definition) {
     return "The series %s for the target %s"
         .formatted(
-            PrintableText.quoted(occurrence.id().delayId()),
-            PrintableText.quoted(occurrence.target().topic()));
+            PrintableText.quoted(definition.key().delayId()),
+            PrintableText.quoted(definition.key().topic()));
   }
 }

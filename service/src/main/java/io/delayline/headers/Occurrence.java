@@ -1,5 +1,6 @@
 package io.delayline.headers;
 
+import java.util.random.RandomGenerator;
 import io.delayline.index.IndexEntry;
 import io.delayline.index.SeriesStore;
 import io.delayline.model.DelayedMessage;
@@ -63,6 +64,11 @@ public record Occurrence(DelayedMessage message) {
         .map(Header::text)
         .findFirst()
         .orElse(FIRST_TOKEN);
+  }
+
+  /** Returns a copy of another occurrence with a new token. */
+  public DelayedMessage newCopy(Instant due, RandomGenerator random) {
+    return successor(due, Long.toUnsignedString(random.nextLong(), Character.MAX_RADIX));
   }
 
   /** Returns a copy of a later occurrence. */

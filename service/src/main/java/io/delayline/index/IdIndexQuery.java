@@ -31,12 +31,6 @@ public record IdIndexQuery(IdIndexStore store) {
 
   /** Returns the state of the series that was defined at this position, in one read. */
   public Optional<SeriesState> series(IndexKey key, RecordWriteOrder position) {
-    var definition = new IndexEntry(key, IndexEntry.EntryKind.REQUEST, position, Optional.empty());
-    IndexRange all = IndexRange.all(key, definition.kind());
-    return store
-        .states(new IndexRange(key, all.kind(), all.lower(), definition.order() + "$"), 1)
-        .stream()
-        .filter(state -> state.definition().position().equals(position))
-        .findFirst();
+    return store.state(new IndexEntry(key, IndexEntry.EntryKind.REQUEST, position, Optional.empty()));
   }
 }

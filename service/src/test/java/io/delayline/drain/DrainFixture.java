@@ -120,9 +120,10 @@ final class DrainFixture {
     var memory = new PayloadLoader.PayloadMemoryLimit(budget, MAX_LOADED_BYTES);
     this.payloads = PayloadStorageFixture.create(chunks, memory, loads, deletions, clock, registry);
     var codec = new BundleCodec();
+    MessageDeliverer deliverer = delivery();
     var sender =
         new LeasedRecordSender(
-            timer, delivery(), cancels.service.check(), occurrences(), payloads, limits, SEND_TIME);
+            timer, deliverer, cancels.service.check(), occurrences(deliverer), payloads, limits, SEND_TIME);
     var processor =
         new ReceivedBatchProcessor(
             codec,
@@ -157,18 +158,19 @@ final class DrainFixture {
     return new BundleDeleter(queue, new FakeHost(new ManualClock(SampleMessages.NOON)));
   }
 
-  private OccurrenceHandler occurrences() {
+  private OccurrenceHandler occurrences(MessageDeliverer deliverer) {
     var host = new FakeHost(clock);
     var log = new RateLimitedLogger(clock::nanos, warnings::add);
     var events =
         new EventPublisher(
             new FakeEventSink(), Runnable::run, registry.counter(MeterNames.EVENTS_LOST), log);
     return new OccurrenceHandler(
-        SeriesStopper.of(new FakeIdIndexStore(), clock, Duration.ofDays(7)),
+        new SeriesEnder(SeriesStopper.of(new FakeIdIndexStore(), clock, Duration.ofDays(7)), new SeriesReporter(registry, events, log, clock)),
+        deliverer,
+        timer,
         new SuccessorWriter(packer, writer, _ -> {}, host),
         budget.share(1),
         skewMonitor,
-        new SeriesReporter(registry, events, log, clock),
         host);
   }
 

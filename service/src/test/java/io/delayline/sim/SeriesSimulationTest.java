@@ -372,6 +372,52 @@ class SeriesSimulationTest {
         });
   }
 
+  /** SQS returns the first occurrence during the purge, because its replica was killed. */
+  @Test
+  void aPurgedDuplicateDoesNotEndItsSeries() {
+    once(
+        SETUP.replicas(1),
+        s -> {
+          Request series = s.env().series().define("a", "t0", on(0, 5), every(60, 10));
+          s.killOn(10, RemoteOperation.DELETE, CallPhase.BEFORE_REQUEST, 1, 1);
+          s.env().purges().undo(50, s.env().purges().add(11, "t0", 0, 10));
+          s.run(135);
+          assertThat(s.counterSum(MeterNames.PURGED)).isPositive();
+          assertThat(series.delivered()).containsExactly(10.0, 70.0, 130.0);
+          assertThat(s.env().series().events()).isEmpty();
+        });
+  }
+
+  /** The replica is killed between the claim and the send of the successor. */
+  @Test
+  void aPurgedCopyThatHasTheClaimSendsTheSuccessor() {
+    once(
+        SETUP.replicas(1),
+        s -> {
+          Request series = s.env().series().define("a", "t0", on(0, 5), every(60, 10));
+          s.killOn(10, RemoteOperation.SEND, CallPhase.BEFORE_REQUEST, 1, 1);
+          s.env().purges().undo(50, s.env().purges().add(11, "t0", 0, 10));
+          s.run(75);
+          assertThat(s.counterSum(MeterNames.PURGED)).isPositive();
+          assertThat(series.delivered()).containsExactly(10.0, 70.0);
+          assertThat(s.counterSum(MeterNames.SERIES_CLAIMS, "result", "granted")).isEqualTo(3);
+        });
+  }
+
+  @Test
+  void theDeadLetterOfAnOccurrenceThatTheSeriesHasPassedDoesNotEndIt() {
+    Scenario s = new Scenario(0, ScenarioConfig.DEFAULT.replicas(1).with("CANCEL", "on").with("ID_INDEX", "on"));
+    Request series = s.env().series().define("a", "t0", on(0, 5), every(3_600, 10));
+    var index = s.env().table().idIndex();
+    s.env().table().rejectRows();
+    s.at(12, () -> index.claim(index.allSeries().getFirst().definition(), SimEnvironment.instant(7_210), "other"));
+
+    SimulationRunner.withoutLogs(() -> s.run(920));
+
+    assertThat(reasons(series)).containsExactly(RejectReason.UNREADABLE);
+    assertThat(index.allSeries()).noneMatch(SeriesState::hasEnded);
+  }
+
   @Test
   void aGracefulStopAtAnyMomentRepeatsNothing() {
     once(

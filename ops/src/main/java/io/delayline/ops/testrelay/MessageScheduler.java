@@ -1,5 +1,6 @@
 package io.delayline.ops.testrelay;
 
+import io.delayline.drain.OccurrenceStep;
 import io.delayline.cancel.CancellationCheck.CancelVerdict;
 import io.delayline.config.Config;
 import io.delayline.delivery.MessageDeliverer;
@@ -89,10 +90,10 @@ final class MessageScheduler {
   private final List<Step> failed = new ArrayList<>();
 
   /** The series whose next occurrence has a step. */
-  private final Set<RunningSeries> series = new HashSet<>();
+  private final Set<RunningSeries> series = Collections.newSetFromMap(new IdentityHashMap<>());
 
-  /** The series that end when this record, their last occurrence, is settled. */
-  private final IdentityHashMap<HeldRecord, RunningSeries> finishing = new IdentityHashMap<>();
+  /** Ends a series when this record, its last occurrence, is settled. */
+  private final IdentityHashMap<HeldRecord, Runnable> finishing = new IdentityHashMap<>();
 
   private TopicSnapshot snapshot;
   private MessageDeliverer deliverer;
@@ -256,18 +257,20 @@ final class MessageScheduler {
       settle(record);
       return;
     }
-    Optional<SeriesState> claim = running.claim();
-    if (claim.isEmpty()) {
+    Optional<OccurrenceStep> step = running.claim();
+    if (step.isEmpty()) {
       settle(record);
       return;
     }
-    if (running.moveOn(claim.get(), sends.instant())) {
-      heldBytes += record.bytes();
-      scheduleOccurrence(record.successor(), running);
-    } else {
-      finishing.put(record, running);
+    switch (step.get().next(sends.instant())) {
+      case OccurrenceStep.Next.Successor(Instant due) -> {
+        heldBytes += record.bytes();
+        scheduleOccurrence(record.successor(), running.movedTo(due));
+      }
+      case OccurrenceStep.Next.End(String reason) -> finishing.put(record, () -> running.end(reason));
+      case OccurrenceStep.Next.Stopped() -> {}
     }
-    if (occurrence.message().due().isAfter(claim.get().startsAfter())) {
+    if (step.get().delivers()) {
       check(record, occurrence.asSingleMessage());
     } else {
       settle(record); // The series that this one replaced has delivered it.
@@ -339,10 +342,10 @@ final class MessageScheduler {
 
   private void settle(HeldRecord record) {
     heldBytes -= record.bytes();
-    RunningSeries finished = finishing.remove(record);
+    Runnable finished = finishing.remove(record);
     if (finished != null) {
       // As a step of its own, the event follows that of the delivery.
-      schedule(record, sends.instant(), () -> finished.end(SeriesReporter.FINISHED));
+      schedule(record, sends.instant(), finished);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.delayline.ops.testrelay;
 
+import io.delayline.drain.SeriesEnder;
 import io.delayline.cancel.CancelPolicy;
 import io.delayline.cancel.CancellationService;
 import io.delayline.cancel.InMemoryMarkerStore;
@@ -164,7 +165,7 @@ final class ReplicaComponents {
 
   RunningSeries newSeries(DelayedMessage first) {
     var stopper = SeriesStopper.of(index, clock, config.parking().ttlGrace());
-    return new RunningSeries(first, new IdIndexQuery(index), stopper, seriesReporter);
+    return new RunningSeries(first, new SeriesEnder(stopper, seriesReporter));
   }
 
   CancellationService cancellation() {

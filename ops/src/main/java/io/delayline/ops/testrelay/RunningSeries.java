@@ -1,12 +1,10 @@
 package io.delayline.ops.testrelay;
 
-import io.delayline.drain.SeriesReporter;
+import io.delayline.drain.OccurrenceStep;
+import io.delayline.drain.SeriesEnder;
 import io.delayline.headers.Occurrence;
 import io.delayline.headers.SeriesHeaderParser;
-import io.delayline.index.IdIndexQuery;
-import io.delayline.index.IndexEntry;
-import io.delayline.index.SeriesState;
-import io.delayline.index.SeriesStopper;
+import io.delayline.index.SeriesStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Recurrence;
 import java.time.Instant;
@@ -16,60 +14,37 @@ import java.util.Optional;
 
 /**
  * A series and its next occurrence. It makes a replica's claims on the id index, so stops and
- * replacements have the same results. Nothing is ever duplicated here, so one token is enough. Not
- * thread-safe.
+ * replacements have the same results. Nothing is ever duplicated here, so one token is enough.
  */
-final class RunningSeries {
-  private final IdIndexQuery index;
-  private final SeriesStopper stopper;
-  private final SeriesReporter reporter;
-  private final Recurrence recurrence;
-  private Occurrence next;
-
-  RunningSeries(
-      DelayedMessage first, IdIndexQuery index, SeriesStopper stopper, SeriesReporter reporter) {
-    this.index = index;
-    this.stopper = stopper;
-    this.reporter = reporter;
-    this.recurrence = SeriesHeaderParser.recurrenceOf(first).orElseThrow();
-    this.next = new Occurrence(first);
-  }
-
-  Occurrence next() {
-    return next;
+record RunningSeries(Occurrence next, Recurrence recurrence, SeriesEnder ender) {
+  RunningSeries(DelayedMessage first, SeriesEnder ender) {
+    this(new Occurrence(first), SeriesHeaderParser.recurrenceOf(first).orElseThrow(), ender);
   }
 
   /** Returns empty if the series was stopped or replaced before its next occurrence. */
-  Optional<SeriesState> claim() {
-    return stopper.store().claim(next.definition(), next.message().due(), next.token());
+  Optional<OccurrenceStep> claim() {
+    Instant due = next.message().due();
+    return store()
+        .claim(next.definition(), due, next.token())
+        .map(state -> new OccurrenceStep(due, state, Optional.of(recurrence)));
   }
 
-  /**
-   * Moves to the occurrence after the claimed one, and returns false if there is none.
-   *
-   * @param now later than the due time only if the definition was overdue when it was read; the
-   *     occurrences up to then are skipped, as by a replica
-   */
-  boolean moveOn(SeriesState claimed, Instant now) {
-    Optional<Instant> due = recurrence.after(Collections.max(List.of(claimed.lastClaimed(), now)));
-    due.ifPresent(time -> next = new Occurrence(next.successor(time, next.token())));
-    return due.isPresent();
+  RunningSeries movedTo(Instant due) {
+    return new RunningSeries(new Occurrence(next.successor(due, next.token())), recurrence, ender);
   }
 
-  /** Ends the series at its current occurrence, and reports that unless it had ended before. */
   void end(String reason) {
-    Instant endsAt = next.message().due().plusMillis(1);
-    stopper
-        .end(next.definition(), endsAt)
-        .filter(state -> state.endsAt().equals(endsAt))
-        .ifPresent(_ -> reporter.ended(next.message(), reason));
+    ender.end(next.definition(), next.message().due(), reason);
   }
 
   /** Counts the remaining occurrences up to and including that time, up to a limit. */
   long countUntil(Instant time, long limit) {
-    IndexEntry definition = next.definition();
-    Instant endsAt = index.series(definition.key(), definition.position()).orElseThrow().endsAt();
+    Instant endsAt = store().state(next.definition()).orElseThrow().endsAt();
     Instant end = Collections.min(List.of(time.plusMillis(1), endsAt));
     return recurrence.countBetween(next.message().due().minusMillis(1), end, limit);
+  }
+
+  private SeriesStore store() {
+    return ender.stopper().store();
   }
 }

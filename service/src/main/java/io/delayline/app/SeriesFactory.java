@@ -1,0 +1,50 @@
+package io.delayline.app;
+
+import io.delayline.app.DeliveryFactory.Delivery;
+import io.delayline.app.StorageFactory.Storage;
+import io.delayline.drain.OccurrenceHandler;
+import io.delayline.drain.SeriesEnder;
+import io.delayline.drain.SeriesReporter;
+import io.delayline.drain.SuccessorWriter;
+import io.delayline.index.FailFastIdIndexStore;
+import io.delayline.index.SeriesStopper;
+import io.delayline.runtime.CallPurpose;
+import io.delayline.runtime.CircuitBreaker;
+import io.delayline.runtime.Tuning;
+
+/** Builds the parts of the drain that advance series. */
+final class SeriesFactory {
+  record Series(OccurrenceHandler occurrences) {}
+
+  private SeriesFactory() {}
+
+  static Series create(ReplicaContext context, Storage storage, Delivery delivery) {
+    var reporter =
+        new SeriesReporter(
+            context.registry(),
+            CancellationFactory.createPublisher(context),
+            context.newWarningLogger(OccurrenceHandler.class),
+            context.wall());
+    var successors = new SuccessorWriter(
+            storage.packer(),
+            storage.queue().withPurpose(CallPurpose.DRAIN),
+            storage.backlog()::accepted,
+            context.host());
+    var occurrences =
+        new OccurrenceHandler(
+            createEnder(context, reporter),
+            delivery.deliverer(),
+            delivery.timer(),
+            successors,
+            storage.drainBudget().share(Tuning.CLAIM_BUDGET_DIVISOR),
+            context.clock(),
+            context.host());
+    return new Series(occurrences);
+  }
+
+  /** Each has its own circuit breaker. */
+  private static SeriesEnder createEnder(ReplicaContext context, SeriesReporter reporter) {
+    var index = new FailFastIdIndexStore(context.ports().idIndex(), new CircuitBreaker());
+    return new SeriesEnder(SeriesStopper.of(index, context.wall(), context.config().parking().ttlGrace()), reporter);
+  }
+}

@@ -1,0 +1,25 @@
+package io.delayline.drain;
+
+import io.delayline.delivery.DeliveryTimer;
+import io.delayline.model.DelayedMessage;
+import io.delayline.model.SendOutcome;
+import io.delayline.purge.PurgeCheck;
+import java.time.Instant;
+import java.util.function.Consumer;
+
+/**
+ * Drops a purged record when it is due, without a cancellation check or a payload load. See {@link
+ * PurgeCheck#drop} for the callbacks.
+ */
+record PurgeTask(PurgeCheck purges, DelayedMessage message, Consumer<SendOutcome> callback, Runnable ifUndone)
+    implements DeliveryTimer.DueTask {
+  @Override
+  public Instant due() {
+    return message.due();
+  }
+
+  @Override
+  public void fire() {
+    purges.drop(message, callback, ifUndone);
+  }
+}
