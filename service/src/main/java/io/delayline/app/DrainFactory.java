@@ -1,6 +1,5 @@
 package io.delayline.app;
 
-import io.delayline.drain.SeriesEnder;
 import io.delayline.app.DeliveryFactory.Delivery;
 import io.delayline.app.StorageFactory.Parking;
 import io.delayline.app.StorageFactory.Storage;
@@ -17,16 +16,11 @@ import io.delayline.drain.OccurrenceHandler;
 import io.delayline.drain.PrefetchBuffer;
 import io.delayline.drain.QueueDrainer;
 import io.delayline.drain.ReceivedBatchProcessor;
-import io.delayline.drain.SeriesReporter;
-import io.delayline.drain.SuccessorWriter;
-import io.delayline.index.FailFastIdIndexStore;
-import io.delayline.index.SeriesStopper;
 import io.delayline.model.Route;
 import io.delayline.park.OverflowParker;
 import io.delayline.queue.DelayQueue;
 import io.delayline.queue.QueueWriter;
 import io.delayline.runtime.CallPurpose;
-import io.delayline.runtime.CircuitBreaker;
 import io.delayline.runtime.Host;
 import io.delayline.runtime.InFlightBudget;
 import io.delayline.runtime.OnDemandWorkerLoops;
@@ -88,7 +82,11 @@ final class DrainFactory {
   private final DecodeQueue largeBundles;
 
   private DrainFactory(
-      ReplicaContext context, Storage storage, CancellationCheck cancellation, Delivery delivery, OccurrenceHandler occurrences) {
+      ReplicaContext context,
+      Storage storage,
+      CancellationCheck cancellation,
+      Delivery delivery,
+      OccurrenceHandler occurrences) {
     this.context = context;
     this.storage = storage;
     this.cancellation = cancellation;
@@ -99,7 +97,11 @@ final class DrainFactory {
   }
 
   static Drain create(
-      ReplicaContext context, Storage storage, CancellationCheck cancellation, Delivery delivery, OccurrenceHandler occurrences) {
+      ReplicaContext context,
+      Storage storage,
+      CancellationCheck cancellation,
+      Delivery delivery,
+      OccurrenceHandler occurrences) {
     var factory = new DrainFactory(context, storage, cancellation, delivery, occurrences);
     var metrics =
         new DrainMetrics(

@@ -37,7 +37,11 @@ final class PromotionFactory {
   private PromotionFactory() {}
 
   static Promotion create(
-      ReplicaContext context, Storage storage, Delivery delivery, LifecycleEventRecorder history) {
+      ReplicaContext context,
+      Storage storage,
+      Delivery delivery,
+      LifecycleEventRecorder history,
+      Runnable onTick) {
     Config config = context.config();
     Host host = context.host();
     TickQueue tickQueue = context.ports().ticks();
@@ -71,6 +75,7 @@ final class PromotionFactory {
             tickQueue,
             scheduler,
             promoter,
+            onTick,
             config.parking().tickVisibility(),
             host,
             context.clock(),

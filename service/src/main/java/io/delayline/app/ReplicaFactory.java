@@ -43,8 +43,9 @@ final class ReplicaFactory {
     // The stages that feed delivery.
     IntakeLoop intake = IntakeFactory.create(context, storage, cancellation, delivery, history);
     var series = SeriesFactory.create(context, storage, delivery);
-    var promotion = PromotionFactory.create(context, storage, delivery, history);
-    var drain = DrainFactory.create(context, storage, cancellation.check(), delivery, series.occurrences());
+    var promotion = PromotionFactory.create(context, storage, delivery, history, series.onTick());
+    var drain =
+        DrainFactory.create(context, storage, cancellation.check(), delivery, series.occurrences());
 
     List<WorkerLoop> sources = new ArrayList<>();
     // On a new table, records taken in without a checkpoint would overflow for minutes.
@@ -65,6 +66,7 @@ final class ReplicaFactory {
             new Replica.StageControls(
                 () -> {
                   promotion.ticks().stop();
+                  series.stopSweep().run();
                   drain.stopWaitingWork();
                 },
                 intake::close,

@@ -3,18 +3,24 @@ package io.delayline.app;
 import io.delayline.app.DeliveryFactory.Delivery;
 import io.delayline.app.StorageFactory.Storage;
 import io.delayline.drain.OccurrenceHandler;
+import io.delayline.drain.SeriesContinuer;
 import io.delayline.drain.SeriesEnder;
 import io.delayline.drain.SeriesReporter;
+import io.delayline.drain.SeriesSweep;
 import io.delayline.drain.SuccessorWriter;
 import io.delayline.index.FailFastIdIndexStore;
 import io.delayline.index.SeriesStopper;
 import io.delayline.runtime.CallPurpose;
 import io.delayline.runtime.CircuitBreaker;
+import io.delayline.runtime.Host;
 import io.delayline.runtime.Tuning;
 
 /** Builds the parts of the drain that advance series. */
 final class SeriesFactory {
-  record Series(OccurrenceHandler occurrences) {}
+  /**
+   * @param onTick runs when this replica has handled a tick
+   */
+  record Series(OccurrenceHandler occurrences, Runnable onTick, Runnable stopSweep) {}
 
   private SeriesFactory() {}
 
@@ -25,7 +31,8 @@ final class SeriesFactory {
             CancellationFactory.createPublisher(context),
             context.newWarningLogger(OccurrenceHandler.class),
             context.wall());
-    var successors = new SuccessorWriter(
+    var successors =
+        new SuccessorWriter(
             storage.packer(),
             storage.queue().withPurpose(CallPurpose.DRAIN),
             storage.backlog()::accepted,
@@ -39,12 +46,27 @@ final class SeriesFactory {
             storage.drainBudget().share(Tuning.CLAIM_BUDGET_DIVISOR),
             context.clock(),
             context.host());
-    return new Series(occurrences);
+    if (context.config().cancellation().idIndex().isEmpty()) {
+      return new Series(occurrences, () -> {}, () -> {});
+    }
+    Host host = context.host();
+    var sweep =
+        new SeriesSweep(
+            new SeriesContinuer(
+                createEnder(context, reporter), delivery.deliverer(), successors, host),
+            () ->
+                delivery.cluster().available()
+                    && context.clock().isTrusted()
+                    && !storage.queueLag().hasBacklog(),
+            host);
+    context.lifecycle().addProblemCheck(sweep::problem);
+    return new Series(occurrences, sweep::start, sweep::stop);
   }
 
   /** Each has its own circuit breaker. */
   private static SeriesEnder createEnder(ReplicaContext context, SeriesReporter reporter) {
     var index = new FailFastIdIndexStore(context.ports().idIndex(), new CircuitBreaker());
-    return new SeriesEnder(SeriesStopper.of(index, context.wall(), context.config().parking().ttlGrace()), reporter);
+    return new SeriesEnder(
+        SeriesStopper.of(index, context.wall(), context.config().parking().ttlGrace()), reporter);
   }
 }

@@ -62,12 +62,14 @@ public final class LeasedRecordSender {
   void schedule(BundleLease lease, int index) {
     DelayedMessage message = lease.message(index);
     Consumer<SendOutcome> ifUnsent = outcome -> completeUnsent(lease, index, message, outcome);
-    Runnable send = () -> checkCancellation(message, () -> timerTask(lease, index, message), ifUnsent);
+    Runnable send =
+        () -> checkCancellation(message, () -> timerTask(lease, index, message), ifUnsent);
     if (Occurrence.is(message)) {
       occurrences.handle(
           message,
           (single, callback) ->
-              checkCancellation(single, () -> new SendTask(lease, index, single, callback), callback),
+              checkCancellation(
+                  single, () -> new SendTask(lease, index, single, callback), callback),
           outcome -> lease.completeSend(index, outcome));
     } else if (deliverer.purges().covers(message)) {
       timer.schedule(new PurgeTask(deliverer.purges(), message, ifUnsent, send));

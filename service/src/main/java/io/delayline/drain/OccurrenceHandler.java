@@ -101,10 +101,15 @@ public final class OccurrenceHandler {
                 failure ->
                     failure.ifPresentOrElse(
                         callback,
-                        () -> callTable(message, callback, done -> claim(message, delivery, done))));
+                        () ->
+                            callTable(message, callback, done -> claim(message, delivery, done))));
     if (deliverer.purges().covers(message)) {
       timer.schedule(
-          new PurgeTask(deliverer.purges(), message, afterDrop(message, SeriesReporter.PURGED, callback), claim));
+          new PurgeTask(
+              deliverer.purges(),
+              message,
+              afterDrop(message, SeriesReporter.PURGED, callback),
+              claim));
     } else {
       claim.run();
     }
@@ -121,7 +126,8 @@ public final class OccurrenceHandler {
    * Ends the series if the dropped copy was its next occurrence. A copy of an earlier one says
    * nothing about the next, but it may still owe the series a successor.
    */
-  private Consumer<SendOutcome> afterDrop(DelayedMessage message, String reason, Consumer<SendOutcome> callback) {
+  private Consumer<SendOutcome> afterDrop(
+      DelayedMessage message, String reason, Consumer<SendOutcome> callback) {
     var definition = SeriesStore.entryOf(message);
     return outcome -> {
       if (!(outcome instanceof SendOutcome.Settled)) {
@@ -132,7 +138,10 @@ public final class OccurrenceHandler {
           message,
           callback,
           done -> {
-            if (store.state(definition).filter(state -> message.due().isAfter(state.lastClaimed())).isPresent()) {
+            if (store
+                .state(definition)
+                .filter(state -> message.due().isAfter(state.lastClaimed()))
+                .isPresent()) {
               ender.end(definition, message.due(), reason);
               done.accept(outcome);
             } else {
@@ -149,7 +158,8 @@ public final class OccurrenceHandler {
       return;
     }
     var occurrence = new Occurrence(message);
-    Optional<SeriesState> claim = store.claim(occurrence.definition(), message.due(), occurrence.token(), now);
+    Optional<SeriesState> claim =
+        store.claim(occurrence.definition(), message.due(), occurrence.token(), now);
     reporter.claimed(claim.isPresent());
     if (claim.isEmpty()) {
       onRefusal(occurrence, delivery, callback);
@@ -169,11 +179,17 @@ public final class OccurrenceHandler {
         .state(occurrence.definition())
         .filter(state -> state.continuation().keptTokens().contains(occurrence.token()))
         .ifPresentOrElse(
-            state -> deliver(occurrence, OccurrenceStep.of(occurrence.message(), state), delivery, callback),
+            state ->
+                deliver(
+                    occurrence, OccurrenceStep.of(occurrence.message(), state), delivery, callback),
             () -> callback.accept(SendOutcome.Dropped.DUPLICATE));
   }
 
-  private void deliver(Occurrence occurrence, OccurrenceStep step, Delivery delivery, Consumer<SendOutcome> callback) {
+  private void deliver(
+      Occurrence occurrence,
+      OccurrenceStep step,
+      Delivery delivery,
+      Consumer<SendOutcome> callback) {
     if (step.delivers() && !wasDelivered(occurrence.message())) {
       delivery.start(occurrence.asSingleMessage(), callback);
     } else {
@@ -286,7 +302,8 @@ public final class OccurrenceHandler {
       successors.send(
           occurrence.newCopy(due, host.random()),
           outcome -> {
-            if (outcome instanceof SendOutcome.Settled || host.nanos().getAsLong() - retryUntilNanos > 0) {
+            if (outcome instanceof SendOutcome.Settled
+                || host.nanos().getAsLong() - retryUntilNanos > 0) {
               settle.accept(outcome);
             } else {
               host.delayedExecutor(SEND_RETRY_DELAY, host.threads()).execute(this::advance);

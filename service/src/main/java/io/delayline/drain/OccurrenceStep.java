@@ -42,6 +42,8 @@ public record OccurrenceStep(Instant due, SeriesState state, Optional<Recurrence
   }
 
   /**
+   * Returns what follows once this occurrence is settled.
+   *
    * @param now the occurrences up to this time are skipped, if this one was delivered
    */
   public Next next(Instant now) {
@@ -52,7 +54,8 @@ public record OccurrenceStep(Instant due, SeriesState state, Optional<Recurrence
     return recurrence
         .get()
         .after(after)
-        .<Next>map(time -> time.isBefore(state.endsAt()) ? new Next.Successor(time) : new Next.Stopped())
+        .<Next>map(
+            time -> time.isBefore(state.endsAt()) ? new Next.Successor(time) : new Next.Stopped())
         .orElseGet(() -> new Next.End(SeriesReporter.FINISHED));
   }
 

@@ -11,7 +11,8 @@ import java.util.function.Consumer;
  * Drops a purged record when it is due, without a cancellation check or a payload load. See {@link
  * PurgeCheck#drop} for the callbacks.
  */
-record PurgeTask(PurgeCheck purges, DelayedMessage message, Consumer<SendOutcome> callback, Runnable ifUndone)
+record PurgeTask(
+    PurgeCheck purges, DelayedMessage message, Consumer<SendOutcome> callback, Runnable ifUndone)
     implements DeliveryTimer.DueTask {
   @Override
   public Instant due() {

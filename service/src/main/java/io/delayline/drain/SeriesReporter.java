@@ -1,15 +1,16 @@
 package io.delayline.drain;
 
-import java.time.Instant;
-import io.delayline.index.SeriesStore;
-import io.delayline.index.IndexEntry;
 import io.delayline.events.EventPublisher;
 import io.delayline.events.LifecycleEvent;
+import io.delayline.index.IndexEntry;
+import io.delayline.index.SeriesStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.PrintableText;
+import io.delayline.model.SendOutcome;
 import io.delayline.runtime.MeterNames;
 import io.delayline.runtime.RateLimitedLogger;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Instant;
 import java.time.InstantSource;
 
 /** Reports the progress and the end of series in metrics, events and the log. Thread-safe. */
@@ -36,6 +37,39 @@ public record SeriesReporter(
     }
   }
 
+  /** Reports the sweep's send of an overdue occurrence. */
+  void continued(DelayedMessage copy, SendOutcome outcome) {
+    boolean sent = outcome instanceof SendOutcome.Settled;
+    registry.counter(MeterNames.SERIES_CONTINUED).increment(sent ? 1 : 0);
+    warnings.log(
+        "continued " + sent,
+        "%s is overdue: its occurrence due at %s was lost or is delayed. %s"
+            .formatted(
+                name(SeriesStore.entryOf(copy)),
+                copy.due(),
+                sent
+                    ? "The relay has sent the occurrence again, and the series continues."
+                    : "SQS did not accept a new copy, so a later sweep tries again."));
+  }
+
+  /**
+   * Logs and returns the description of a problem.
+   *
+   * @param count the number of such series so far, including this one
+   */
+  String cannotContinue(IndexEntry definition, int count) {
+    String text =
+        "%s is overdue, and the relay cannot continue it, because its definition is not stored. Delayline 0.3.0 did not store definitions. Unless 'delayline backlog' shows lag, send the definition again.%s"
+            .formatted(
+                name(definition),
+                count > 1
+                    ? " This affects %d series; see 'delayline series list --overdue'."
+                        .formatted(count)
+                    : "");
+    warnings.log("cannot continue", text);
+    return text;
+  }
+
   void ended(IndexEntry definition, Instant lastDue, String reason) {
     registry.counter(MeterNames.SERIES_ENDED, "reason", reason).increment();
     events.publish(
@@ -55,7 +89,7 @@ public record SeriesReporter(
     }
   }
 
-  static String name(IndexEntry definition) {
+  private static String name(IndexEntry definition) {
     return "The series %s for the target %s"
         .formatted(
             PrintableText.quoted(definition.key().delayId()),

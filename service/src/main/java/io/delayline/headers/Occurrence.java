@@ -1,6 +1,5 @@
 package io.delayline.headers;
 
-import java.util.random.RandomGenerator;
 import io.delayline.index.IndexEntry;
 import io.delayline.index.SeriesStore;
 import io.delayline.model.DelayedMessage;
@@ -15,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.random.RandomGenerator;
 
 /**
  * A stored copy of one occurrence of a series. It is the definition's record with its own due time

@@ -31,6 +31,7 @@ public record IdIndexQuery(IdIndexStore store) {
 
   /** Returns the state of the series that was defined at this position, in one read. */
   public Optional<SeriesState> series(IndexKey key, RecordWriteOrder position) {
-    return store.state(new IndexEntry(key, IndexEntry.EntryKind.REQUEST, position, Optional.empty()));
+    return store.state(
+        new IndexEntry(key, IndexEntry.EntryKind.REQUEST, position, Optional.empty()));
   }
 }

@@ -33,4 +33,15 @@ public record SeriesState(
   public Instant lastClaimed() {
     return claimed.isAfter(startsAfter) ? claimed : startsAfter;
   }
+
+  /**
+   * Like {@link #lastClaimed}, but also passes the occurrences that a late claim skips. It ignores
+   * a claim time in the future, which a wrong clock has written.
+   */
+  public Instant passedUpTo(Instant now) {
+    Instant claimedAt = continuation.claimedAt();
+    return claimedAt.isAfter(lastClaimed()) && claimedAt.isBefore(now.plusSeconds(60))
+        ? claimedAt
+        : lastClaimed();
+  }
 }

@@ -74,7 +74,10 @@ public interface SeriesStore {
    */
   List<IndexEntry> list(Optional<String> topic, Optional<IndexEntry> after, int limit);
 
-  /** Like {@link #list}, for one of the {@link #LIST_SHARDS} disjoint parts of the list. */
+  /**
+   * Like {@link #list}, for one of the {@link #LIST_SHARDS} disjoint parts of the list. The read is
+   * eventually consistent, which halves its price.
+   */
   List<IndexEntry> listShard(int shard, Optional<IndexEntry> after, int limit);
 
   /**

@@ -26,6 +26,7 @@ public final class TickConsumer implements LoopStep {
   private final TickQueue queue;
   private final PromotionScheduler scheduler;
   private final ShardPromoter promoter;
+  private final Runnable onScheduled;
   private final TickLease.TickLeasePolicy terms;
   private final ClockSkewMonitor skewMonitor;
   private final Host host;
@@ -34,12 +35,14 @@ public final class TickConsumer implements LoopStep {
   private int runningTasks;
 
   /**
+   * @param onScheduled runs after this replica has scheduled a period; must not block
    * @param visibility the visibility timeout that each lease extension sets
    */
   public TickConsumer(
       TickQueue queue,
       PromotionScheduler scheduler,
       ShardPromoter promoter,
+      Runnable onScheduled,
       Duration visibility,
       Host host,
       ClockSkewMonitor skewMonitor,
@@ -47,6 +50,7 @@ public final class TickConsumer implements LoopStep {
     this.queue = queue;
     this.scheduler = scheduler;
     this.promoter = promoter;
+    this.onScheduled = onScheduled;
     this.terms =
         new TickLease.TickLeasePolicy(visibility, host.nanos(), skewMonitor, () -> stopping);
     this.skewMonitor = skewMonitor;
@@ -124,7 +128,11 @@ public final class TickConsumer implements LoopStep {
     return switch (message.get()) {
       case Tick tick -> {
         metrics.tickReceived(host.wall().instant());
-        yield scheduler.schedule(tick, lease);
+        boolean scheduled = scheduler.schedule(tick, lease);
+        if (scheduled) {
+          onScheduled.run();
+        }
+        yield scheduled;
       }
       case Assignment assignment -> {
         metrics.assignments.increment();

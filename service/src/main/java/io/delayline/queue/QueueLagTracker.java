@@ -21,16 +21,21 @@ public final class QueueLagTracker {
   /** Older samples are ignored. */
   private static final Duration MAX_SAMPLE_AGE = Duration.ofSeconds(2);
 
+  /** With more lag than this, a waiting occurrence soon makes its series look overdue. */
+  private static final Duration BACKLOG_LAG = Duration.ofSeconds(30);
+
   private final InstantSource wall;
   private final LongSupplier nanos;
   private final Duration lead;
   private boolean behind;
   private long measuredAt;
+  private long backlogUntil;
 
   public QueueLagTracker(InstantSource wall, LongSupplier nanos, Duration lead) {
     this.wall = wall;
     this.nanos = nanos;
     this.lead = lead;
+    this.backlogUntil = nanos.getAsLong();
   }
 
   /**
@@ -53,6 +58,9 @@ public final class QueueLagTracker {
       synchronized (this) {
         behind = lag.compareTo(LAG_THRESHOLD) > 0;
         measuredAt = nanos.getAsLong();
+        if (lag.compareTo(BACKLOG_LAG) > 0) {
+          backlogUntil = measuredAt + MAX_SAMPLE_AGE.toNanos();
+        }
       }
     }
     return lag.abs().compareTo(PROMPT_LAG) <= 0;
@@ -61,5 +69,10 @@ public final class QueueLagTracker {
   /** Whether the latest sample is recent and above the threshold. */
   public synchronized boolean isBehind() {
     return behind && nanos.getAsLong() - measuredAt < MAX_SAMPLE_AGE.toNanos();
+  }
+
+  /** Whether any recent bundle had waited for half a minute. SQS returns them in any order. */
+  public synchronized boolean hasBacklog() {
+    return nanos.getAsLong() - backlogUntil < 0;
   }
 }

@@ -276,6 +276,11 @@ public final class MeterNames {
           "delayline.series.missed",
           "Occurrences that were skipped because an earlier one was overdue.");
 
+  public static final String SERIES_CONTINUED =
+      define(
+          "delayline.series.continued",
+          "Overdue occurrences that the sweep sent again, because they were lost or delayed.");
+
   public static final String SERIES_ENDED =
       define(
           "delayline.series.ended",

@@ -123,7 +123,13 @@ final class DrainFixture {
     MessageDeliverer deliverer = delivery();
     var sender =
         new LeasedRecordSender(
-            timer, deliverer, cancels.service.check(), occurrences(deliverer), payloads, limits, SEND_TIME);
+            timer,
+            deliverer,
+            cancels.service.check(),
+            occurrences(deliverer),
+            payloads,
+            limits,
+            SEND_TIME);
     var processor =
         new ReceivedBatchProcessor(
             codec,
@@ -165,7 +171,9 @@ final class DrainFixture {
         new EventPublisher(
             new FakeEventSink(), Runnable::run, registry.counter(MeterNames.EVENTS_LOST), log);
     return new OccurrenceHandler(
-        new SeriesEnder(SeriesStopper.of(new FakeIdIndexStore(), clock, Duration.ofDays(7)), new SeriesReporter(registry, events, log, clock)),
+        new SeriesEnder(
+            SeriesStopper.of(new FakeIdIndexStore(), clock, Duration.ofDays(7)),
+            new SeriesReporter(registry, events, log, clock)),
         deliverer,
         timer,
         new SuccessorWriter(packer, writer, _ -> {}, host),

@@ -42,6 +42,7 @@ class TickConsumerTest {
         fixture.ticks,
         scheduler,
         fixture.promoter,
+        () -> {},
         visibility,
         new FakeHostWithExecutor(fixture.clock, threads),
         fixture.skewMonitor,

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Random;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * An in-memory SQS delay queue on a test clock. Receives never wait. A call that violates an SQS
@@ -161,6 +162,21 @@ public class FakeDelayQueue implements DelayQueue {
   public synchronized void put(String body, Duration delay) {
     Instant now = clock.instant();
     store(new StoredMessage(nextNumber++, body, now, now.plus(delay), 0));
+  }
+
+  /** Loses the messages that match, and returns their bodies. */
+  public synchronized List<String> lose(Predicate<StoredMessage> filter) {
+    List<StoredMessage> lost = messages.values().stream().filter(filter).toList();
+    lost.forEach(stored -> byVisibility.remove(messages.remove(stored.id())));
+    return lost.stream().map(StoredMessage::body).toList();
+  }
+
+  /** Returns the messages that match later than they were due, as a queue with a backlog does. */
+  public synchronized void postpone(Predicate<StoredMessage> filter, Duration delay) {
+    messages.values().stream()
+        .filter(filter)
+        .toList()
+        .forEach(stored -> store(stored.hiddenUntil(stored.visible().plus(delay))));
   }
 
   /** Makes a message visible early, as a standard queue may. */

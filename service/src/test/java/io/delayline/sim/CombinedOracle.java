@@ -38,6 +38,9 @@ record CombinedOracle(
   /** The longest backoff after an outage. */
   private static final double RECOVERY = 30;
 
+  /** The time within which the sweep continues a series. */
+  private static final double SWEEP = 180;
+
   List<String> violations() {
     InvariantChecker invariants = new InvariantChecker(env);
     List<String> violations = unfinished();
@@ -50,7 +53,10 @@ record CombinedOracle(
     violations.addAll(series.violations());
     violations.addAll(series.wrongCopyCounts());
     violations.addAll(
-        series.late((definition, due) -> allowedLateness(definition.occurrence(due))));
+        series.late((definition, due) ->
+            definition.lostCopies.contains(due)
+                ? SWEEP
+                : allowedLateness(definition.occurrence(due))));
     violations.addAll(
         new IdIndexOracle(
                 features.contains(Feature.ID_INDEX) ? workload.idRecords() : List.of(),

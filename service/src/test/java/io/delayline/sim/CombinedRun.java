@@ -89,6 +89,9 @@ final class CombinedRun {
     this.hang = drawHang();
     drawFleetEvents();
     drawPurges();
+    if (random.nextBoolean()) {
+      scenario.at(scenario.between(15, 60), env.series()::loseSuccessors);
+    }
   }
 
   private ScenarioConfig config() {
@@ -195,7 +198,7 @@ final class CombinedRun {
   List<String> run() {
     var oracle = new CombinedOracle(scenario.env(), workload, features, hang, events);
     scenario.run(100);
-    if (!oracle.unfinished().isEmpty()) {
+    if (!oracle.unfinished().isEmpty() || scenario.env().series().hasLostCopies()) {
       scenario.run(300);
     }
     return oracle.violations();

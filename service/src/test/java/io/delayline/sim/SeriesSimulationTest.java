@@ -379,7 +379,8 @@ class SeriesSimulationTest {
         SETUP.replicas(1),
         s -> {
           Request series = s.env().series().define("a", "t0", on(0, 5), every(60, 10));
-          s.killOn(10, RemoteOperation.DELETE, CallPhase.BEFORE_REQUEST, 1, 1);
+          s.failCalls(9, 13, RemoteOperation.DELETE, CallFault.THROTTLE, 1);
+          s.at(10.5, () -> s.env().fleet().kill("a", 1));
           s.env().purges().undo(50, s.env().purges().add(11, "t0", 0, 10));
           s.run(135);
           assertThat(s.counterSum(MeterNames.PURGED)).isPositive();
@@ -406,11 +407,17 @@ class SeriesSimulationTest {
 
   @Test
   void theDeadLetterOfAnOccurrenceThatTheSeriesHasPassedDoesNotEndIt() {
-    Scenario s = new Scenario(0, ScenarioConfig.DEFAULT.replicas(1).with("CANCEL", "on").with("ID_INDEX", "on"));
+    Scenario s =
+        new Scenario(
+            0, ScenarioConfig.DEFAULT.replicas(1).with("CANCEL", "on").with("ID_INDEX", "on"));
     Request series = s.env().series().define("a", "t0", on(0, 5), every(3_600, 10));
     var index = s.env().table().idIndex();
     s.env().table().rejectRows();
-    s.at(12, () -> index.claim(index.allSeries().getFirst().definition(), SimEnvironment.instant(7_210), "other"));
+    s.at(
+        12,
+        () ->
+            index.claim(
+                index.allSeries().getFirst().definition(), SimEnvironment.instant(7_210), "other"));
 
     SimulationRunner.withoutLogs(() -> s.run(920));
 
@@ -487,7 +494,10 @@ class SeriesSimulationTest {
     assertThat(s.counterSum(MeterNames.SERIES_CLAIMS)).isEqualTo(200);
   }
 
-  /** The stop overtakes the backfill. The replacement waits, and so the old series continues. */
+  /**
+   * The stop overtakes the backfill. The replacement waits, and so the old series continues. The
+   * record limit leaves room for one full poll beside the backfill.
+   */
   @Test
   void aBackfillNeitherDelaysNorInterruptsASeries() {
     Scenario s =
@@ -498,7 +508,7 @@ class SeriesSimulationTest {
                 .partitions(1)
                 .with("CANCEL", "on")
                 .with("ID_INDEX", "on")
-                .with("MAX_IN_FLIGHT_RECORDS", "1200"));
+                .with("MAX_IN_FLIGHT_RECORDS", "4000"));
     SeriesWorkload load = s.env().series();
     s.env().faults().awsCapacity(200); // Indexing the backfill takes 30 s.
     s.stream("t1", 3_000, 3, 0, () -> 1_000);

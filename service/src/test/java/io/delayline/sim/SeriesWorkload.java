@@ -6,6 +6,7 @@ import io.delayline.model.DeadLetter;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
+import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.Spread;
 import io.delayline.sim.IdIndexWorkload.Placement;
 import io.delayline.sim.SimLedger.TrackedRecord;
@@ -64,6 +65,9 @@ final class SeriesWorkload {
 
     /** Until then, a second copy can stem from a message that SQS returned after its delete. */
     Instant secondCopyUntil = Instant.MIN;
+
+    /** The due times of the stored copies that SQS has lost. */
+    final Set<Instant> lostCopies = new HashSet<>();
 
     String origin = "";
 
@@ -271,6 +275,32 @@ final class SeriesWorkload {
           }
         });
     return numbers;
+  }
+
+  /**
+   * Makes SQS lose the waiting messages that hold only successors. It spares the series that a
+   * later request ends, because the sweep continues only running series.
+   */
+  void loseSuccessors() {
+    env.queue()
+        .lose(stored ->
+            stored.receives() == 0
+                && env.catalog().messagesInBody(stored.body()).stream()
+                    .allMatch(this::isLastingSuccessor))
+        .forEach(body -> forEachCopy(body, (definition, due) -> definition.lostCopies.add(due)));
+  }
+
+  private boolean isLastingSuccessor(DelayedMessage copy) {
+    Request definition = definitions.get(copy.source().origin().toString());
+    return definition != null
+        && HeaderNormalizer.contains(copy.source().headers(), HeaderNames.TOKEN)
+        && requests.stream()
+            .filter(other -> other != definition && other.id.equals(definition.id))
+            .allMatch(other -> other.tracked.created.isBefore(definition.tracked.created));
+  }
+
+  boolean hasLostCopies() {
+    return requests.stream().anyMatch(request -> !request.lostCopies.isEmpty());
   }
 
   private void forEachCopy(String body, BiConsumer<Request, Instant> action) {

@@ -2,6 +2,7 @@ package io.delayline.ops.series;
 
 import io.delayline.cancel.CancelKey;
 import io.delayline.cancel.RecordWriteOrder;
+import io.delayline.drain.SeriesContinuer;
 import io.delayline.headers.Occurrence;
 import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexKey;
@@ -12,7 +13,6 @@ import io.delayline.model.MessageId;
 import io.delayline.model.Recurrence;
 import io.delayline.model.TimeZoneRules;
 import io.delayline.ops.client.ConcurrentReads;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -33,9 +33,6 @@ import java.util.stream.Stream;
  *     lacks the time zone. Such a series can still be listed and stopped.
  */
 public record StoredSeries(SeriesState state, Optional<Recurrence> recurrence) {
-  /** Longer than a failover, so that a restart of a replica does not look like a broken series. */
-  private static final Duration OVERDUE_AFTER = Duration.ofMinutes(1);
-
   private static final String UNREADABLE =
       "This program cannot read the schedule of a series, so it does not know the next occurrences."
           + " Use the same versions of Delayline and Java as the replicas.";
@@ -69,6 +66,11 @@ public record StoredSeries(SeriesState state, Optional<Recurrence> recurrence) {
   /** Returns the first occurrence that is not yet claimed; empty if none will be. */
   public Optional<Instant> unclaimed() {
     return after(state.lastClaimed()).filter(state.endsAt()::isAfter);
+  }
+
+  /** Like {@link #unclaimed}, but passes the occurrences that were skipped after an outage. */
+  private Optional<Instant> awaited(Instant now) {
+    return after(state.passedUpTo(now)).filter(state.endsAt()::isAfter);
   }
 
   /** Returns the first future occurrence that is not yet claimed. */
@@ -122,7 +124,9 @@ public record StoredSeries(SeriesState state, Optional<Recurrence> recurrence) {
     if (unclaimed().isEmpty()) {
       return SeriesView.State.ENDED;
     }
-    return unclaimed().get().plus(OVERDUE_AFTER).isBefore(now)
+    return awaited(now)
+            .filter(due -> due.plus(SeriesContinuer.OVERDUE_AFTER).isBefore(now))
+            .isPresent()
         ? SeriesView.State.OVERDUE
         : SeriesView.State.ACTIVE;
   }
@@ -142,7 +146,7 @@ public record StoredSeries(SeriesState state, Optional<Recurrence> recurrence) {
         definition.key().topic(),
         definition.key().delayId(),
         shown,
-        detail(shown),
+        detail(shown, now),
         schedule.get(HeaderNames.EVERY),
         schedule.get(HeaderNames.CRON),
         zone,
@@ -170,12 +174,20 @@ public record StoredSeries(SeriesState state, Optional<Recurrence> recurrence) {
     return zone.equalsIgnoreCase("UTC") ? ZoneOffset.UTC : ZoneId.of(zone);
   }
 
-  private String detail(SeriesView.State shown) {
+  private String detail(SeriesView.State shown, Instant now) {
     return switch (shown) {
       case ACTIVE -> "The series is running.";
       case OVERDUE ->
-          "No replica has claimed the occurrence that was due at %s. If an outage skipped it, the series continues with the next one. Otherwise check 'delayline backlog' for lag. If there is none, send the definition again."
-              .formatted(unclaimed().orElseThrow());
+          "No replica has claimed the occurrence that was due at %s. %s"
+              .formatted(
+                  awaited(now).orElseThrow(),
+                  state.continuation().definitionStored()
+                      ? "If it was lost, the relay sends it again within two minutes. If the series"
+                          + " stays overdue, check that the target accepts records, and check"
+                          + " 'delayline backlog' for lag."
+                      : "The relay cannot continue the series, because its definition is not"
+                          + " stored. Check 'delayline backlog' for lag. If there is none, send"
+                          + " the definition again.");
       case STOPPED ->
           "A cancel or a replacement has stopped the series. No occurrence that is due after %s is delivered."
               .formatted(lastDue());

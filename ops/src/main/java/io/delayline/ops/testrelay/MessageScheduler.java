@@ -1,15 +1,14 @@
 package io.delayline.ops.testrelay;
 
-import io.delayline.drain.OccurrenceStep;
 import io.delayline.cancel.CancellationCheck.CancelVerdict;
 import io.delayline.config.Config;
 import io.delayline.delivery.MessageDeliverer;
 import io.delayline.delivery.TopicMetadataLookup;
+import io.delayline.drain.OccurrenceStep;
 import io.delayline.drain.SeriesReporter;
 import io.delayline.headers.DecodedRecord;
 import io.delayline.headers.Occurrence;
 import io.delayline.index.IndexOperation;
-import io.delayline.index.SeriesState;
 import io.delayline.model.DeadLetter;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryPath;
@@ -24,7 +23,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -267,7 +265,8 @@ final class MessageScheduler {
         heldBytes += record.bytes();
         scheduleOccurrence(record.successor(), running.movedTo(due));
       }
-      case OccurrenceStep.Next.End(String reason) -> finishing.put(record, () -> running.end(reason));
+      case OccurrenceStep.Next.End(String reason) ->
+          finishing.put(record, () -> running.end(reason));
       case OccurrenceStep.Next.Stopped() -> {}
     }
     if (step.get().delivers()) {

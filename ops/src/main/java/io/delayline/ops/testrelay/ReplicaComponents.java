@@ -1,6 +1,5 @@
 package io.delayline.ops.testrelay;
 
-import io.delayline.drain.SeriesEnder;
 import io.delayline.cancel.CancelPolicy;
 import io.delayline.cancel.CancellationService;
 import io.delayline.cancel.InMemoryMarkerStore;
@@ -13,13 +12,13 @@ import io.delayline.delivery.DeliveryMetrics;
 import io.delayline.delivery.Emitter;
 import io.delayline.delivery.MessageDeliverer;
 import io.delayline.delivery.TargetStatusCache;
+import io.delayline.drain.SeriesEnder;
 import io.delayline.drain.SeriesReporter;
 import io.delayline.events.EventPublisher;
 import io.delayline.events.LifecycleEventRecorder;
 import io.delayline.headers.DecodedRecord;
 import io.delayline.headers.Occurrence;
 import io.delayline.headers.RecordDecoder;
-import io.delayline.index.IdIndexQuery;
 import io.delayline.index.IdIndexer;
 import io.delayline.index.InMemoryIdIndexStore;
 import io.delayline.index.SeriesStopper;

@@ -45,6 +45,18 @@ class SeriesQueryTest {
   }
 
   @Test
+  void isNotOverdueBecauseOfSkippedOccurrences() {
+    IndexEntry series = fixture.everyMinute("late", 0);
+    fixture.index.claim(series, START.plusSeconds(60), "token", START.plusSeconds(590));
+    fixture.now = START.plusSeconds(660);
+    assertThat(show("late").state()).isEqualTo(State.ACTIVE);
+
+    fixture.now = START.plusSeconds(661);
+    assertThat(show("late").detail())
+        .contains("due at " + START.plusSeconds(600), "send the definition again");
+  }
+
+  @Test
   void isOverdueAMinuteAfterAnUnclaimedOccurrence() {
     IndexEntry broken = fixture.everyMinute("broken", 0);
     IndexEntry healthy = fixture.everyMinute("healthy", 0);

@@ -141,7 +141,8 @@ final class DynamoIdIndexStore implements IdIndexStore {
   @Override
   public List<IndexEntry> list(Optional<String> topic, Optional<IndexEntry> after, int limit) {
     return SeriesList.PARTITION_KEYS.stream()
-        .flatMap(shard -> listed(shard, topic, after, limit).stream())
+        .flatMap(
+            shard -> read(listQuery(shard, topic, after), limit, IdIndexItem::toListed).stream())
         .sorted(SeriesList.ORDER)
         .limit(limit)
         .toList();
@@ -149,18 +150,19 @@ final class DynamoIdIndexStore implements IdIndexStore {
 
   @Override
   public List<IndexEntry> listShard(int shard, Optional<IndexEntry> after, int limit) {
-    return listed(SeriesList.PARTITION_KEYS.get(shard), Optional.empty(), after, limit);
+    var query = listQuery(SeriesList.PARTITION_KEYS.get(shard), Optional.empty(), after);
+    return read(query.consistentRead(false), limit, IdIndexItem::toListed);
   }
 
-  private List<IndexEntry> listed(
-      String shard, Optional<String> topic, Optional<IndexEntry> after, int limit) {
+  private static QueryRequest.Builder listQuery(
+      String shard, Optional<String> topic, Optional<IndexEntry> after) {
     QueryRequest.Builder query =
         topic
             .map(name -> DynamoCaller.prefixQuery(shard, name + "#"))
             .orElseGet(() -> DynamoCaller.partitionQuery(shard));
     after.ifPresent(
         last -> query.exclusiveStartKey(TableAttributes.key(shard, SeriesList.sortKey(last))));
-    return read(query, limit, IdIndexItem::toListed);
+    return query;
   }
 
   /** Writes the item and then the entry. {@link #end} does the reverse, so one of them deletes. */

@@ -1,0 +1,121 @@
+package io.delayline.drain;
+
+import io.delayline.delivery.MessageDeliverer;
+import io.delayline.headers.Occurrence;
+import io.delayline.index.IndexEntry;
+import io.delayline.index.SeriesState;
+import io.delayline.index.SeriesStore;
+import io.delayline.model.DelayedMessage;
+import io.delayline.model.Recurrence;
+import io.delayline.model.SendOutcome;
+import io.delayline.model.ServiceUnavailableException;
+import io.delayline.runtime.Host;
+import io.delayline.runtime.Sleeper;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+
+/**
+ * Checks one series for {@link SeriesSweep}, and sends a copy of its next occurrence if that is
+ * overdue. The stored copy may only be delayed, which is harmless. The two have different tokens,
+ * so only one gets the claim, and an earlier occurrence that still waits keeps its right to be
+ * delivered. Thread-safe.
+ */
+public record SeriesContinuer(
+    SeriesEnder ender, MessageDeliverer deliverer, SuccessorWriter queue, Host host) {
+  /** Longer than a failover, and than the pause between two attempts to deliver an occurrence. */
+  public static final Duration OVERDUE_AFTER = Duration.ofMinutes(1);
+
+  // A further copy of one occurrence waits as long as the previous one was late, within these.
+  private static final Duration MIN_RESEND_DELAY = Duration.ofMinutes(2);
+  private static final Duration MAX_RESEND_DELAY = Duration.ofMinutes(30);
+
+  private static final Duration CALLBACK_TIMEOUT = Duration.ofSeconds(10);
+
+  sealed interface Result {
+    /** The series cannot be overdue before this time. */
+    record CheckAt(Instant time) implements Result {}
+
+    /** The series is overdue, and its definition is not stored. */
+    record CannotContinue() implements Result {}
+  }
+
+  static final Result CHECK_AGAIN = new Result.CheckAt(Instant.MIN);
+
+  Result check(IndexEntry listed, Instant now) throws InterruptedException {
+    try {
+      // Intake lists a series before it writes the entry.
+      Optional<SeriesState> state = store().state(listed).filter(found -> !found.hasEnded());
+      Optional<Recurrence> times = Occurrence.recurrenceOf(listed);
+      return state.isPresent() && times.isPresent()
+          ? check(state.get(), times.get(), now)
+          : CHECK_AGAIN;
+    } catch (ServiceUnavailableException e) {
+      return CHECK_AGAIN; // The store's decorator reports the failure.
+    }
+  }
+
+  private Result check(SeriesState state, Recurrence times, Instant now)
+      throws InterruptedException {
+    Instant passed = state.passedUpTo(now);
+    Optional<Instant> next = times.after(passed);
+    Instant overdueAt = overdueAt(next.orElse(passed), state.continuation().continuedAt(), now);
+    if (now.isBefore(overdueAt)) {
+      return new Result.CheckAt(overdueAt);
+    }
+    Optional<DelayedMessage> copy =
+        store()
+            .definition(state.definition())
+            .map(stored ->
+                new Occurrence(stored).newCopy(next.orElse(state.lastClaimed()), host.random()));
+    if (copy.isPresent() && waitsForTarget(copy.get())) {
+      return CHECK_AGAIN;
+    }
+    if (next.isEmpty()) { // The last occurrence was lost before it could end the series.
+      ender.end(state.definition(), state.lastClaimed(), SeriesReporter.FINISHED);
+    } else if (copy.isEmpty()) {
+      // A stop deletes the definition too.
+      boolean unchanged = store().state(state.definition()).equals(Optional.of(state));
+      return unchanged ? new Result.CannotContinue() : CHECK_AGAIN;
+    } else if (store().markContinued(state, now)) {
+      SendOutcome timeout = SendOutcome.unknownOutcome("timeout");
+      ender.reporter().continued(copy.get(), await(done -> queue.send(copy.get(), done), timeout));
+    }
+    return CHECK_AGAIN;
+  }
+
+  /** Ignores a {@code continuedAt} in the future, which a wrong clock has written. */
+  private static Instant overdueAt(Instant due, Instant continuedAt, Instant now) {
+    if (!continuedAt.isAfter(due) || continuedAt.isAfter(now.plus(OVERDUE_AFTER))) {
+      return due.plus(OVERDUE_AFTER);
+    }
+    Duration delay = Collections.max(List.of(Duration.between(due, continuedAt), MIN_RESEND_DELAY));
+    return continuedAt.plus(Collections.min(List.of(delay, MAX_RESEND_DELAY)));
+  }
+
+  /** A stored occurrence is not claimed while its target is known to fail, so it looks lost. */
+  private boolean waitsForTarget(DelayedMessage copy) throws InterruptedException {
+    return await(
+        callback -> deliverer.checkTarget(copy, failure -> callback.accept(failure.isPresent())),
+        true);
+  }
+
+  private <T> T await(Consumer<Consumer<T>> call, T onTimeout) throws InterruptedException {
+    var result = new AtomicReference<Optional<T>>(Optional.empty());
+    Sleeper sleeper = host.newSleeper();
+    call.accept(value -> {
+      result.set(Optional.of(value));
+      sleeper.wake();
+    });
+    sleeper.sleep(CALLBACK_TIMEOUT);
+    return result.get().orElse(onTimeout);
+  }
+
+  SeriesStore store() {
+    return ender.stopper().store();
+  }
+}

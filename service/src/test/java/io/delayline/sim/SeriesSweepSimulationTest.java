@@ -1,0 +1,405 @@
+package io.delayline.sim;
+
+import static io.delayline.sim.IdIndexWorkload.Placement.on;
+import static io.delayline.sim.SeriesWorkload.Timetable.every;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.delayline.index.FakeIdIndexStore;
+import io.delayline.index.InMemoryIdIndexStore.Item;
+import io.delayline.index.IndexEntry;
+import io.delayline.index.SeriesState;
+import io.delayline.park.ParkedStore.StoredRow;
+import io.delayline.park.RowKey;
+import io.delayline.runtime.MeterNames;
+import io.delayline.sim.CallFaultSchedule.CallFault;
+import io.delayline.sim.RemoteOperation.RemoteService;
+import io.delayline.sim.SeriesWorkload.Request;
+import io.delayline.sim.SeriesWorkload.Timetable;
+import io.delayline.sim.TargetFaultSchedule.TargetFault;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** Simulates series that are lost, and series that only look lost, with the real periods. */
+@Execution(ExecutionMode.CONCURRENT)
+class SeriesSweepSimulationTest {
+  private static final ScenarioConfig SETUP =
+      ScenarioConfig.DEFAULT
+          .replicas(1)
+          .with("CANCEL", "on")
+          .with("ID_INDEX", "on")
+          .with("TARGET_GRACE", "1h");
+  private static final double TARGET_SECONDS = 180;
+
+  private Scenario s = new Scenario(0, SETUP);
+
+  @BeforeEach
+  void muteLogs() {
+    SimulationRunner.muteLogs();
+  }
+
+  @AfterEach
+  void restoreLogs() {
+    SimulationRunner.restoreLogs();
+  }
+
+  private Request define(Timetable times) {
+    return s.env().series().define("a", "t0", on(0, 5), times);
+  }
+
+  private void purgeQueueAt(double time) {
+    s.at(time, () -> assertThat(s.env().queue().lose(_ -> true)).isNotEmpty());
+  }
+
+  private double continued() {
+    return s.counterSum(MeterNames.SERIES_CONTINUED);
+  }
+
+  private FakeIdIndexStore index() {
+    return s.env().table().idIndex();
+  }
+
+  private IndexEntry entry() {
+    return index().allSeries().getFirst().definition();
+  }
+
+  private List<Object> endReasons() {
+    return s.env().series().events().stream()
+        .map(event -> event.properties().get("reason"))
+        .toList();
+  }
+
+  private List<String> problems() {
+    return s.env().fleet().all().getLast().replica().problems();
+  }
+
+  private AtomicInteger countReadsAfter(double time) {
+    var reads = new AtomicInteger();
+    s.on(
+        time,
+        RemoteOperation.READ_INDEX,
+        CallPhase.BEFORE_REQUEST,
+        Integer.MAX_VALUE,
+        _ -> reads.incrementAndGet() > 0);
+    return reads;
+  }
+
+  /** Gives the entries the form that 0.3.0 writes. */
+  private void removeDefinitionsAt(double time) {
+    s.at(
+        time,
+        () ->
+            index()
+                .restore(
+                    index().items().stream()
+                        .map(item ->
+                            new Item(
+                                item.entry(),
+                                item.series()
+                                    .map(state ->
+                                        new SeriesState(
+                                            state.definition(),
+                                            state.claimed(),
+                                            state.startsAfter(),
+                                            state.endsAt())),
+                                item.token(),
+                                item.expiresAt()))
+                        .toList()));
+  }
+
+  private void assertOneChain(double allowedLateness) {
+    var oracle = new SeriesOracle(s.env());
+    assertThat(oracle.violations()).isEmpty();
+    assertThat(oracle.wrongCopyCounts()).isEmpty();
+    assertThat(oracle.late((_, _) -> allowedLateness)).isEmpty();
+    assertThat(new InvariantChecker(s.env()).altered()).isEmpty();
+  }
+
+  /** The due times cover every phase of the tick period. */
+  @Test
+  void continuesEverySeriesOfAPurgedQueue() {
+    s = new Scenario(0, SETUP.replicas(3));
+    List<Request> all =
+        IntStream.range(0, 12)
+            .mapToObj(
+                i -> s.env().series().define("s" + i, "t0", on(i % 4, 5), every(200, 10 + 5 * i)))
+            .toList();
+    purgeQueueAt(80);
+
+    s.run(480);
+
+    assertThat(all).allSatisfy(series -> assertThat(series.delivered()).hasSize(3));
+    assertThat(continued()).isEqualTo(12);
+    assertOneChain(TARGET_SECONDS);
+  }
+
+  @Test
+  void continuesASeriesWhoseRowWasDeleted() {
+    Request series = define(every(3_600, 980));
+    var rows = s.env().table().rows();
+    s.at(
+        20,
+        () -> {
+          var key = rows.keys().getFirst();
+          rows.delete(List.of(new RowKey(key, ((StoredRow) rows.rows(key).getFirst()).sortKey())));
+        });
+
+    s.run(980 + TARGET_SECONDS);
+
+    assertThat(series.delivered()).containsExactly(980.0);
+    assertThat(continued()).isEqualTo(1);
+    assertOneChain(TARGET_SECONDS);
+  }
+
+  @Test
+  void continuesASeriesThatWasLostWhileNoReplicaRan() {
+    Request series = define(every(600, 100));
+    s.at(20, () -> s.env().fleet().outage(400));
+    purgeQueueAt(30);
+
+    s.run(425 + TARGET_SECONDS);
+
+    assertThat(series.delivered()).containsExactly(100.0);
+  }
+
+  @Test
+  void continuesASeriesAgainIfTheSweepsCopyIsLostToo() {
+    Request series = define(every(600, 30));
+    purgeQueueAt(20);
+    s.failCalls(20, 220, RemoteOperation.SEND, CallFault.THROTTLE, 1);
+
+    s.run(450);
+
+    assertThat(series.delivered()).containsExactly(30.0);
+    assertThat(continued()).isEqualTo(1);
+  }
+
+  @Test
+  void startsAfterTheTimeThatARecoveryHasSet() {
+    Request series = define(every(100, 10));
+    purgeQueueAt(20);
+    s.at(21, () -> index().startAfter(entry(), SimEnvironment.instant(150)));
+
+    s.run(210 + TARGET_SECONDS);
+
+    assertThat(series.delivered()).startsWith(10.0, 210.0);
+    assertThat(continued()).isEqualTo(1);
+  }
+
+  /** The occurrences at 410 and 610 are skipped, so the last claim is old until 810. */
+  @Test
+  void anOutageOfAllReplicasContinuesNothing() {
+    Request series = define(every(200, 10));
+    s.at(20, () -> s.env().fleet().outage(600));
+
+    s.run(815);
+
+    assertThat(series.delivered()).containsExactly(10.0, 210.0, 810.0);
+    assertThat(continued()).isZero();
+  }
+
+  @Test
+  void anOutageOfTheTableContinuesNothing() {
+    Request series = define(every(600, 30));
+    s.env().faults().add(20, 200, RemoteService.TABLE.operations(), CallFault.THROTTLE, 1);
+
+    s.run(320);
+
+    assertThat(series.delivered()).containsExactly(30.0);
+    assertThat(continued()).isZero();
+  }
+
+  @Test
+  void anOccurrenceThatWaitsForItsTargetGetsNoCopy() {
+    Request series = s.env().series().define("a", "later", on(0, 5), every(60, 10));
+    s.at(300, () -> s.env().targetTopics().create("later", 1));
+
+    s.run(299);
+    assertThat(continued()).isZero();
+    s.run(375);
+
+    assertThat(series.delivered()).startsWith(10.0).endsWith(370.0);
+    assertOneChain(330);
+  }
+
+  /** SQS holds back an occurrence whose first delivery failed, until two later ones are claimed. */
+  @Test
+  void aClaimedOccurrenceIsStillDeliveredAfterTheSweepHasPassedIt() {
+    Request series = define(every(200, 10));
+    s.env().targetFaults().add(9, 30, "t0", TargetFault.LOST_REQUEST, 1);
+    s.at(
+        9.5,
+        () ->
+            s.env()
+                .queue()
+                .lose(_ -> true)
+                .forEach(body -> s.env().queue().put(body, Duration.ofSeconds(420))));
+
+    s.run(470);
+
+    assertThat(series.delivered()).containsExactly(210.0, 410.0, 10.0);
+    assertThat(new SeriesOracle(s.env()).wrongCopyCounts()).isEmpty();
+  }
+
+  @Test
+  void copiesNeitherPileUpInAStuckQueueNorForkTheSeries() {
+    Request series = define(every(1_200, 30));
+    s.failCalls(20, 700, RemoteOperation.RECEIVE, CallFault.THROTTLE, 1);
+
+    s.run(780);
+
+    assertThat(continued()).isBetween(1.0, 3.0);
+    assertThat(series.delivered()).containsExactly(30.0);
+    assertOneChain(720);
+  }
+
+  /** Each of the other messages is received 45 s late. */
+  @Test
+  void waitsWhileTheQueueHasABacklog() {
+    Request series = define(every(600, 30));
+    s.at(
+        20,
+        () ->
+            s.env()
+                .queue()
+                .lose(_ -> true)
+                .forEach(body -> s.env().queue().put(body, Duration.ofSeconds(220))));
+    s.stream("t1", 230, 10, 1, () -> 10);
+    IntStream.range(10, 240)
+        .forEach(second ->
+            s.at(
+                second + 0.5,
+                () ->
+                    s.env()
+                        .queue()
+                        .postpone(
+                            stored ->
+                                stored.sent().isAfter(SimEnvironment.instant(second - 0.5))
+                                    && second != 20,
+                            Duration.ofSeconds(45))));
+
+    s.run(260);
+
+    assertThat(series.delivered()).containsExactly(30.0);
+    assertThat(continued()).isZero();
+  }
+
+  @Test
+  void aSkewedClockContinuesNothing() {
+    Request series = define(every(600, 300));
+    s.at(20, () -> s.env().fleet().skew("a", 7_200));
+    s.at(200, () -> s.env().fleet().skew("a", 0));
+
+    s.run(310);
+
+    assertThat(series.delivered()).containsExactly(300.0);
+    assertThat(continued()).isZero();
+  }
+
+  @Test
+  void aLostSeriesThatIsPurgedEndsWithItsEvent() {
+    Request series = define(every(60, 10));
+    purgeQueueAt(20);
+    s.env().purges().add(21, "t0", 0, 10);
+
+    s.run(70 + TARGET_SECONDS);
+
+    assertThat(series.delivered()).containsExactly(10.0);
+    assertThat(endReasons()).containsExactly("purged");
+  }
+
+  @Test
+  void endsAFinishedSeriesWhoseLastOccurrenceCouldNotEndIt() {
+    Request series = define(every(60, 10).until(30));
+    s.failCalls(9.9, 30, RemoteOperation.PUT_INDEX_ENTRY, CallFault.THROTTLE, 1);
+    purgeQueueAt(25);
+
+    s.run(10 + TARGET_SECONDS);
+
+    assertThat(series.delivered()).containsExactly(10.0);
+    assertThat(endReasons()).containsExactly("finished");
+    assertThat(index().definition(entry())).isEmpty();
+    assertThat(continued()).isZero();
+  }
+
+  @Test
+  void aLostSeriesWithoutAStoredDefinitionIsAProblemUntilItIsSentAgain() {
+    define(every(60, 10));
+    removeDefinitionsAt(15);
+    purgeQueueAt(20);
+    Request again = s.env().series().define("a", "t0", on(0, 255), every(60, 10));
+
+    s.run(70 + TARGET_SECONDS);
+    assertThat(problems())
+        .singleElement()
+        .asString()
+        .contains("'a'", "'t0'", "send the definition again");
+    s.run(380);
+
+    assertThat(problems()).isEmpty();
+    assertThat(again.delivered()).containsExactly(310.0, 370.0);
+  }
+
+  @Test
+  void storesAMissingDefinitionAtTheNextOccurrence() {
+    Request series = define(every(200, 20));
+    removeDefinitionsAt(10);
+    purgeQueueAt(30);
+
+    s.run(220 + TARGET_SECONDS);
+
+    assertThat(series.delivered()).containsExactly(20.0, 220.0);
+    assertThat(problems()).isEmpty();
+  }
+
+  @Test
+  void readsOneItemPerMinuteWithoutSeries() {
+    AtomicInteger reads = countReadsAfter(60);
+
+    s.run(360);
+
+    assertThat(reads).hasValue(5);
+  }
+
+  @Test
+  void readsNoEntryBetweenOccurrences() {
+    define(every(86_400, 10));
+    AtomicInteger reads = countReadsAfter(180);
+
+    s.run(360);
+
+    assertThat(reads).hasValue(3 * 16);
+  }
+
+  /** All are due at about the worst moment: one sweep is just too early for them. */
+  @Test
+  @EnabledIfSystemProperty(named = "simulation.scaling.all", matches = "true")
+  void continuesTenThousandSeriesWithinThreeMinutes() {
+    s.env().faults().awsLatency(20);
+    double due = 101 - EventScheduler.START.getEpochSecond() % 60;
+    List<Request> all =
+        IntStream.range(0, 10_000)
+            .mapToObj(i -> s.env().series().define("s" + i, "t0", on(i % 4, 5), every(3_600, due)))
+            .toList();
+    purgeQueueAt(due - 5);
+
+    s.run(due + TARGET_SECONDS);
+
+    System.out.println(
+        "Seconds late: "
+            + all.stream()
+                .flatMap(series -> series.outputs.stream())
+                .mapToDouble(output -> SeriesWorkload.seconds(output.at()) - due)
+                .summaryStatistics());
+    assertThat(all.stream().filter(series -> series.delivered().equals(List.of(due))).count())
+        .isEqualTo(10_000);
+    assertThat(continued()).isEqualTo(10_000);
+  }
+}
