@@ -60,6 +60,15 @@ public final class SeriesLedger {
       long lastLateMillis,
       List<RunResult.TimelineSecond> seconds) {}
 
+  /**
+   * The fate of the series themselves.
+   *
+   * @param silent the ids of the series that have not reached their last expected occurrence
+   * @param gaps missing occurrences that a later one followed. The relay must count each as missed.
+   * @param lateSecond the series whose second occurrence was missing or over 2 s late
+   */
+  record Survival(List<String> silent, long gaps, long lateSecond) {}
+
   private static final class Series {
     final long start;
     final long fingerprint;
@@ -107,8 +116,31 @@ public final class SeriesLedger {
 
   /** Whether every series has reached its last expected occurrence. */
   synchronized boolean isComplete(long end) {
-    return series.values().stream()
-        .allMatch(each -> each.deliveries.ceilingKey(expected(each, end) - 1) != null);
+    return series.values().stream().allMatch(each -> isComplete(each, end));
+  }
+
+  private boolean isComplete(Series owner, long end) {
+    return owner.deliveries.ceilingKey(expected(owner, end) - 1) != null;
+  }
+
+  synchronized Survival survival(long end) {
+    return new Survival(
+        series.entrySet().stream()
+            .filter(each -> !isComplete(each.getValue(), end))
+            .map(Map.Entry::getKey)
+            .sorted()
+            .toList(),
+        series.values().stream()
+            .filter(each -> !each.deliveries.isEmpty())
+            .mapToLong(each -> each.deliveries.lastKey() + 1 - each.deliveries.size())
+            .sum(),
+        series.values().stream().filter(this::isSecondLate).count());
+  }
+
+  private boolean isSecondLate(Series owner) {
+    LongSummaryStatistics second = owner.deliveries.get(1L);
+    return second == null
+        || second.getMin() > owner.start + owner.offset + intervalMillis + ON_TIME_MILLIS;
   }
 
   private long expected(Series owner, long end) {

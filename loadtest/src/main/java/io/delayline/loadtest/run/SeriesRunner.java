@@ -17,6 +17,7 @@ import io.delayline.local.drill.Sleep;
 import io.delayline.local.process.RelayJar;
 import io.delayline.model.HeaderNames;
 import io.delayline.runtime.AwsPrices;
+import io.delayline.runtime.MeterNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -94,6 +95,7 @@ public final class SeriesRunner {
       Sleep.until(lastStart.plus(workload.interval()));
       RunResult among = runOrdinary(name + ", other records among series", ordinary);
       Sleep.until(lastStart.plus(workload.duration().dividedBy(2)));
+      Counters first = system.counters();
       long killed = System.currentTimeMillis();
       long recovered = Math.max(replaceReplica(), killed + LEASE.toMillis());
 
@@ -104,7 +106,7 @@ public final class SeriesRunner {
         double intake = workload.count() * 1_000.0 / (defined - began);
         var run = result(name, totals, intake, sampler.samples());
         Counters counters = deployment.systemUnderTest().counters();
-        List<String> notes = notes(totals, phases, alone, among);
+        List<String> notes = notes(totals, phases, counters.plus(first), alone, among);
         return new SeriesResult(
             new WorkloadRunner.WorkloadResult(run, counters, notes), totals, alone, among);
       }
@@ -241,7 +243,12 @@ public final class SeriesRunner {
   }
 
   private List<String> notes(
-      SeriesLedger.Totals totals, SeriesLedger.Phases phases, RunResult alone, RunResult among) {
+      SeriesLedger.Totals totals,
+      SeriesLedger.Phases phases,
+      Counters bothReplicas,
+      RunResult alone,
+      RunResult among) {
+    SeriesLedger.Survival survival = ledger.survival(phases.end());
     return List.of(
         workload.toString(),
         "occurrences %,d: delivered %,d   skipped %,d   lost %,d;   duplicates %,d   early %,d   altered %,d"
@@ -253,6 +260,18 @@ public final class SeriesRunner {
                 totals.duplicates(),
                 totals.early(),
                 totals.altered()),
+        "series running at the end %,d   silent %,d %s;   second occurrence missing or late %,d"
+            .formatted(
+                workload.count() - survival.silent().size(),
+                survival.silent().size(),
+                survival.silent().stream().limit(10).toList(),
+                survival.lateSecond()),
+        "gaps between deliveries %,d;   the replicas counted: missed %,.0f   continued %,.0f   ended %,.0f"
+            .formatted(
+                survival.gaps(),
+                bothReplicas.count(MeterNames.SERIES_MISSED),
+                bothReplicas.count(MeterNames.SERIES_CONTINUED),
+                bothReplicas.count(MeterNames.SERIES_ENDED)),
         ResultFormatter.tiers(tiers(totals)).stripTrailing(),
         "The outage lasted %,d ms. Occurrences due more than %,d ms after the kill were within 2 s."
             .formatted(phases.recovered() - phases.killed(), totals.lastLateMillis()),

@@ -53,6 +53,19 @@ class SeriesLedgerTest {
   }
 
   @Test
+  void tellsSilentSeriesFromThoseWithGaps() {
+    ledger.recordDefinition("never", 0, PAYLOAD);
+    deliver(3_000, 3_000);
+    deliver(13_000, 35_000);
+    deliver(43_000, 43_000);
+    assertThat(ledger.survival(PHASES.end()).silent()).containsExactly("a", "never");
+    deliver(53_000, 53_000);
+
+    assertThat(ledger.survival(PHASES.end()))
+        .isEqualTo(new SeriesLedger.Survival(List.of("never"), 2, 2));
+  }
+
+  @Test
   void reportsEarlyAndWrongDeliveries() {
     deliver(3_000, 2_999);
     deliver(14_000, 14_000);
