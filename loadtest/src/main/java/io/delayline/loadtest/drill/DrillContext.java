@@ -1,7 +1,9 @@
 package io.delayline.loadtest.drill;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.delayline.loadtest.deployment.LocalTestbed;
 import io.delayline.loadtest.deployment.TestDeployment;
+import io.delayline.local.drill.Arrival;
 import io.delayline.local.drill.AwsProxy;
 import io.delayline.local.drill.Counters;
 import io.delayline.local.drill.Ledger;
@@ -47,6 +49,7 @@ final class DrillContext implements AutoCloseable {
   private final Ledger ledger = new Ledger();
   private final String target;
   private final Sender sender;
+  private final RequestSender requests;
   private final Random random = new Random(21);
   private final List<ProxiedReplica> replicas = new ArrayList<>();
   private final List<String> problems = new ArrayList<>();
@@ -62,6 +65,7 @@ final class DrillContext implements AutoCloseable {
     this.site = deployment.site();
     this.target = deployment.targets().getFirst();
     this.sender = new Sender(site.kafka(), site.delayTopic(), ledger);
+    this.requests = new RequestSender(site);
   }
 
   LocalTestbed testbed() {
@@ -86,6 +90,38 @@ final class DrillContext implements AutoCloseable {
 
   Sender sender() {
     return sender;
+  }
+
+  RequestSender requests() {
+    return requests;
+  }
+
+  /** Creates the events topic, and returns the settings for it and for cancels. */
+  Map<String, String> enableCancellation() {
+    testbed.world().topics().create(List.of(eventsTopic()), 1, Map.of());
+    return Map.of("DELAYLINE_CANCEL", "on", "DELAYLINE_EVENTS_TOPIC", eventsTopic());
+  }
+
+  private String eventsTopic() {
+    return target + "-events";
+  }
+
+  /** The events so far. */
+  List<JsonNode> events() {
+    return new TopicHistory(site.kafka(), eventsTopic()).events();
+  }
+
+  /** The deliveries so far to a target that the ledger does not cover. */
+  List<Arrival> arrivals(String topic) {
+    return new TopicHistory(site.kafka(), topic).arrivals();
+  }
+
+  /** A shell whose commands have the replicas' settings, and these further variables. */
+  OperatorShell shell(Map<String, String> variables) {
+    Map<String, String> environment = site.environment();
+    environment.putAll(tierSettings);
+    environment.putAll(variables);
+    return new OperatorShell(environment, testbed.directory());
   }
 
   /** The running replicas, oldest first. */
@@ -308,7 +344,8 @@ final class DrillContext implements AutoCloseable {
 
   @Override
   public void close() {
-    try (sender) {
+    try (sender;
+        requests) {
       deployment.close();
     } finally {
       replicas().forEach(this::retire);

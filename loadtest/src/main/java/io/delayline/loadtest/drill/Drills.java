@@ -65,6 +65,7 @@ final class Drills {
               "scale", "Scales from 2 to 6 replicas and back; on time and without duplicates."),
           new UpgradeDrill(ReleasedJar.V0_1_0),
           new UpgradeDrill(ReleasedJar.V0_2_0),
+          new UpgradeDrill(ReleasedJar.V0_3_0),
           new SigstopDrill("sigstop", "A replica is frozen for longer than its leases."),
           new KafkaOutageDrill(
               "kafka-down", "Kafka is unavailable for 4 minutes while 5,000 records are due."),

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 /** The relay jars of the released versions, each built from git history once per checkout. */
 public enum ReleasedJar {
   V0_1_0("0.1.0", "0d86eefef1f52284cd53a1fa989fdf1bf1fefb1d"),
-  V0_2_0("0.2.0", "d2b7ce30a02af1511231719d70dc653232b3e914");
+  V0_2_0("0.2.0", "d2b7ce30a02af1511231719d70dc653232b3e914"),
+  V0_3_0("0.3.0", "fad90013722fe4abcadad0a33190badc84ff6e8f");
 
   private static final String OVERRIDE = "DELAYLINE_RELEASED_JAR";
   private static final int COMMAND_TIMEOUT_MINUTES = 15;
@@ -59,9 +60,10 @@ public enum ReleasedJar {
     }
     for (String path : paths.split(File.pathSeparator, -1)) {
       try (ZipFile jar = new ZipFile(path)) {
-        // The manifests of both releases have the same version.
+        // The manifests of the first two releases have the same version.
         boolean hasTier = jar.getEntry("io/delayline/tier/ObjectStore.class") != null;
-        jars.put(hasTier ? V0_2_0 : V0_1_0, Path.of(path));
+        boolean hasPurges = jar.getEntry("io/delayline/purge/PurgeStore.class") != null;
+        jars.put(hasPurges ? V0_3_0 : hasTier ? V0_2_0 : V0_1_0, Path.of(path));
       } catch (IOException e) {
         throw new IllegalStateException(
             "%s names %s, which is not a jar. Correct it, or unset it to build the jars."

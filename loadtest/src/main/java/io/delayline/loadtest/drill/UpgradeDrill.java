@@ -10,17 +10,19 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
 /**
  * Replaces two released replicas with current ones, one at a time and under load. The full drill
- * then rolls back in the same way. No cancelled record may be delivered. From 0.1.0, no record may
- * be duplicated. 0.2.0 repeats the records behind an unfinished index call at a handover, so
- * replacing one of its replicas counts as a fault, and the duplicates must be among the records
- * that were in flight.
+ * then rolls back in the same way. No cancelled record may be delivered. From 0.1.0 and 0.3.0, no
+ * record may be duplicated. 0.2.0 repeats the records behind an unfinished index call at a
+ * handover, so replacing one of its replicas counts as a fault, and the duplicates must be among
+ * the records that were in flight.
  *
  * <p>From 0.1.0, the drill follows the S3 tier's documented rollout and way back: replicas write to
  * S3 only while no released replica runs. From 0.2.0, both versions use the tier and the id index.
+ * From 0.3.0, series and a purge are also in effect throughout.
  */
 record UpgradeDrill(ReleasedJar release) implements Drill {
   /** Selects the drills of all releases on the command line. */
@@ -68,11 +70,12 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
   public int run(DrillContext context) {
     Path released = release.find();
     boolean rollsOutTier = context.hasTier() && isFirstRelease();
-    context.testbed().world().topics().create(List.of(eventsTopic(context)), 1, Map.of());
     start(context, released, tierWrites());
     start(context, released, tierWrites());
+    Optional<SeriesAndPurge> features =
+        hasSeries() ? Optional.of(new SeriesAndPurge(context)) : Optional.empty();
     context.awaitServing();
-    deploy(context, RelayJar.find());
+    deploy(context, RelayJar.find(), features);
     if (rollsOutTier) {
       setTierWrites(context, "on");
     }
@@ -81,9 +84,10 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
         setTierWrites(context, "off");
         DrillContext.await("the S3 tier is drained", TIMEOUT, context::isDrained);
       }
-      deploy(context, released);
+      deploy(context, released, features);
     }
-    return isFirstRelease() ? 0 : REPLICAS;
+    features.ifPresent(SeriesAndPurge::stopAndCheck);
+    return release == ReleasedJar.V0_2_0 ? REPLICAS : 0;
   }
 
   /** That release has neither the S3 tier nor the id index. */
@@ -91,14 +95,19 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
     return release == ReleasedJar.V0_1_0;
   }
 
+  private boolean hasSeries() {
+    return release.compareTo(ReleasedJar.V0_3_0) >= 0;
+  }
+
   /** The value of {@code DELAYLINE_S3_WRITES} while a released replica runs. */
   private String tierWrites() {
     return isFirstRelease() ? "off" : "on";
   }
 
-  private void deploy(DrillContext context, Path jar) {
-    try (UpgradeTraffic traffic =
-        new UpgradeTraffic(context, eventsTopic(context), !isFirstRelease())) {
+  private void deploy(DrillContext context, Path jar, Optional<SeriesAndPurge> features) {
+    features.ifPresent(SeriesAndPurge::defineSeries);
+    Runnable purged = () -> features.ifPresent(SeriesAndPurge::sendPurged);
+    try (UpgradeTraffic traffic = new UpgradeTraffic(context, !isFirstRelease(), purged)) {
       // The outgoing version stores these records, and only the incoming one can deliver them.
       Instant afterDeployment = Instant.now().plus(context.scale().seconds(100, 120));
       traffic.sendOneOfEachKind(afterDeployment);
@@ -108,7 +117,9 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
       if (!isFirstRelease()) {
         context.fillTier();
       }
+      features.ifPresent(SeriesAndPurge::defineSeries);
       runSideBySide(context);
+      features.ifPresent(SeriesAndPurge::stopEveryOtherSeries);
       replaceOldest(context, jar, tierWrites());
       if (Instant.now().isAfter(afterDeployment)) {
         context.reportProblem(
@@ -124,7 +135,7 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
 
   /** Replaces both replicas under load, and fills the tier while only one of them writes to it. */
   private void setTierWrites(DrillContext context, String mode) {
-    try (var _ = new UpgradeTraffic(context, eventsTopic(context), !isFirstRelease())) {
+    try (var _ = new UpgradeTraffic(context, !isFirstRelease(), () -> {})) {
       replaceOldest(context, RelayJar.find(), mode);
       context.fillTier();
       replaceOldest(context, RelayJar.find(), mode);
@@ -139,8 +150,7 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
 
   private void start(DrillContext context, Path jar, String tierWrites) {
     Map<String, String> settings = new HashMap<>(ScaledTimes.EIGHT_SECONDS);
-    settings.put("DELAYLINE_CANCEL", "on");
-    settings.put("DELAYLINE_EVENTS_TOPIC", eventsTopic(context));
+    settings.putAll(context.enableCancellation());
     if (!isFirstRelease()) {
       settings.put("DELAYLINE_ID_INDEX", "on");
     }
@@ -151,10 +161,6 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
     context.start(jar, settings);
   }
 
-  private static String eventsTopic(DrillContext context) {
-    return context.target() + "-events";
-  }
-
   private void runSideBySide(DrillContext context) {
     Map<ProxiedReplica, Counters> before = new HashMap<>();
     context.replicas().forEach(replica -> before.put(replica, replica.counters()));
@@ -162,6 +168,12 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
     var paths = new HashMap<>(PATHS);
     if (context.hasTier() && !isFirstRelease()) {
       paths.remove(CHUNKED); // large records are in S3
+    }
+    if (hasSeries()) {
+      paths.put(
+          "claim an occurrence",
+          counters -> counters.count("delayline.series.claims", "result", "granted"));
+      paths.put("drop a purged record", counters -> counters.sum("delayline_records_purged_total"));
     }
     before.forEach((replica, baseline) ->
         paths.forEach((action, counter) ->

@@ -1,29 +1,20 @@
 package io.delayline.loadtest.drill;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.delayline.local.drill.Arrival;
-import io.delayline.local.drill.Promise;
+import io.delayline.local.drill.Sleep;
 import io.delayline.model.HeaderNames;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** Sends records over every path, on its own thread, until it is closed. */
 final class UpgradeTraffic implements AutoCloseable {
@@ -40,23 +31,20 @@ final class UpgradeTraffic implements AutoCloseable {
   /** Leaves a replica 15 s to read a cancel before the default cancel window begins. */
   private static final int CANCELLED_DELAY_MILLIS = 25_000;
 
-  private static final JsonMapper JSON = new JsonMapper();
-
   private final DrillContext context;
-  private final String eventsTopic;
   private final boolean cancelsById;
+  private final Runnable further;
   private final Set<String> unanswered = ConcurrentHashMap.newKeySet();
-  private final KafkaProducer<byte[], byte[]> producer;
   private final Random random = new Random(23);
   private final AtomicLong ids = new AtomicLong();
   private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor();
   private final Future<?> sending;
 
-  UpgradeTraffic(DrillContext context, String eventsTopic, boolean cancelsById) {
+  /** Calls {@code further} in each period, to send more kinds of record. */
+  UpgradeTraffic(DrillContext context, boolean cancelsById, Runnable further) {
     this.cancelsById = cancelsById;
     this.context = context;
-    this.eventsTopic = eventsTopic;
-    this.producer = context.site().kafka().producer(Map.of());
+    this.further = further;
     this.sending =
         executor.scheduleWithFixedDelay(this::sendMix, 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
   }
@@ -67,6 +55,7 @@ final class UpgradeTraffic implements AutoCloseable {
         .sendSpread(context.target(), SMALL_PER_PERIOD, SMALL_BYTES, 0, MAX_DELAY_MILLIS, random);
     context.sender().sendSpread(context.target(), 1, CHUNKED_BYTES, 0, MAX_DELAY_MILLIS, random);
     sendCancelledAndReplaced(System.currentTimeMillis() + CANCELLED_DELAY_MILLIS);
+    further.run();
   }
 
   /** Sends a small, a chunked, a cancelled and a replaced record, and waits for the broker. */
@@ -100,28 +89,20 @@ final class UpgradeTraffic implements AutoCloseable {
   }
 
   private void expectDelivery(String id, long due) {
-    byte[] content = id.getBytes(UTF_8);
-    long fingerprint = Arrival.fingerprint(content, content);
-    context
-        .ledger()
-        .promise(new Promise(id + "@" + due, due, fingerprint, System.currentTimeMillis()));
+    context.ledger().promise(RequestSender.promise(id, due));
   }
 
   /** A record whose cancel was answered with too-late, as on a busy machine, must be delivered. */
   private void readCancelResults() {
     Instant deadline = Instant.now().plusSeconds(60);
-    try (var consumer = context.site().kafka().reader(List.of(eventsTopic))) {
-      while (!unanswered.isEmpty() && Instant.now().isBefore(deadline)) {
-        for (var record : consumer.poll(Duration.ofMillis(100))) {
-          JsonNode event = JSON.readTree(record.value());
-          if (unanswered.remove(event.path("id").asText())
-              && event.path("event").asText().equals("too-late")) {
-            expectDelivery(event.path("delayId").asText(), event.path("due").asLong());
-          }
+    while (!unanswered.isEmpty() && Instant.now().isBefore(deadline)) {
+      Sleep.forDuration(Duration.ofMillis(PERIOD_MILLIS));
+      for (JsonNode event : context.events()) {
+        if (unanswered.remove(event.path("id").asText())
+            && event.path("event").asText().equals("too-late")) {
+          expectDelivery(event.path("delayId").asText(), event.path("due").asLong());
         }
       }
-    } catch (IOException e) {
-      throw new IllegalStateException("An event on " + eventsTopic + " is not JSON", e);
     }
     if (!unanswered.isEmpty()) {
       context.reportProblem("cancels without a result event: " + unanswered);
@@ -135,28 +116,12 @@ final class UpgradeTraffic implements AutoCloseable {
   }
 
   private void send(String id, Map<String, String> headers) {
-    byte[] content = id.getBytes(UTF_8);
-    var record = new ProducerRecord<>(context.site().delayTopic(), content, content);
-    record
-        .headers()
-        .add(HeaderNames.TOPIC, context.target().getBytes(UTF_8))
-        .add(HeaderNames.ID, content);
-    headers.forEach((name, value) -> record.headers().add(name, value.getBytes(UTF_8)));
-    try {
-      producer.send(record).get();
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("Cannot write to " + record.topic() + ": " + e.getCause(), e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("Interrupted while writing to " + record.topic(), e);
-    }
+    context.requests().send(context.target(), id, headers);
   }
 
   @Override
   public void close() {
-    try (producer) {
-      executor.close();
-    }
+    executor.close();
     if (sending.state() == Future.State.FAILED) {
       context.reportProblem("the load stopped early: " + sending.exceptionNow());
     }

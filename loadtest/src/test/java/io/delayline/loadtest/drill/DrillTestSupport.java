@@ -19,7 +19,10 @@ final class DrillTestSupport {
   }
 
   static void assertPasses(Drill drill, LocalTestbed testbed) {
-    DrillResult result = DrillResult.of(drill, testbed, DrillScale.SHORT, false);
+    assertPassed(DrillResult.of(drill, testbed, DrillScale.SHORT, false));
+  }
+
+  static void assertPassed(DrillResult result) {
     System.out.println(result);
     assertThat(result.problems()).as(result.toString()).isEmpty();
   }

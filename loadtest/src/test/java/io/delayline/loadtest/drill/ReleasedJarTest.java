@@ -35,9 +35,13 @@ class ReleasedJarTest {
   void identifiesSuppliedJarsByTheirContent(@TempDir Path directory) throws IOException {
     Path first = jar(directory.resolve("a.jar"), "io/delayline/Main.class");
     Path second = jar(directory.resolve("b.jar"), "io/delayline/tier/ObjectStore.class");
+    Path third = jar(directory.resolve("c.jar"), "io/delayline/purge/PurgeStore.class");
 
-    assertThat(ReleasedJar.supplied(second + File.pathSeparator + first))
-        .isEqualTo(Map.of(ReleasedJar.V0_1_0, first, ReleasedJar.V0_2_0, second));
+    assertThat(
+            ReleasedJar.supplied(second + File.pathSeparator + third + File.pathSeparator + first))
+        .isEqualTo(
+            Map.of(
+                ReleasedJar.V0_1_0, first, ReleasedJar.V0_2_0, second, ReleasedJar.V0_3_0, third));
     assertThatThrownBy(() -> ReleasedJar.supplied(directory.toString()))
         .hasMessageContainingAll("DELAYLINE_RELEASED_JAR", "not a jar");
   }

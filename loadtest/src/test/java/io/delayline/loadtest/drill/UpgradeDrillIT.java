@@ -3,6 +3,11 @@ package io.delayline.loadtest.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.loadtest.deployment.LocalTestbed;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,16 +19,56 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Tag("upgrade-drill")
 @Isolated("Builds the released jars, which would delay the replicas of other drills")
 class UpgradeDrillIT {
-  /** The drills run in turn: side by side, their large records overload the DynamoDB emulator. */
+  /**
+   * Side by side, the drills' large records overload the DynamoDB emulator. So each drill starts
+   * when the previous one only waits for its last records.
+   */
   @Test
-  void upgradesFromEveryReleaseUnderLoad() {
+  void upgradesFromEveryReleaseUnderLoad() throws InterruptedException {
     Stream.of(ReleasedJar.values())
         .parallel()
         .filter(ReleasedJar::isSelected)
         .forEach(ReleasedJar::find);
     assertThat(Drills.upgrades()).isNotEmpty();
-    try (LocalTestbed testbed = DrillTestSupport.startTestbed()) {
-      Drills.upgrades().forEach(drill -> DrillTestSupport.assertPasses(drill, testbed));
+    Semaphore turn = new Semaphore(1);
+    try (LocalTestbed testbed = DrillTestSupport.startTestbed();
+        var threads = Executors.newCachedThreadPool()) {
+      List<Callable<DrillResult>> drills =
+          Drills.upgrades().stream()
+              .map(drill -> new InTurn(drill, turn))
+              .<Callable<DrillResult>>map(
+                  drill -> () -> DrillResult.of(drill, testbed, DrillScale.SHORT, false))
+              .toList();
+      assertThat(threads.invokeAll(drills))
+          .map(Future::get)
+          .allSatisfy(DrillTestSupport::assertPassed);
+    }
+  }
+
+  private record InTurn(Drill drill, Semaphore turn) implements Drill {
+    @Override
+    public String name() {
+      return drill.name();
+    }
+
+    @Override
+    public String description() {
+      return drill.description();
+    }
+
+    @Override
+    public int run(DrillContext context) {
+      turn.acquireUninterruptibly();
+      try {
+        return drill.run(context);
+      } finally {
+        turn.release();
+      }
+    }
+
+    @Override
+    public void verify(DrillContext context) {
+      drill.verify(context);
     }
   }
 }
