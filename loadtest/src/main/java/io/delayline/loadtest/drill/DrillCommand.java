@@ -37,8 +37,8 @@ public final class DrillCommand implements Callable<Integer> {
   @Option(
       names = "--s3",
       description =
-          "Enables the S3 tier, and fails if no record uses it. For the kill-* drills, upgrade and"
-              + " s3-down; 'all' selects these.")
+          "Enables the S3 tier, and fails if no record uses it. For the kill-* drills, upgrade,"
+              + " recover and s3-down; 'all' selects these.")
   private boolean s3;
 
   private DrillCommand() {}
@@ -66,7 +66,7 @@ public final class DrillCommand implements Callable<Integer> {
         selection.drills().stream().filter(drill -> !s3 || drill.supportsTier()).toList();
     if (drills.isEmpty()) {
       throw new IllegalArgumentException(
-          "--s3 applies only to the kill-* drills, upgrade and s3-down.");
+          "--s3 applies only to the kill-* drills, upgrade, recover and s3-down.");
     }
     if (!isShort) {
       AotCacheTrainer.trainIfStale(RelayJar.find());

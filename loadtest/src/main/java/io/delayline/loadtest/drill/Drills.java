@@ -78,7 +78,9 @@ final class Drills {
               "s3-down", "S3 is unavailable for 3 minutes while its records are due."),
           new BlackHoleDrill("black-hole", "Kafka, SQS and DynamoDB do not respond for 3 minutes."),
           new RebalanceDrill("rebalances", "Twenty rebalances while partitions are paused."),
-          new TargetIsolationDrill());
+          new TargetIsolationDrill(),
+          new RecoverDrill(
+              "recover", "The table is deleted and the queue purged; follows docs/recovery.md."));
 
   private Drills() {}
 

@@ -65,13 +65,13 @@ final class SeriesTraffic {
   }
 
   /** Fails the drill if the series has continued after its stop, or has forked. */
-  void checkEnded(String id, int faults) {
+  void checkEnded(String id, int maxDuplicates) {
     NavigableMap<Long, List<Arrival>> arrivals = arrivals(id);
     if (arrivals.higherKey(lastDue(id)) != null) {
       context.reportProblem("the series %s ran after its stop: %s".formatted(id, arrivals));
     }
     long duplicates = arrivals.values().stream().mapToLong(copies -> copies.size() - 1).sum();
-    context.checkAtMost("the number of duplicates in the series " + id, duplicates, faults);
+    context.checkAtMost("the number of duplicates in the series " + id, duplicates, maxDuplicates);
   }
 
   /** Fails the drill if an occurrence is missing although its predecessor was on time. */

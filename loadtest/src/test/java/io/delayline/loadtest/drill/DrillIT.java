@@ -33,6 +33,11 @@ class DrillIT {
   }
 
   @Test
+  void theManualRecoversFromADeletedTableAndAPurgedQueue() {
+    DrillTestSupport.assertPasses("recover", testbed);
+  }
+
+  @Test
   void freezeBeyondLeaseExpiryCausesFewDuplicates() {
     DrillTestSupport.assertPasses("sigstop", testbed);
   }
