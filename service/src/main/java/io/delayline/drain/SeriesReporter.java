@@ -59,7 +59,7 @@ public record SeriesReporter(
    */
   String cannotContinue(IndexEntry definition, int count) {
     String text =
-        "%s is overdue, and the relay cannot continue it, because its definition is not stored. Delayline 0.3.0 did not store definitions. Unless 'delayline backlog' shows lag, send the definition again.%s"
+        "%s is overdue, and the relay cannot continue it, because its definition is not stored. Either intake has not stored it yet, or Delayline 0.3.0 defined the series. If this persists while nothing lags, send the definition again.%s"
             .formatted(
                 name(definition),
                 count > 1

@@ -166,7 +166,11 @@ class SeriesSimulationTest {
         after += 25;
       }
     }
-    run.assertNoViolations(violations(s.run(195)));
+    List<String> violations = violations(s.run(195));
+    if (s.counterSum(MeterNames.SERIES_CONTINUED) > 0) {
+      violations.addFirst("lost: an occurrence that only the sweep has brought back");
+    }
+    run.assertNoViolations(violations);
   }
 
   /** A deleted message that returns, or a lost response, creates a second successor. */
