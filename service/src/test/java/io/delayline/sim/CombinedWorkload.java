@@ -73,6 +73,7 @@ final class CombinedWorkload {
   private final RetryingConsumer consumer;
   private final double bulkStart;
   private final List<String> bulkLoads = new ArrayList<>();
+  private final List<Long> burstSeconds = new ArrayList<>();
   private final Set<TrackedRecord> bulk = new HashSet<>();
   private final Map<TrackedRecord, TrackedRecord> cancelRequests = new LinkedHashMap<>();
 
@@ -242,6 +243,9 @@ final class CombinedWorkload {
             case CANCELS_BY_ID -> bulkIds.cancel(idPrefix + i, at);
           });
     }
+    if (kind == BulkKind.BURST) {
+      burstSeconds.add(SimEnvironment.instant(due).getEpochSecond());
+    }
     bulkLoads.add("%d %s on %d partitions".formatted(records, kind, spread));
   }
 
@@ -257,8 +261,10 @@ final class CombinedWorkload {
     return bulkStart;
   }
 
+  /** A replica cannot tell a burst from other records with its target and due second. */
   boolean isBulk(TrackedRecord record) {
-    return bulk.contains(record);
+    return bulk.contains(record)
+        || (record.target.equals("t0") && burstSeconds.contains(record.due.getEpochSecond()));
   }
 
   /** The messages that are cancelled or replaced 15 s or more ahead, each with its request. */
