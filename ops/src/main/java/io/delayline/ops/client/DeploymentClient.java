@@ -198,13 +198,18 @@ public final class DeploymentClient implements AutoCloseable {
 
   /** Returns the checkpoint store, with the plausibility checks that replicas apply. */
   public CheckpointStore checkpointStore() {
+    return validating(table().checkpoints(), config, InstantSource.system(), clock);
+  }
+
+  /** Adds the plausibility checks that replicas apply to any table's checkpoint. */
+  public static CheckpointStore validating(
+      CheckpointStore store, Config config, InstantSource wall, ClockSkewMonitor clock) {
     var bounds =
         ValidatingCheckpointStore.PlausibleRange.of(
             config.rules().horizon(),
             config.parking().ttlGrace(),
             config.shortDelay().shortDelayMax());
-    return new ValidatingCheckpointStore(
-        table().checkpoints(), InstantSource.system(), clock, bounds);
+    return new ValidatingCheckpointStore(store, wall, clock, bounds);
   }
 
   /**

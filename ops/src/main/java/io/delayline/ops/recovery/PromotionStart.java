@@ -3,15 +3,13 @@ package io.delayline.ops.recovery;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.delayline.checkpoint.CheckpointSnapshot;
+import io.delayline.checkpoint.CheckpointStore;
 import io.delayline.checkpoint.Cursor;
 import io.delayline.checkpoint.Frontier;
 import io.delayline.checkpoint.InvalidCheckpointException;
-import io.delayline.checkpoint.ValidatingCheckpointStore;
-import io.delayline.config.Config;
+import io.delayline.ops.client.DeploymentClient;
 import io.delayline.park.RowKey;
 import io.delayline.resilience.CallRetrier;
-import io.delayline.runtime.ClockSkewMonitor;
-import io.delayline.runtime.Host;
 import io.delayline.runtime.Tuning;
 import java.time.Instant;
 import java.util.Arrays;
@@ -55,17 +53,9 @@ record PromotionStart(Frontier frontier, Map<Integer, Cursor> cursors, boolean i
 
   /** Returns empty if any item of the checkpoint is missing or invalid. */
   static Optional<CheckpointSnapshot> read(RecoveryContext context, RecoveryTable table) {
-    Config config = context.config();
-    Host host = context.host();
-    var checkpoints =
-        new ValidatingCheckpointStore(
-            table.stores().checkpoints(),
-            host.wall(),
-            new ClockSkewMonitor(host.wall(), host.nanos(), config.service().maxClockSkew()),
-            ValidatingCheckpointStore.PlausibleRange.of(
-                config.rules().horizon(),
-                config.parking().ttlGrace(),
-                config.shortDelay().shortDelayMax()));
+    CheckpointStore checkpoints =
+        DeploymentClient.validating(
+            table.stores().checkpoints(), context.config(), context.host().wall(), context.clock());
     try {
       return checkpoints
           .frontier()

@@ -2,6 +2,7 @@ package io.delayline.ops.recovery;
 
 import io.delayline.config.Config;
 import io.delayline.model.DelayedMessage;
+import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.Host;
 import io.delayline.tier.ObjectStore;
 import java.time.Duration;
@@ -31,6 +32,10 @@ public record RecoveryContext(
   /** Messages that were due and written before this time count as delivered. */
   Instant cutoff() {
     return damagedAt.minus(MARGIN);
+  }
+
+  ClockSkewMonitor clock() {
+    return new ClockSkewMonitor(host.wall(), host.nanos(), config.service().maxClockSkew());
   }
 
   /** Whether a surviving delay queue can have the message, if its row was promoted. */

@@ -35,7 +35,7 @@ final class RecoveryTier {
     Config config = context.config();
     Host host = context.host();
     var codec = new BundleCodec();
-    var clock = new ClockSkewMonitor(host.wall(), host.nanos(), config.service().maxClockSkew());
+    ClockSkewMonitor clock = context.clock();
     this.context = context;
     this.reader = new SliceReader(context.objects(), codec);
     this.writer =

@@ -46,7 +46,7 @@ record SeriesRestorer(
     aroundDamage(times.get())
         .filter(due -> due.isAfter(state.lastClaimed()) && due.isBefore(state.endsAt()))
         .filter(due -> waiting.equals(Instant.MAX) || due.isAfter(waiting))
-        .forEach(due -> rows.add(occurrence.successor(due, newToken())));
+        .forEach(due -> rows.add(occurrence.newCopy(due, context.host().random())));
   }
 
   private Stream<Instant> aroundDamage(Recurrence times) {
@@ -57,9 +57,5 @@ record SeriesRestorer(
             .takeWhile(damagedAt::isAfter)
             .max(Comparator.naturalOrder());
     return Stream.concat(before.stream(), times.after(damagedAt.minusMillis(1)).stream());
-  }
-
-  private String newToken() {
-    return Long.toUnsignedString(context.host().random().nextLong(), Character.MAX_RADIX);
   }
 }
