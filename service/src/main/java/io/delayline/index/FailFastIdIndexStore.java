@@ -46,6 +46,11 @@ public record FailFastIdIndexStore(IdIndexStore delegate, CircuitBreaker breaker
   }
 
   @Override
+  public Optional<SeriesState> state(IndexEntry definition) {
+    return call(() -> delegate.state(definition));
+  }
+
+  @Override
   public List<SeriesState> states(IndexRange range, int limit) {
     return call(() -> delegate.states(range, limit));
   }

@@ -56,13 +56,7 @@ public interface SeriesStore {
   List<SeriesState> states(IndexRange range, int limit);
 
   /** Reads the state of one definition; empty if its entry is missing. */
-  default Optional<SeriesState> state(IndexEntry definition) {
-    IndexRange all = IndexRange.all(definition.key(), definition.kind());
-    var upToIt = new IndexRange(all.key(), all.kind(), all.lower(), definition.order() + "$");
-    return states(upToIt, 1).stream()
-        .filter(state -> state.definition().position().equals(definition.position()))
-        .findFirst();
-  }
+  Optional<SeriesState> state(IndexEntry definition);
 
   /**
    * Lists the definitions that have not ended, sorted by target and id. After a failed write, the

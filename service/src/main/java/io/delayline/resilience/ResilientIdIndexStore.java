@@ -39,6 +39,20 @@ public record ResilientIdIndexStore(IdIndexStore delegate, ResourceCaller table)
   }
 
   @Override
+  public Optional<SeriesState> claim(IndexEntry definition, Instant due, String token) {
+    return table.get(
+        ExternalCall.CLAIM_OCCURRENCE,
+        Policy.STANDARD,
+        () -> delegate.claim(definition, due, token));
+  }
+
+  @Override
+  public Optional<SeriesState> state(IndexEntry definition) {
+    return table.get(
+        ExternalCall.READ_DEFINITION, Policy.STANDARD, () -> delegate.state(definition));
+  }
+
+  @Override
   public Optional<SeriesState> end(IndexEntry definition, Instant endsAt, Instant expiresAt) {
     return table.get(
         ExternalCall.UPDATE_SERIES,

@@ -86,6 +86,12 @@ class ExternalCallsTest {
       idIndex.claim              | UpdateItem                   | parked         | dynamodb:UpdateItem         | unready
       idIndex.end                | UpdateItem                   | parked         | dynamodb:UpdateItem         | unready
       idIndex.startAfter         | UpdateItem                   | parked         | dynamodb:UpdateItem         | unready
+      idIndex.state              | GetItem                      | parked         | dynamodb:GetItem            | unready
+      idIndex.listShard          | Query                        | parked         | dynamodb:Query              | unready
+      idIndex.putDefinition      | PutItem                      | parked         | dynamodb:PutItem            | unready
+      idIndex.definition         | GetItem                      | parked         | dynamodb:GetItem            | unready
+      idIndex.hasStoredDefinitions | GetItem                      | parked         | dynamodb:GetItem            | unready
+      idIndex.markContinued      | UpdateItem                   | parked         | dynamodb:UpdateItem         | unready
       checkpoints.frontier       | GetItem                      | parked         | dynamodb:GetItem            | unready
       checkpoints.createFrontier | PutItem                      | parked         | dynamodb:PutItem            | unready
       checkpoints.raiseFrontier  | UpdateItem                   | parked         | dynamodb:UpdateItem         | unready

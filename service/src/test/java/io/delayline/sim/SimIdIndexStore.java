@@ -86,6 +86,12 @@ record SimIdIndexStore(RemoteCallSimulator calls, FakeIdIndexStore store) implem
   }
 
   @Override
+  public Optional<SeriesState> state(IndexEntry definition) {
+    return calls.read(
+        RemoteOperation.READ_INDEX, definition.key().toString(), () -> store.state(definition));
+  }
+
+  @Override
   public List<SeriesState> states(IndexRange range, int limit) {
     return calls.read(
         RemoteOperation.READ_INDEX,

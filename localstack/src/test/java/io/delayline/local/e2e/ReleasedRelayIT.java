@@ -109,9 +109,7 @@ class ReleasedRelayIT {
               recordsForEveryPath(target).forEach(draft -> draft.send(producer, site.delayTopic()));
               cancelById(indexed).send(producer, site.delayTopic());
               series(indexed).forEach(draft -> draft.send(producer, site.delayTopic()));
-              TestRecordBuilder.to(purged, "delay-for", "3s")
-                  .value("purged")
-                  .send(producer, site.delayTopic());
+              purgedRecord(purged).send(producer, site.delayTopic());
               consumer
                   .poll(Duration.ofMillis(100))
                   .forEach(record ->
@@ -199,6 +197,10 @@ class ReleasedRelayIT {
             .value("occurrence"),
         TestRecordBuilder.to(target, "delay-cron", "@yearly").header("delay-id", "stops-" + now),
         TestRecordBuilder.to(target, "delay-cancel", "true").header("delay-id", "stops-" + now));
+  }
+
+  private static TestRecordBuilder purgedRecord(String target) {
+    return TestRecordBuilder.to(target, "delay-for", "3s").value("purged");
   }
 
   private static TestRecordBuilder cancelById(String target) {
