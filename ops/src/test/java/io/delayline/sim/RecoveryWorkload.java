@@ -229,8 +229,7 @@ final class RecoveryWorkload {
 
   private Optional<String> violation(
       TrackedRecord record, Optional<Boolean> reportedInTime, boolean knowsResults) {
-    boolean deliveredAfter =
-        record.appends.stream().anyMatch(append -> seconds(append.at()) > incident.recoveredAt);
+
     TrackedRecord request = requests.get(record);
     boolean writtenInTime =
         request != null && seconds(record.due) - seconds(request.created) > CancelGenerator.WINDOW;
@@ -239,19 +238,28 @@ final class RecoveryWorkload {
             request != null && writtenInTime && seconds(request.created) < incident.recoveredAt);
     boolean mayBeCancelled =
         cancelled || (writtenInTime && (reportedInTime.isEmpty() || !knowsResults));
-    if (deliveredAfter && cancelled) {
-      return Optional.of("delivered although cancelled");
-    }
-    if (deliveredAfter && env.purges().forbids(record, record.appends.getLast().at())) {
-      return Optional.of("delivered although purged");
-    }
-    if (deliveredAfter && seconds(record.firstDeliveredAt()) < incident.damagedAt - MARGIN) {
-      return Optional.of("repeated long after its delivery");
-    }
+
     if (!record.delivered()) {
       return mayBeCancelled || env.purges().mayDrop(record)
           ? Optional.empty()
           : Optional.of("lost");
+    }
+    return deliveryViolation(record, cancelled);
+  }
+
+  /** Before the recovery, replicas on a damaged table cannot know what is cancelled or purged. */
+  private Optional<String> deliveryViolation(TrackedRecord record, boolean cancelled) {
+    if (seconds(record.appends.getLast().at()) <= incident.recoveredAt) {
+      return Optional.empty();
+    }
+    if (cancelled) {
+      return Optional.of("delivered although cancelled");
+    }
+    if (env.purges().forbids(record, record.appends.getLast().at())) {
+      return Optional.of("delivered although purged");
+    }
+    if (seconds(record.firstDeliveredAt()) < incident.damagedAt - MARGIN) {
+      return Optional.of("repeated long after its delivery");
     }
     boolean dueAfterCatchUp = seconds(record.due) > incident.restartedAt + 120;
     return dueAfterCatchUp && record.lateness().toMillis() > 2_000

@@ -10,6 +10,7 @@ import io.delayline.ops.recovery.ClusterForRecovery;
 import io.delayline.ops.recovery.Recovery;
 import io.delayline.ops.recovery.RecoveryBucket;
 import io.delayline.ops.recovery.RecoveryContext;
+import io.delayline.ops.recovery.RecoveryKafka;
 import io.delayline.ops.recovery.RecoveryPlan;
 import io.delayline.ops.recovery.RecoveryTable;
 import io.delayline.ops.setup.AwsSetup;
@@ -101,27 +102,8 @@ final class RecoverCommand implements Callable<Integer> {
       if (!dryRun && !confirmed) {
         Confirmation.requireTerminal("Add --yes or --dry-run.");
       }
-      Config config = client.config();
-      String table = config.parking().table();
-      List<String> missing = AwsSetup.missing(config);
-      boolean hasTable = !missing.contains("table " + table);
-      boolean tableIsCopy = table.equals(restoredTable);
-      Optional<RecoveryTable> copy =
-          Optional.ofNullable(restoredTable).map(name -> openCopy(client, name));
-      Optional<String> deletedBucket =
-          config.tier().bucket().filter(name -> missing.contains("bucket " + name));
-      var context =
-          new RecoveryContext(
-              config,
-              damage,
-              Instant.now(),
-              copy.filter(_ -> !tableIsCopy),
-              tableIsCopy,
-              kafka,
-              new RecoveryBucket(client.objects(), deletedBucket),
-              Host.real());
-      var recovery =
-          new Recovery(context, hasTable ? Optional.of(open(client, table)) : Optional.empty());
+      List<String> missing = AwsSetup.missing(client.config());
+      Recovery recovery = plan(client, kafka, damage, missing);
       output.printText(RecoveryText.plan(recovery.plan(), missing));
       if (!TimeArguments.past(damagedAt, now.plusSeconds(1)).equals(damage)) {
         output.printText(
@@ -136,9 +118,9 @@ final class RecoverCommand implements Callable<Integer> {
       }
       try {
         if (!missing.isEmpty()) {
-          AwsSetup.run(config, line -> output.printText(List.of(line)));
+          AwsSetup.run(client.config(), line -> output.printText(List.of(line)));
         }
-        recovery.run(open(client, table));
+        recovery.run(open(client, client.config().parking().table()));
       } catch (RuntimeException e) {
         System.err.println(
             "The recovery is incomplete. Fix the error below, and run the command again before you"
@@ -150,6 +132,29 @@ final class RecoverCommand implements Callable<Integer> {
           List.of("The recovery is complete. Start the replicas."));
       return 0;
     }
+  }
+
+  private Recovery plan(
+      DeploymentClient client, RecoveryKafka kafka, Instant damage, List<String> missing) {
+    Config config = client.config();
+    String table = config.parking().table();
+    boolean tableIsCopy = table.equals(restoredTable);
+    Optional<RecoveryTable> copy =
+        Optional.ofNullable(restoredTable).map(name -> openCopy(client, name));
+    Optional<String> deletedBucket =
+        config.tier().bucket().filter(name -> missing.contains("bucket " + name));
+    var context =
+        new RecoveryContext(
+            config,
+            damage,
+            Instant.now(),
+            copy.filter(_ -> !tableIsCopy),
+            tableIsCopy,
+            kafka,
+            new RecoveryBucket(client.objects(), deletedBucket),
+            Host.real());
+    boolean hasTable = !missing.contains("table " + table);
+    return new Recovery(context, hasTable ? Optional.of(open(client, table)) : Optional.empty());
   }
 
   private static RecoveryTable open(DeploymentClient client, String name) {
