@@ -62,7 +62,8 @@ record RecoverDrill(String name, String description) implements Drill {
     purged.send(start, lastDue);
     List.of("by-id", "by-due").forEach(id -> send(context, id, firstDue, Map.of()));
     context.awaitAccepted();
-    var manual = new RecoveryManual(context, settings, damage.copyTable(), purged::purge);
+    var manual =
+        new RecoveryManual(context, settings, damage.copyTable(), purged::purgeWithCommand);
     if (!context.hasTier()) {
       damage.deleteCommittedRecords();
     }
