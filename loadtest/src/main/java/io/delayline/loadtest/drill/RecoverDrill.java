@@ -92,16 +92,20 @@ record RecoverDrill(String name, String description) implements Drill {
     context.send(20, 0, 15_000); // producers go on
     manual.follow(damagedAt);
 
+    checkSeries(series, lastDue);
+    DrillContext.await("the backlog is drained", Duration.ofMinutes(2), context::isDrained);
+    purged.check();
+    checkOldRecords(context, damagedAt.minus(MARGIN));
+    return 1;
+  }
+
+  private static void checkSeries(SeriesTraffic series, Instant lastDue) {
     long restarted = Math.max(System.currentTimeMillis(), lastDue.toEpochMilli());
     Sleep.forDuration(Duration.ofMillis(Math.max(0, restarted - System.currentTimeMillis())));
     List<String> running = List.of("running", "new");
     running.forEach(id -> series.awaitOccurrenceAfter(id, restarted));
     series.stop(running);
     List.of("running", "new", "stopped").forEach(id -> series.checkEnded(id, SERIES_DUPLICATES));
-    DrillContext.await("the backlog is drained", Duration.ofMinutes(2), context::isDrained);
-    purged.check();
-    checkOldRecords(context, damagedAt.minus(MARGIN));
-    return 1;
   }
 
   private static void sendParked(DrillContext context, Instant firstDue) {
