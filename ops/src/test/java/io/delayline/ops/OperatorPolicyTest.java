@@ -63,7 +63,7 @@ class OperatorPolicyTest {
     Set<String> granted =
         ACTION.matcher(readOnly).results().map(action -> action.group(1)).collect(toSet());
 
-    Set<String> called = calls(method -> changesPurges(method) || recovers(method));
+    Set<String> called = calls(method -> changesPurges(method) || makesOtherChanges(method));
 
     assertThat(granted).containsAll(called);
     assertThat(granted).filteredOn(action -> !called.contains(action)).isSubsetOf(WITHOUT_CALL);
@@ -71,8 +71,8 @@ class OperatorPolicyTest {
 
   @Test
   void policyWithChangesGrantsWhatAPurgeCalls() throws IOException, URISyntaxException {
-    Set<String> writes = new HashSet<>(calls(OperatorPolicyTest::recovers));
-    writes.removeAll(calls(method -> changesPurges(method) || recovers(method)));
+    Set<String> writes = new HashSet<>(calls(OperatorPolicyTest::makesOtherChanges));
+    writes.removeAll(calls(method -> changesPurges(method) || makesOtherChanges(method)));
 
     assertThat(writes).containsExactly("dynamodb:UpdateItem");
     assertThat(POLICIES)
@@ -84,7 +84,7 @@ class OperatorPolicyTest {
   }
 
   @Test
-  void policyWithChangesGrantsWhatARecoveryCalls() throws IOException, URISyntaxException {
+  void policyWithChangesGrantsEveryCall() throws IOException, URISyntaxException {
     String policies =
         Files.readString(POLICIES) + Files.readString(POLICIES.resolveSibling("relay-role.tf"));
 
@@ -93,9 +93,10 @@ class OperatorPolicyTest {
         .isSubsetOf(ACTION.matcher(policies).results().map(action -> action.group(1)).toList());
   }
 
-  /** Whether a method creates resources or carries out a recovery, which a dry run does not. */
-  private static boolean recovers(CallGraph.Method method) {
+  /** Whether a method creates resources, carries out a recovery or stops a series in the table. */
+  private static boolean makesOtherChanges(CallGraph.Method method) {
     return (method.owner().equals(RECOVERY + "Recovery") && method.name().equals("run"))
+        || method.name().equals("stopInTable")
         || method.owner().startsWith("io/delayline/ops/setup/");
   }
 
