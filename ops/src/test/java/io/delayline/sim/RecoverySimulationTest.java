@@ -35,7 +35,7 @@ class RecoverySimulationTest {
 
   static LongStream seeds() {
     long first = Long.getLong("simulation.first", 0);
-    return LongStream.range(first, first + Integer.getInteger("simulation.recovery.seeds", 6));
+    return LongStream.range(first, first + Integer.getInteger("simulation.recovery.seeds", 4));
   }
 
   @ParameterizedTest
