@@ -602,7 +602,8 @@ components:
     Series:
       type: object
       description: Has either `every` or `cron`. The detail explains the state.
-      required: [topic, id, state, detail, every, cron, zone, zoneRules, spread, origin, written, claimed, endsAt, next, notes]
+      required:
+        [topic, id, state, detail, every, cron, zone, zoneRules, spread, origin, written, claimed, endsAt, next, notes]
       properties:
         topic: { type: string }
         id: { type: string }
