@@ -287,7 +287,10 @@ public final class ReceivedBatchProcessor {
       }
     }
 
-    /** A partly settled bundle is not kept: whoever received it after a stop would repeat it. */
+    /**
+     * A partly settled bundle is not prefetched. After a shutdown, another replica would receive
+     * the whole bundle and send duplicates of its settled records.
+     */
     private boolean tryPrefetch(BundleLease lease, Encoded contents) {
       return prefetch.isPresent()
           && !waitsInMemory(contents.due())

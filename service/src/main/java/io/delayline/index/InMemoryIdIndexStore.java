@@ -10,6 +10,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SequencedCollection;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Keeps the id index in memory, for the test relay and tests. Nothing expires. Thread-safe. */
 public class InMemoryIdIndexStore implements IdIndexStore {
@@ -121,21 +122,24 @@ public class InMemoryIdIndexStore implements IdIndexStore {
   @Override
   public synchronized List<IndexEntry> list(
       Optional<String> topic, Optional<IndexEntry> after, int limit) {
-    return allSeries().stream()
-        .filter(state -> !state.hasEnded())
-        .map(SeriesState::definition)
-        .filter(definition -> topic.map(definition.key().topic()::equals).orElse(true))
-        .filter(definition -> after.isEmpty() || LIST_ORDER.compare(definition, after.get()) > 0)
-        .limit(limit)
-        .toList();
+    return running(
+        definition -> topic.map(definition.key().topic()::equals).orElse(true), after, limit);
   }
 
   @Override
   public synchronized List<IndexEntry> listShard(int shard, Optional<IndexEntry> after, int limit) {
+    return running(
+        definition -> Math.floorMod(definition.key().hashCode(), LIST_SHARDS) == shard,
+        after,
+        limit);
+  }
+
+  private List<IndexEntry> running(
+      Predicate<IndexEntry> wanted, Optional<IndexEntry> after, int limit) {
     return items().stream()
         .filter(item -> item.series().filter(state -> !state.hasEnded()).isPresent())
         .map(Item::entry)
-        .filter(definition -> Math.floorMod(definition.key().hashCode(), LIST_SHARDS) == shard)
+        .filter(wanted)
         .filter(definition -> after.isEmpty() || LIST_ORDER.compare(definition, after.get()) > 0)
         .sorted(LIST_ORDER)
         .limit(limit)

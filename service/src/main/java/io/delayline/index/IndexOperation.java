@@ -199,8 +199,8 @@ public final class IndexOperation {
   }
 
   private boolean ranPast(IndexEntry definition, IndexEntry request) {
-    return new IdIndexQuery(store)
-        .series(definition.key(), definition.position())
+    return store
+        .state(definition)
         .filter(state -> state.endsAt().isAfter(request.position().timestamp()))
         .isPresent();
   }

@@ -2,6 +2,8 @@ package io.delayline.model;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,5 +20,13 @@ public record Header(String name, byte @Nullable [] value) {
   /** Decodes the value as UTF-8, replacing malformed bytes. A null value is empty. */
   public String text() {
     return value == null ? "" : new String(value, UTF_8);
+  }
+
+  /** Returns the text of the last header with this name. */
+  public static Optional<String> lastText(List<Header> headers, String name) {
+    return headers.reversed().stream()
+        .filter(header -> header.name().equals(name))
+        .findFirst()
+        .map(Header::text);
   }
 }

@@ -88,6 +88,15 @@ public final class CallRetrier {
     return new CallRetrier(Host.real(), Policy.BULK).get(call);
   }
 
+  /** Like {@link #forBulkCommand}, for a call without a result. */
+  public static void runForBulkCommand(Runnable call) {
+    var _ =
+        forBulkCommand(() -> {
+          call.run();
+          return true;
+        });
+  }
+
   private boolean mayRetryAfter(Duration elapsed) {
     return elapsed.compareTo(policy.window) < 0 && consecutiveFailedCalls.get() < OUTAGE_CALLS;
   }

@@ -6,7 +6,6 @@ import io.delayline.model.MessageId;
 import io.delayline.queue.FakeDelayQueue.CallFault;
 import io.delayline.queue.FaultScript;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 
 /** Adds faults, call counts and copying to the in-memory marker store. */
@@ -40,13 +39,6 @@ public final class FakeMarkerStore extends InMemoryMarkerStore {
   /** Returns all stored markers. */
   public synchronized Map<CancelMarker, MarkerState> all() {
     return states(items().stream());
-  }
-
-  /** Replaces the contents with an earlier state, as restoring a backup does. */
-  public synchronized void restore(List<Item> items, long watermark) {
-    clear();
-    items.forEach(this::putItem);
-    super.raiseWatermark(watermark);
   }
 
   /** Stores an effective marker at the message's own position. */

@@ -101,7 +101,7 @@ record RecoverDrill(String name, String description) implements Drill {
 
   private static void checkSeries(SeriesTraffic series, Instant lastDue) {
     long restarted = Math.max(System.currentTimeMillis(), lastDue.toEpochMilli());
-    Sleep.forDuration(Duration.ofMillis(Math.max(0, restarted - System.currentTimeMillis())));
+    Sleep.until(lastDue);
     List<String> running = List.of("running", "new");
     running.forEach(id -> series.awaitOccurrenceAfter(id, restarted));
     series.stop(running);

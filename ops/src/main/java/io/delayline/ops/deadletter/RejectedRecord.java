@@ -49,10 +49,11 @@ public record RejectedRecord(
   public static RejectedRecord of(SourceRecord letter) {
     List<Header> own = ownHeaders(letter);
     List<Header> normalized = HeaderNormalizer.normalize(own);
-    String origin = text(letter.headers(), HeaderNames.DELAYED_ORIGIN).orElse("");
+    String origin = Header.lastText(letter.headers(), HeaderNames.DELAYED_ORIGIN).orElse("");
     OptionalLong created = created(letter.headers());
     Optional<String> request =
-        text(normalized, HeaderNames.CANCEL).or(() -> text(normalized, HeaderNames.REPLACES));
+        Header.lastText(normalized, HeaderNames.CANCEL)
+            .or(() -> Header.lastText(normalized, HeaderNames.REPLACES));
     boolean isDefinition = SeriesHeaderParser.isSeries(normalized);
     return new RejectedRecord(
         hash(origin, created, letter, own),
@@ -88,9 +89,9 @@ public record RejectedRecord(
 
   /** Returns the target and the {@code delay-id} in normalized headers, unless one is too long. */
   public static Optional<IndexKey> keyOf(List<Header> headers) {
-    return text(headers, HeaderNames.ID)
+    return Header.lastText(headers, HeaderNames.ID)
         .filter(id -> !id.isEmpty() && id.getBytes(UTF_8).length <= MessageId.MAX_BYTES)
-        .map(id -> new IndexKey(text(headers, HeaderNames.TOPIC).orElse(""), id))
+        .map(id -> new IndexKey(Header.lastText(headers, HeaderNames.TOPIC).orElse(""), id))
         .filter(key -> key.topic().length() <= TargetRules.MAX_NAME);
   }
 
@@ -106,13 +107,6 @@ public record RejectedRecord(
     return !headers.isEmpty() && headers.getLast().name().equals(HeaderNames.DELAYED_CREATED)
         ? WholeNumberParser.parse(headers.getLast().text())
         : OptionalLong.empty();
-  }
-
-  private static Optional<String> text(List<Header> headers, String name) {
-    return headers.reversed().stream()
-        .filter(header -> header.name().equals(name))
-        .findFirst()
-        .map(Header::text);
   }
 
   private static String hash(

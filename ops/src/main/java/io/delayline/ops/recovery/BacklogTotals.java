@@ -38,11 +38,7 @@ final class BacklogTotals {
         .filter(lacking -> lacking.records() > 0)
         .collect(Collectors.groupingBy(minute -> BacklogMinute.hour(minute.start())))
         .values()
-        .forEach(hour ->
-            CallRetrier.forBulkCommand(() -> {
-              store.add(hour);
-              return hour;
-            }));
+        .forEach(hour -> CallRetrier.runForBulkCommand(() -> store.add(hour)));
   }
 
   private static BacklogMinute difference(BacklogMinute counted, BacklogMinute stored) {

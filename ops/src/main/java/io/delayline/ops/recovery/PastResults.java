@@ -163,10 +163,6 @@ final class PastResults {
   }
 
   private static String header(SourceRecord record, String name) {
-    return record.headers().reversed().stream()
-        .filter(header -> header.name().equals(name))
-        .map(Header::text)
-        .findFirst()
-        .orElse("");
+    return Header.lastText(record.headers(), name).orElse("");
   }
 }

@@ -30,9 +30,10 @@ record PromotionStart(Frontier frontier, Map<Integer, Cursor> cursors, boolean i
   /**
    * Keeps a valid checkpoint, unless the table is a restored copy. A copy's cursors would promote
    * the rows again that were delivered after it was taken.
+   *
+   * @param stored the table's checkpoint, as {@link #read} returns it
    */
-  static PromotionStart of(RecoveryContext context, Optional<RecoveryTable> table) {
-    Optional<CheckpointSnapshot> stored = table.flatMap(each -> read(context, each));
+  static PromotionStart of(RecoveryContext context, Optional<CheckpointSnapshot> stored) {
     if (stored.isPresent() && !context.tableIsCopy()) {
       return new PromotionStart(stored.get().frontier(), stored.get().cursors(), false);
     }

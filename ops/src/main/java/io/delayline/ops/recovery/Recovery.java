@@ -48,7 +48,7 @@ public final class Recovery {
     this.context = context;
     this.reader = new SourceReader(context);
     this.plannedCheckpoint = table.flatMap(each -> PromotionStart.read(context, each));
-    this.start = PromotionStart.of(context, table);
+    this.start = PromotionStart.of(context, plannedCheckpoint);
     this.purges = PurgeRecovery.of(context, table);
     this.results = PastResults.read(context);
     this.contents = new RowContents(context, table);

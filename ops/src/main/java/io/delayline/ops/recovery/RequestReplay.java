@@ -31,7 +31,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -135,8 +134,8 @@ final class RequestReplay {
     }
     if (decoded instanceof DecodedRecord.Cancellation(CancelRequest cancel, var replacement)
         && (replacement.isPresent() || !inventory.markers.contains(cancel.position()))) {
-      CallRetrier.forBulkCommand(
-          () -> Optional.ofNullable(cancels.decider().cancel(cancel.subject(), cancel.position())));
+      CallRetrier.runForBulkCommand(
+          () -> cancels.decider().cancel(cancel.subject(), cancel.position()));
     }
   }
 
@@ -144,10 +143,7 @@ final class RequestReplay {
   private void restore(IndexEntry entry) {
     if ((entry.kind() == IndexEntry.EntryKind.REQUEST || !hasExpired(entry))
         && (inventory.indexEntries.add(entry.position()) || entry.upTo().isPresent())) {
-      CallRetrier.forBulkCommand(() -> {
-        indexer.newOperation(entry, () -> {}).write();
-        return entry;
-      });
+      CallRetrier.runForBulkCommand(() -> indexer.newOperation(entry, () -> {}).write());
     }
   }
 
@@ -194,16 +190,13 @@ final class RequestReplay {
 
   /** Writes only if the series would otherwise deliver an occurrence that is due by this time. */
   private void skipUpTo(IndexEntry definition, Instant delivered) {
-    CallRetrier.forBulkCommand(() -> {
-      Optional<Instant> next =
-          index
-              .state(definition)
-              .flatMap(state ->
-                  Occurrence.recurrenceOf(definition)
-                      .flatMap(times -> times.after(state.lastClaimed())));
-      next.filter(due -> !due.isAfter(delivered))
-          .ifPresent(_ -> index.startAfter(definition, delivered));
-      return next;
-    });
+    CallRetrier.runForBulkCommand(() ->
+        index
+            .state(definition)
+            .flatMap(state ->
+                Occurrence.recurrenceOf(definition)
+                    .flatMap(times -> times.after(state.lastClaimed())))
+            .filter(due -> !due.isAfter(delivered))
+            .ifPresent(_ -> index.startAfter(definition, delivered)));
   }
 }

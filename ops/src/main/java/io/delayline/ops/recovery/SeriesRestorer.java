@@ -34,10 +34,7 @@ record SeriesRestorer(
     }
     SeriesState state = found.get();
     if (!state.hasEnded()) {
-      CallRetrier.forBulkCommand(() -> {
-        index.putDefinition(any);
-        return state;
-      });
+      CallRetrier.runForBulkCommand(() -> index.putDefinition(any));
     }
     Instant waiting = inventory.occurrences.getOrDefault(definition.position(), Instant.MAX);
     if (waiting.isBefore(context.cutoff())) {
