@@ -8,6 +8,7 @@ import io.delayline.local.World;
 import io.delayline.local.WorldOptions;
 import io.delayline.local.drill.AwsProxy;
 import io.delayline.local.drill.InMemoryQueues;
+import io.delayline.local.drill.InMemoryTable;
 import io.delayline.local.drill.TcpProxy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,6 +38,7 @@ public final class LocalTestbed implements AutoCloseable {
   private final @Nullable TcpProxy kafkaProxy;
   private @Nullable SecureCluster cluster;
   private @Nullable AwsProxy inMemoryQueues;
+  private @Nullable AwsProxy inMemoryTable;
 
   private LocalTestbed(WorldOptions options, Duration awsLatency, @Nullable TcpProxy kafkaProxy) {
     this.world = World.start(options);
@@ -121,6 +123,15 @@ public final class LocalTestbed implements AutoCloseable {
     return inMemoryQueues.environment();
   }
 
+  /** Returns the variables that give a relay a new {@link InMemoryTable} with typical latency. */
+  public Map<String, String> inMemoryTable() {
+    if (inMemoryTable == null) {
+      inMemoryTable = AwsProxy.ofDynamo(world.dynamo().endpoint());
+    }
+    inMemoryTable.fault(new InMemoryTable(AwsLatencyProxies.TYPICAL));
+    return inMemoryTable.environment();
+  }
+
   /** The latency requested at startup. */
   public Duration awsLatency() {
     return awsLatency;
@@ -139,7 +150,8 @@ public final class LocalTestbed implements AutoCloseable {
     try (kafkaProxy;
         world;
         var _ = cluster;
-        var _ = inMemoryQueues) {
+        var _ = inMemoryQueues;
+        var _ = inMemoryTable) {
       awsProxies.close();
     }
   }

@@ -123,7 +123,7 @@ public final class ResultFormatter {
 
   /** Uses more decimals for smaller values. */
   public static String number(double value) {
-    String pattern = value >= 100 ? "#,##0" : value >= 1 ? "0.#" : "0.####";
+    String pattern = value >= 100 ? "#,##0" : value >= 10 ? "0.#" : value >= 1 ? "0.##" : "0.####";
     return new DecimalFormat(pattern).format(value);
   }
 

@@ -59,13 +59,20 @@ final class WorkloadSender implements AutoCloseable {
     long startMillis = System.currentTimeMillis();
     SendSchedule schedule = new SendSchedule(workload, startMillis, random);
     long behindNanos = 0;
-    for (int n = 0; n < workload.records(); n++) {
+    boolean cancelsById = workload.ids() == Workload.IdUsage.CANCELLED_BY_ID;
+    int cancelLag = cancelsById ? Workload.CANCEL_LAG_SECONDS * workload.perSecond() : 0;
+    for (int n = 0; n < workload.records() + cancelLag; n++) {
       if (workload.perSecond() > 0) {
         long at = startNanos + schedule.sendAfterNanos(n);
         awaitNanos(at);
         behindNanos = Math.max(behindNanos, System.nanoTime() - at);
       }
-      send(n, schedule.due(n, System.currentTimeMillis()), workload);
+      if (n < workload.records()) {
+        send(n, schedule.due(n, System.currentTimeMillis()), workload);
+      }
+      if (cancelsById && n >= cancelLag && workload.isCancelled(n - cancelLag)) {
+        cancelById(n - cancelLag);
+      }
     }
     return flush(startMillis, behindNanos);
   }
@@ -74,16 +81,20 @@ final class WorkloadSender implements AutoCloseable {
   SendSummary cancelAll(Workload workload) {
     long startMillis = System.currentTimeMillis();
     for (int n = 0; n < workload.records(); n++) {
-      byte[] id = tracker.id(n).getBytes(UTF_8);
-      var cancel = new ProducerRecord<>(delayTopic, id, new byte[0]);
-      cancel
-          .headers()
-          .add(HeaderNames.TOPIC, targets.get(n % targets.size()).getBytes(UTF_8))
-          .add(HeaderNames.ID, id)
-          .add(HeaderNames.CANCEL, "true".getBytes(UTF_8));
-      var _ = producer.send(cancel, this::onCompletion);
+      cancelById(n);
     }
     return flush(startMillis, 0);
+  }
+
+  private void cancelById(int n) {
+    byte[] id = tracker.id(n).getBytes(UTF_8);
+    var cancel = new ProducerRecord<>(delayTopic, id, new byte[0]);
+    cancel
+        .headers()
+        .add(HeaderNames.TOPIC, targets.get(n % targets.size()).getBytes(UTF_8))
+        .add(HeaderNames.ID, id)
+        .add(HeaderNames.CANCEL, "true".getBytes(UTF_8));
+    var _ = producer.send(cancel, this::onCompletion);
   }
 
   private SendSummary flush(long startMillis, long behindNanos) {
@@ -102,7 +113,8 @@ final class WorkloadSender implements AutoCloseable {
   }
 
   private void send(int n, SendSchedule.ScheduledDelivery due, Workload workload) {
-    byte[] key = workload.generator().key(random);
+    boolean cancelsById = workload.ids() == Workload.IdUsage.CANCELLED_BY_ID;
+    byte[] key = cancelsById ? tracker.id(n).getBytes(UTF_8) : workload.generator().key(random);
     byte[] value = workload.generator().value(random);
     ProducerRecord<byte[], byte[]> record = record(n, due, key, value);
     if (workload.ids() == Workload.IdUsage.NONE) {
@@ -110,14 +122,14 @@ final class WorkloadSender implements AutoCloseable {
     } else if (workload.ids() == Workload.IdUsage.REPLACING) {
       record.headers().add(HeaderNames.REPLACES, HeaderNames.REPLACES_ANY.getBytes(UTF_8));
     }
-    if (workload.isCancelled(n)) {
-      var _ = producer.send(record, this::onCompletion);
+    if (!workload.isCancelled(n)) {
+      tracker.expect(n, due, Arrival.fingerprint(key, value));
+    }
+    var _ = producer.send(record, this::onCompletion);
+    if (workload.isCancelled(n) && !cancelsById) {
       ProducerRecord<byte[], byte[]> cancel = record(n, due, key, new byte[0]);
       cancel.headers().add(HeaderNames.CANCEL, "true".getBytes(UTF_8));
       var _ = producer.send(cancel, this::onCompletion);
-    } else {
-      tracker.expect(n, due, Arrival.fingerprint(key, value));
-      var _ = producer.send(record, this::onCompletion);
     }
   }
 

@@ -68,6 +68,8 @@ public record Benchmark(
         profile == RelayProfile.LATENCY
             || profile == RelayProfile.BACKFILL
             || profile == RelayProfile.SERIES
+            || profile == RelayProfile.ID_LOAD
+            || profile == RelayProfile.ID_LOAD_ON_ONE_CPU
             || profile == RelayProfile.INDEXED_WITH_LATENCY;
     return isNeeded && requested.isZero() ? AwsLatencyProxies.TYPICAL : requested;
   }
@@ -93,9 +95,17 @@ public record Benchmark(
     /** Default settings, always with AWS latency. */
     BACKFILL("4s"),
     /** The id index is enabled, with in-memory queues and a table that both have latency. */
-    SERIES("4s");
+    SERIES("4s"),
+    /**
+     * The id index is enabled, with the optimizing compiler and an in-memory table with latency.
+     */
+    ID_LOAD("30m"),
+    /** The same, for a JVM that sees one CPU. */
+    ID_LOAD_ON_ONE_CPU("15s");
 
     private static final int WARM_UP_RECORDS = 3_000;
+    private static final int ID_WARM_UP_RATE = 500;
+    private static final int ID_WARM_UP_SECONDS = 30;
 
     private final String warmUp;
 
@@ -114,9 +124,20 @@ public record Benchmark(
             INDEXED.settingsWith(testbed, testbed.awsProxies().environment());
         case PLAIN_IN_MEMORY -> PLAIN.settingsWith(testbed, testbed.inMemoryQueues());
         case SERIES -> INDEXED_WITH_LATENCY.settingsWith(testbed, testbed.inMemoryQueues());
+        case ID_LOAD -> idLoadSettings(testbed, 2);
+        case ID_LOAD_ON_ONE_CPU -> idLoadSettings(testbed, 1);
         case CANCELLING -> Map.of("DELAYLINE_CANCEL", "on");
         case LATENCY, BACKFILL -> testbed.awsProxies().environment();
       };
+    }
+
+    private static Map<String, String> idLoadSettings(LocalTestbed testbed, int cpus) {
+      Map<String, String> settings =
+          INDEXED_WITH_LATENCY.settingsWith(testbed, testbed.inMemoryTable());
+      settings.put(
+          "_JAVA_OPTIONS",
+          "-XX:TieredStopAtLevel=4 -XX:AOTMode=off -Xmx1g -XX:ActiveProcessorCount=" + cpus);
+      return settings;
     }
 
     private Map<String, String> settingsWith(LocalTestbed testbed, Map<String, String> endpoints) {
@@ -127,6 +148,9 @@ public record Benchmark(
 
     /** The workload that warms up the JIT of new relays. */
     Workload warmUp() {
+      if (this == ID_LOAD || this == ID_LOAD_ON_ONE_CPU) {
+        return Benchmarks.halfCancelled(ID_WARM_UP_RATE, ID_WARM_UP_SECONDS, warmUp);
+      }
       return new Workload(
           WARM_UP_RECORDS,
           0,

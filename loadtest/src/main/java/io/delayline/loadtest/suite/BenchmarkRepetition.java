@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 /**
  * The measurements of one repetition of a benchmark.
  *
- * @param rates from {@link TableRateSampler} or {@link SeriesFigures}; empty for other benchmarks
+ * @param rates from {@link TableRateSampler}, {@link IdLoadRunner} or {@link SeriesFigures}; empty
+ *     for other benchmarks
  */
 record BenchmarkRepetition(
     WorkloadRunner.WorkloadResult result, Map<String, Double> rates, BenchmarkBaselines reference) {
@@ -110,6 +111,11 @@ record BenchmarkRepetition(
 
   double cancelRate() {
     return result.cancelsPerSecond();
+  }
+
+  /** A figure of {@link #rates}. NaN, which fails every goal, if it is missing. */
+  double figure(String name) {
+    return rates.getOrDefault(name, Double.NaN);
   }
 
   double indexCalls() {

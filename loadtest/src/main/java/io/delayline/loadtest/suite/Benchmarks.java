@@ -304,14 +304,44 @@ public final class Benchmarks {
           1,
           load(1_000, 100, "3s..6s", KB).withIds(Workload.IdUsage.NONE),
           goals(
-              seriesGoal(
+              figureGoal(
                   "maximum lateness outside the outage", 2_000, "ms", SeriesFigures.LATENESS),
-              seriesGoal("skipped outside the outage", 0, "", SeriesFigures.SKIPPED),
-              seriesGoal(
+              figureGoal("skipped outside the outage", 0, "", SeriesFigures.SKIPPED),
+              figureGoal(
                   "other records: lost, early or altered", 0, "", SeriesFigures.OTHER_VIOLATIONS),
-              seriesGoal(
+              figureGoal(
                   "other records: maximum lateness", 2_000, "ms", SeriesFigures.OTHER_LATENESS),
               memoryGoal()));
+
+  private static final Benchmark IDS =
+      new Benchmark(
+          "ids",
+          "200 per second due in 30 minutes: without ids, with ids and half cancelled, with AWS"
+              + " latency",
+          RelayProfile.ID_LOAD,
+          1,
+          1,
+          halfCancelled(200, 20, "30m"),
+          goals(
+              cpuVersusPlain(IdLoadRunner.INDEXED, 1.75),
+              callsPerMessage(IdLoadRunner.INDEXED, 1.2),
+              cpuVersusPlain(IdLoadRunner.CANCELLED, 2.5),
+              callsPerMessage(IdLoadRunner.CANCELLED, 2.2),
+              cancelsInEffect()));
+
+  /** The delay is short, so that intake, cancels and deliveries compete for most of the run. */
+  private static final Benchmark IDS_ON_ONE_CPU =
+      new Benchmark(
+          "ids-one-cpu",
+          "1,000 per second due in 15 s, half cancelled by id, on one CPU, with AWS latency",
+          RelayProfile.ID_LOAD_ON_ONE_CPU,
+          1,
+          1,
+          halfCancelled(1_000, 40, "15s"),
+          goals(
+              cancelsInEffect(),
+              figureGoal("intake behind at the end", 2_000, "ms", IdLoadRunner.INTAKE_LAG),
+              latenessGoal()));
 
   /** In reporting order. */
   public static final List<Benchmark> ALL =
@@ -330,6 +360,8 @@ public final class Benchmarks {
           INDEXED_BACKFILL,
           REPLACING_BACKFILL,
           WITHOUT_ID,
+          IDS,
+          IDS_ON_ONE_CPU,
           LATENCY,
           SHORT_RECEIVES,
           SCATTERED,
@@ -356,6 +388,38 @@ public final class Benchmarks {
   /** Each record needs its own index calls, so the short delays must be few to fit two cores. */
   private static Workload indexedBackfill() {
     return load(26_065, 0, "6s:0.25%,1h..7d:99.75%", KB).awaiting(Duration.ofSeconds(6));
+  }
+
+  /** Every second record is cancelled by id. Deliveries are awaited for up to a minute. */
+  static Workload halfCancelled(int perSecond, int seconds, String delay) {
+    return new Workload(
+        perSecond * seconds,
+        perSecond,
+        DelayDistribution.parse(delay),
+        false,
+        RecordGenerator.random(KB),
+        50,
+        Duration.ofMinutes(1),
+        Workload.IdUsage.CANCELLED_BY_ID);
+  }
+
+  private static PerformanceGoal cpuVersusPlain(String form, double times) {
+    return PerformanceGoal.atMost(
+        form + ": CPU vs. no ids",
+        times,
+        "times",
+        measured ->
+            measured.figure(form + IdLoadRunner.CPU)
+                / measured.figure(IdLoadRunner.PLAIN + IdLoadRunner.CPU));
+  }
+
+  private static PerformanceGoal callsPerMessage(String form, double calls) {
+    return figureGoal(form + ": DynamoDB calls per message", calls, "", form + IdLoadRunner.CALLS);
+  }
+
+  private static PerformanceGoal cancelsInEffect() {
+    return PerformanceGoal.atLeast(
+        "cancels in effect", 100, "%", measured -> measured.figure(IdLoadRunner.IN_EFFECT));
   }
 
   private static PerformanceGoal intakeWithLatency() {
@@ -388,10 +452,9 @@ public final class Benchmarks {
         .toList();
   }
 
-  private static PerformanceGoal seriesGoal(
+  private static PerformanceGoal figureGoal(
       String label, double limit, String unit, String figure) {
-    return PerformanceGoal.atMost(
-        label, limit, unit, measured -> measured.rates().getOrDefault(figure, Double.NaN));
+    return PerformanceGoal.atMost(label, limit, unit, measured -> measured.figure(figure));
   }
 
   private static PerformanceGoal memoryGoal() {

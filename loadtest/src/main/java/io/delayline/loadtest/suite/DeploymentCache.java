@@ -3,6 +3,7 @@ package io.delayline.loadtest.suite;
 import io.delayline.loadtest.deployment.LocalTestbed;
 import io.delayline.loadtest.deployment.SystemUnderTest;
 import io.delayline.loadtest.deployment.TestDeployment;
+import io.delayline.loadtest.run.WorkloadRunner;
 import io.delayline.loadtest.suite.Benchmark.RelayProfile;
 import io.delayline.loadtest.workload.Workload;
 import java.util.List;
@@ -16,20 +17,20 @@ import org.jspecify.annotations.Nullable;
 final class DeploymentCache implements AutoCloseable {
   private final LocalTestbed testbed;
   private final String name;
-  private final WarmUpRunner warmUp;
+  private final Runner warmUp;
   private @Nullable TestDeployment deployment;
   private @Nullable RelayProfile profile;
   private int count;
 
-  /** Runs a workload and discards the result. */
-  interface WarmUpRunner {
-    void run(String name, Workload workload, SystemUnderTest system);
+  /** Runs a workload. */
+  interface Runner {
+    WorkloadRunner.WorkloadResult run(String name, Workload workload, SystemUnderTest system);
   }
 
   /**
    * @param name distinguishes deployments that exist at the same time
    */
-  DeploymentCache(LocalTestbed testbed, String name, WarmUpRunner warmUp) {
+  DeploymentCache(LocalTestbed testbed, String name, Runner warmUp) {
     this.testbed = testbed;
     this.name = name;
     this.warmUp = warmUp;

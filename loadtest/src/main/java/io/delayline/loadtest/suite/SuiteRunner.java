@@ -205,6 +205,13 @@ public final class SuiteRunner implements AutoCloseable {
 
   private BenchmarkRepetition runOnce(
       String name, Benchmark benchmark, SystemUnderTest system, BenchmarkBaselines reference) {
+    IdLoadRunner ids = new IdLoadRunner(system, this::runWorkload);
+    if (benchmark.profile() == Benchmark.RelayProfile.ID_LOAD) {
+      return ids.compareForms(name, benchmark.workload(), reference);
+    }
+    if (benchmark.profile() == Benchmark.RelayProfile.ID_LOAD_ON_ONE_CPU) {
+      return ids.runOnOneCpu(name, benchmark.workload(), reference);
+    }
     if (!reference.ceilings().containsKey(ServiceBaselines.BaselineKind.TABLE)) {
       return new BenchmarkRepetition(
           runWorkload(name, benchmark.workload(), system), Map.of(), reference);

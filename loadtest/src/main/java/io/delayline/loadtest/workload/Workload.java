@@ -9,7 +9,8 @@ import java.util.stream.IntStream;
  *
  * @param perSecond the send rate; 0 is unlimited
  * @param isDueAtOnce whether all records share one due time, counted from the first send
- * @param cancelPercent the percentage of records that are cancelled right after they are written
+ * @param cancelPercent the percentage of records that are cancelled; by due time and at once,
+ *     unless {@code ids} says otherwise
  * @param awaited the run does not wait for the delivery of tiers whose delays all exceed this
  */
 public record Workload(
@@ -21,6 +22,9 @@ public record Workload(
     int cancelPercent,
     Duration awaited,
     IdUsage ids) {
+  /** How long after its record a cancel of {@link IdUsage#CANCELLED_BY_ID} is sent. */
+  public static final int CANCEL_LAG_SECONDS = 2;
+
   private static final int HUNDRED = 100;
 
   /** What the workload does with {@code delay-id}. */
@@ -32,7 +36,9 @@ public record Workload(
     /** No record has an id. */
     NONE,
     /** Every record has its own id, and is cancelled by that id alone at the end of the run. */
-    CANCELLED_AFTERWARDS
+    CANCELLED_AFTERWARDS,
+    /** Every record has its own id. Cancels name only the id, and are sent a little later. */
+    CANCELLED_BY_ID
   }
 
   /** A workload whose records are all awaited. */
@@ -68,6 +74,10 @@ public record Workload(
     return new Workload(records, perSecond, delays, isDueAtOnce, generator, 0, awaited, ids);
   }
 
+  public Workload atRate(int rate) {
+    return new Workload(records, rate, delays, isDueAtOnce, generator, cancelPercent, awaited, ids);
+  }
+
   public Workload awaiting(Duration longest) {
     return new Workload(
         records, perSecond, delays, isDueAtOnce, generator, cancelPercent, longest, ids);
@@ -82,9 +92,9 @@ public record Workload(
     return tier.from().compareTo(awaited) <= 0;
   }
 
-  /** Whether the n-th record (from 0) is cancelled. */
+  /** Whether the n-th record (from 0) is cancelled. Cancels are spread evenly. */
   public boolean isCancelled(int n) {
-    return n % HUNDRED < cancelPercent;
+    return n % HUNDRED * cancelPercent % HUNDRED < cancelPercent;
   }
 
   /** The number of records that are not cancelled. */

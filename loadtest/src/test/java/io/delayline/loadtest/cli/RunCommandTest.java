@@ -25,7 +25,7 @@ class RunCommandTest {
     String help =
         RunCommand.commandLine().getUsageMessage(CommandLine.Help.Ansi.OFF).replaceAll("\\s+", " ");
     assertThat(Benchmarks.ALL)
-        .hasSize(19)
+        .hasSize(21)
         .allSatisfy(benchmark ->
             assertThat(help).contains(benchmark.name() + " " + benchmark.description()));
   }

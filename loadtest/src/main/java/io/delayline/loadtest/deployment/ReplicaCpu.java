@@ -1,0 +1,52 @@
+package io.delayline.loadtest.deployment;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Measures and limits the CPU time of a local replica. Needs Linux. */
+public record ReplicaCpu(ProcessHandle process) {
+  /** The CPU time so far without the JIT compilers, whose work would end in a longer run. */
+  public Duration withoutCompilers() {
+    try (Stream<Path> threads = Files.list(Path.of("/proc/" + process.pid() + "/task"))) {
+      long compilers = threads.mapToLong(ReplicaCpu::compilerNanos).sum();
+      return process.info().totalCpuDuration().orElseThrow().minusNanos(compilers);
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot list the relay's threads in /proc", e);
+    }
+  }
+
+  private static long compilerNanos(Path thread) {
+    try {
+      return Files.readString(thread.resolve("comm")).contains("CompilerThre")
+          ? Long.parseLong(Files.readString(thread.resolve("schedstat")).split(" ", -1)[0])
+          : 0;
+    } catch (IOException e) {
+      if (Files.exists(thread)) {
+        throw new UncheckedIOException("Cannot read the CPU time of " + thread, e);
+      }
+      return 0; // the thread has ended
+    }
+  }
+
+  /** Confines all present and future threads to the first CPU. */
+  public void pinToOneCpu() {
+    List<String> command = List.of("taskset", "-a", "-p", "1", String.valueOf(process.pid()));
+    try {
+      Process taskset =
+          new ProcessBuilder(command)
+              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+              .redirectError(ProcessBuilder.Redirect.INHERIT)
+              .start();
+      if (taskset.onExit().join().exitValue() != 0) {
+        throw new IllegalStateException(String.join(" ", command) + " failed");
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot run taskset. Install util-linux.", e);
+    }
+  }
+}
