@@ -26,6 +26,7 @@ settings = {
   DELAYLINE_CANCEL = "on"
 
   # Find and cancel by id alone: 0.75 USD per million messages with a delay-id, and more CPU. A list of targets limits the index to them.
+  # Leave out the targets that you cancel by due time: see docs/cancellation.md#cost.
   DELAYLINE_ID_INDEX = "on"
 
   # The results of cancels: no AWS requests, but a Kafka topic with 8 partitions

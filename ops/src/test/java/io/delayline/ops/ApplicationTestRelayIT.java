@@ -1,10 +1,13 @@
 package io.delayline.ops;
 
 import static io.delayline.ops.TestRelayFixture.text;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.delayline.client.DelayedRecordFactory;
+import io.delayline.client.Schedule;
 import io.delayline.client.testing.TestRelayExtension;
 import io.delayline.compat.JsonFields;
 import io.delayline.compat.Released;
@@ -18,6 +21,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +63,7 @@ class ApplicationTestRelayIT {
               () -> broker.bootstrap(),
               Map.of(
                   "DELAYLINE_TOPIC", "delay,appended",
+                  "DELAYLINE_CANCEL", "on",
                   "DELAYLINE_MAX_IN_FLIGHT_BYTES", "4194304"))
           .withTopics("narrow", "wide:3");
 
@@ -105,6 +110,27 @@ class ApplicationTestRelayIT {
     send("soon", "delay-until=" + relay.clock().instant().plusMillis(300));
 
     Awaitility.await().atMost(TIMEOUT).until(() -> values(target).equals(List.of("soon")));
+  }
+
+  /** Follows "By due time" in docs/cancellation.md, without the id index. */
+  @Test
+  void cancelsByADueTimeThatIsComputedFromTheOrder() throws Exception {
+    var records = new DelayedRecordFactory("delay");
+    Instant createdAt = relay.clock().instant().truncatedTo(ChronoUnit.MILLIS);
+    Instant due = createdAt.plus(Duration.ofMinutes(30));
+    for (String id : List.of("paid", "unpaid", "wrong-time")) {
+      var timeout = new ProducerRecord<>(target, id.getBytes(UTF_8), id.getBytes(UTF_8));
+      producer.send(records.delay(timeout, Schedule.at(due).withId(id))).get();
+    }
+    relay.advance(Duration.ofMinutes(20));
+
+    Instant computed = Instant.ofEpochMilli(createdAt.toEpochMilli()).plus(Duration.ofMinutes(30));
+    producer.send(records.cancel(target, "paid".getBytes(UTF_8), "paid", computed)).get();
+    byte[] key = "wrong-time".getBytes(UTF_8);
+    producer.send(records.cancel(target, key, "wrong-time", computed.minusMillis(1))).get();
+    relay.advance(DAY);
+
+    assertThat(values(target)).containsExactly("unpaid", "wrong-time");
   }
 
   @Test
