@@ -65,8 +65,10 @@ locals {
     var.settings, local.given, local.burst_settings,
   )
 
-  # The records per second that one task delivers in a burst; see docs/capacity.md.
-  replica_rate = 10000 * var.cpu / 1024
+  # The records per second that a new task delivers in its first burst, by CPU units; see docs/capacity.md.
+  # A larger task gets the rate of the largest size that was measured.
+  first_burst_rates = { 256 = 600, 512 = 5000, 1024 = 10000 }
+  replica_rate      = lookup(local.first_burst_rates, var.cpu, max(values(local.first_burst_rates)...))
 
   stop_seconds = tonumber(trimsuffix(lookup(var.settings, "DELAYLINE_SHUTDOWN_BUDGET", "25s"), "s"))
 

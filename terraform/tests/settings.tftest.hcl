@@ -351,6 +351,21 @@ run "burst_forecast_with_a_large_fleet" {
   }
 }
 
+run "burst_forecast_with_a_task_size_that_was_not_measured" {
+  command = plan
+
+  variables {
+    burst_forecast = true
+    cpu            = 4096
+    memory         = 8192
+  }
+
+  assert {
+    condition     = local.environment.DELAYLINE_REPLICA_RATE == "10000"
+    error_message = "The rate must not grow beyond that of the largest size that was measured."
+  }
+}
+
 run "rejects_bad_template_values" {
   command = plan
 
