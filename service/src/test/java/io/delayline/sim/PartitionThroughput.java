@@ -22,6 +22,7 @@ final class PartitionThroughput {
     private final Map<String, Integer> throttled = new HashMap<>();
     private final int unitsPerSecond;
     private final int unitBytes;
+    private double consumed;
 
     private Capacity(int unitsPerSecond, int unitBytes) {
       this.unitsPerSecond = unitsPerSecond;
@@ -40,6 +41,7 @@ final class PartitionThroughput {
     /** Charges an admitted request, which costs at least one unit. */
     void consume(String key, long bytes) {
       double units = Math.max(1, Math.ceilDiv(bytes, unitBytes));
+      consumed += units;
       long oldest = scheduler.now() - SimEnvironment.nanos(1);
       long from = Math.max(oldest, usedUntil.getOrDefault(key, oldest));
       usedUntil.put(key, from + SimEnvironment.nanos(units / unitsPerSecond));
@@ -51,6 +53,11 @@ final class PartitionThroughput {
         consume(key, bytes);
       }
       return admitted;
+    }
+
+    /** The units that all keys have been charged. */
+    double consumedUnits() {
+      return consumed;
     }
 
     int throttledRequests(String key) {

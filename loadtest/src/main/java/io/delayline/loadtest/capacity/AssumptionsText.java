@@ -12,7 +12,8 @@ final class AssumptionsText {
         """
           - A task stores %,.0f records/s and delivers %,.0f/s, or does both for %,.0f/s:
             %s.
-            Indexed records and occurrences need far more CPU, which the number of tasks does not include.
+            Ids and cancels add their measured CPU time. Occurrences need more CPU too, which is not included.
+          - Each cancel finds one record and is in time. A cancelled record is still stored until it is due.
           - Kafka accepts %,.0f MB/s (--ingress), a task's network %,.0f MB/s in each direction (--network),
             and a queue %,.0f calls/s per action (--sqs-calls). AWS does not guarantee the last two.
           - DynamoDB allows %,.0f write and %,.0f read units/s per key, and %,.0f and %,.0f per warm table
@@ -23,13 +24,14 @@ final class AssumptionsText {
             other traffic competes with the burst. Only writes beyond the table's capacity overflow to the delay queue.
           - Delays are spread evenly up to twice --parked-for. Point-in-time recovery is on, as in the Terraform module.
           - Series are spread evenly over the day. Their successors are parked in rows, also with --s3.
-        - With --s3, a task has 64 MiB for slices.
+          - With --s3, a task has 64 MiB for slices.
           - With --provisioned, auto scaling holds 70 %% utilization. Bursts are priced on demand.
           - By default, EventBridge creates 5,000 and invokes 1,000 schedules per second, each within a minute
             of its time and with at most 256 KB. A queue and the same tasks forward them to Kafka.
-          - Prices are for us-east-1 unless set with --prices (--help lists the sources). Excluded: Kafka, logs,
-            cross-zone traffic, HTTP and TLS overhead, the hourly NAT charge, Spot discounts, KMS, cancels, the one-time cost
-            of warming a table, and free tiers except EventBridge's.
+          - Private subnets have one NAT gateway. Tasks and brokers are spread over three zones.
+          - Prices are for us-east-1 unless set with --prices (--help lists the sources). Excluded: the brokers, your own
+            Kafka clients, events, logs, HTTP and TLS overhead, Spot discounts, KMS, the one-time cost of warming a table,
+            and free tiers except EventBridge's.
         """,
         limits.rates().in(),
         limits.rates().out(),

@@ -7,6 +7,7 @@ import io.delayline.park.ParkedStore;
 import io.delayline.queue.DelayQueue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** The cost of one burst: requests, and the additional replicas. */
 record BurstBill(
@@ -19,6 +20,12 @@ record BurstBill(
    * Additional replicas start this long before the due time: 15 minutes of promotion plus startup.
    */
   static final double SCALE_OUT_LEAD_SECONDS = 20 * 60.0;
+
+  /** The forecast ends 3 minutes after a burst, and scaling.tf then waits for 15 quiet minutes. */
+  private static final double SCALE_IN_DELAY_SECONDS = (3 + 15) * 60.0;
+
+  /** The cooldown in scaling.tf, after which the next task is removed. */
+  private static final double SCALE_IN_STEP_SECONDS = 300;
 
   private static final double MILLION = 1e6;
 
@@ -36,6 +43,9 @@ record BurstBill(
     lines.add(prices.recovery(lines));
     lines.add(queue());
     lines.addAll(traffic());
+    double fetched = design == DesignAlternative.SCHEDULER ? 0 : model.size().bytes();
+    lines.add(
+        NetworkRoute.kafkaTraffic(records() * (fetched + model.size().deliveredBytes()), prices));
     return lines;
   }
 
@@ -46,13 +56,18 @@ record BurstBill(
             + model
                 .drain(plan.burstReplicas(), plan.shards(), DesignAlternative.BUNDLES)
                 .seconds(1);
-    double hours = extraReplicas * (SCALE_OUT_LEAD_SECONDS + drain) / 3600;
+    double first = SCALE_OUT_LEAD_SECONDS + drain + SCALE_IN_DELAY_SECONDS;
+    double untilNextBurst = SteadyLoad.MONTH_SECONDS / model.burst().perMonth();
+    double mean =
+        IntStream.range(0, extraReplicas)
+            .mapToDouble(task -> Math.min(untilNextBurst, first + task * SCALE_IN_STEP_SECONDS))
+            .average()
+            .orElse(0);
     return prices.tasks(
         fleet,
-        hours,
-        count(extraReplicas, "extra task")
-            + " × %s × "
-            + CapacityNumberFormat.time(SCALE_OUT_LEAD_SECONDS + drain));
+        extraReplicas * mean / 3600,
+        "%s × %%s × %s on average, until scaled in"
+            .formatted(count(extraReplicas, "extra task"), CapacityNumberFormat.time(mean)));
   }
 
   /** Overflow passes through SQS twice. */

@@ -37,16 +37,10 @@ record BurstModel(
   /** Overflow returns from the delay queue over this time, and the table should then accept it. */
   private static final double PARKING_SECONDS = Route.MAX_DELAY_SECONDS / 2.0;
 
-  /**
-   * How much faster prefetched records are delivered: {@code large-burst} against {@code million}.
-   */
-  private static final double PREFETCH_SPEEDUP = 2;
-
   private static final double MB = 1e6;
 
   BurstThroughputModel drain(int replicas, int shards, DesignAlternative design) {
-    double prefetched = prefetched(replicas, design);
-    List<BurstBottleneck> stages = new ArrayList<>(delivery(replicas, prefetched));
+    List<BurstBottleneck> stages = new ArrayList<>(delivery(replicas));
     if (design == DesignAlternative.SCHEDULER) {
       stages.add(BurstBottleneck.from("schedules made", SCHEDULES_CREATED, burst.delay()));
       stages.add(new BurstBottleneck("schedules invoked", SCHEDULES_INVOKED, 0));
@@ -54,7 +48,7 @@ record BurstModel(
     }
 
     stages.add(BurstBottleneck.from("reading by the tasks", intakeRate(replicas), burst.delay()));
-    stages.addAll(queue(replicas, recordsPerMessage(design), prefetched));
+    stages.addAll(queue(replicas, recordsPerMessage(design), prefetched(replicas, design)));
     if (payload().isLarge()) {
       stages.add(
           new BurstBottleneck("the table's reads", limits.tableReads() / payload().readUnits(), 0));
@@ -88,12 +82,10 @@ record BurstModel(
   }
 
   /** The stages that start at the due time. */
-  private List<BurstBottleneck> delivery(int replicas, double prefetched) {
-    double rate = replicas * limits.rates().out();
+  private List<BurstBottleneck> delivery(int replicas) {
     double bytes = size.deliveredBytes();
     return List.of(
-        new BurstBottleneck("delivery by the tasks", rate, prefetched * (1 - 1 / PREFETCH_SPEEDUP)),
-        new BurstBottleneck("delivery by the tasks", rate * PREFETCH_SPEEDUP, 0),
+        new BurstBottleneck("delivery by the tasks", replicas * limits.rates().out(), 0),
         new BurstBottleneck("Kafka's ingress", limits.ingressMb() * MB / bytes, 0),
         new BurstBottleneck("the tasks' network", replicas * limits.networkMb() * MB / bytes, 0));
   }

@@ -46,7 +46,7 @@ record CapacityEstimate(
    * @param monthWithTtl the monthly cost with {@code CLEANUP=ttl}
    * @param shortPath request cost per million records due within 15 minutes
    * @param longPath request cost per million records due later
-   * @param network the part of {@code month} for NAT and endpoints
+   * @param network the part of {@code month} for NAT, endpoints, addresses and cross-zone traffic
    */
   record CostTotals(
       double month, double monthWithTtl, double shortPath, double longPath, double network) {}

@@ -31,8 +31,8 @@ record CapacityPlan(int replicas, int burstReplicas, int shards, double tableWri
    */
   static CapacityPlan of(SteadyLoad load, double peak, BurstModel burst, FleetSize taskSize) {
     ThroughputLimits limits = burst.limits();
-    double busiest = (load.perSecond() + load.series().perSecond()) * peak;
-    int replicas = Math.max(taskSize.replicas(), ceil(busiest / limits.rates().steady()));
+    int replicas =
+        Math.max(taskSize.replicas(), ceil(peak * limits.rates().tasksFor(load, taskSize.vcpu())));
     List<BillItem> month =
         MonthlyBill.of(
             load,
@@ -40,12 +40,13 @@ record CapacityPlan(int replicas, int burstReplicas, int shards, double tableWri
             DesignAlternative.BUNDLES,
             burst.setup(),
             burst.prices());
-    double steadyWrites =
-        peak * BillItem.quantity(month, UnitPrice.WRITE) * 1e6 / SteadyLoad.MONTH_SECONDS;
+    double steadyWrites = peak * writesPerSecond(month);
+    double idWrites = peak * writesPerSecond(new IdCostModel(load, replicas).lines(burst.prices()));
     RecordSizeModel size = burst.payload().bundled();
     double full = size.maxRecordsPerBundle();
     double inOneSecond = load.parkedPerSecond() * peak / full * size.writeUnits(full);
-    double writes = Math.max(Math.min(steadyWrites, inOneSecond), burst.writesPerSecond());
+    double writes =
+        Math.max(Math.min(steadyWrites - idWrites, inOneSecond), burst.writesPerSecond());
     int shards =
         Math.clamp(
             ceil(writes / limits.keyWrites()), Tuning.INITIAL_SHARDS, ShardExpander.MAX_SHARDS);
@@ -58,6 +59,10 @@ record CapacityPlan(int replicas, int burstReplicas, int shards, double tableWri
             .orElse(MAX_REPLICAS);
     return new CapacityPlan(
         replicas, Math.max(replicas, enough), shards, steadyWrites + burst.tableWrites());
+  }
+
+  private static double writesPerSecond(List<BillItem> month) {
+    return BillItem.quantity(month, UnitPrice.WRITE) * 1e6 / SteadyLoad.MONTH_SECONDS;
   }
 
   private static int ceil(double number) {

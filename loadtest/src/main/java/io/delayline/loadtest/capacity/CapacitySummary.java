@@ -44,6 +44,14 @@ final class CapacitySummary {
                         number(fleet.vcpu()),
                         number(fleet.gb()),
                         count(plan.shards(), "shard")));
+    if (capacity.load().cancelsPerSecond() > 0) {
+      table.row(
+          "cancels",
+          "%s/s by id, and %s/s by due time for targets outside DELAYLINE_ID_INDEX"
+              .formatted(
+                  number(capacity.load().cancelsByIdPerSecond()),
+                  number(capacity.load().cancelsByDueTimePerSecond())));
+    }
     if (capacity.burst().records() > 0) {
       add("the burst", burst(capacity), table);
     }

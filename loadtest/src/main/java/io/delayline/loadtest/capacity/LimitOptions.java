@@ -26,8 +26,7 @@ final class LimitOptions {
       names = "--out",
       paramLabel = "N",
       description =
-          "Records per second that a replica delivers in a burst. Default: 11500, less below 1"
-              + " vCPU.")
+          "Records per second that a replica delivers in its first burst. Default: by --vcpu.")
   private @Nullable Integer out;
 
   @Option(

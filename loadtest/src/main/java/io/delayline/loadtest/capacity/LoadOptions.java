@@ -80,6 +80,14 @@ final class LoadOptions {
   private int indexed = 0;
 
   @Option(
+      names = "--cancelled",
+      paramLabel = "PERCENT",
+      description =
+          "Records that are cancelled: by id up to --indexed, and the rest by due time, for targets"
+              + " outside DELAYLINE_ID_INDEX (${DEFAULT-VALUE}).")
+  private int cancelled = 0;
+
+  @Option(
       names = "--occurrences",
       paramLabel = "N",
       description = "Occurrences of series per day, in addition to --per-day (${DEFAULT-VALUE}).")
@@ -104,6 +112,7 @@ final class LoadOptions {
             compressed / PERCENT,
             (compressedAlone == null ? compressed : compressedAlone) / PERCENT),
         indexed / PERCENT,
+        cancelled / PERCENT,
         new SeriesLoad(occurrences, (double) seriesEvery.toSeconds()));
   }
 

@@ -22,8 +22,8 @@ final class MonthlyBill {
   /** The monthly free tier of EventBridge Scheduler, in millions of invocations. */
   private static final double FREE_SCHEDULES = 14;
 
-  /** An index entry with a UUID as its id, including DynamoDB's 100 bytes per item. */
-  private static final double INDEX_ENTRY_BYTES = 280;
+  /** The key and the headers of a cancel in the delay topic. */
+  private static final double CANCEL_RECORD_BYTES = 150;
 
   private final SteadyLoad load;
   private final FleetSize fleet;
@@ -96,7 +96,7 @@ final class MonthlyBill {
               .map(S3TierMonthlyCost::lines)
               .orElseGet(() -> Stream.concat(rows().stream(), reads().stream()).toList()));
       lines.addAll(backlog());
-      lines.addAll(idIndex());
+      lines.addAll(ids().lines(prices));
       lines.addAll(series().lines(design, prices));
       lines.add(purgeRules());
     }
@@ -106,6 +106,7 @@ final class MonthlyBill {
     lines.addAll(tasks());
     lines.addAll(monitoring());
     lines.addAll(traffic());
+    lines.add(kafkaTraffic());
     lines.addAll(route.fixed(fleet.replicas(), prices));
     return lines;
   }
@@ -133,6 +134,10 @@ final class MonthlyBill {
     return new SeriesCostModel(load.series(), load.size(), fleet);
   }
 
+  private IdCostModel ids() {
+    return new IdCostModel(load, fleet.replicas());
+  }
+
   private BillItem purgeRules() {
     long seconds = PurgeMonitor.REFRESH_INTERVAL.toSeconds();
     return prices.monthly(
@@ -152,11 +157,22 @@ final class MonthlyBill {
       queue = roundTrip * drain().bundles() * drain().bytes() + series().queueTraffic();
       storage +=
           slices.map(S3TierMonthlyCost::traffic).orElse(roundTrip * rowBytes())
-              + load.indexedPerSecond() * INDEX_ENTRY_BYTES
+              + ids().traffic()
               + series().tableTraffic();
     }
     return route.traffic(
         queue * SteadyLoad.MONTH_SECONDS, storage * SteadyLoad.MONTH_SECONDS, prices);
+  }
+
+  /** With EventBridge, the tasks only produce. */
+  private BillItem kafkaTraffic() {
+    RecordSizeModel size = payload.size();
+    double cancels = load.cancelsPerSecond();
+    double fetched = load.perSecond() * size.bytes() + cancels * CANCEL_RECORD_BYTES;
+    double produced =
+        (load.perSecond() + load.series().perSecond() - cancels) * size.deliveredBytes();
+    double bytes = produced + (design == DesignAlternative.SCHEDULER ? 0 : fetched);
+    return NetworkRoute.kafkaTraffic(bytes * SteadyLoad.MONTH_SECONDS, prices);
   }
 
   private DrainCallRates drain() {
@@ -278,21 +294,6 @@ final class MonthlyBill {
             "%s row batches/s × 1 frontier read".formatted(number(checks))));
   }
 
-  private List<BillItem> idIndex() {
-    double records = load.indexedPerSecond();
-    if (records == 0) {
-      return List.of();
-    }
-    double parkedShare = load.parkedPerSecond() / (load.parkedPerSecond() + load.queuedPerSecond());
-    double days = parkedShare * load.parkedDelays().meanDays() + DefaultSettings.TTL_GRACE_DAYS;
-    double bytes = records * INDEX_ENTRY_BYTES;
-    String formula = "%s indexed records/s × 1 unit".formatted(number(records));
-    return List.of(
-        prices.monthly(UnitPrice.WRITE, "index", records, formula),
-        prices.monthly(UnitPrice.READ, "index", records, formula),
-        prices.stored(UnitPrice.STORAGE, "index", bytes, days, "entries"));
-  }
-
   private List<BillItem> tasks() {
     return prices.tasks(
         fleet,
@@ -309,9 +310,10 @@ final class MonthlyBill {
             UnitPrice.PUBLISH, "watching", fleet.replicas() / 60.0, "one per task and minute"));
   }
 
-  /** Schedules write to a queue that is drained like the delay queue. */
+  /** Schedules write to a queue that is drained like the delay queue. Deleted ones are free. */
   private List<BillItem> schedules() {
-    double records = load.queuedPerSecond() + load.parkedPerSecond() + load.series().perSecond();
+    double scheduled = load.queuedPerSecond() + load.parkedPerSecond() + load.series().perSecond();
+    double records = Math.max(0, scheduled - load.cancelsPerSecond());
     double millions = records * SteadyLoad.MONTH_SECONDS / MILLION;
     double units = WriteCallRates.billedRequests(1, load.size().bundleBytes(1));
     return List.of(

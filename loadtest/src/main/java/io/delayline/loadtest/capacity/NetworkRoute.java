@@ -7,11 +7,11 @@ import java.util.List;
 
 /** How tasks reach the AWS APIs. The constant names appear in options and in the JSON output. */
 enum NetworkRoute {
-  /** All traffic passes an existing NAT gateway, whose hourly charge is not counted. */
+  /** All traffic passes a NAT gateway. */
   NAT,
   /** S3 and DynamoDB have free gateway endpoints, and SQS traffic passes the NAT gateway. */
   GATEWAY,
-  /** Gateway endpoints, and an interface endpoint for SQS. */
+  /** Gateway endpoints, and an interface endpoint for SQS. ECR and CloudWatch still need NAT. */
   ENDPOINTS,
   /** Tasks have public addresses, so traffic within the region is free. */
   PUBLIC;
@@ -42,18 +42,28 @@ enum NetworkRoute {
     };
   }
 
+  /** Prices the bytes exchanged with Kafka, whose leaders are spread evenly over the zones. */
+  static BillItem kafkaTraffic(double bytes, PriceList prices) {
+    double gb = bytes / PriceList.GB;
+    return prices.line(
+        UnitPrice.ZONE,
+        PURPOSE,
+        gb * (ZONES - 1) / ZONES,
+        "%s GB to and from Kafka × %d of %d zones".formatted(number(gb), ZONES - 1, ZONES));
+  }
+
   /** The monthly charges that do not depend on traffic. */
   List<BillItem> fixed(int tasks, PriceList prices) {
+    BillItem nat = hourly(UnitPrice.NATHOUR, 1, "gateway", prices);
     return switch (this) {
-      case NAT, GATEWAY -> List.of();
-      case ENDPOINTS -> hourly(UnitPrice.ENDPOINT, ZONES, "zone", prices);
-      case PUBLIC -> hourly(UnitPrice.ADDRESS, tasks, "task", prices);
+      case NAT, GATEWAY -> List.of(nat);
+      case ENDPOINTS -> List.of(nat, hourly(UnitPrice.ENDPOINT, ZONES, "zone", prices));
+      case PUBLIC -> List.of(hourly(UnitPrice.ADDRESS, tasks, "task", prices));
     };
   }
 
-  private static List<BillItem> hourly(UnitPrice price, int amount, String what, PriceList prices) {
-    return List.of(
-        prices.line(
-            price, PURPOSE, amount * SteadyLoad.MONTH_HOURS, count(amount, what) + " × 730 h"));
+  private static BillItem hourly(UnitPrice price, int amount, String what, PriceList prices) {
+    return prices.line(
+        price, PURPOSE, amount * SteadyLoad.MONTH_HOURS, count(amount, what) + " × 730 h");
   }
 }

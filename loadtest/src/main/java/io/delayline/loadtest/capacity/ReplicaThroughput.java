@@ -3,6 +3,9 @@ package io.delayline.loadtest.capacity;
 import io.delayline.loadtest.result.LoadTestResults;
 import io.delayline.loadtest.result.RunResult;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
@@ -16,9 +19,22 @@ import java.util.stream.Stream;
  */
 record ReplicaThroughput(double in, double out, double steady, String source) {
   /** At or below the rates that {@code loadtest/task-size} measured for one vCPU. */
-  private static final ReplicaThroughput ONE_VCPU =
-      new ReplicaThroughput(
-          4_500, 11_500, 2_000, "from loadtest/task-size; use --measured for your own");
+  private static final double IN_PER_VCPU = 4_500;
+
+  private static final double STEADY_PER_VCPU = 2_000;
+
+  /**
+   * The delivery rate in the first burst of a new replica, by vCPUs, rounded down from the
+   * measurements. terraform/relay.tf gives the forecast the same rates.
+   */
+  private static final NavigableMap<Double, Integer> FIRST_BURST =
+      new TreeMap<>(Map.of(0.25, 600, 0.5, 5_000, 1.0, 10_000));
+
+  /** The CPU seconds that a record needs in addition, as measured in docs/performance.md. */
+  private static final double INDEX_CPU = 1_184e-6;
+
+  private static final double CANCEL_BY_ID_CPU = 2_080e-6;
+  private static final double CANCEL_BY_DUE_TIME_CPU = 1_400e-6;
 
   /** For rates that the user has supplied, of which the lower one limits a steady load. */
   ReplicaThroughput(double in, double out, String source) {
@@ -32,11 +48,23 @@ record ReplicaThroughput(double in, double out, double steady, String source) {
     }
   }
 
-  /** The default rates of a task. Larger tasks than one vCPU have not been measured. */
+  /** The default rates of a task. They never exceed those of the largest size that was measured. */
   static ReplicaThroughput ofTask(double vcpu) {
     double share = Math.min(vcpu, 1);
     return new ReplicaThroughput(
-        ONE_VCPU.in * share, ONE_VCPU.out * share, ONE_VCPU.steady * share, ONE_VCPU.source);
+        IN_PER_VCPU * share,
+        FIRST_BURST.floorEntry(Math.max(vcpu, FIRST_BURST.firstKey())).getValue(),
+        STEADY_PER_VCPU * share,
+        "measured on a new replica; use --measured for your own");
+  }
+
+  /** The tasks that the average rate of a load keeps busy. */
+  double tasksFor(SteadyLoad load, double vcpu) {
+    double idCpu =
+        load.indexedPerSecond() * INDEX_CPU
+            + load.cancelsByIdPerSecond() * CANCEL_BY_ID_CPU
+            + load.cancelsByDueTimePerSecond() * CANCEL_BY_DUE_TIME_CPU;
+    return (load.perSecond() + load.series().perSecond()) / steady + idCpu / Math.min(vcpu, 1);
   }
 
   /**

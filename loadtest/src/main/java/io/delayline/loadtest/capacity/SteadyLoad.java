@@ -11,6 +11,8 @@ import io.delayline.runtime.Tuning;
  * @param parkedForSeconds the average delay of a parked record
  * @param delays the number of distinct delays per path; 0 if every record has its own
  * @param indexed the fraction that is written to the id index
+ * @param cancelled the fraction that is cancelled: by id as far as records are indexed, and
+ *     otherwise by due time
  * @param series occurrences of the same size, in addition to {@code perDay}
  */
 record SteadyLoad(
@@ -21,6 +23,7 @@ record SteadyLoad(
     int delays,
     RecordSizeModel size,
     double indexed,
+    double cancelled,
     SeriesLoad series) {
   /** The hours of a month, as AWS's calculator counts them. */
   static final double MONTH_HOURS = 730;
@@ -33,8 +36,8 @@ record SteadyLoad(
     if (delays < 0) {
       throw new IllegalArgumentException("--delays must not be negative.");
     }
-    if (indexed < 0 || indexed > 1) {
-      throw new IllegalArgumentException("--indexed must be between 0 and 100.");
+    if (Math.min(indexed, cancelled) < 0 || Math.max(indexed, cancelled) > 1) {
+      throw new IllegalArgumentException("--indexed and --cancelled must be between 0 and 100.");
     }
     if (perDay < 0 || held < 0 || queued < 0 || held + queued > 1 || parkedForSeconds <= 0) {
       throw new IllegalArgumentException(
@@ -44,7 +47,8 @@ record SteadyLoad(
   }
 
   SteadyLoad withSize(RecordSizeModel other) {
-    return new SteadyLoad(perDay, held, queued, parkedForSeconds, delays, other, indexed, series);
+    return new SteadyLoad(
+        perDay, held, queued, parkedForSeconds, delays, other, indexed, cancelled, series);
   }
 
   DelayRange parkedDelays() {
@@ -60,6 +64,23 @@ record SteadyLoad(
   /** Records that wait in memory are due too soon to be indexed. */
   double indexedPerSecond() {
     return perSecond() * Math.min(indexed, 1 - held);
+  }
+
+  /** Records that wait in memory are also due too soon to be cancelled. */
+  double cancelsPerSecond() {
+    return perSecond() * Math.min(cancelled, 1 - held);
+  }
+
+  double cancelsByIdPerSecond() {
+    return Math.min(indexedPerSecond(), cancelsPerSecond());
+  }
+
+  double cancelsByDueTimePerSecond() {
+    return cancelsPerSecond() - cancelsByIdPerSecond();
+  }
+
+  double withIdPerSecond() {
+    return indexedPerSecond() + cancelsByDueTimePerSecond();
   }
 
   double queuedPerSecond() {

@@ -36,6 +36,8 @@ enum UnitPrice {
   LINK("VPC", "GB through PrivateLink", 0.01, "as nat"),
   ENDPOINT("VPC", "endpoint-hours", 0.01, "as nat"),
   ADDRESS("VPC", "public IPv4 address-hours", 0.005, "as pitr"),
+  NATHOUR("VPC", "NAT gateway-hours", 0.045, "finopsforge.com/reduce-aws-data-transfer-costs"),
+  ZONE("VPC", "GB between zones", 0.02, "as nathour; 0.01 on each side"),
   VCPU("Fargate", "vCPU-hours", 0.03238, "Linux on Arm; vantage.sh/blog/fargate-pricing, 2026-11"),
   MEMORY("Fargate", "GB-hours", 0.00356, "as vcpu"),
   METRIC("CloudWatch", "metrics", 0.30, "github.com/api-evangelist/cloudwatch, 2026-05-05"),

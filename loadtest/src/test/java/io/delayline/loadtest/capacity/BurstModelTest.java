@@ -30,12 +30,12 @@ class BurstModelTest {
 
   @ParameterizedTest
   @CsvSource({
-    "100000, 1, 600, 5", // all at 20,000 per second
-    "1000000, 1, 600, 85", // 300,000 at that rate, the others at 10,000
-    "1000000, 2, 600, 35",
-    "1000000, 2, 3600, 42.5" // one replica promotes
+    "100000, 1, 600, 10",
+    "1000000, 1, 600, 100",
+    "1000000, 2, 600, 50",
+    "1000000, 2, 3600, 50"
   })
-  void prefetchedRecordsAreDeliveredTwiceAsFast(
+  void prefetchedRecordsAreDeliveredAtTheRateOfAFirstBurst(
       int records, int replicas, int delay, double seconds) {
     var model =
         new BurstModel(

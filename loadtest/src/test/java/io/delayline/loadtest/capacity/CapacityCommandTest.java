@@ -116,6 +116,9 @@ class CapacityCommandTest {
   void invalidOptionsAreUsageErrors() {
     assertThat(run("--held", "60", "--queued", "60")).isEqualTo(CommandLine.ExitCode.USAGE);
     assertThat(err.toString()).contains("100 % together");
+    assertThat(run("--cancelled", "101")).isEqualTo(CommandLine.ExitCode.USAGE);
+    assertThat(run("--cancelled", "-1")).isEqualTo(CommandLine.ExitCode.USAGE);
+    assertThat(err.toString()).contains("--cancelled must be between 0 and 100");
     assertThat(run("--prices", "gold=1")).isEqualTo(CommandLine.ExitCode.USAGE);
     assertThat(run("--prices", "sqs=-1")).isEqualTo(CommandLine.ExitCode.USAGE);
     assertThat(run("--burst-delay", "soon")).isEqualTo(CommandLine.ExitCode.USAGE);

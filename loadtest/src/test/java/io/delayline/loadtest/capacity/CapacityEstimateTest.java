@@ -108,6 +108,38 @@ class CapacityEstimateTest {
   }
 
   @Test
+  void billsKafkaTrafficBetweenZonesOnEveryRoute() throws IOException {
+    double gbPerByte = 2 / 3.0 * MILLIONS_PER_MONTH / 1_000;
+    assertThat(quantity(estimate(WEEK + " --route public"), "zone"))
+        .as("1,000 bytes fetched, and produced with 150 bytes of headers")
+        .isCloseTo((1_000 + 1_150) * gbPerByte, withinPercentage(0.1));
+    assertThat(quantity(estimate(WEEK + " --cancelled 90"), "zone"))
+        .as("a cancel is fetched, and its record is not produced")
+        .isCloseTo((1_000 + 0.9 * 150 + 0.1 * 1_150) * gbPerByte, withinPercentage(0.1));
+    assertThat(quantity(estimate(WEEK + " --per-day 1000 --size 1000000"), "zone"))
+        .as("a large record passes Kafka whole")
+        .isCloseTo(2 * 2 / 3.0 * 730 / 24, withinPercentage(0.1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"nat, 730", "gateway, 730", "endpoints, 730", "public, 0"})
+  void billsANatGatewayForPrivateSubnets(String route, double hours) throws IOException {
+    assertThat(quantity(estimate(WEEK + " --route " + route), "nathour")).isEqualTo(hours);
+  }
+
+  /** The first of 15 tasks runs for 20 + 1 + 18 minutes, and each other one 5 minutes longer. */
+  @ParameterizedTest
+  @CsvSource({"1, 74", "0, 74", "1460, 30"})
+  void billsTheTasksOfABurstUntilScaleInOrTheNextBurst(int perMonth, double meanMinutes)
+      throws IOException {
+    JsonNode estimate = estimate("--bursts " + perMonth);
+
+    assertThat(estimate.at("/plan/burstReplicas").asInt()).isEqualTo(2 + 15);
+    assertThat(estimate.at("/eachBurst/0/quantity").asDouble())
+        .isCloseTo(15 * meanMinutes / 60, withinPercentage(0.5));
+  }
+
+  @Test
   void recommendationCostsWhatItsOptionsCost() throws IOException {
     assertThat(run(WEEK)).contains("(--s3)", "(--provisioned)", "(--route endpoints)");
     assertThat(estimate(WEEK).at("/cheapest/month").asDouble())
@@ -128,6 +160,8 @@ class CapacityEstimateTest {
         "--per-day 1 --size 100000 --burst 1",
         "--size 1 --delays 18",
         "--size 16777216",
+        "--held 100 --queued 0 --indexed 100 --cancelled 100",
+        "--indexed 50 --cancelled 100",
         "--parked-for 400d"
       })
   void extremeLoadsGiveFiniteNumbers(String load) {

@@ -112,7 +112,7 @@ class SteadyStateModelTest {
   void fewDelaysShareMoreBundles() {
     SteadyLoad any = load(1_000, 1);
     SteadyLoad ladder =
-        new SteadyLoad(any.perDay(), 0, 1, any.parkedForSeconds(), 18, SIZE, 0, SeriesLoad.NONE);
+        new SteadyLoad(any.perDay(), 0, 1, any.parkedForSeconds(), 18, SIZE, 0, 0, SeriesLoad.NONE);
     assertThat(
             SteadyStateModel.of(ladder, fleet(2, 4), DesignAlternative.BUNDLES).queued().bundles())
         .isLessThan(
@@ -121,7 +121,7 @@ class SteadyStateModelTest {
   }
 
   static SteadyLoad load(double perSecond, double queued) {
-    return new SteadyLoad(perSecond * 86_400, 0, queued, 86_400, 0, SIZE, 0, SeriesLoad.NONE);
+    return new SteadyLoad(perSecond * 86_400, 0, queued, 86_400, 0, SIZE, 0, 0, SeriesLoad.NONE);
   }
 
   static FleetSize fleet(int replicas, int shards) {

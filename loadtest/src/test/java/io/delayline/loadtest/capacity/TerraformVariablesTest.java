@@ -10,8 +10,11 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** Prices tfvars files, among them the templates that promise a cost. */
@@ -23,13 +26,16 @@ class TerraformVariablesTest {
   @TempDir private Path directory;
 
   @Test
-  void productionTemplateCarriesTheReferenceLoadFor650UsdWithNetwork() throws IOException {
+  void productionTemplateCarriesTheReferenceLoadFor650UsdWithItsEndpoints() throws IOException {
     JsonNode estimate =
         estimate(TEMPLATES.resolve("prod.tfvars"), "--queued 0 --parked-for 84h --burst 0");
 
-    assertThat(estimate.at("/usd/month").asDouble()).isBetween(500.0, 650.0);
+    double natGateway = 730 * 0.045;
+    double crossZone = 87.2;
+    assertThat(estimate.at("/usd/month").asDouble() - natGateway - crossZone)
+        .isBetween(500.0, 650.0);
     assertThat(estimate.at("/setup/route").asText()).isEqualTo("ENDPOINTS");
-    assertThat(estimate.at("/usd/network").asDouble()).isGreaterThan(100);
+    assertThat(estimate.at("/usd/network").asDouble()).isGreaterThan(100 + natGateway + crossZone);
   }
 
   @Test
@@ -74,6 +80,25 @@ class TerraformVariablesTest {
     assertThat(estimate(write("cpu = 512"), "--burst 0").at("/plan/replicas").asInt())
         .as("3,472 records/s at 1,000 each")
         .isEqualTo(4);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {256, 512, 1024, 2048, 4096, 16384})
+  void assumesTheDeliveryRateThatTheModuleGivesTheForecast(int cpu) throws IOException {
+    String module = Files.readString(TEMPLATES.resolveSibling("relay.tf"));
+    String table =
+        module.lines().filter(it -> it.contains("first_burst_rates =")).findFirst().orElseThrow();
+    int rate =
+        Pattern.compile("(\\d+) = (\\d+)")
+            .matcher(table)
+            .results()
+            .filter(size -> Integer.parseInt(size.group(1)) <= cpu)
+            .mapToInt(size -> Integer.parseInt(size.group(2)))
+            .max()
+            .orElseThrow();
+
+    assertThat(estimate(write("cpu = " + cpu), IDLE).at("/limits/rates/out").asInt())
+        .isEqualTo(rate);
   }
 
   @Test
