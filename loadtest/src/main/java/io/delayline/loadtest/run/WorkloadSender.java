@@ -6,7 +6,9 @@ import io.delayline.loadtest.deployment.SystemUnderTest;
 import io.delayline.loadtest.workload.SendSchedule;
 import io.delayline.loadtest.workload.Workload;
 import io.delayline.local.drill.Arrival;
+import io.delayline.local.drill.Sleep;
 import io.delayline.model.HeaderNames;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +57,11 @@ final class WorkloadSender implements AutoCloseable {
   /** Blocks until the broker has acknowledged every record. */
   SendSummary send(Workload workload) {
     producer.partitionsFor(delayTopic); // fetches metadata before timing starts
+    if (workload.isDueAtOnce()) {
+      // Intake sends short delays on whole seconds. A burst's intake rate therefore depends on when
+      // in the second it starts, and runs are comparable only if that is the same.
+      Sleep.forDuration(Duration.ofMillis(1_000 - System.currentTimeMillis() % 1_000));
+    }
     long startNanos = System.nanoTime();
     long startMillis = System.currentTimeMillis();
     SendSchedule schedule = new SendSchedule(workload, startMillis, random);
