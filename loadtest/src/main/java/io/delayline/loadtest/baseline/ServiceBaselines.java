@@ -29,10 +29,10 @@ import java.util.stream.IntStream;
 
 /**
  * Measures the throughput of the local services without Delayline, which is the ceiling for a
- * relay. Uses the same bundles and rows as a relay. Each result is cached.
+ * relay. Uses the same bundles as a relay. Each result is cached.
  */
 public final class ServiceBaselines implements AutoCloseable {
-  static final int CONCURRENT_CALLS = 4;
+  private static final int CONCURRENT_CALLS = 4;
 
   /** Divides record counts for {@code --short}. */
   public static final int SMOKE_TEST_DIVISOR = 100;
@@ -45,16 +45,12 @@ public final class ServiceBaselines implements AutoCloseable {
 
   private final BaselineProducer broker;
   private final SqsBaseline queue;
-  private final DynamoDbBaseline table;
   private final Map<BaselineKind, Double> measured = new EnumMap<>(BaselineKind.class);
 
   /** The descriptions identify baselines across result files and must stay stable. */
   public enum BaselineKind {
     QUEUE("send, receive and delete the same bundles"),
-    DRAIN("receive the same bundles, produce their records, delete"),
-    TABLE("write the same rows"),
-    CANCEL("make the six table calls of a cancel by id"),
-    PROMOTE("read the same rows and send their bundles");
+    DRAIN("receive the same bundles, produce their records, delete");
 
     private final String description;
 
@@ -74,11 +70,10 @@ public final class ServiceBaselines implements AutoCloseable {
     BundlePacker.PackedBundle bundle = fullBundle(new SplittableRandom());
     this.broker = new BaselineProducer(world);
     this.queue = new SqsBaseline(world, bundle, divisor);
-    this.table = new DynamoDbBaseline(world, bundle, divisor);
   }
 
   /** Packs 1 KB records as a relay does. */
-  static BundlePacker.PackedBundle fullBundle(RandomGenerator random) {
+  private static BundlePacker.PackedBundle fullBundle(RandomGenerator random) {
     Instant due = Instant.now().truncatedTo(ChronoUnit.MILLIS);
     return new BundlePacker(new BundleCodec(), BUNDLE_BYTES)
         .pack(IntStream.range(0, MESSAGES).mapToObj(n -> message(n, due, random)).toList())
@@ -117,21 +112,14 @@ public final class ServiceBaselines implements AutoCloseable {
     return switch (kind) {
       case QUEUE -> queue.sendReceiveAndDelete();
       case DRAIN -> queue.drainInto(broker);
-      case CANCEL -> table.cancel();
-      case TABLE -> table.write();
-      case PROMOTE -> table.readAndSend(queue);
     };
   }
 
   /** Runs the task on {@value #CONCURRENT_CALLS} threads and waits for all of them. */
   static void runConcurrently(Runnable work) {
-    runConcurrently(CONCURRENT_CALLS, work);
-  }
-
-  static void runConcurrently(int threadCount, Runnable work) {
     List<Future<?>> running = new ArrayList<>();
-    try (ExecutorService threads = Executors.newFixedThreadPool(threadCount)) {
-      for (int i = 0; i < threadCount; i++) {
+    try (ExecutorService threads = Executors.newFixedThreadPool(CONCURRENT_CALLS)) {
+      for (int i = 0; i < CONCURRENT_CALLS; i++) {
         running.add(threads.submit(work));
       }
     }
@@ -150,9 +138,8 @@ public final class ServiceBaselines implements AutoCloseable {
 
   @Override
   public void close() {
-    try (broker;
-        queue) {
-      table.close();
+    try (broker) {
+      queue.close();
     }
   }
 }

@@ -69,7 +69,7 @@ final class SqsBaseline implements AutoCloseable {
   }
 
   /** Sends one batch of at most ten messages. */
-  void send(List<String> bodies) {
+  private void send(List<String> bodies) {
     List<SendMessageBatchRequestEntry> entries =
         IntStream.range(0, bodies.size())
             .mapToObj(i ->
@@ -104,12 +104,6 @@ final class SqsBaseline implements AutoCloseable {
       }
     });
     return lastNanos.get();
-  }
-
-  void clear() {
-    for (List<Message> batch = receive(); !batch.isEmpty(); batch = receive()) {
-      delete(batch);
-    }
   }
 
   private List<Message> receive() {

@@ -1,4 +1,4 @@
-/** Measures the throughput of the local Kafka, SQS and DynamoDB without Delayline. */
+/** Measures the throughput of the local Kafka and SQS without Delayline. */
 @NullMarked
 package io.delayline.loadtest.baseline;
 

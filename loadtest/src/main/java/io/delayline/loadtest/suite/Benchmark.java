@@ -53,24 +53,26 @@ public record Benchmark(
   }
 
   /**
-   * Whether control runs, without cancels, the id index or AWS latency, alternate with the
+   * Whether control runs, without cancels, the id index, parking or AWS latency, alternate with the
    * repetitions. This compensates for changes in machine speed.
    */
   boolean alternatesWithControl() {
     return profile == RelayProfile.CANCELLING
         || profile == RelayProfile.INDEXED
-        || profile == RelayProfile.LATENCY;
+        || isControlOnSameRelays();
+  }
+
+  boolean isControlOnSameRelays() {
+    return profile == RelayProfile.LATENCY || profile == RelayProfile.PARKING;
   }
 
   /** The latency to add: the requested one, or 20 ms if none was and this workload needs one. */
   Duration awsLatency(Duration requested) {
     boolean isNeeded =
-        profile == RelayProfile.LATENCY
-            || profile == RelayProfile.BACKFILL
-            || profile == RelayProfile.SERIES
-            || profile == RelayProfile.ID_LOAD
-            || profile == RelayProfile.ID_LOAD_ON_ONE_CPU
-            || profile == RelayProfile.INDEXED_WITH_LATENCY;
+        switch (profile) {
+          case DEFAULT, SCALED, PARKING, PLAIN, PLAIN_IN_MEMORY, CANCELLING, INDEXED -> false;
+          default -> true;
+        };
     return isNeeded && requested.isZero() ? AwsLatencyProxies.TYPICAL : requested;
   }
 
@@ -80,6 +82,8 @@ public record Benchmark(
     DEFAULT("4s"),
     /** Delays above 8 s are parked. */
     SCALED("4s:50%,12s:50%"),
+    /** Delays above 15 s are parked, with in-memory queues and table that both have latency. */
+    PARKING("4s"),
     /** One record per message and row: the bundle limit is below the size of a 1 KB record. */
     PLAIN("4s"),
     /** One record per message, in queues that are faster than the emulator's and have latency. */
@@ -90,6 +94,8 @@ public record Benchmark(
     INDEXED("4s"),
     /** Cancellation and the id index are enabled, always with AWS latency. */
     INDEXED_WITH_LATENCY("6s"),
+    /** The same, with an in-memory table. */
+    INDEXED_IN_MEMORY("6s"),
     /** Default settings, with AWS latency that the suite switches on and off. */
     LATENCY("4s"),
     /** Default settings, always with AWS latency. */
@@ -118,12 +124,16 @@ public record Benchmark(
       return switch (this) {
         case DEFAULT -> Map.of();
         case SCALED -> ScaledTimes.EIGHT_SECONDS;
+        case PARKING ->
+            merge(ScaledTimes.THIRTEEN_SECONDS, testbed.inMemoryQueues(), testbed.inMemoryTable());
         case PLAIN -> Map.of("DELAYLINE_BUNDLE_BYTES", "1024");
         case INDEXED -> Map.of("DELAYLINE_CANCEL", "on", "DELAYLINE_ID_INDEX", "on");
         case INDEXED_WITH_LATENCY ->
-            INDEXED.settingsWith(testbed, testbed.awsProxies().environment());
-        case PLAIN_IN_MEMORY -> PLAIN.settingsWith(testbed, testbed.inMemoryQueues());
-        case SERIES -> INDEXED_WITH_LATENCY.settingsWith(testbed, testbed.inMemoryQueues());
+            merge(INDEXED.settings(testbed), testbed.awsProxies().environment());
+        case INDEXED_IN_MEMORY ->
+            merge(INDEXED_WITH_LATENCY.settings(testbed), testbed.inMemoryTable());
+        case PLAIN_IN_MEMORY -> merge(PLAIN.settings(testbed), testbed.inMemoryQueues());
+        case SERIES -> merge(INDEXED_WITH_LATENCY.settings(testbed), testbed.inMemoryQueues());
         case ID_LOAD -> idLoadSettings(testbed, 2);
         case ID_LOAD_ON_ONE_CPU -> idLoadSettings(testbed, 1);
         case CANCELLING -> Map.of("DELAYLINE_CANCEL", "on");
@@ -132,17 +142,16 @@ public record Benchmark(
     }
 
     private static Map<String, String> idLoadSettings(LocalTestbed testbed, int cpus) {
-      Map<String, String> settings =
-          INDEXED_WITH_LATENCY.settingsWith(testbed, testbed.inMemoryTable());
-      settings.put(
-          "_JAVA_OPTIONS",
-          "-XX:TieredStopAtLevel=4 -XX:AOTMode=off -Xmx1g -XX:ActiveProcessorCount=" + cpus);
-      return settings;
+      String options = "-XX:TieredStopAtLevel=4 -XX:AOTMode=off -Xmx1g -XX:ActiveProcessorCount=";
+      return merge(INDEXED_IN_MEMORY.settings(testbed), Map.of("_JAVA_OPTIONS", options + cpus));
     }
 
-    private Map<String, String> settingsWith(LocalTestbed testbed, Map<String, String> endpoints) {
-      Map<String, String> settings = new HashMap<>(settings(testbed));
-      settings.putAll(endpoints);
+    @SafeVarargs
+    private static Map<String, String> merge(Map<String, String>... parts) {
+      Map<String, String> settings = new HashMap<>();
+      for (Map<String, String> part : parts) {
+        settings.putAll(part);
+      }
       return settings;
     }
 

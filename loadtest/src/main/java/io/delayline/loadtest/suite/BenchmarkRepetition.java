@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /**
  * The measurements of one repetition of a benchmark.
  *
- * @param rates from {@link TableRateSampler}, {@link IdLoadRunner} or {@link SeriesFigures}; empty
+ * @param rates from {@link ParkedPathRunner}, {@link IdLoadRunner} or {@link SeriesFigures}; empty
  *     for other benchmarks
  */
 record BenchmarkRepetition(
@@ -118,20 +118,16 @@ record BenchmarkRepetition(
     return rates.getOrDefault(name, Double.NaN);
   }
 
+  /** Omits one query, which the series sweep makes each minute regardless of the records. */
   double indexCalls() {
-    return result.counters().sum("delayline_dynamodb_calls_total", "purpose=\"index\"");
+    Counters counters = result.counters();
+    String calls = "delayline_dynamodb_calls_total";
+    double queries = counters.sum(calls, "action=\"Query\",purpose=\"index\"");
+    return counters.sum(calls, "purpose=\"index\"") - Math.min(1, queries);
   }
 
   double residentMib() {
     return ResultFormatter.peakResidentMib(result.run().samples());
-  }
-
-  double parkRate() {
-    return rates.getOrDefault(TableRateSampler.PARKED, 0.0);
-  }
-
-  double promotionRate() {
-    return rates.getOrDefault(TableRateSampler.PROMOTED, 0.0);
   }
 
   double recordsPerBundle() {

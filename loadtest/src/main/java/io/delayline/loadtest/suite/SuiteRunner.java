@@ -131,7 +131,7 @@ public final class SuiteRunner implements AutoCloseable {
     SystemUnderTest system = deployments.acquire(benchmark.profile(), benchmark.replicas());
     if (benchmark.alternatesWithControl()) { // relays are comparable only after full JIT warm-up
       runOnce(benchmark.name() + ", warm-up", benchmark, system, reference);
-      if (benchmark.profile() != Benchmark.RelayProfile.LATENCY) {
+      if (!benchmark.isControlOnSameRelays()) {
         runControl(benchmark, reference);
       }
     }
@@ -167,7 +167,7 @@ public final class SuiteRunner implements AutoCloseable {
     }
   }
 
-  /** Runs the control, without cancels or without AWS latency, if the benchmark has one. */
+  /** Runs the control, without the feature under test, if the benchmark has one. */
   private Optional<BenchmarkRepetition> runControl(
       Benchmark benchmark, BenchmarkBaselines reference) {
     if (!benchmark.alternatesWithControl()) {
@@ -176,9 +176,15 @@ public final class SuiteRunner implements AutoCloseable {
     if (benchmark.profile() == Benchmark.RelayProfile.LATENCY) {
       return Optional.of(runWithoutLatency(benchmark, reference));
     }
+    boolean isShortPath = benchmark.profile() == Benchmark.RelayProfile.PARKING;
     SystemUnderTest system =
-        controlDeployments.acquire(Benchmark.RelayProfile.DEFAULT, benchmark.replicas());
-    Workload workload = benchmark.workload().withoutCancels();
+        isShortPath
+            ? deployments.acquire(benchmark.profile(), benchmark.replicas())
+            : controlDeployments.acquire(Benchmark.RelayProfile.DEFAULT, benchmark.replicas());
+    Workload workload =
+        isShortPath
+            ? ParkedPathRunner.intakeBurst(benchmark.workload(), "12s")
+            : benchmark.workload().withoutCancels();
     String name = benchmark.name() + ", control";
     return Optional.of(
         new BenchmarkRepetition(runWorkload(name, workload, system), Map.of(), reference));
@@ -205,21 +211,15 @@ public final class SuiteRunner implements AutoCloseable {
 
   private BenchmarkRepetition runOnce(
       String name, Benchmark benchmark, SystemUnderTest system, BenchmarkBaselines reference) {
+    Workload workload = benchmark.workload();
     IdLoadRunner ids = new IdLoadRunner(system, this::runWorkload);
-    if (benchmark.profile() == Benchmark.RelayProfile.ID_LOAD) {
-      return ids.compareForms(name, benchmark.workload(), reference);
-    }
-    if (benchmark.profile() == Benchmark.RelayProfile.ID_LOAD_ON_ONE_CPU) {
-      return ids.runOnOneCpu(name, benchmark.workload(), reference);
-    }
-    if (!reference.ceilings().containsKey(ServiceBaselines.BaselineKind.TABLE)) {
-      return new BenchmarkRepetition(
-          runWorkload(name, benchmark.workload(), system), Map.of(), reference);
-    }
-    try (TableRateSampler rates = new TableRateSampler(system)) {
-      WorkloadRunner.WorkloadResult result = runWorkload(name, benchmark.workload(), system);
-      return new BenchmarkRepetition(result, rates.perSecond(), reference);
-    }
+    return switch (benchmark.profile()) {
+      case ID_LOAD -> ids.compareForms(name, workload, reference);
+      case ID_LOAD_ON_ONE_CPU -> ids.runOnOneCpu(name, workload, reference);
+      case PARKING ->
+          new ParkedPathRunner(system, this::runWorkload).run(name, workload, reference);
+      default -> new BenchmarkRepetition(runWorkload(name, workload, system), Map.of(), reference);
+    };
   }
 
   private WorkloadRunner.WorkloadResult runWorkload(
