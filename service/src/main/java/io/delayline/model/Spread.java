@@ -3,8 +3,6 @@ package io.delayline.model;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 
 /**
@@ -24,13 +22,8 @@ public final class Spread {
    * @param id the {@code delay-id}, or else the record's origin
    */
   public static Duration offset(String topic, String id, Duration window) {
-    try {
-      byte[] hash =
-          MessageDigest.getInstance("SHA-256").digest((topic + '\0' + id).getBytes(UTF_8));
-      return Duration.ofSeconds(
-          Long.remainderUnsigned(ByteBuffer.wrap(hash).getLong(), window.toSeconds()));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("Every Java runtime must provide SHA-256", e);
-    }
+    byte[] hash = Sha256.newDigest().digest((topic + '\0' + id).getBytes(UTF_8));
+    return Duration.ofSeconds(
+        Long.remainderUnsigned(ByteBuffer.wrap(hash).getLong(), window.toSeconds()));
   }
 }

@@ -9,8 +9,8 @@ import io.delayline.codec.BundlePacker.PackedBundle;
 import io.delayline.model.Bundle;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RowPartitionKey;
+import io.delayline.model.Sha256;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -105,7 +105,7 @@ public final class ParkedRowFactory implements RowPacker {
    * again overwrites their row. Readers treat the key as opaque.
    */
   private static String sortKey(List<DelayedMessage> messages) {
-    MessageDigest hash = sha256();
+    MessageDigest hash = Sha256.newDigest();
     messages.forEach(message -> hash.update(identity(message).getBytes(UTF_8)));
     String hex = HexFormat.of().formatHex(hash.digest(), 0, HASH_BYTES);
     return messages.getFirst().source().origin() + " #" + hex;
@@ -121,13 +121,5 @@ public final class ParkedRowFactory implements RowPacker {
         + " "
         + message.id()
         + " ";
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
   }
 }

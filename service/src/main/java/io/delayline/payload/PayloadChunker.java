@@ -6,11 +6,11 @@ import io.delayline.codec.UnreadableBundleException;
 import io.delayline.model.Bundle;
 import io.delayline.model.ChunkReference;
 import io.delayline.model.DelayedMessage;
+import io.delayline.model.Sha256;
 import io.delayline.payload.ChunkStore.Chunk;
 import io.delayline.payload.ChunkStore.ChunkKey;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -112,19 +112,11 @@ public final class PayloadChunker {
 
   /** SHA-256 over the lengths and the bytes of all pieces. */
   private static String hash(List<byte[]> pieces) {
-    MessageDigest hash = sha256();
+    MessageDigest hash = Sha256.newDigest();
     for (byte[] piece : pieces) {
       hash.update(ByteBuffer.allocate(Integer.BYTES).putInt(piece.length).array());
       hash.update(piece);
     }
     return HexFormat.of().formatHex(hash.digest());
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
   }
 }

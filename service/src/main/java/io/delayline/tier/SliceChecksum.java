@@ -1,7 +1,6 @@
 package io.delayline.tier;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.delayline.model.Sha256;
 import java.util.HexFormat;
 
 /** The first 128 bits of SHA-256, in hex. Verifies slices, and names objects and rows. */
@@ -11,10 +10,6 @@ final class SliceChecksum {
   private SliceChecksum() {}
 
   static String of(byte[] bytes) {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes), 0, BYTES);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
+    return HexFormat.of().formatHex(Sha256.newDigest().digest(bytes), 0, BYTES);
   }
 }

@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.delayline.loadtest.result.RunResult;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.Route;
+import io.delayline.model.Sha256;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -25,7 +25,7 @@ public final class DeliveryAudit {
   private final DelayTierLateness longDelays = new DelayTierLateness();
   private final DelayTierLateness all = new DelayTierLateness();
   private final DeliveryTimeline timeline = new DeliveryTimeline();
-  private final MessageDigest hash = sha256();
+  private final MessageDigest hash = Sha256.newDigest();
   private long[] idHashes = new long[1 << 10];
   private int delivered;
   private int early;
@@ -60,14 +60,6 @@ public final class DeliveryAudit {
     }
     idHashes[delivered] = ByteBuffer.wrap(hash.digest(id.getBytes(UTF_8))).getLong();
     delivered++;
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
   }
 
   /** Omits the values that only the sender knows: lost and altered records, and the intake rate. */

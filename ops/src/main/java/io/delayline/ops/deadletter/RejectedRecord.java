@@ -11,12 +11,12 @@ import io.delayline.model.HeaderNames;
 import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
+import io.delayline.model.Sha256;
 import io.delayline.model.SourceRecord;
 import io.delayline.model.TargetRules;
 import io.delayline.model.WholeNumberParser;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -111,12 +111,7 @@ public record RejectedRecord(
 
   private static String hash(
       String origin, OptionalLong created, SourceRecord content, List<Header> headers) {
-    MessageDigest digest;
-    try {
-      digest = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("Every JDK has SHA-256", e);
-    }
+    MessageDigest digest = Sha256.newDigest();
     add(digest, origin.getBytes(UTF_8));
     add(digest, created.isPresent() ? Long.toString(created.getAsLong()).getBytes(UTF_8) : null);
     add(digest, content.key());
