@@ -1,8 +1,6 @@
 package io.delayline.ops.change;
 
-import io.delayline.adapter.kafka.OperatorClients;
 import io.delayline.adapter.kafka.admin.ConsumerGroupLag;
-import io.delayline.adapter.kafka.consumer.ConsumerRecordMapper;
 import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.headers.DecodedRecord;
 import io.delayline.index.IndexEntry;
@@ -12,7 +10,6 @@ import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.client.TopicScanner;
 import io.delayline.ops.client.TopicScanner.ScanLimit;
 import io.delayline.ops.deadletter.RejectedRecord;
 import java.time.Duration;
@@ -35,25 +32,20 @@ record LaterRecords(boolean mayExist, Optional<RecordOrigin> unprocessedRequest)
   static LaterRecords after(IndexedMessage message, IndexKey key, DeploymentClient client) {
     List<RecordOrigin> later = new ArrayList<>();
     List<RecordOrigin> requests = new ArrayList<>();
-    boolean complete = true;
-    try (var consumer = OperatorClients.consumer(client.kafka())) {
-      for (String topic : client.config().topics().delayTopics()) {
-        complete &=
-            new TopicScanner(consumer, topic)
-                .read(
-                    Optional.of(message.position().timestamp()),
-                    SCAN,
-                    read -> {
-                      SourceRecord record = ConsumerRecordMapper.of(read);
-                      if (isLater(record, message, key)) {
-                        later.add(record.origin());
-                        if (cancels(client.decode(record), message)) {
-                          requests.add(record.origin());
-                        }
-                      }
-                      return true;
-                    });
-      }
+    boolean complete;
+    try {
+      complete =
+          client.scanDelayTopics(
+              message.position().timestamp(),
+              SCAN,
+              record -> {
+                if (isLater(record, message, key)) {
+                  later.add(record.origin());
+                  if (cancels(client.decode(record), message)) {
+                    requests.add(record.origin());
+                  }
+                }
+              });
     } catch (AuthorizationException e) {
       complete = false;
     }

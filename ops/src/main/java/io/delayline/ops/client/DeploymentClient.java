@@ -7,6 +7,7 @@ import io.delayline.adapter.aws.dynamodb.TableMaintenance;
 import io.delayline.adapter.aws.s3.S3ObjectStore;
 import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.adapter.kafka.OperatorClients;
+import io.delayline.adapter.kafka.consumer.ConsumerRecordMapper;
 import io.delayline.app.ConsumerGroupCheck;
 import io.delayline.cancel.CancelStatusQuery;
 import io.delayline.checkpoint.CheckpointSnapshot;
@@ -32,6 +33,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -180,6 +182,31 @@ public final class DeploymentClient implements AutoCloseable {
       return new TopicScanner(consumer, position.topic())
           .readAt(position.partition(), position.offset());
     }
+  }
+
+  /**
+   * Visits the records of every delay topic since a time. Throws as {@link TopicScanner} does.
+   *
+   * @param limit applies to each topic
+   * @return whether every record was visited
+   */
+  public boolean scanDelayTopics(
+      Instant since, TopicScanner.ScanLimit limit, Consumer<SourceRecord> visitor) {
+    boolean complete = true;
+    try (var consumer = OperatorClients.consumer(kafka())) {
+      for (String topic : config.topics().delayTopics()) {
+        complete &=
+            new TopicScanner(consumer, topic)
+                .read(
+                    Optional.of(since),
+                    limit,
+                    record -> {
+                      visitor.accept(ConsumerRecordMapper.of(record));
+                      return true;
+                    });
+      }
+    }
+    return complete;
   }
 
   /** Decodes a delay topic record as a replica did when it was written. */

@@ -1,7 +1,6 @@
 package io.delayline.ops.deadletter;
 
 import io.delayline.adapter.kafka.OperatorClients;
-import io.delayline.adapter.kafka.consumer.ConsumerRecordMapper;
 import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.index.IdIndexStore;
 import io.delayline.index.IndexEntry;
@@ -16,7 +15,6 @@ import io.delayline.model.SourceRecord;
 import io.delayline.ops.client.ConcurrentReads;
 import io.delayline.ops.client.Deadline;
 import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.client.TopicScanner;
 import io.delayline.ops.client.TopicScanner.ScanLimit;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
@@ -108,20 +106,8 @@ final class NewerRecordCheck {
 
   /** Returns whether every record since that time was read. */
   private boolean scanDelayTopics(Set<IndexKey> keys, Instant since) {
-    boolean complete = true;
-    try (Consumer<byte[], byte[]> consumer = OperatorClients.consumer(client.kafka())) {
-      for (String topic : client.config().topics().delayTopics()) {
-        complete &=
-            new TopicScanner(consumer, topic)
-                .read(
-                    Optional.of(since),
-                    TOPIC_SCAN,
-                    record -> {
-                      visit(ConsumerRecordMapper.of(record), keys);
-                      return true;
-                    });
-      }
-      return complete;
+    try {
+      return client.scanDelayTopics(since, TOPIC_SCAN, record -> visit(record, keys));
     } catch (ConfigurationException | ServiceUnavailableException | KafkaException e) {
       cause = "Reading the delay topics failed: " + e.getMessage();
       return false;

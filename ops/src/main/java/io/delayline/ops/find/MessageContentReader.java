@@ -1,7 +1,5 @@
 package io.delayline.ops.find;
 
-import io.delayline.adapter.kafka.OperatorClients;
-import io.delayline.adapter.kafka.consumer.ConsumerRecordMapper;
 import io.delayline.cancel.CancelKey;
 import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.codec.BundleCodec;
@@ -106,23 +104,16 @@ public record MessageContentReader(DeploymentClient client) {
         Instant.now().minus(client.config().shortDelay().shortDelayMax()).minusSeconds(window);
     MessageId wanted = IndexedMessageLookup.toSecond(id);
     AtomicReference<DelayedMessage> last = new AtomicReference<>();
-    try (var consumer = OperatorClients.consumer(client.kafka())) {
-      for (String delayTopic : client.config().topics().delayTopics()) {
-        new TopicScanner(consumer, delayTopic)
-            .read(
-                Optional.of(since),
-                SEARCH_LIMIT,
-                record -> {
-                  client
-                      .decode(ConsumerRecordMapper.of(record))
-                      .messageToDeliver()
-                      .filter(found -> found.target().topic().equals(topic))
-                      .filter(found -> IndexedMessageLookup.toSecond(found.id()).equals(wanted))
-                      .ifPresent(last::set);
-                  return true;
-                });
-      }
-    }
+    client.scanDelayTopics(
+        since,
+        SEARCH_LIMIT,
+        record ->
+            client
+                .decode(record)
+                .messageToDeliver()
+                .filter(found -> found.target().topic().equals(topic))
+                .filter(found -> IndexedMessageLookup.toSecond(found.id()).equals(wanted))
+                .ifPresent(last::set));
     return Optional.ofNullable(last.get());
   }
 

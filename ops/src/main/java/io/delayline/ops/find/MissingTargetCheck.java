@@ -1,12 +1,9 @@
 package io.delayline.ops.find;
 
 import io.delayline.adapter.kafka.KafkaProblems;
-import io.delayline.adapter.kafka.OperatorClients;
-import io.delayline.adapter.kafka.consumer.ConsumerRecordMapper;
 import io.delayline.headers.RecordDecoder;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.ServiceUnavailableException;
-import io.delayline.model.SourceRecord;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.TopicAdmin;
 import io.delayline.ops.client.TopicScanner;
@@ -96,25 +93,17 @@ record MissingTargetCheck(
     Instant since = now.minus(client.config().rules().targetGrace()).minus(RETRY_MARGIN);
     RecordDecoder decoder = client.decoder();
     var latest = new AtomicReference<Optional<DelayedMessage>>(Optional.empty());
-    for (String delayTopic : client.config().topics().delayTopics()) {
-      try (var consumer = OperatorClients.consumer(client.kafka())) {
-        new TopicScanner(consumer, delayTopic)
-            .read(
-                Optional.of(since),
-                TopicScanner.ScanLimit.of(scanTime),
-                record -> {
-                  SourceRecord source = ConsumerRecordMapper.of(record);
-                  decoder
-                      .decode(source, source.timestamp())
-                      .messageToDeliver()
-                      .filter(message -> matches(message, wanted))
-                      .filter(message ->
-                          latest.get().stream().noneMatch(other -> isNewer(other, message)))
-                      .ifPresent(message -> latest.set(Optional.of(message)));
-                  return true;
-                });
-      }
-    }
+    client.scanDelayTopics(
+        since,
+        TopicScanner.ScanLimit.of(scanTime),
+        record ->
+            decoder
+                .decode(record, record.timestamp())
+                .messageToDeliver()
+                .filter(message -> matches(message, wanted))
+                .filter(
+                    message -> latest.get().stream().noneMatch(other -> isNewer(other, message)))
+                .ifPresent(message -> latest.set(Optional.of(message))));
     return latest.get();
   }
 
