@@ -27,11 +27,6 @@ public record BrokerOptions(int port, int advertisedPort, Map<String, String> pr
     return new BrokerOptions(port, advertisedPort, properties);
   }
 
-  /** The same options behind a proxy that listens on this port. */
-  public BrokerOptions advertising(int port) {
-    return new BrokerOptions(this.port, port, properties);
-  }
-
   private static void checkPort(String name, int port) {
     if (port < 0 || port > MAX_PORT) {
       throw new IllegalArgumentException(

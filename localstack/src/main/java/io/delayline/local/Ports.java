@@ -35,11 +35,6 @@ public final class Ports {
     throw new IllegalStateException("No free port on " + HOST + " from " + FIRST);
   }
 
-  /** Returns the given port if it is free, or else another free port. */
-  public static int preferred(int wanted) {
-    return isFree(wanted) ? wanted : free();
-  }
-
   /**
    * Probes by connecting rather than binding: a child process started meanwhile would inherit a
    * bound socket and keep the port occupied.

@@ -1,12 +1,12 @@
 package io.delayline.loadtest.baseline;
 
+import io.delayline.loadtest.deployment.Futures;
 import io.delayline.loadtest.deployment.LoadTestKafkaClients;
 import io.delayline.loadtest.workload.RecordGenerator;
 import io.delayline.local.Topics;
 import io.delayline.local.World;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -32,17 +32,7 @@ final class BaselineProducer implements AutoCloseable {
         Stream.generate(() -> producer.send(new ProducerRecord<>(TOPIC, value)))
             .limit(count)
             .toList();
-    try {
-      for (Future<RecordMetadata> each : sent) {
-        each.get();
-      }
-    } catch (ExecutionException e) {
-      throw new IllegalStateException(
-          "Cannot write to topic " + TOPIC + ": " + e.getCause(), e.getCause());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("Interrupted", e);
-    }
+    sent.forEach(each -> Futures.await(each, "write to topic " + TOPIC));
   }
 
   @Override

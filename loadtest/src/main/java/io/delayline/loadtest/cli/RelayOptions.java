@@ -5,6 +5,7 @@ import io.delayline.loadtest.deployment.LocalTestbed;
 import io.delayline.loadtest.deployment.MonitoredReplica;
 import io.delayline.loadtest.deployment.SystemUnderTest;
 import io.delayline.loadtest.deployment.TestDeployment;
+import io.delayline.local.drill.DelayQueueProbe;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,18 +15,11 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import software.amazon.awssdk.services.sqs.SqsClient;
-import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
 /** Command-line options that describe the deployment under test. */
 final class RelayOptions {
   private static final String PREFIX = "DELAYLINE_";
   private static final String SDK_PREFIX = "AWS_";
-
-  private static final List<QueueAttributeName> COUNTS =
-      List.of(
-          QueueAttributeName.APPROXIMATE_NUMBER_OF_MESSAGES,
-          QueueAttributeName.APPROXIMATE_NUMBER_OF_MESSAGES_NOT_VISIBLE,
-          QueueAttributeName.APPROXIMATE_NUMBER_OF_MESSAGES_DELAYED);
 
   @Option(
       names = "--target",
@@ -97,14 +91,7 @@ final class RelayOptions {
   private static LongSupplier messagesIn(String queue) {
     SqsClient client = SqsClient.create();
     String url = client.getQueueUrl(request -> request.queueName(queue)).queueUrl();
-    return () ->
-        client
-            .getQueueAttributes(request -> request.queueUrl(url).attributeNames(COUNTS))
-            .attributes()
-            .values()
-            .stream()
-            .mapToLong(Long::parseLong)
-            .sum();
+    return new DelayQueueProbe(client, url)::messages;
   }
 
   int replicas() {

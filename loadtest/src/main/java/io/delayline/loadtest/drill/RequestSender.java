@@ -2,13 +2,13 @@ package io.delayline.loadtest.drill;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.delayline.loadtest.deployment.Futures;
 import io.delayline.local.drill.Arrival;
 import io.delayline.local.drill.Promise;
 import io.delayline.local.drill.Site;
 import io.delayline.model.HeaderNames;
 import java.time.Instant;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
@@ -39,14 +39,7 @@ final class RequestSender implements AutoCloseable {
     var record = new ProducerRecord<>(delayTopic, null, timestamp.toEpochMilli(), content, content);
     record.headers().add(HeaderNames.TOPIC, target.getBytes(UTF_8)).add(HeaderNames.ID, content);
     headers.forEach((name, value) -> record.headers().add(name, value.getBytes(UTF_8)));
-    try {
-      producer.send(record).get();
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("Cannot write to " + delayTopic + ": " + e.getCause(), e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("Interrupted while writing to " + delayTopic, e);
-    }
+    Futures.await(producer.send(record), "write to " + delayTopic);
   }
 
   @Override

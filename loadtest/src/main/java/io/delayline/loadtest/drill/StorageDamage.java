@@ -2,6 +2,7 @@ package io.delayline.loadtest.drill;
 
 import static java.util.stream.Collectors.toMap;
 
+import io.delayline.loadtest.deployment.Futures;
 import io.delayline.local.Directories;
 import io.delayline.local.Queues;
 import io.delayline.local.Tables;
@@ -9,7 +10,6 @@ import io.delayline.local.World;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -47,20 +47,15 @@ record StorageDamage(DrillContext context) {
   void deleteCommittedRecords() {
     try (Admin admin = context.site().kafka().admin()) {
       var offsets = admin.listConsumerGroupOffsets(context.site().group());
-      admin
-          .deleteRecords(
-              offsets.partitionsToOffsetAndMetadata().get().entrySet().stream()
-                  .collect(
-                      toMap(
-                          Map.Entry::getKey,
-                          commit -> RecordsToDelete.beforeOffset(commit.getValue().offset()))))
-          .all()
-          .get();
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("Cannot delete the committed records: " + e.getCause(), e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("Interrupted while deleting records", e);
+      var committed =
+          Futures.await(offsets.partitionsToOffsetAndMetadata(), "read the offsets")
+              .entrySet()
+              .stream()
+              .collect(
+                  toMap(
+                      Map.Entry::getKey,
+                      commit -> RecordsToDelete.beforeOffset(commit.getValue().offset())));
+      Futures.await(admin.deleteRecords(committed).all(), "delete the committed records");
     }
   }
 

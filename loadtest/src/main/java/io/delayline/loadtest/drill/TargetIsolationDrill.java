@@ -1,5 +1,6 @@
 package io.delayline.loadtest.drill;
 
+import io.delayline.loadtest.deployment.Futures;
 import io.delayline.local.KafkaBroker;
 import io.delayline.local.drill.Ledger;
 import io.delayline.local.drill.Sender;
@@ -8,7 +9,6 @@ import io.delayline.local.drill.TargetTopicReader;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 
 /**
@@ -119,12 +119,7 @@ final class TargetIsolationDrill implements Drill {
 
   private static boolean exists(DrillContext context, String topic) {
     try (Admin admin = context.site().kafka().admin()) {
-      return admin.listTopics().names().get().contains(topic);
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("Cannot list topics: " + e.getCause(), e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("Interrupted", e);
+      return Futures.await(admin.listTopics().names(), "list topics").contains(topic);
     }
   }
 

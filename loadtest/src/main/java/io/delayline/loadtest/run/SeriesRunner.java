@@ -2,6 +2,7 @@ package io.delayline.loadtest.run;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.delayline.loadtest.deployment.Futures;
 import io.delayline.loadtest.deployment.SystemUnderTest;
 import io.delayline.loadtest.deployment.TestDeployment;
 import io.delayline.loadtest.result.ResultFormatter;
@@ -25,7 +26,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -168,24 +168,13 @@ public final class SeriesRunner {
   private void awaitCommitted(SystemUnderTest system, List<Future<RecordMetadata>> sends) {
     Map<TopicPartition, Long> lastOffsets = new HashMap<>();
     for (Future<RecordMetadata> send : sends) {
-      RecordMetadata sent = acknowledged(send);
+      RecordMetadata sent = Futures.await(send, "send a definition");
       lastOffsets.put(new TopicPartition(sent.topic(), sent.partition()), sent.offset());
     }
     try (var commits = new CommitWatcher(system, lastOffsets)) {
       Awaitility.await("the relay has committed the definitions")
           .atMost(timeout)
           .until(() -> commits.committedAtMillis() != 0);
-    }
-  }
-
-  private static RecordMetadata acknowledged(Future<RecordMetadata> send) {
-    try {
-      return send.get();
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("Cannot send a definition: " + e.getMessage(), e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("Interrupted", e);
     }
   }
 

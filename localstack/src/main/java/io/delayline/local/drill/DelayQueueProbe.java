@@ -23,7 +23,8 @@ public final class DelayQueueProbe implements AutoCloseable {
   private final SqsClient client;
   private final String url;
 
-  private DelayQueueProbe(SqsClient client, String url) {
+  /** Closing the probe closes the client. */
+  public DelayQueueProbe(SqsClient client, String url) {
     this.client = client;
     this.url = url;
   }
