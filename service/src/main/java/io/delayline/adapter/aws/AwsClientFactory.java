@@ -3,6 +3,8 @@ package io.delayline.adapter.aws;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
@@ -28,6 +30,12 @@ public final class AwsClientFactory implements AutoCloseable {
   /** Bounded, so that a changed DNS entry is noticed. */
   private static final Duration CONNECTION_TTL = Duration.ofMinutes(5);
 
+  /** As many as the SDK gives one client, so that a slow abort delays no other timeout. */
+  private static final int TIMEOUT_THREADS = 5;
+
+  /** Enforces the timeouts of all clients. */
+  private static final ScheduledExecutorService TIMEOUTS = newTimeoutScheduler();
+
   private final Region region;
   private final DefaultCredentialsProvider credentials;
 
@@ -43,6 +51,15 @@ public final class AwsClientFactory implements AutoCloseable {
    */
   public static AwsClientFactory fromEnvironment() {
     return new AwsClientFactory(findRegion(), findCredentials());
+  }
+
+  /** The SDK's own scheduler keeps cancelled timeouts, and so wakes up twice for every call. */
+  private static ScheduledExecutorService newTimeoutScheduler() {
+    var scheduler =
+        new ScheduledThreadPoolExecutor(
+            TIMEOUT_THREADS, Thread.ofPlatform().daemon().name("aws-timeouts-", 0).factory());
+    scheduler.setRemoveOnCancelPolicy(true);
+    return scheduler;
   }
 
   private static Region findRegion() {
@@ -87,6 +104,7 @@ public final class AwsClientFactory implements AutoCloseable {
         .overrideConfiguration(override ->
             override
                 .retryStrategy(AwsRetryStrategy.doNotRetry())
+                .scheduledExecutorService(TIMEOUTS)
                 .apiCallAttemptTimeout(limits.attemptTimeout())
                 .apiCallTimeout(limits.attemptTimeout().plus(AwsClientLimits.MARGIN))
                 .addExecutionInterceptor(new ServerDateInterceptor(skewMonitor)))
