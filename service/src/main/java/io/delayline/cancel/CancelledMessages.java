@@ -1,6 +1,5 @@
 package io.delayline.cancel;
 
-import io.delayline.model.DelayedMessage;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -9,7 +8,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The messages that a set of effective cancel markers suppresses. Immutable. */
-public final class CancelledMessages {
+final class CancelledMessages {
   static final CancelledMessages NONE = new CancelledMessages(List.of());
 
   private final Map<String, RecordWriteOrder> latestBySubject = new HashMap<>();
@@ -23,11 +22,6 @@ public final class CancelledMessages {
         latestBySubject.merge(marker.subject(), marker.upTo(), RecordWriteOrder::later);
       }
     }
-  }
-
-  public boolean contains(DelayedMessage message) {
-    return CancelMarkerReader.canBeCancelled(message)
-        && contains(CancelKey.of(message), RecordWriteOrder.of(message.source()));
   }
 
   boolean contains(CancelKey subject, RecordWriteOrder position) {
