@@ -29,6 +29,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -152,6 +153,8 @@ class CancelMarkerBurstIT {
         tables.skewMonitor,
         new BoundedExecutor(threads, 16),
         new BoundedExecutor(threads, CALLS),
+        Runnable::run,
+        new Random(1),
         tables.registry,
         new CancelPolicy(Duration.ofSeconds(10), Duration.ofSeconds(2), Duration.ofDays(22)),
         new EventPublisher(

@@ -17,6 +17,8 @@ import io.delayline.model.MessageId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -71,6 +73,23 @@ class IdIndexStoreContractIT extends IdIndexStoreContract {
     assertThat(ENTRIES)
         .filteredOn(entry -> status.isCancelled(subject, entry.position()))
         .containsExactly(ENTRIES.getFirst());
+  }
+
+  @Test
+  void aTaggedMarkerKeepsItsFormatAndCoversItsMillisecond() throws IOException {
+    DynamoStores table = tables.create();
+    var subject = new CancelKey(KEY.topic(), new MessageId(KEY.delayId(), DUE));
+    CancelMarker marker = FixtureMarkers.tagged(subject, ENTRIES.getFirst().position(), "5f3a");
+    table.markerStore().putAll(List.of(marker), Duration.ZERO);
+    table.markerStore().decide(marker, CancelMarker.MarkerState.CANCELLED);
+
+    try (DynamoDbClient client = Tables.client(tables.server)) {
+      assertThat(client.scan(request -> request.tableName(table.name())).items())
+          .map(DynamoJson::toJson)
+          .isEqualTo(Files.readAllLines(Path.of("src/test/resources/tagged-marker.jsonl")));
+    }
+    var status = new CancelStatusQuery(table.markerStore());
+    assertThat(ENTRIES).allMatch(entry -> status.isCancelled(subject, entry.position()));
   }
 
   /** The contract reads such items back, so the fixture stays readable too. */

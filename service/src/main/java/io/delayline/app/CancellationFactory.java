@@ -44,6 +44,8 @@ final class CancellationFactory {
             context.clock(),
             context.newExecutor(Tuning.MARKER_READS),
             context.host().bulkExecutor(Tuning.MARKER_WRITES),
+            context.host().timer(Tuning.MARKER_LINGER),
+            context.host().random(),
             context.registry(),
             policy,
             createPublisher(context));
@@ -55,6 +57,7 @@ final class CancellationFactory {
             context.wall(),
             ttlGrace,
             context.host().bulkExecutor(Tuning.INDEX_CALLS),
+            context.host().timer(Tuning.INDEX_LINGER),
             context.registry());
     boolean off = config.cancellation().mode() == Config.CancelMode.OFF;
     return new Cancellation(

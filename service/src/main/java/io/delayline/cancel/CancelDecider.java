@@ -1,8 +1,12 @@
 package io.delayline.cancel;
 
+import io.delayline.cancel.CancelMarker.MarkerState;
 import io.delayline.model.ServiceUnavailableException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,12 +29,26 @@ public final class CancelDecider {
      * @param requested the timestamp of the cancelling record
      */
     boolean tryWrite(CancelKey subject, CancelMarker marker, Instant requested);
+
+    /**
+     * Writes an undecided marker with the same effect as this tagged one, without blocking.
+     *
+     * @param callback receives the new marker if its second was still open after the write
+     */
+    default void writeInBatch(
+        CancelKey subject, CancelMarker marker, Consumer<Optional<CancelMarker>> callback) {
+      callback.accept(Optional.empty());
+    }
+
+    default void endLinger() {}
   }
 
+  private final MarkerStore store;
   private final CancelMarkerResolver resolver;
   private final MarkerWriter writer;
 
   CancelDecider(MarkerStore store, MarkerWriter writer) {
+    this.store = store;
     this.resolver = new CancelMarkerResolver(store);
     this.writer = writer;
   }
@@ -63,14 +81,50 @@ public final class CancelDecider {
     if (isPastDeadline(subject, message)) {
       return false; // Such a message is delivered without a check.
     }
-    // An ordinary marker covers its whole millisecond on other partitions, so it could cancel the
-    // replacement itself.
-    CancelMarker marker =
-        message.timestamp().isBefore(request.timestamp())
-            ? CancelMarker.of(subject, message)
-            : CancelMarker.forSingleMessage(subject, message);
-    return writer.tryWrite(subject, marker, request.timestamp())
+    return writer.tryWrite(subject, markerFor(subject, message, request), request.timestamp())
         || resolver.resolve(subject).contains(subject, message);
+  }
+
+  /**
+   * Starts {@link #cancelMessage} without blocking, and shares its first calls with other cancels.
+   *
+   * @param callback receives the remaining calls, which block and return the result. If the shared
+   *     calls fail, these repeat them.
+   */
+  public void startCancel(
+      CancelKey subject,
+      RecordWriteOrder message,
+      RecordWriteOrder request,
+      Consumer<BooleanSupplier> callback) {
+    CancelMarker marker = markerFor(subject, message, request);
+    Consumer<Optional<CancelMarker>> onWritten =
+        written ->
+            callback.accept(() ->
+                written.isPresent()
+                    ? confirm(written.get()) || resolver.resolve(subject).contains(subject, message)
+                    : cancelMessage(subject, message, request));
+    if (marker.hasTag() && !isPastDeadline(subject, message)) {
+      writer.writeInBatch(subject, marker, onWritten);
+    } else {
+      onWritten.accept(Optional.empty());
+    }
+  }
+
+  /** Starts the shared calls of the started cancels without waiting for further ones. */
+  public void endLinger() {
+    writer.endLinger();
+  }
+
+  private boolean confirm(CancelMarker marker) {
+    return store.decide(marker, MarkerState.CANCELLED) == MarkerState.CANCELLED;
+  }
+
+  /** A marker for the request's own millisecond could cancel the replacement itself. */
+  private static CancelMarker markerFor(
+      CancelKey subject, RecordWriteOrder message, RecordWriteOrder request) {
+    return message.timestamp().isBefore(request.timestamp())
+        ? CancelMarker.of(subject, message).withTag("")
+        : CancelMarker.forSingleMessage(subject, message);
   }
 
   static boolean isPastDeadline(CancelKey subject, RecordWriteOrder position) {

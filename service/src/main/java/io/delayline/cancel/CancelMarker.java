@@ -1,5 +1,8 @@
 package io.delayline.cancel;
 
+import io.delayline.model.RecordOrigin;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -7,11 +10,14 @@ import java.util.regex.Pattern;
  * A stored cancel request. It suppresses delivery once its state is {@link MarkerState#CANCELLED}.
  *
  * @param subject the {@link CancelKey} in its stored form
- * @param upTo the position of the cancel record, or of the message that the id index found;
- *     messages written after it are unaffected
+ * @param upTo the {@link #position}, whose topic may have a tag; messages written after it are
+ *     unaffected
  */
 public record CancelMarker(CancelMarkerKey key, String subject, RecordWriteOrder upTo) {
   private static final String SINGLE_MESSAGE_SUFFIX = " only";
+
+  /** Starts a tag. No topic name contains it, and it sorts after every character that can. */
+  private static final char TAG = '~';
 
   /** The start of a stored subject, up to the length of the id. */
   private static final Pattern SUBJECT_PREFIX = Pattern.compile("\\S+ \\S+ (\\d{1,3}):");
@@ -41,6 +47,36 @@ public record CancelMarker(CancelMarkerKey key, String subject, RecordWriteOrder
         subject.markerKey(), subject.encoded() + SINGLE_MESSAGE_SUFFIX, position);
   }
 
+  /**
+   * Returns a marker that covers the whole millisecond of this one, and so a mirror's copy of the
+   * message too. A position has no order within its millisecond once its topic has a tag.
+   *
+   * @param tag distinguishes markers that have the same effect; at most 16 characters
+   */
+  CancelMarker withTag(String tag) {
+    return withTopic(position().origin().topic() + TAG + tag);
+  }
+
+  boolean hasTag() {
+    return upTo.origin().topic().indexOf(TAG) >= 0;
+  }
+
+  /** Returns the position of the cancel record, or of the message that the id index found. */
+  public RecordWriteOrder position() {
+    String topic = upTo.origin().topic();
+    return hasTag() ? withTopic(topic.substring(0, topic.indexOf(TAG))).upTo : upTo;
+  }
+
+  private CancelMarker withTopic(String topic) {
+    var origin = new RecordOrigin(topic, upTo.origin().partition(), upTo.origin().offset());
+    return new CancelMarker(key, subject, new RecordWriteOrder(upTo.timestamp(), origin));
+  }
+
+  /** Returns the TTL for a retention that counts from the due second. */
+  public Instant expiry(Duration retention) {
+    return Instant.ofEpochSecond(key.second()).plus(retention);
+  }
+
   /** An id can end like the suffix, so the suffix is located by the id's length. */
   boolean isForSingleMessage() {
     Matcher prefix = SUBJECT_PREFIX.matcher(subject);
@@ -49,7 +85,7 @@ public record CancelMarker(CancelMarkerKey key, String subject, RecordWriteOrder
             SINGLE_MESSAGE_SUFFIX, prefix.end() + Integer.parseInt(prefix.group(1)));
   }
 
-  /** Returns the DynamoDB sort key, at most 850 bytes. */
+  /** Returns the DynamoDB sort key, at most 870 bytes. */
   public String sortKey() {
     return subject + " " + upTo.timestamp().toEpochMilli() + " " + upTo.origin();
   }

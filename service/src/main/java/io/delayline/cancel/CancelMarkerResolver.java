@@ -4,6 +4,8 @@ import io.delayline.cancel.CancelMarker.MarkerState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Resolves the markers of a closed second into effective cancellations. */
 record CancelMarkerResolver(MarkerStore store) {
@@ -14,10 +16,17 @@ record CancelMarkerResolver(MarkerStore store) {
    * @throws io.delayline.model.ServiceUnavailableException if the table is unavailable
    */
   CancelledMessages resolve(Map<CancelMarker, MarkerState> markers) {
+    // A request that was retried leaves markers behind whose decision would change nothing.
+    Set<CancelMarker> covered =
+        markers.keySet().stream()
+            .filter(marker -> marker.hasTag() && markers.get(marker) == MarkerState.CANCELLED)
+            .map(marker -> marker.withTag(""))
+            .collect(Collectors.toSet());
     List<CancelMarker> effective = new ArrayList<>();
     markers.forEach((marker, state) -> {
-      MarkerState finalState =
-          state == MarkerState.ASKED ? store.decide(marker, MarkerState.TOO_LATE) : state;
+      boolean mustDecide =
+          state == MarkerState.ASKED && !(marker.hasTag() && covered.contains(marker.withTag("")));
+      MarkerState finalState = mustDecide ? store.decide(marker, MarkerState.TOO_LATE) : state;
       if (finalState == MarkerState.CANCELLED) {
         effective.add(marker);
       }

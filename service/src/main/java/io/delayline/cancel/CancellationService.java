@@ -6,6 +6,8 @@ import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.MeterNames;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
+import java.util.concurrent.Executor;
+import java.util.random.RandomGenerator;
 
 /** The read side and the write side of one replica's cancellation, which share a watermark. */
 public final class CancellationService {
@@ -17,6 +19,7 @@ public final class CancellationService {
    *
    * @param reads runs marker reads with bounded concurrency
    * @param writes runs cancel decisions with bounded concurrency
+   * @param lingerTimer ends the wait of markers for a shared write
    */
   public CancellationService(
       MarkerStore store,
@@ -24,15 +27,19 @@ public final class CancellationService {
       ClockSkewMonitor clock,
       BoundedExecutor reads,
       BoundedExecutor writes,
+      Executor lingerTimer,
+      RandomGenerator random,
       MeterRegistry registry,
       CancelPolicy policy,
       EventPublisher events) {
     var watermark = new CancelWatermark(store, wall, clock, policy);
+    var batcher = new MarkerBatcher(store, writes, lingerTimer, wall, random, policy);
     this.check =
         new CancelMarkerReader(store, watermark, reads, registry.counter(MeterNames.CANCELLED));
     this.handler =
         new CancelHandler(
-            new CancelDecider(store, new ReplicaMarkerWriter(store, watermark, wall, policy)),
+            new CancelDecider(
+                store, new ReplicaMarkerWriter(store, batcher, watermark, wall, policy)),
             events,
             writes,
             wall,

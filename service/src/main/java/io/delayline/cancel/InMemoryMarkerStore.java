@@ -1,7 +1,10 @@
 package io.delayline.cancel;
 
 import io.delayline.cancel.CancelMarker.MarkerState;
+import io.delayline.model.SendOutcome;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +25,13 @@ public class InMemoryMarkerStore implements MarkerStore {
     return items
         .computeIfAbsent(keyOf(marker), _ -> new Item(marker, MarkerState.ASKED, expiresAt))
         .state();
+  }
+
+  @Override
+  public synchronized List<SendOutcome> putAll(List<CancelMarker> markers, Duration retention) {
+    markers.forEach(
+        marker -> putItem(new Item(marker, MarkerState.ASKED, marker.expiry(retention))));
+    return Collections.nCopies(markers.size(), SendOutcome.ACKNOWLEDGED);
   }
 
   @Override

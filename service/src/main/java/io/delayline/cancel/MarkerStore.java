@@ -1,14 +1,17 @@
 package io.delayline.cancel;
 
 import io.delayline.cancel.CancelMarker.MarkerState;
+import io.delayline.model.SendOutcome;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 
 /**
  * Stores cancel markers and the cancel watermark. Every method throws {@link
  * io.delayline.model.ServiceUnavailableException} if the call fails, or its subclass {@link
  * io.delayline.model.ThrottledException} if it is throttled. A failed write may have taken effect;
- * all writes are idempotent.
+ * all writes but {@link #putAll} are idempotent.
  */
 public interface MarkerStore {
   /**
@@ -18,6 +21,14 @@ public interface MarkerStore {
    * @return the marker's current state
    */
   MarkerState createIfAbsent(CancelMarker marker, Instant expiresAt);
+
+  /**
+   * Writes up to 25 markers as {@link MarkerState#ASKED}, and returns their outcomes in order
+   * instead of throwing. The writes have no condition, so each marker must be new.
+   *
+   * @param retention the TTL, counted from the marker's second
+   */
+  List<SendOutcome> putAll(List<CancelMarker> markers, Duration retention);
 
   /**
    * Sets the state of an undecided marker.

@@ -38,15 +38,14 @@ public record ReplayedMarkerWriter(
     boolean inTime =
         !CancelDecider.isPastDeadline(subject, marker.upTo())
             && reportedInTime
-                .apply(subject, marker.upTo())
+                .apply(subject, marker.position())
                 .orElse(requested.isBefore(subject.due().minus(policy.window())));
     return inTime && write(marker, MarkerState.CANCELLED) == MarkerState.CANCELLED;
   }
 
   /** Stores a marker with this state, unless it is already decided. Returns its final state. */
   public MarkerState write(CancelMarker marker, MarkerState decision) {
-    Instant expiresAt = Instant.ofEpochSecond(marker.key().second()).plus(policy.markerRetention());
-    MarkerState state = store.createIfAbsent(marker, expiresAt);
+    MarkerState state = store.createIfAbsent(marker, marker.expiry(policy.markerRetention()));
     return state == MarkerState.ASKED ? store.decide(marker, decision) : state;
   }
 }

@@ -4,21 +4,46 @@ import io.delayline.cancel.CancelMarker.MarkerState;
 import io.delayline.model.ServiceUnavailableException;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Decides by the clock and the cancel watermark whether a cancel is in time. Thread-safe. */
 record ReplicaMarkerWriter(
-    MarkerStore store, CancelWatermark watermark, InstantSource wall, CancelPolicy policy)
+    MarkerStore store,
+    MarkerBatcher batcher,
+    CancelWatermark watermark,
+    InstantSource wall,
+    CancelPolicy policy)
     implements CancelDecider.MarkerWriter {
 
   @Override
   public boolean tryWrite(CancelKey subject, CancelMarker marker, Instant requested) {
     Instant now = wall.instant();
     if (CancelDecider.isPastDeadline(subject, marker.upTo())
-        || !now.isBefore(subject.due().minus(policy.window()))) {
+        || !now.isBefore(windowStart(subject))) {
       closeDueSecond(subject, now);
       return false;
     }
     return writeAndDecide(marker, subject.due().plus(policy.markerRetention()));
+  }
+
+  @Override
+  public void writeInBatch(
+      CancelKey subject, CancelMarker marker, Consumer<Optional<CancelMarker>> callback) {
+    if (wall.instant().isBefore(windowStart(subject))) {
+      batcher.write(marker, windowStart(subject), callback);
+    } else {
+      callback.accept(Optional.empty());
+    }
+  }
+
+  @Override
+  public void endLinger() {
+    batcher.flushNow();
+  }
+
+  private Instant windowStart(CancelKey subject) {
+    return subject.due().minus(policy.window());
   }
 
   /**

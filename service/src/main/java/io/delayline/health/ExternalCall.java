@@ -28,11 +28,13 @@ public enum ExternalCall {
   READ_CHUNK("Query", "read a chunk", "dynamodb:Query"),
   DELETE_CHUNK("DeleteItem", "delete a chunk", "dynamodb:DeleteItem"),
   WRITE_MARKER("PutItem", "write a cancel marker", "dynamodb:PutItem and dynamodb:GetItem"),
+  WRITE_MARKERS("BatchWriteItem", "write cancel markers", "dynamodb:BatchWriteItem"),
   DECIDE_MARKER("UpdateItem", "decide a cancel marker", "dynamodb:UpdateItem and dynamodb:GetItem"),
   READ_MARKERS("Query", "read cancel markers", "dynamodb:Query"),
   READ_WATERMARK("GetItem", "read the cancel watermark", "dynamodb:GetItem"),
   RAISE_WATERMARK("UpdateItem", "raise the cancel watermark", "dynamodb:UpdateItem"),
   WRITE_INDEX("PutItem", "write to the id index", "dynamodb:PutItem"),
+  WRITE_INDEX_ENTRIES("BatchWriteItem", "write to the id index", "dynamodb:BatchWriteItem"),
   CLAIM_OCCURRENCE("UpdateItem", "claim an occurrence of a series", "dynamodb:UpdateItem"),
   UPDATE_SERIES(
       "UpdateItem",

@@ -1,9 +1,11 @@
 package io.delayline.index;
 
 import io.delayline.model.DelayedMessage;
+import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.runtime.CircuitBreaker;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -17,6 +19,28 @@ public record FailFastIdIndexStore(IdIndexStore delegate, CircuitBreaker breaker
   @Override
   public void put(IndexEntry entry, Instant expiresAt) {
     run(() -> delegate.put(entry, expiresAt));
+  }
+
+  /** A batch counts as a failure only if none of its entries was written. */
+  @Override
+  public List<SendOutcome> putAll(List<ExpiringEntry> entries) {
+    try {
+      return call(() -> {
+        List<SendOutcome> outcomes = delegate.putAll(entries);
+        if (!outcomes.contains(SendOutcome.ACKNOWLEDGED)) {
+          throw new ServiceUnavailableException("no entry of the batch was written");
+        }
+        return outcomes;
+      });
+    } catch (ServiceUnavailableException e) {
+      return Collections.nCopies(
+          entries.size(), SendOutcome.unknownOutcome(String.valueOf(e.getMessage())));
+    }
+  }
+
+  @Override
+  public List<IndexEntry> entriesOf(IndexKey key, int limit) {
+    return call(() -> delegate.entriesOf(key, limit));
   }
 
   @Override

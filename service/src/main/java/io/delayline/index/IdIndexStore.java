@@ -1,12 +1,17 @@
 package io.delayline.index;
 
+import io.delayline.model.SendOutcome;
 import java.time.Instant;
+import java.util.List;
 
 /**
  * Stores the id index. Reads are strongly consistent. Every method throws {@link
  * io.delayline.model.ServiceUnavailableException} if the call fails.
  */
 public interface IdIndexStore extends IdIndexReader, SeriesStore {
+  /** An entry and its TTL, which is truncated to seconds. */
+  record ExpiringEntry(IndexEntry entry, Instant expiresAt) {}
+
   /**
    * Writes an entry. Idempotent; a failed write may have taken effect.
    *
@@ -16,4 +21,15 @@ public interface IdIndexStore extends IdIndexReader, SeriesStore {
    * @param expiresAt the TTL, truncated to seconds
    */
   void put(IndexEntry entry, Instant expiresAt);
+
+  /**
+   * Writes up to 25 entries that start no series, and returns their outcomes in order instead of
+   * throwing. Idempotent.
+   */
+  List<SendOutcome> putAll(List<ExpiringEntry> entries);
+
+  /**
+   * Reads up to {@code limit} entries of an id: its requests and then its messages, latest first.
+   */
+  List<IndexEntry> entriesOf(IndexKey key, int limit);
 }

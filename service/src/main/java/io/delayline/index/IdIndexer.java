@@ -7,6 +7,7 @@ import io.delayline.model.RecordOrigin;
 import io.delayline.model.Recurrence;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.queue.DeadlineBatcher;
 import io.delayline.runtime.BoundedExecutor;
 import io.delayline.runtime.CircuitBreaker;
 import io.delayline.runtime.MeterNames;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -23,7 +25,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * run in consecutive {@link IndexOperationBatch}es, so that a cancel finds the message just before
  * it and each result is published once. A batch never spans partitions: a message may leave its
  * cancel to a request in the batch, and the request's partition could move to a replica that has
- * read too early.
+ * read too early. The batches of different ids start in groups, which share their writes.
  */
 public final class IdIndexer {
   /** Leaves calls for other ids, and keeps one id below DynamoDB's write limit per key. */
@@ -48,8 +49,11 @@ public final class IdIndexer {
 
   private static final int BUSY_REQUESTS = 100;
 
-  /** A started batch blocks its id, so its calls go ahead of bulk work and are never paused. */
-  private static final Duration STARTED_WAIT = Duration.ofSeconds(30);
+  /**
+   * A started batch blocks its id, so its calls go ahead of bulk work and are never paused. Many
+   * start at once, so they stay behind an occasional request.
+   */
+  private static final Duration STARTED_WAIT = Duration.ofSeconds(60);
 
   private record QueueKey(IndexKey id, String delayTopic, int partition) {}
 
@@ -62,12 +66,45 @@ public final class IdIndexer {
     boolean running;
   }
 
+  private record ScheduledBatch(QueueKey key, Instant deadline) {}
+
+  /** Starts batches in groups. Until then, their records can be handed over at once. */
+  private final class BatchStarter extends DeadlineBatcher<ScheduledBatch> {
+    BatchStarter(Executor lingerTimer) {
+      super(executor, lingerTimer, wall);
+    }
+
+    @Override
+    protected Instant deadline(ScheduledBatch batch) {
+      return batch.deadline();
+    }
+
+    @Override
+    protected int writes(ScheduledBatch batch) {
+      return waitingAttempts(batch.key());
+    }
+
+    @Override
+    protected List<SendOutcome> call(List<ScheduledBatch> group) {
+      start(group);
+      return Collections.nCopies(group.size(), SendOutcome.ACKNOWLEDGED);
+    }
+
+    @Override
+    protected void onOutcome(List<ScheduledBatch> group, SendOutcome outcome) {
+      if (outcome instanceof SendOutcome.Retriable failure) {
+        group.forEach(batch -> failWaiting(batch.key(), failure.cause()));
+      }
+    }
+  }
+
   private final IdIndexStore store;
   private final CancelHandler cancels;
   private final ScheduleComparison schedules;
   private final InstantSource wall;
   private final Duration retention;
   private final BoundedExecutor executor;
+  private final BatchStarter starter;
   private final Counter indexed;
   private final IndexDeadlines deadlines;
   private final EarlyRequests early;
@@ -83,6 +120,7 @@ public final class IdIndexer {
    * @param recurrences returns the due times of a definition, and empty for any other entry
    * @param retention how long an entry is kept after it is written and its message is due
    * @param executor runs the table calls by their {@link IndexDeadlines}
+   * @param lingerTimer ends the wait of entries for a shared write
    */
   public IdIndexer(
       IdIndexStore store,
@@ -91,6 +129,7 @@ public final class IdIndexer {
       InstantSource wall,
       Duration retention,
       BoundedExecutor executor,
+      Executor lingerTimer,
       MeterRegistry registry) {
     this.store = new FailFastIdIndexStore(store, new CircuitBreaker());
     this.cancels = cancels;
@@ -98,6 +137,7 @@ public final class IdIndexer {
     this.wall = wall;
     this.retention = retention;
     this.executor = executor;
+    this.starter = new BatchStarter(lingerTimer);
     this.indexed = registry.counter(MeterNames.INDEXED);
     this.deadlines = new IndexDeadlines(wall);
     this.early = new EarlyRequests(this, deadlines, wall);
@@ -221,28 +261,49 @@ public final class IdIndexer {
       }
       queue.scheduled = attempt.deadline();
     }
-    scheduleBatch(key, attempt.deadline());
+    starter.add(new ScheduledBatch(key, attempt.deadline()));
   }
 
-  private void scheduleBatch(QueueKey key, Instant deadline) {
+  private synchronized int waitingAttempts(QueueKey key) {
+    AttemptQueue queue = queues.get(key);
+    return queue == null ? 0 : queue.waiting.size();
+  }
+
+  private void failWaiting(QueueKey key, String cause) {
+    take(key, Integer.MAX_VALUE)
+        .ifPresent(all -> {
+          all.forEach(attempt -> attempt.fail(cause));
+          endBatch(key, all);
+        });
+  }
+
+  private void start(List<ScheduledBatch> group) {
+    List<IndexOperationBatch> batches =
+        group.stream().map(this::takeBatch).flatMap(Optional::stream).toList();
     try {
-      executor
-          .dueAt(deadline, wall.instant())
-          .execute(() -> take(key, MAX_BATCH_SIZE).ifPresent(batch -> start(key, batch, deadline)));
-    } catch (RejectedExecutionException e) {
-      take(key, Integer.MAX_VALUE)
-          .ifPresent(all -> {
-            all.forEach(attempt -> attempt.fail("stopping"));
-            endBatch(key, all);
-          });
+      new SharedIndexWrites(store)
+          .write(
+              batches.stream()
+                  .flatMap(batch -> batch.attempts().stream())
+                  .map(IndexAttempt::operation)
+                  .toList());
+    } finally { // A batch that never ends would block its id.
+      batches.forEach(IndexOperationBatch::start);
     }
   }
 
-  private void start(QueueKey key, List<IndexAttempt> batch, Instant deadline) {
+  private Optional<IndexOperationBatch> takeBatch(ScheduledBatch scheduled) {
     Instant now = wall.instant();
-    Executor calls = executor.dueAt(IndexDeadlines.earlier(deadline, now.plus(STARTED_WAIT)), now);
-    List<IndexAttempt> started = batch.stream().filter(IndexAttempt::tryStart).toList();
-    new IndexOperationBatch(started, store, calls, () -> endBatch(key, batch)).run();
+    Executor calls =
+        executor.dueAt(IndexDeadlines.earlier(scheduled.deadline(), now.plus(STARTED_WAIT)), now);
+    return take(scheduled.key(), MAX_BATCH_SIZE)
+        .map(batch ->
+            new IndexOperationBatch(
+                batch.stream().filter(IndexAttempt::tryStart).toList(),
+                store,
+                cancels.decider(),
+                calls,
+                () -> endBatch(scheduled.key(), batch)));
   }
 
   /** Returns empty if a task with an earlier deadline has taken the batch. */
@@ -270,7 +331,11 @@ public final class IdIndexer {
         enqueue(attempt); // The request has another page of messages.
       }
     }
-    nextDeadline(key).ifPresent(deadline -> scheduleBatch(key, deadline));
+    nextDeadline(key)
+        .ifPresent(deadline -> {
+          starter.add(new ScheduledBatch(key, deadline));
+          starter.flushNow(); // These records have already waited for the previous batch.
+        });
   }
 
   /** Ends the running batch. Removes the key and returns empty if no attempt is waiting. */

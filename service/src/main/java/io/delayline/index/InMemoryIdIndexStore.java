@@ -1,7 +1,9 @@
 package io.delayline.index;
 
 import io.delayline.model.DelayedMessage;
+import io.delayline.model.SendOutcome;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,10 +13,11 @@ import java.util.Optional;
 import java.util.SequencedCollection;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Keeps the id index in memory, for the test relay and tests. Nothing expires. Thread-safe. */
 public class InMemoryIdIndexStore implements IdIndexStore {
-  private static final Comparator<IndexEntry> LIST_ORDER =
+  static final Comparator<IndexEntry> LIST_ORDER =
       Comparator.comparing(
           entry -> entry.key().topic() + "#" + entry.key().delayId() + " " + entry.order());
 
@@ -53,6 +56,21 @@ public class InMemoryIdIndexStore implements IdIndexStore {
       var state = new SeriesState(entry, Instant.EPOCH, Instant.EPOCH, SeriesState.OPEN);
       putItem(new Item(entry, Optional.of(state), Optional.empty(), Optional.empty()));
     }
+  }
+
+  @Override
+  public synchronized List<SendOutcome> putAll(List<ExpiringEntry> entries) {
+    entries.forEach(each -> put(each.entry(), each.expiresAt()));
+    return Collections.nCopies(entries.size(), SendOutcome.ACKNOWLEDGED);
+  }
+
+  @Override
+  public synchronized List<IndexEntry> entriesOf(IndexKey key, int limit) {
+    return Stream.of(IndexEntry.EntryKind.REQUEST, IndexEntry.EntryKind.MESSAGE)
+        .flatMap(kind -> itemsIn(IndexRange.all(key, kind)).reversed().stream())
+        .limit(limit)
+        .map(Item::entry)
+        .toList();
   }
 
   @Override
@@ -173,14 +191,6 @@ public class InMemoryIdIndexStore implements IdIndexStore {
       save(seen, seen.continuation().continued(now, token(entry)), definition(entry));
     }
     return unchanged;
-  }
-
-  /** Returns every series that has an entry, sorted by target and id. */
-  public synchronized List<SeriesState> allSeries() {
-    return items().stream()
-        .flatMap(item -> item.series().stream())
-        .sorted(Comparator.comparing(SeriesState::definition, LIST_ORDER))
-        .toList();
   }
 
   @Override

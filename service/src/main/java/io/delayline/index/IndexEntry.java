@@ -6,7 +6,6 @@ import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -77,13 +76,19 @@ public record IndexEntry(
   public String order() {
     RecordOrigin origin = position.origin();
     long millis = Math.max(0, position.timestamp().toEpochMilli());
-    return String.format(
-        Locale.ROOT,
-        "%015d %s %010d %019d",
-        millis,
-        origin.topic(),
-        origin.partition(),
-        origin.offset());
+    return padded(millis, 15)
+        + " "
+        + origin.topic()
+        + " "
+        + padded(origin.partition(), 10)
+        + " "
+        + padded(origin.offset(), 19);
+  }
+
+  /** Every comparison of entries calls this, and {@link String#format} is many times slower. */
+  private static String padded(long number, int width) {
+    String digits = Long.toString(number);
+    return "0".repeat(Math.max(0, width - digits.length())) + digits;
   }
 
   /** Returns whether the entry starts a series, and so has a {@link SeriesState}. */

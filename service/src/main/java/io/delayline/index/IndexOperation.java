@@ -15,13 +15,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The index protocol for one record: {@link #write}, then {@link #lookUp} and {@link #decide} until
- * it {@link #isComplete is complete}. A step that throws can be repeated. The operation keeps its
- * progress, so a retry publishes no result twice. Only calls of {@link #decide} may overlap.
+ * The index protocol for one record: {@link #write}, then {@link #lookUp} and {@link
+ * #startDecision} until it {@link #isComplete is complete}. A step that throws can be repeated. The
+ * operation keeps its progress, so a retry publishes no result twice. Only decisions may overlap.
  *
  * <p>The next request cancels a message, so a request reads only the messages since the previous
  * one. A definition with an unchanged schedule cancels nothing, so a request that is close to a
@@ -35,7 +36,7 @@ public final class IndexOperation {
   private static final int SERIES_PAGE_SIZE = 512;
 
   /** The requests among which one looks for a running series. They fit into one read unit. */
-  private static final int EARLIER_REQUESTS = 20;
+  static final int EARLIER_REQUESTS = 20;
 
   /** What a lookup has found to do. */
   sealed interface Decision {}
@@ -105,6 +106,24 @@ public final class IndexOperation {
       entry.stored().forEach(stored -> store.put(stored, expiry(entry)));
       written = true;
     }
+  }
+
+  /** Returns what {@link #write} would store, unless that needs a condition or is done. */
+  List<IdIndexStore.ExpiringEntry> batchableWrites() {
+    return written || entry.isSeries()
+        ? List.of()
+        : entry.stored().stream()
+            .map(stored -> new IdIndexStore.ExpiringEntry(stored, expiry(entry)))
+            .toList();
+  }
+
+  /** Notes that all {@link #batchableWrites} are stored. */
+  void markWritten() {
+    written = true;
+  }
+
+  boolean isWritten() {
+    return written;
   }
 
   private Instant expiry(IndexEntry of) {
@@ -277,15 +296,29 @@ public final class IndexOperation {
     return List.copyOf(undecided);
   }
 
-  /** Carries out one of the {@link #undecided} decisions and publishes its result. */
-  void decide(Decision decision) {
+  /**
+   * Starts one of the {@link #undecided} decisions without blocking.
+   *
+   * @param callback receives the blocking step that completes it and publishes its result
+   */
+  void startDecision(Decision decision, Consumer<Runnable> callback) {
     switch (decision) {
-      case PendingSkip skip -> skipOccurrence(skip);
+      case PendingSkip skip -> callback.accept(() -> skipOccurrence(skip));
       case PendingCancel cancel
           when cancel.target().kind() == EntryKind.REQUEST
               && (cancel.silent() || cancel.target().isSeries()) ->
-          stopSeries(cancel);
-      case PendingCancel cancel -> cancelMessage(cancel);
+          callback.accept(() -> stopSeries(cancel));
+      case PendingCancel cancel -> {
+        IndexedMessage message = cancel.target().message().orElseThrow();
+        cancels
+            .decider()
+            .startCancel(
+                message.subject(),
+                message.position(),
+                cancel.request().tombstone().position(),
+                rest ->
+                    callback.accept(() -> onCancelDecided(cancel, message, rest.getAsBoolean())));
+      }
     }
   }
 
@@ -300,12 +333,8 @@ public final class IndexOperation {
     report(cancel, CancelResultEvents.stopped(request, cancel.target(), lastDue, wall.instant()));
   }
 
-  private void cancelMessage(PendingCancel cancel) {
+  private void onCancelDecided(PendingCancel cancel, IndexedMessage message, boolean cancelled) {
     IndexEntry target = cancel.target();
-    IndexedMessage message = target.message().orElseThrow();
-    RecordWriteOrder upTo = cancel.request().tombstone().position();
-    boolean cancelled =
-        cancels.decider().cancelMessage(message.subject(), message.position(), upTo);
     if ((hasSeries || target.equals(entry))
         && target.movedFrom().filter(wall.instant()::isBefore).isPresent()) {
       // The request's entry can expire first, and the move must not take effect again then.

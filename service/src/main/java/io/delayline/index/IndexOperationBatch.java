@@ -1,25 +1,61 @@
 package io.delayline.index;
 
+import io.delayline.cancel.CancelDecider;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * Advances the operations of one id in three phases: write, look up, decide. The calls of a phase
- * run concurrently, and the thread that finishes last starts the next phase.
+ * Advances the operations of one id in three phases: write what no shared call has written, look
+ * up, decide. The calls of a phase run concurrently, and the thread that finishes last starts the
+ * next phase.
  */
 record IndexOperationBatch(
-    List<IndexAttempt> attempts, IdIndexReader table, Executor executor, Runnable onDone) {
-  private record BatchStep(IndexAttempt attempt, Runnable call) {}
+    List<IndexAttempt> attempts,
+    IdIndexStore table,
+    CancelDecider decider,
+    Executor executor,
+    Runnable onDone) {
+  /** An id with this many decisions is busy, and a linger would delay its next batch. */
+  private static final int MANY_DECISIONS = 8;
 
-  /** Starts the batch. Must be called on the executor, because it may block. */
-  void run() {
-    runPhase(operation -> Stream.of(operation::write), this::lookUp);
+  /** Runs the next phase after it has itself run once, and once more for each added step. */
+  private record Countdown(Runnable next, AtomicInteger remaining) implements Runnable {
+    Countdown(Runnable next) {
+      this(next, new AtomicInteger(1));
+    }
+
+    Runnable add() {
+      remaining.incrementAndGet();
+      return this;
+    }
+
+    @Override
+    public void run() {
+      if (remaining.decrementAndGet() == 0) {
+        next.run();
+      }
+    }
+  }
+
+  /** Starts the batch without blocking. */
+  void start() {
+    try {
+      executor.execute(this::write);
+    } catch (RejectedExecutionException e) {
+      attempts.forEach(attempt -> attempt.fail("stopping"));
+      onDone.run();
+    }
+  }
+
+  private void write() {
+    attempts.forEach(IndexAttempt::tryStart); // A handover can have ended since the shared write.
+    runPhase(operation -> !operation.isWritten(), IndexOperation::write, this::lookUp);
   }
 
   private void lookUp() {
@@ -30,55 +66,66 @@ record IndexOperationBatch(
             .map(IndexOperation::entry)
             .collect(Collectors.toSet());
     IdIndexReader reader = prefetch(lookingUp);
-    runPhase(operation -> Stream.of(() -> operation.lookUp(reader, lookingUp)), this::decide);
+    runPhase(_ -> true, operation -> operation.lookUp(reader, lookingUp), this::decide);
   }
 
   private IdIndexReader prefetch(Set<IndexEntry> entries) {
     try {
-      return PrefetchedIndexReader.forBatch(table, entries);
+      return active().isEmpty() ? table : PrefetchedIndexReader.forBatch(table, entries);
     } catch (RuntimeException e) {
       return table; // Each lookup then reads for itself and reports its own failure.
     }
   }
 
+  /** A decision holds no place in the executor while its marker waits for a shared write. */
   private void decide() {
-    runPhase(
-        operation -> operation.undecided().stream().map(cancel -> () -> operation.decide(cancel)),
-        onDone);
+    Countdown countdown = new Countdown(onDone);
+    int decisions = 0;
+    for (IndexAttempt attempt : active()) {
+      for (IndexOperation.Decision decision : attempt.operation().undecided()) {
+        decisions++;
+        Runnable onStepDone = countdown.add();
+        attempt.operation().startDecision(decision, call -> submit(attempt, call, onStepDone));
+      }
+    }
+    if (decisions >= MANY_DECISIONS) {
+      decider.endLinger();
+    }
+    countdown.run();
   }
 
-  private void runPhase(Function<IndexOperation, Stream<Runnable>> calls, Runnable next) {
-    List<BatchStep> steps =
-        attempts.stream()
-            .filter(attempt -> !attempt.hasFailed())
-            .flatMap(attempt ->
-                calls.apply(attempt.operation()).map(call -> new BatchStep(attempt, call)))
-            .toList();
+  private List<IndexAttempt> active() {
+    return attempts.stream().filter(attempt -> !attempt.hasFailed()).toList();
+  }
+
+  private void runPhase(
+      Predicate<IndexOperation> needed, Consumer<IndexOperation> step, Runnable next) {
+    List<IndexAttempt> steps =
+        active().stream().filter(each -> needed.test(each.operation())).toList();
     if (steps.isEmpty()) {
       next.run();
       return;
     }
-    AtomicInteger running = new AtomicInteger(steps.size());
-    Runnable onStepDone =
-        () -> {
-          if (running.decrementAndGet() == 0) {
-            next.run();
-          }
-        };
-    for (BatchStep step : steps.subList(1, steps.size())) {
-      try {
-        executor.execute(() -> runStep(step, onStepDone));
-      } catch (RejectedExecutionException e) {
-        step.attempt().fail("stopping");
-        onStepDone.run();
-      }
+    Countdown countdown = new Countdown(next);
+    for (IndexAttempt attempt : steps.subList(1, steps.size())) {
+      submit(attempt, () -> step.accept(attempt.operation()), countdown.add());
     }
-    runStep(steps.getFirst(), onStepDone); // The usual batch of one never queues again.
+    IndexAttempt first = steps.getFirst(); // The usual batch of one does not queue again.
+    run(first, () -> step.accept(first.operation()), countdown);
   }
 
-  private static void runStep(BatchStep step, Runnable onStepDone) {
+  private void submit(IndexAttempt attempt, Runnable call, Runnable onStepDone) {
     try {
-      step.attempt().run(step.call());
+      executor.execute(() -> run(attempt, call, onStepDone));
+    } catch (RejectedExecutionException e) {
+      attempt.fail("stopping");
+      onStepDone.run();
+    }
+  }
+
+  private static void run(IndexAttempt attempt, Runnable call, Runnable onStepDone) {
+    try {
+      attempt.run(call);
     } finally {
       onStepDone.run();
     }

@@ -11,6 +11,14 @@ public record IndexRange(IndexKey key, EntryKind kind, String lower, String uppe
     return new IndexRange(key, kind, "/", ":");
   }
 
+  boolean contains(IndexEntry entry) {
+    if (entry.kind() != kind) {
+      return false;
+    }
+    String order = entry.order();
+    return lower.compareTo(order) < 0 && order.compareTo(upper) < 0;
+  }
+
   IndexRange after(IndexEntry entry) {
     return new IndexRange(key, kind, entry.order(), upper);
   }

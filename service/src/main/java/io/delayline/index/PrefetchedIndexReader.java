@@ -1,24 +1,23 @@
 package io.delayline.index;
 
+import io.delayline.index.IndexEntry.EntryKind;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
- * Answers the lookups of a batch from two range reads instead of up to three reads per record. A
- * lookup that reaches beyond the batch goes to the table.
+ * Answers the lookups of a batch from one or two reads instead of up to three reads per record. A
+ * lookup that reaches beyond them goes to the table.
  *
- * @param lower the exclusive lower bound of the prefetched orders
- * @param upper their exclusive upper bound
- * @param entries every entry of the id between the bounds, by order
+ * @param covered the ranges of which every entry is known, at most one of each kind
+ * @param entries the known entries, latest first within a kind
  */
 record PrefetchedIndexReader(
-    IdIndexReader table, String lower, String upper, NavigableMap<String, IndexEntry> entries)
+    IdIndexReader table, List<IndexRange> covered, List<IndexEntry> entries)
     implements IdIndexReader {
-  /** A batch with fewer requests would save little. */
-  private static final int MIN_REQUESTS = 8;
+  /** A batch with this many requests suggests an id with a long history. */
+  private static final int MANY_REQUESTS = 8;
 
   private static final int MAX_ENTRIES = 256;
 
@@ -26,48 +25,74 @@ record PrefetchedIndexReader(
    * Returns the reader for a batch of one id, or the table if prefetching does not pay. Call it
    * after the batch's writes.
    */
-  static IdIndexReader forBatch(IdIndexReader table, Set<IndexEntry> batch) {
-    if (batch.stream().filter(entry -> entry.kind() == IndexEntry.EntryKind.REQUEST).count()
-        < MIN_REQUESTS) {
+  static IdIndexReader forBatch(IdIndexStore table, Set<IndexEntry> batch) {
+    long requests = batch.stream().filter(entry -> entry.kind() == EntryKind.REQUEST).count();
+    if (requests == 0) {
       return table;
     }
     IndexKey key = batch.iterator().next().key();
-    List<String> orders = batch.stream().map(IndexEntry::order).sorted().toList();
-    NavigableMap<String, IndexEntry> entries = new TreeMap<>();
-    for (IndexEntry.EntryKind kind : IndexEntry.EntryKind.values()) {
-      table
-          .latest(new IndexRange(key, kind, orders.getFirst(), orders.getLast()), MAX_ENTRIES)
-          .forEach(entry -> entries.put(entry.order(), entry));
+    return requests < MANY_REQUESTS
+        ? readLatest(table, key, IndexOperation.EARLIER_REQUESTS + batch.size())
+        : readBetween(table, key, batch.stream().map(IndexEntry::order).sorted().toList());
+  }
+
+  /** The usual id has so few entries that this reads them all. */
+  private static IdIndexReader readLatest(IdIndexStore table, IndexKey key, int limit) {
+    List<IndexEntry> entries = table.entriesOf(key, limit);
+    IndexRange requests = IndexRange.all(key, EntryKind.REQUEST);
+    IndexRange messages = IndexRange.all(key, EntryKind.MESSAGE);
+    List<IndexRange> covered;
+    if (entries.size() < limit) {
+      covered = List.of(requests, messages);
+    } else if (entries.getLast().kind() == EntryKind.MESSAGE) {
+      covered = List.of(requests, messages.after(entries.getLast()));
+    } else {
+      covered = List.of(requests.after(entries.getLast()));
     }
+    return new PrefetchedIndexReader(table, covered, entries);
+  }
+
+  private static IdIndexReader readBetween(IdIndexReader table, IndexKey key, List<String> orders) {
+    List<IndexRange> covered =
+        Stream.of(EntryKind.values())
+            .map(kind -> new IndexRange(key, kind, orders.getFirst(), orders.getLast()))
+            .toList();
+    List<IndexEntry> entries =
+        covered.stream().flatMap(range -> table.latest(range, MAX_ENTRIES).stream()).toList();
     return entries.size() < MAX_ENTRIES
-        ? new PrefetchedIndexReader(table, orders.getFirst(), orders.getLast(), entries)
+        ? new PrefetchedIndexReader(table, covered, entries)
         : table;
   }
 
   @Override
   public Optional<IndexEntry> earliest(IndexRange range) {
     List<IndexEntry> known = entriesIn(range);
-    return coversStart(range) && !known.isEmpty()
-        ? Optional.of(known.getFirst())
+    return coversStart(range) && (!known.isEmpty() || coversEnd(range))
+        ? known.reversed().stream().findFirst()
         : table.earliest(range);
   }
 
   @Override
   public List<IndexEntry> latest(IndexRange range, int limit) {
-    List<IndexEntry> known = entriesIn(range).reversed().stream().limit(limit).toList();
-    boolean coversEnd = range.upper().compareTo(upper) <= 0;
-    return coversEnd && (known.size() == limit || coversStart(range))
+    List<IndexEntry> known = entriesIn(range).stream().limit(limit).toList();
+    return coversEnd(range) && (known.size() == limit || coversStart(range))
         ? known
         : table.latest(range, limit);
   }
 
   private boolean coversStart(IndexRange range) {
-    return range.lower().compareTo(lower) >= 0;
+    return covered.stream()
+        .anyMatch(
+            read -> read.kind() == range.kind() && read.lower().compareTo(range.lower()) <= 0);
+  }
+
+  private boolean coversEnd(IndexRange range) {
+    return covered.stream()
+        .anyMatch(
+            read -> read.kind() == range.kind() && read.upper().compareTo(range.upper()) >= 0);
   }
 
   private List<IndexEntry> entriesIn(IndexRange range) {
-    return entries.subMap(range.lower(), false, range.upper(), false).values().stream()
-        .filter(entry -> entry.kind() == range.kind())
-        .toList();
+    return entries.stream().filter(range::contains).toList();
   }
 }

@@ -3,9 +3,11 @@ package io.delayline.resilience;
 import io.delayline.health.ExternalCall;
 import io.delayline.index.IdIndexStore;
 import io.delayline.index.IndexEntry;
+import io.delayline.index.IndexKey;
 import io.delayline.index.IndexRange;
 import io.delayline.index.SeriesState;
 import io.delayline.model.DelayedMessage;
+import io.delayline.model.SendOutcome;
 import io.delayline.resilience.CallRetrier.Policy;
 import java.time.Instant;
 import java.util.List;
@@ -17,6 +19,18 @@ public record ResilientIdIndexStore(IdIndexStore delegate, ResourceCaller table)
   @Override
   public void put(IndexEntry entry, Instant expiresAt) {
     table.run(ExternalCall.WRITE_INDEX, Policy.STANDARD, () -> delegate.put(entry, expiresAt));
+  }
+
+  /** One throttled id must not delay the others, so the caller writes what is left on its own. */
+  @Override
+  public List<SendOutcome> putAll(List<ExpiringEntry> entries) {
+    return table.batch(ExternalCall.WRITE_INDEX_ENTRIES, Policy.BRIEF, entries, delegate::putAll);
+  }
+
+  @Override
+  public List<IndexEntry> entriesOf(IndexKey key, int limit) {
+    return table.get(
+        ExternalCall.READ_INDEX, Policy.STANDARD, () -> delegate.entriesOf(key, limit));
   }
 
   @Override

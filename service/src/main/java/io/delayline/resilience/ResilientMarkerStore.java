@@ -5,8 +5,11 @@ import io.delayline.cancel.CancelMarker.MarkerState;
 import io.delayline.cancel.CancelMarkerKey;
 import io.delayline.cancel.MarkerStore;
 import io.delayline.health.ExternalCall;
+import io.delayline.model.SendOutcome;
 import io.delayline.resilience.CallRetrier.Policy;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -28,6 +31,16 @@ public final class ResilientMarkerStore implements MarkerStore {
         ExternalCall.WRITE_MARKER,
         Policy.STANDARD,
         () -> delegate.createIfAbsent(marker, expiresAt));
+  }
+
+  /** A write whose outcome is unknown could arrive after its repeat was decided, and undo that. */
+  @Override
+  public List<SendOutcome> putAll(List<CancelMarker> markers, Duration retention) {
+    return table.batch(
+        ExternalCall.WRITE_MARKERS,
+        Policy.NOT_IDEMPOTENT,
+        markers,
+        batch -> delegate.putAll(batch, retention));
   }
 
   @Override

@@ -118,8 +118,14 @@ public final class Tuning {
   /** Concurrent cancel requests, each of which makes several sequential calls. */
   public static final int MARKER_WRITES = 64;
 
-  /** Concurrent id index calls: 1,000 cancels by id per second, at six calls of 20 ms each. */
+  /** Concurrent id index calls: 3,000 cancels by id per second, at two calls of 20 ms each. */
   public static final int INDEX_CALLS = 128;
+
+  /** The linger for index entries. It is short, because a request may be urgent without a sign. */
+  public static final Duration INDEX_LINGER = Duration.ofMillis(70);
+
+  /** The linger for the markers of requests by id, whose due times are known. */
+  public static final Duration MARKER_LINGER = Duration.ofMillis(200);
 
   /** Concurrent marker writes or id index calls at first, and while DynamoDB is slow. */
   static final int MIN_BULK_CALLS = 4;

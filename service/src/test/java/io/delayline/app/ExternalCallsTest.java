@@ -74,11 +74,14 @@ class ExternalCallsTest {
       chunks.read                | Query                        | parked         | dynamodb:Query              | unready
       chunks.delete              | DeleteItem                   | parked         | dynamodb:DeleteItem         | ready
       markers.createIfAbsent                | PutItem                      | parked         | dynamodb:PutItem            | unready
+      markers.putAll             | BatchWriteItem               | parked         | dynamodb:BatchWriteItem     | unready
       markers.decide             | UpdateItem                   | parked         | dynamodb:UpdateItem         | unready
       markers.read               | Query                        | parked         | dynamodb:Query              | unready
       markers.readWatermark             | GetItem                      | parked         | dynamodb:GetItem            | unready
       markers.raiseWatermark              | UpdateItem                   | parked         | dynamodb:UpdateItem         | unready
       idIndex.put                | PutItem                      | parked         | dynamodb:PutItem            | unready
+      idIndex.putAll             | BatchWriteItem               | parked         | dynamodb:BatchWriteItem     | unready
+      idIndex.entriesOf          | Query                        | parked         | dynamodb:Query              | unready
       idIndex.earliest           | Query                        | parked         | dynamodb:Query              | unready
       idIndex.latest             | Query                        | parked         | dynamodb:Query              | unready
       idIndex.states             | Query                        | parked         | dynamodb:Query              | unready

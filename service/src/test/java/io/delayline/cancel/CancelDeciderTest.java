@@ -16,6 +16,9 @@ import io.delayline.queue.FakeDelayQueue.CallFault;
 import io.delayline.runtime.ManualClock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 /** Compares each published cancel result with the verdicts of two replicas. */
@@ -164,6 +167,25 @@ class CancelDeciderTest {
     advanceTo(DUE.minusSeconds(5));
     fixture.cancel(message, written);
     assertResult(EventType.TOO_LATE);
+  }
+
+  /** Each decision is a call, for which the other messages of that second would wait. */
+  @Test
+  void readerIgnoresTheUndecidedMarkersOfARetriedCancel() {
+    var request = new RecordWriteOrder(NOON.plusMillis(1), new RecordOrigin("delay", 0, 8));
+    List<BooleanSupplier> attempts = new ArrayList<>();
+    for (int i = 0; i < 3; i++) {
+      fixture
+          .service
+          .handler()
+          .decider()
+          .startCancel(
+              CancelKey.of(message), RecordWriteOrder.of(message.source()), request, attempts::add);
+    }
+    assertThat(attempts.getLast().getAsBoolean()).isTrue();
+    assertVerdict(CancelVerdict.CANCELLED);
+    assertThat(fixture.store.all()).hasSize(3);
+    assertThat(fixture.store.calls(Call.DECIDE)).isEqualTo(1);
   }
 
   @Test

@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.Executor;
 
 /** Cancellation over a fake table, with the default policy. */
@@ -30,7 +31,9 @@ public final class CancellationFixture {
   public final FakeMarkerStore store = new FakeMarkerStore();
   public final FakeEventSink topic = new FakeEventSink();
   public final CancellationService service;
+  public Executor lingerTimer = Runnable::run;
   private final ManualClock clock;
+  private final Random random = new Random(1);
 
   /**
    * @param calls runs all calls
@@ -62,6 +65,8 @@ public final class CancellationFixture {
         skewMonitor,
         new BoundedExecutor(calls, Integer.MAX_VALUE),
         new BoundedExecutor(calls, Integer.MAX_VALUE),
+        task -> lingerTimer.execute(task),
+        random,
         registry,
         new CancelPolicy(WINDOW, Duration.ofSeconds(2), Duration.ofDays(22)),
         new EventPublisher(

@@ -57,6 +57,11 @@ public final class FakeMarkerStore extends InMemoryMarkerStore {
     return decision;
   }
 
+  /** Returns the marker that a conditional write would use in place of this one. */
+  public static CancelMarker withEmptyTag(CancelMarker marker) {
+    return marker.hasTag() ? marker.withTag("") : marker;
+  }
+
   /** Returns whether an effective marker cancels the message. */
   public synchronized boolean cancels(String topic, MessageId id, RecordWriteOrder message) {
     CancelMarker single = CancelMarker.forSingleMessage(new CancelKey(topic, id), message);

@@ -15,4 +15,8 @@ public final class FixtureMarkers {
   public static CancelMarker cancellingOnly(CancelKey subject, RecordWriteOrder position) {
     return CancelMarker.forSingleMessage(subject, position);
   }
+
+  public static CancelMarker tagged(CancelKey subject, RecordWriteOrder message, String tag) {
+    return CancelMarker.of(subject, message).withTag(tag);
+  }
 }

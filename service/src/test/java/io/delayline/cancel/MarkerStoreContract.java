@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.delayline.cancel.CancelMarker.MarkerState;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
+import io.delayline.model.SendOutcome;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +39,18 @@ public abstract class MarkerStoreContract {
     assertThat(store().decide(marker, MarkerState.CANCELLED)).isEqualTo(MarkerState.CANCELLED);
     assertThat(store().decide(marker, MarkerState.TOO_LATE)).isEqualTo(MarkerState.CANCELLED);
     assertThat(store().createIfAbsent(marker, EXPIRES)).isEqualTo(MarkerState.CANCELLED);
+  }
+
+  @Test
+  protected void writesUndecidedMarkersInABatch() {
+    CancelMarker first = marker("a").withTag("1f");
+    CancelMarker second = marker("a").withTag("2e");
+    assertThat(store().putAll(List.of(first, second), Duration.ofDays(22)))
+        .containsExactly(SendOutcome.ACKNOWLEDGED, SendOutcome.ACKNOWLEDGED);
+    store().decide(second, MarkerState.CANCELLED);
+    assertThat(store().read(first.key(), first.subject()))
+        .isEqualTo(Map.of(first, MarkerState.ASKED, second, MarkerState.CANCELLED));
+    assertThat(second.position()).isEqualTo(WRITTEN);
   }
 
   @Test

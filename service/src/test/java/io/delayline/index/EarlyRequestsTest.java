@@ -50,6 +50,7 @@ class EarlyRequestsTest {
     runCalls();
     List<SendOutcome> first = submit(cancel("same", 100));
     List<SendOutcome> second = submit(cancel("same", 101));
+    calls.remove().run(); // The flush starts the batch.
 
     indexer.pauseBulkWork(true);
     runCalls();
@@ -80,6 +81,7 @@ class EarlyRequestsTest {
         clock,
         Duration.ofDays(1),
         new BoundedExecutor(calls::add, 4),
+        Runnable::run,
         registry);
   }
 

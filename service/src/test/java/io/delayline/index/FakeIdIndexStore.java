@@ -1,6 +1,7 @@
 package io.delayline.index;
 
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,14 @@ public final class FakeIdIndexStore extends InMemoryIdIndexStore {
 
   public synchronized int entriesRead() {
     return entriesRead;
+  }
+
+  /** Returns every series that has an entry, sorted by target and id. */
+  public synchronized List<SeriesState> allSeries() {
+    return items().stream()
+        .flatMap(item -> item.series().stream())
+        .sorted(Comparator.comparing(SeriesState::definition, LIST_ORDER))
+        .toList();
   }
 
   public synchronized Map<IndexEntry, Instant> expiries() {
@@ -59,6 +68,14 @@ public final class FakeIdIndexStore extends InMemoryIdIndexStore {
     Optional<IndexEntry> found = super.earliest(range);
     reads++;
     entriesRead += found.isPresent() ? 1 : 0;
+    return found;
+  }
+
+  @Override
+  public synchronized List<IndexEntry> entriesOf(IndexKey key, int limit) {
+    List<IndexEntry> found = super.entriesOf(key, limit);
+    reads++;
+    entriesRead += found.size();
     return found;
   }
 

@@ -9,6 +9,7 @@ import io.delayline.model.DeliveryTarget;
 import io.delayline.model.Header;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
+import io.delayline.model.SendOutcome;
 import io.delayline.model.SourceRecord;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -79,6 +81,18 @@ public abstract class IdIndexStoreContract {
     assertThat(
             store.earliest(IndexRange.all(new IndexKey("audit", KEY.delayId()), EntryKind.MESSAGE)))
         .isEmpty();
+  }
+
+  @Test
+  public void writesABatchThatRepeatsAnEntryAndReadsRequestsBeforeMessages() {
+    IdIndexStore store = newStore();
+    var batch =
+        Stream.concat(ENTRIES.stream(), Stream.of(MESSAGE))
+            .map(entry -> new IdIndexStore.ExpiringEntry(entry, DUE))
+            .toList();
+    assertThat(store.putAll(batch)).hasSize(5).containsOnly(SendOutcome.ACKNOWLEDGED);
+    assertThat(store.entriesOf(KEY, 9)).containsExactly(REPLACEMENT, CANCEL, RETRY, MESSAGE);
+    assertThat(store.entriesOf(KEY, 3)).containsExactly(REPLACEMENT, CANCEL, RETRY);
   }
 
   @Test

@@ -59,6 +59,7 @@ class RequestOrderTest {
             clock,
             RETENTION,
             new BoundedExecutor(Runnable::run, Integer.MAX_VALUE),
+            Runnable::run,
             new SimpleMeterRegistry());
 
     void apply(IndexEntry entry) {

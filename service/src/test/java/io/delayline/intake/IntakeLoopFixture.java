@@ -183,6 +183,7 @@ final class IntakeLoopFixture {
         clock,
         Duration.ofDays(7),
         new BoundedExecutor(calls, Integer.MAX_VALUE),
+        Runnable::run,
         registry);
   }
 

@@ -232,7 +232,7 @@ class BulkWorkSimulationTest {
 
   private static Scenario scenario(ScenarioConfig config) {
     Scenario s = new Scenario(0, config);
-    s.at(START, () -> s.env().faults().awsCapacity(700));
+    s.at(START, () -> s.env().faults().awsCapacity(380));
     return s;
   }
 

@@ -4,6 +4,7 @@ import static io.delayline.sim.IdIndexWorkload.Placement.on;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.cancel.RecordWriteOrder;
+import io.delayline.events.LifecycleEvent.EventType;
 import io.delayline.model.RecordOrigin;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import io.delayline.sim.IdIndexWorkload.Placement;
@@ -58,6 +59,24 @@ class CopySimulationTest {
       load.cancel("a", new Placement(0, 5, 4));
       load.replace("a", new Placement(0, 6, 4), 30);
       assertThat(delivered(s.run(50))).containsExactly(last);
+      return s.violations();
+    });
+  }
+
+  @Test
+  void aMessageStaysCancelledWhenAMirrorRepeatsItAfterItsDueTime() {
+    ScenarioAssertions.assertNoViolations((seed, _) -> {
+      Scenario s = new Scenario(seed, SETUP);
+      var load = new IdIndexWorkload(s.env());
+      for (double lag : List.of(0.0, 50.0)) {
+        load.message("near", new Placement(0, 5, lag), 18);
+        load.message("far", new Placement(0, 5, lag), 45);
+        load.cancel("near", new Placement(0, 6, lag));
+        load.cancel("far", new Placement(0, 6, lag));
+      }
+      assertThat(delivered(s.run(65))).isEmpty();
+      assertThat(s.env().cancelResults().resultsById())
+          .noneMatch(result -> result.kind() == EventType.TOO_LATE);
       return s.violations();
     });
   }

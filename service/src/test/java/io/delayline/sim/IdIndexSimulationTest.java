@@ -15,11 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Simulates cancels and replacements by id. {@link IdIndexOracle} checks every run. */
@@ -93,6 +96,66 @@ class IdIndexSimulationTest {
           assertThat(List.of(index.writes(), index.reads())).containsExactly(1, 1);
           assertThat(index.expiries().values())
               .containsExactly(indexed.due.plus(Duration.ofDays(7)));
+        });
+  }
+
+  /** Counts all calls to the table at 200 messages a second, with cancels 2 s after them. */
+  @ParameterizedTest
+  @CsvSource({"false, 1.2", "true, 2.2"})
+  void idsShareTheirWrites(boolean halfCancelled, double maxCallsPerMessage) {
+    int messages = 1_000;
+    Scenario s =
+        new Scenario(
+            0, ScenarioConfig.DEFAULT.replicas(1).with("CANCEL", "on").with("ID_INDEX", "on"));
+    s.env().faults().awsLatency(20);
+    var load = new IdIndexWorkload(s.env());
+    for (int i = 0; i < messages + 600; i++) {
+      load.message("id" + i, on(i % 4, 4 + i / 200.0), 1_800);
+      if (halfCancelled && i % 2 == 0) {
+        load.cancel("id" + i, on(i % 4, 6 + i / 200.0));
+      }
+    }
+    var calls = new AtomicInteger();
+    for (RemoteOperation call : RemoteOperation.RemoteService.TABLE.operations()) {
+      s.on(7, call, CallPhase.BEFORE_REQUEST, Integer.MAX_VALUE, _ -> calls.incrementAndGet() > 0);
+    }
+
+    SimulationRunner.withoutLogs(() -> s.run(12));
+    double callsPerMessage = calls.doubleValue() / messages;
+    SimulationRunner.withoutLogs(() -> s.run(15));
+
+    assertThat(callsPerMessage).isBetween(1.0, maxCallsPerMessage);
+    assertThat(resultCounts(s))
+        .isEqualTo(halfCancelled ? Map.of(EventType.CANCELLED, 800L) : Map.of());
+  }
+
+  /** A write can arrive after its timeout, when a second write has decided the same cancel. */
+  @ScenarioTest
+  void aDelayedBatchDoesNotUndoACancel(ScenarioRun run) {
+    Scenario s = run.scenario(SETUP);
+    var load = new IdIndexWorkload(s.env());
+    s.failCalls(0, 20, RemoteOperation.PUT_MARKER, CallFault.SLOW, 0.5);
+    for (int i = 0; i < 40; i++) {
+      load.message("id" + i, on(i % 4, 5), 40);
+      load.cancel("id" + i, on(i % 4, 6 + i * 0.3));
+    }
+    run.assertNoViolations(violations(s.run(55), load, 0));
+  }
+
+  @Test
+  void everyCancelTakesEffectAlthoughBatchesFailInPart() {
+    simulate(
+        SETUP,
+        (s, load) -> {
+          var writes = Set.of(RemoteOperation.PUT_INDEX_ENTRY, RemoteOperation.PUT_MARKER);
+          s.env().faults().addPartial(0, 20, writes, 0.6);
+          s.env().faults().add(0, 20, writes, CallFault.CONNECTION_RESET, 0.1);
+          for (int i = 0; i < 200; i++) {
+            load.message("id" + i, on(i % 4, 5 + i * 0.005), 35);
+            load.cancel("id" + i, on(i % 4, 7 + i * 0.005));
+          }
+          assertThat(delivered(s.run(50))).isEmpty();
+          assertThat(resultCounts(s)).isEqualTo(Map.of(EventType.CANCELLED, 200L));
         });
   }
 
@@ -305,12 +368,15 @@ class IdIndexSimulationTest {
               List.of(
                   RemoteOperation.PUT_INDEX_ENTRY,
                   RemoteOperation.READ_INDEX,
+                  RemoteOperation.PUT_MARKER,
                   RemoteOperation.DECIDE_MARKER)) {
             s.killOn(5, call, CallPhase.AFTER_EFFECT, 2, 0.02);
             s.failCalls(0, 70, call, CallFault.THROTTLE, 0.2);
             s.failCalls(0, 70, call, CallFault.SLOW, 0.05);
             s.failCalls(0, 70, call, CallFault.LOST_RESPONSE, 0.05);
           }
+          var writes = Set.of(RemoteOperation.PUT_INDEX_ENTRY, RemoteOperation.PUT_MARKER);
+          s.env().faults().addPartial(0, 70, writes, 0.3);
           Random random = s.random();
           for (int i = 0; i < 150; i++) { // Coarse times cause ties in timestamps and due times.
             String id = "id" + random.nextInt(5);

@@ -3,6 +3,7 @@ package io.delayline.sim;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.ThrottledException;
+import io.delayline.park.ParkedStore;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import io.delayline.sim.CallFaultSchedule.CallPlan;
@@ -16,6 +17,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -178,6 +180,26 @@ final class RemoteCallSimulator {
       throw new ThrottledException(operation + ": throttled", cause);
     }
     return response.get();
+  }
+
+  /**
+   * Like {@link #batch}, for a BatchWriteItem of small items, which their partitions can throttle.
+   */
+  <T> List<SendOutcome> writeAll(
+      RemoteOperation operation, List<T> items, Function<T, String> key, Consumer<T> write) {
+    if (items.size() > ParkedStore.MAX_BATCH) {
+      throw new AssertionError("BatchWriteItem with " + items.size() + " items");
+    }
+    Function<T, SendOutcome> tryWrite =
+        item -> {
+          if (!env.table().throughput().writes().tryConsume(key.apply(item), 0)) {
+            failed(operation);
+            return SendOutcome.notApplied("left unprocessed");
+          }
+          write.accept(item);
+          return SendOutcome.ACKNOWLEDGED;
+        };
+    return batch(operation, items, taken -> taken.stream().map(tryWrite).toList());
   }
 
   /** Makes a batch call whose entries can fail individually. */

@@ -36,6 +36,8 @@ enum Safeguard {
   CANCEL_WATERMARK,
   /** A cancel marker is decided once. Disabled: the last decision wins. */
   CONDITIONAL_DECISION,
+  /** A marker that is written without a condition has a new key. Disabled: the same key. */
+  RANDOM_MARKER_TAGS,
   /** A message looks for a request that overtook it. Disabled: it finds none. */
   TOMBSTONES,
   /** Only one copy of an occurrence gets its claim. Disabled: the token is ignored. */

@@ -212,6 +212,14 @@ class SafeguardMutationTest {
   }
 
   @Test
+  void detectsABatchThatOverwritesADecidedMarker() {
+    ScenarioAssertions.assertDetected(
+        Safeguard.RANDOM_MARKER_TAGS,
+        new IdIndexSimulationTest()::aDelayedBatchDoesNotUndoACancel,
+        "wrongly reported");
+  }
+
+  @Test
   void detectsUntrueResultsOfRequestsById() {
     ScenarioAssertions.assertDetected(
         Safeguard.CANCEL_WATERMARK,

@@ -3,10 +3,12 @@ package io.delayline.sim;
 import io.delayline.index.FakeIdIndexStore;
 import io.delayline.index.IdIndexStore;
 import io.delayline.index.IndexEntry;
+import io.delayline.index.IndexKey;
 import io.delayline.index.IndexRange;
 import io.delayline.index.SeriesState;
 import io.delayline.index.SeriesStore;
 import io.delayline.model.DelayedMessage;
+import io.delayline.model.SendOutcome;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +31,24 @@ record SimIdIndexStore(RemoteCallSimulator calls, FakeIdIndexStore store) implem
               }
               return true;
             });
+  }
+
+  @Override
+  public List<SendOutcome> putAll(List<ExpiringEntry> entries) {
+    return calls.writeAll(
+        RemoteOperation.PUT_INDEX_ENTRY,
+        entries,
+        each -> each.entry().key().toString(),
+        each -> store.putAll(List.of(each)));
+  }
+
+  @Override
+  public List<IndexEntry> entriesOf(IndexKey key, int limit) {
+    return calls.read(
+        RemoteOperation.READ_INDEX,
+        key.toString(),
+        () -> store.entriesOf(key, limit),
+        found -> found.size() * ENTRY_BYTES);
   }
 
   @Override

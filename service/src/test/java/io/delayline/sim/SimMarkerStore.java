@@ -5,7 +5,10 @@ import io.delayline.cancel.CancelMarker.MarkerState;
 import io.delayline.cancel.CancelMarkerKey;
 import io.delayline.cancel.FakeMarkerStore;
 import io.delayline.cancel.MarkerStore;
+import io.delayline.model.SendOutcome;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -30,6 +33,21 @@ final class SimMarkerStore implements MarkerStore {
   }
 
   @Override
+  public List<SendOutcome> putAll(List<CancelMarker> markers, Duration retention) {
+    return calls.writeAll(
+        RemoteOperation.PUT_MARKER,
+        markers,
+        marker -> partition(marker.key()),
+        marker -> store.putAll(List.of(stored(marker)), retention));
+  }
+
+  private CancelMarker stored(CancelMarker marker) {
+    return calls.env().isDisabled(Safeguard.RANDOM_MARKER_TAGS)
+        ? FakeMarkerStore.withEmptyTag(marker)
+        : marker;
+  }
+
+  @Override
   public MarkerState decide(CancelMarker marker, MarkerState decision) {
     return calls.write(
         RemoteOperation.DECIDE_MARKER,
@@ -37,7 +55,7 @@ final class SimMarkerStore implements MarkerStore {
         () ->
             calls.env().isDisabled(Safeguard.CONDITIONAL_DECISION)
                 ? store.overwrite(marker, decision)
-                : store.decide(marker, decision));
+                : store.decide(stored(marker), decision));
   }
 
   @Override

@@ -88,6 +88,7 @@ final class RequestReplay {
             wall,
             ttlGrace,
             new BoundedExecutor(Runnable::run, Integer.MAX_VALUE),
+            Runnable::run,
             registry);
   }
 
@@ -111,7 +112,7 @@ final class RequestReplay {
   private void restore(CancelMarker marker, CancelMarker.MarkerState state) {
     boolean isWaiting = marker.key().second() >= context.cutoff().getEpochSecond();
     if (state != CancelMarker.MarkerState.ASKED
-        && (isWaiting || !inventory.markers.contains(marker.upTo()))) {
+        && (isWaiting || !inventory.markers.contains(marker.position()))) {
       CallRetrier.forBulkCommand(() -> markers.write(marker, state));
     }
   }

@@ -58,7 +58,7 @@ final class TableInventory {
       case ScannedItem.Entry(IndexEntry entry, _) -> indexEntries.add(entry.position());
       case ScannedItem.Marker(CancelMarker marker, var state)
           when state != CancelMarker.MarkerState.ASKED ->
-          markers.add(marker.upTo());
+          markers.add(marker.position());
       default -> {}
     }
   }

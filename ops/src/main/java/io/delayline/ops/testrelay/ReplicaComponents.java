@@ -38,6 +38,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -95,6 +96,7 @@ final class ReplicaComponents {
             clock,
             config.parking().ttlGrace(),
             new BoundedExecutor(CALLING_THREAD, Integer.MAX_VALUE),
+            CALLING_THREAD,
             registry);
   }
 
@@ -113,6 +115,8 @@ final class ReplicaComponents {
         trustedClock,
         new BoundedExecutor(CALLING_THREAD, Integer.MAX_VALUE),
         new BoundedExecutor(CALLING_THREAD, Integer.MAX_VALUE),
+        CALLING_THREAD,
+        new Random(),
         registry,
         policy,
         events);

@@ -1,12 +1,16 @@
 package io.delayline.adapter.aws.dynamodb;
 
 import io.delayline.adapter.aws.AwsAction;
+import io.delayline.adapter.aws.AwsBatchExecutor;
 import io.delayline.adapter.aws.AwsErrorClassifier;
+import io.delayline.adapter.aws.BatchOutcomes;
+import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.ThrottledException;
 import io.delayline.resilience.CallRetrier;
 import io.delayline.runtime.CallPurpose;
 import io.delayline.runtime.Host;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -17,6 +21,7 @@ import software.amazon.awssdk.enhanced.dynamodb.Expression;
 import software.amazon.awssdk.enhanced.dynamodb.model.PutItemEnhancedRequest;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
+import software.amazon.awssdk.services.dynamodb.model.BatchWriteItemResponse;
 import software.amazon.awssdk.services.dynamodb.model.ConditionalCheckFailedException;
 import software.amazon.awssdk.services.dynamodb.model.ConsumedCapacity;
 import software.amazon.awssdk.services.dynamodb.model.DeleteItemRequest;
@@ -28,6 +33,7 @@ import software.amazon.awssdk.services.dynamodb.model.ReturnConsumedCapacity;
 import software.amazon.awssdk.services.dynamodb.model.ReturnValue;
 import software.amazon.awssdk.services.dynamodb.model.UpdateItemRequest;
 import software.amazon.awssdk.services.dynamodb.model.UpdateItemResponse;
+import software.amazon.awssdk.services.dynamodb.model.WriteRequest;
 
 /**
  * Makes calls to one DynamoDB table, records their metrics, and translates SDK failures into {@link
@@ -133,6 +139,66 @@ record DynamoCaller(DynamoDbClient dynamo, String table, DynamoMetrics metrics) 
                 .conditionExpression(condition)
                 .returnConsumedCapacity(ReturnConsumedCapacity.TOTAL);
     return write(action, () -> items.putItemWithResponse(request).consumedCapacity());
+  }
+
+  /**
+   * Writes up to 25 items in one call, and returns their outcomes in order. DynamoDB rejects a
+   * batch that repeats a key. Such a batch is then written item by item, in order.
+   */
+  List<SendOutcome> putAll(AwsAction action, List<Map<String, AttributeValue>> items) {
+    return writeAll(
+        action,
+        items.stream()
+            .map(item -> WriteRequest.builder().putRequest(put -> put.item(item)).build())
+            .toList());
+  }
+
+  /** Like {@link #putAll}, for deletes. */
+  List<SendOutcome> deleteAll(AwsAction action, List<Map<String, AttributeValue>> keys) {
+    return writeAll(
+        action,
+        keys.stream()
+            .map(key -> WriteRequest.builder().deleteRequest(delete -> delete.key(key)).build())
+            .toList());
+  }
+
+  private List<SendOutcome> writeAll(AwsAction action, List<WriteRequest> requests) {
+    return new AwsBatchExecutor(metrics.calls(), DynamoErrorCodes.CLASSIFIER)
+        .call(action, requests, batch -> batchWrite(action, batch));
+  }
+
+  /**
+   * A complete response always has UnprocessedItems, even if empty, which repeats each unprocessed
+   * request. Without that field, all outcomes are unknown.
+   */
+  private List<SendOutcome> batchWrite(AwsAction action, List<WriteRequest> requests) {
+    BatchWriteItemResponse response =
+        metrics.countingThrottles(
+            action,
+            () ->
+                dynamo.batchWriteItem(request ->
+                    request
+                        .requestItems(Map.of(table, requests))
+                        .returnConsumedCapacity(ReturnConsumedCapacity.TOTAL)));
+    response.consumedCapacity().forEach(used -> metrics.wrote(action, used));
+    List<WriteRequest> unprocessed =
+        response.unprocessedItems().values().stream().flatMap(List::stream).toList();
+    metrics.unprocessed(action, unprocessed.size());
+    BatchOutcomes<Map<String, AttributeValue>> result =
+        new BatchOutcomes<>(
+            requests.stream().map(DynamoCaller::key).toList(),
+            response.hasUnprocessedItems()
+                ? SendOutcome.ACKNOWLEDGED
+                : SendOutcome.unknownOutcome("truncated response: UnprocessedItems is missing"));
+    unprocessed.forEach(
+        request -> result.set(key(request), SendOutcome.notApplied("left unprocessed")));
+    return result.outcomes();
+  }
+
+  private static Map<String, AttributeValue> key(WriteRequest request) {
+    return request.putRequest() == null
+        ? request.deleteRequest().key()
+        : ParkedRowItemMapper.keyOf(request.putRequest().item());
   }
 
   /** Returns false if the request has a condition that did not hold. */

@@ -3,11 +3,13 @@ package io.delayline.adapter.aws.dynamodb;
 import io.delayline.adapter.aws.AwsAction;
 import io.delayline.index.IdIndexStore;
 import io.delayline.index.IndexEntry;
+import io.delayline.index.IndexKey;
 import io.delayline.index.IndexRange;
 import io.delayline.index.SeriesContinuation;
 import io.delayline.index.SeriesState;
 import io.delayline.index.SeriesStore;
 import io.delayline.model.DelayedMessage;
+import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.runtime.CallPurpose;
 import java.time.Instant;
@@ -27,6 +29,7 @@ import software.amazon.awssdk.services.dynamodb.model.UpdateItemRequest;
 /** Stores the id index in DynamoDB. Thread-safe. */
 final class DynamoIdIndexStore implements IdIndexStore {
   private static final AwsAction PUT = DynamoAction.PUT.withPurpose(CallPurpose.INDEX);
+  private static final AwsAction PUT_ALL = DynamoAction.BATCH_WRITE.withPurpose(CallPurpose.INDEX);
   private static final AwsAction GET = DynamoAction.GET.withPurpose(CallPurpose.INDEX);
   private static final AwsAction UPDATE = DynamoAction.UPDATE.withPurpose(CallPurpose.INDEX);
   private static final AwsAction DELETE = DynamoAction.DELETE.withPurpose(CallPurpose.INDEX);
@@ -55,6 +58,22 @@ final class DynamoIdIndexStore implements IdIndexStore {
         && state(entry).filter(state -> !state.hasEnded()).isEmpty()) {
       calls.delete(DELETE, SeriesList.key(entry));
     }
+  }
+
+  @Override
+  public List<SendOutcome> putAll(List<ExpiringEntry> entries) {
+    return calls.putAll(
+        PUT_ALL,
+        entries.stream()
+            .map(each -> IdIndexItem.of(each.entry(), each.expiresAt()))
+            .map(item -> IdIndexItem.SCHEMA.itemToMap(item, /* ignoreNulls= */ true))
+            .toList());
+  }
+
+  @Override
+  public List<IndexEntry> entriesOf(IndexKey key, int limit) {
+    var query = DynamoCaller.partitionQuery(IdIndexItem.partitionKey(key)).scanIndexForward(false);
+    return read(query, limit, item -> item.toEntry(key));
   }
 
   @Override
@@ -269,7 +288,7 @@ final class DynamoIdIndexStore implements IdIndexStore {
   }
 
   private List<IndexEntry> entries(IndexRange range, int limit, boolean ascending) {
-    return read(query(range, ascending), limit, item -> item.toEntry(range.key(), range.kind()));
+    return read(query(range, ascending), limit, item -> item.toEntry(range.key()));
   }
 
   private static QueryRequest.Builder query(IndexRange range, boolean ascending) {

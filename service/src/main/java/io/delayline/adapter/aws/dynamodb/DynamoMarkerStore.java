@@ -5,10 +5,13 @@ import io.delayline.cancel.CancelMarker;
 import io.delayline.cancel.CancelMarker.MarkerState;
 import io.delayline.cancel.CancelMarkerKey;
 import io.delayline.cancel.MarkerStore;
+import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.runtime.CallPurpose;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import software.amazon.awssdk.enhanced.dynamodb.DynamoDbTable;
@@ -22,6 +25,7 @@ import software.amazon.awssdk.services.dynamodb.model.UpdateItemRequest;
 final class DynamoMarkerStore implements MarkerStore {
   private static final AwsAction GET = DynamoAction.GET.withPurpose(CallPurpose.DRAIN);
   private static final AwsAction PUT = DynamoAction.PUT.withPurpose(CallPurpose.DRAIN);
+  private static final AwsAction PUT_ALL = DynamoAction.BATCH_WRITE.withPurpose(CallPurpose.DRAIN);
   private static final AwsAction QUERY = DynamoAction.QUERY.withPurpose(CallPurpose.DRAIN);
   private static final AwsAction UPDATE = DynamoAction.UPDATE.withPurpose(CallPurpose.DRAIN);
 
@@ -38,6 +42,17 @@ final class DynamoMarkerStore implements MarkerStore {
     var item = CancelMarkerItemMapper.item(marker, MarkerState.ASKED, expiresAt);
     boolean written = calls.put(PUT, markers, item, WriteConditions.ABSENT);
     return written ? MarkerState.ASKED : stateOf(marker).orElseThrow(() -> markerMissing(marker));
+  }
+
+  @Override
+  public List<SendOutcome> putAll(List<CancelMarker> batch, Duration retention) {
+    return calls.putAll(
+        PUT_ALL,
+        batch.stream()
+            .map(marker ->
+                CancelMarkerItemMapper.item(marker, MarkerState.ASKED, marker.expiry(retention)))
+            .map(item -> CancelMarkerItemMapper.SCHEMA.itemToMap(item, /* ignoreNulls= */ true))
+            .toList());
   }
 
   private static ServiceUnavailableException markerMissing(CancelMarker marker) {

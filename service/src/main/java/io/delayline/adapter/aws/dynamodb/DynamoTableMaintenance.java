@@ -3,7 +3,6 @@ package io.delayline.adapter.aws.dynamodb;
 import io.delayline.adapter.aws.AwsAction;
 import io.delayline.cancel.CancelMarker;
 import io.delayline.cancel.CancelMarkerKey;
-import io.delayline.index.IndexEntry.EntryKind;
 import io.delayline.index.IndexKey;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.park.ParkedStore;
@@ -103,13 +102,7 @@ public final class DynamoTableMaintenance implements TableMaintenance {
 
   private static Optional<ScannedItem> entry(IndexKey key, Map<String, AttributeValue> attributes) {
     IdIndexItem item = AbstractKeyedItem.read(IdIndexItem.SCHEMA, attributes);
-    for (EntryKind kind : EntryKind.values()) {
-      if (ParkedRowItemMapper.sortKey(attributes).startsWith(IdIndexItem.prefix(kind))) {
-        return item.toEntry(key, kind)
-            .map(entry -> new ScannedItem.Entry(entry, item.toState(key)));
-      }
-    }
-    return Optional.empty();
+    return item.toEntry(key).map(entry -> new ScannedItem.Entry(entry, item.toState(key)));
   }
 
   @Override

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.enhanced.dynamodb.TableSchema;
 import software.amazon.awssdk.enhanced.dynamodb.mapper.StaticAttribute;
@@ -139,15 +140,22 @@ final class IdIndexItem extends AbstractKeyedItem {
     return prefix(range.kind()) + range.upper();
   }
 
-  static String prefix(EntryKind kind) {
+  private static String prefix(EntryKind kind) {
     return switch (kind) {
       case MESSAGE -> "m#";
       case REQUEST -> "r#";
     };
   }
 
-  /** Returns the entry of an item with this key and kind; empty if the item is malformed. */
-  Optional<IndexEntry> toEntry(IndexKey key, EntryKind kind) {
+  /** Returns the entry of an item of this id; empty if the item is malformed. */
+  Optional<IndexEntry> toEntry(IndexKey key) {
+    return Stream.of(EntryKind.values())
+        .filter(kind -> sortKey.startsWith(prefix(kind)))
+        .findFirst()
+        .flatMap(kind -> toEntry(key, kind));
+  }
+
+  private Optional<IndexEntry> toEntry(IndexKey key, EntryKind kind) {
     if (by == null || created == null) {
       return Optional.empty();
     }

@@ -1,0 +1,42 @@
+package io.delayline.resilience;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.delayline.cancel.CancelMarker;
+import io.delayline.cancel.CancelMarkerKey;
+import io.delayline.cancel.InMemoryMarkerStore;
+import io.delayline.cancel.RecordWriteOrder;
+import io.delayline.model.RecordOrigin;
+import io.delayline.model.SendOutcome;
+import io.delayline.runtime.FakeHost;
+import io.delayline.runtime.ManualClock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ResilientMarkerStoreTest {
+  @Test
+  void neverRepeatsAnUnconditionalWriteThatCanStillArrive() {
+    SendOutcome unknown = SendOutcome.unknownOutcome("connection reset");
+    var responses =
+        new ArrayDeque<>(
+            List.of(SendOutcome.notApplied("left unprocessed"), unknown, SendOutcome.ACKNOWLEDGED));
+    var table =
+        new InMemoryMarkerStore() {
+          @Override
+          public synchronized List<SendOutcome> putAll(
+              List<CancelMarker> markers, Duration retention) {
+            return List.of(responses.remove());
+          }
+        };
+    var store =
+        new ResilientMarkerStore(
+            table, ResourceCaller.unmonitored(new FakeHost(new ManualClock(Instant.EPOCH))));
+    var position = new RecordWriteOrder(Instant.EPOCH, new RecordOrigin("delay", 0, 0));
+    var marker = new CancelMarker(new CancelMarkerKey(60, 0), "subject", position);
+
+    assertThat(store.putAll(List.of(marker), Duration.ZERO)).containsExactly(unknown);
+  }
+}
