@@ -3,6 +3,8 @@ package io.delayline.loadtest.capacity;
 import static io.delayline.loadtest.capacity.CapacityNumberFormat.count;
 import static io.delayline.loadtest.capacity.CapacityNumberFormat.number;
 
+import io.delayline.queue.DeadlineBatcher;
+import io.delayline.runtime.Tuning;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,12 +19,16 @@ record IdCostModel(SteadyLoad load, int replicas) {
   /** An index entry or a marker for a UUID, including DynamoDB's 100 bytes per item. */
   private static final double ITEM_BYTES = 280;
 
-  private static final double READS_PER_CANCEL_BY_ID = 2;
+  /** The tag of a marker for a cancel by id, which is stored twice. */
+  private static final double TAG_BYTES = 34;
+
   private static final double WRITES_PER_MARKER = 2;
   private static final double MARKER_SHARDS = 4;
 
-  /** A query is charged for a marker without the 100 bytes. */
-  private static final double MARKERS_PER_READ_UNIT = 22;
+  /** A query is charged for a marker without these bytes. */
+  private static final double OVERHEAD_BYTES = 100;
+
+  private static final double READ_UNIT_BYTES = 4_096;
 
   /** A delivering replica raises the cancel watermark this often. */
   private static final double WATERMARK_WRITES_PER_SECOND = 0.5;
@@ -56,11 +62,7 @@ record IdCostModel(SteadyLoad load, int replicas) {
     String formula = "%s records/s + %s cancels/s".formatted(number(records), number(cancels));
     return List.of(
         prices.monthly(UnitPrice.WRITE, INDEX, entries(), formula),
-        prices.monthly(
-            UnitPrice.READ,
-            INDEX,
-            records + cancels * READS_PER_CANCEL_BY_ID,
-            formula + " × " + count(READS_PER_CANCEL_BY_ID, "unit")),
+        prices.monthly(UnitPrice.READ, INDEX, entries(), formula),
         prices.stored(
             UnitPrice.STORAGE,
             INDEX,
@@ -74,8 +76,10 @@ record IdCostModel(SteadyLoad load, int replicas) {
     double cancels = load.cancelsPerSecond();
     double each = load.withIdPerSecond() / replicas;
     double queries = replicas * new PoissonBuckets(each, MARKER_SHARDS, 1).nonEmptyBuckets();
-    double units = Math.max(1, Math.ceil(cancels / MARKER_SHARDS / MARKERS_PER_READ_UNIT));
-    double checks = Math.min(cancels, replicas * MAX_WATERMARK_READS_PER_SECOND);
+    double bytes = cancels * ITEM_BYTES + load.cancelsByIdPerSecond() * TAG_BYTES;
+    double shardBytes = (bytes - cancels * OVERHEAD_BYTES) / MARKER_SHARDS;
+    double units = Math.max(1, Math.ceil(shardBytes / READ_UNIT_BYTES));
+    double checks = watermarkReads();
     return List.of(
         prices.monthly(
             UnitPrice.WRITE,
@@ -92,9 +96,19 @@ record IdCostModel(SteadyLoad load, int replicas) {
         prices.stored(
             UnitPrice.STORAGE,
             MARKERS,
-            cancels * ITEM_BYTES,
+            bytes,
             DefaultSettings.KEPT_AFTER_DUE_DAYS + delayDays(),
             "markers"));
+  }
+
+  /** A cancel by due time reads the watermark, and so does each batch of cancels by id. */
+  private double watermarkReads() {
+    double byId = load.cancelsByIdPerSecond();
+    double lingerSeconds = Tuning.MARKER_LINGER.toMillis() / 1e3;
+    double batchSize = Math.min(1 + byId / replicas * lingerSeconds, DeadlineBatcher.MAX_WRITES);
+    return Math.min(
+        load.cancelsByDueTimePerSecond() + byId / batchSize,
+        replicas * MAX_WATERMARK_READS_PER_SECOND);
   }
 
   private double delayDays() {
