@@ -31,9 +31,11 @@ record ReplicaThroughput(double in, double out, double steady, String source) {
       new TreeMap<>(Map.of(0.25, 600, 0.5, 5_000, 1.0, 10_000));
 
   /** The CPU seconds that a record needs in addition, as measured in docs/performance.md. */
-  private static final double INDEX_CPU = 1_184e-6;
+  private static final double INDEX_CPU = 545e-6;
 
-  private static final double CANCEL_BY_ID_CPU = 2_080e-6;
+  /** Estimated from the number of a cancel's calls, at the CPU time of an index call. */
+  private static final double CANCEL_BY_ID_CPU = 1_090e-6;
+
   private static final double CANCEL_BY_DUE_TIME_CPU = 1_400e-6;
 
   /** For rates that the user has supplied, of which the lower one limits a steady load. */
