@@ -2,6 +2,7 @@ package io.delayline.dev;
 
 import io.delayline.local.RelayProcess;
 import io.delayline.local.World;
+import io.delayline.local.process.RelayProcessBuilder;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,6 +31,7 @@ final class LocalReplicaGroup implements AutoCloseable {
       String name = "replica-" + (processes.size() + 1);
       Map<String, String> settings = new HashMap<>(common);
       settings.put("DELAYLINE_HTTP_PORT", String.valueOf(port));
+      settings.put("_JAVA_OPTIONS", RelayProcessBuilder.LARGE_HEAP);
       RelayProcess process = world.startRelay(jar, name, settings);
       process.whenEnded(() -> reportExit(process, resources));
       processes.add(process);

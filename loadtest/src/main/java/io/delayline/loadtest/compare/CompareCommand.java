@@ -6,6 +6,7 @@ import io.delayline.loadtest.deployment.TestDeployment;
 import io.delayline.loadtest.drill.ReleasedJar;
 import io.delayline.loadtest.result.RunResult;
 import io.delayline.local.process.RelayJar;
+import io.delayline.local.process.RelayProcessBuilder;
 import io.delayline.ops.terminal.CommandRunner;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,7 +37,8 @@ public final class CompareCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "SCENARIO",
       arity = "1..*",
-      description = "burst, spread, trickle, large-burst, large-parked or million.")
+      description =
+          "first-burst, burst, local-burst, spread, trickle, large-burst, large-parked or million.")
   private List<ComparisonScenario> scenarios = new ArrayList<>();
 
   @Option(
@@ -44,8 +46,8 @@ public final class CompareCommand implements Callable<Integer> {
       split = ",",
       paramLabel = "SYSTEM",
       description =
-          "producer (a bare Kafka producer), released (0.1.0), previous (0.2.0), or artemis (build"
-              + " with -Partemis first).")
+          "producer (a bare Kafka producer), released (0.1.0), previous (0.2.0), latest (0.3.0),"
+              + " or artemis (build with -Partemis first).")
   private List<SystemName> others = new ArrayList<>();
 
   @Option(names = "--repeat", paramLabel = "N", description = "Runs per system. Default: 5.")
@@ -77,7 +79,8 @@ public final class CompareCommand implements Callable<Integer> {
       paramLabel = "MIB",
       description =
           "Runs the relays with the image's JVM options and the heap of a task with this memory,"
-              + " for example 2048. Implies --optimizing-compiler. Default: a heap of 256 MiB.")
+              + " for example 2048. Implies --optimizing-compiler. Default: as in the local"
+              + " environment.")
   private int taskMemoryMib;
 
   private CompareCommand() {}
@@ -136,28 +139,39 @@ public final class CompareCommand implements Callable<Integer> {
     var table = new ComparisonTable();
     for (int run = 1; run <= Math.max(1, repetitions); run++) {
       System.err.println(scenario.name() + " " + run);
-      systems.forEach((name, system) -> {
-        CpuSnapshot before = CpuSnapshot.take(system.process());
-        List<RunResult> results = system.run(scenario);
-        var cpu = CpuSnapshot.take(system.process()).since(before, scenario.workload().records());
-        table.addRun(name, scenario.workload(), results, cpu);
-      });
+      systems.forEach((name, system) -> measureOnce(scenario, name, system, table));
     }
     System.out.printf("%n%s: %s%n", scenario.name(), scenario.workload());
     table.lines().forEach(System.out::println);
     return table.violations();
   }
 
+  private static void measureOnce(
+      ComparisonScenario scenario, SystemName name, ComparedSystem system, ComparisonTable table) {
+    boolean isFirstBurst = scenario.equals(ComparisonScenario.FIRST_BURST);
+    if (isFirstBurst) {
+      system.restart();
+    }
+    CpuSnapshot before = CpuSnapshot.take(system.process());
+    List<RunResult> results = system.run(scenario);
+    var cpu = CpuSnapshot.take(system.process()).since(before, scenario.workload().records());
+    table.addRun(name, scenario.workload(), results, cpu);
+    if (isFirstBurst) {
+      table.addLaterBurst("second", name, system.run(scenario.warmUp()));
+      table.addLaterBurst("third", name, system.run(scenario.warmUp()));
+    }
+    System.err.printf("  %s: %s%n", name, table.lastRates(name));
+  }
+
   /**
    * This variable overrides the options on the command line of a local relay. Only this build may
-   * have an AOT cache, and that was trained without the optimizing compiler.
+   * have an AOT cache, so none is used.
    */
   private Map<String, String> relayJvmOptions() {
-    String compiler = "-XX:TieredStopAtLevel=4 -XX:AOTMode=off";
-    if (taskMemoryMib > 0) {
-      return Map.of("_JAVA_OPTIONS", compiler + " " + ImageJvmOptions.forTask(taskMemoryMib));
-    }
-    return optimizingCompiler ? Map.of("_JAVA_OPTIONS", compiler) : Map.of();
+    boolean isTask = taskMemoryMib > 0;
+    String heap = isTask ? ImageJvmOptions.forTask(taskMemoryMib) : RelayProcessBuilder.LARGE_HEAP;
+    String compiler = isTask || optimizingCompiler ? " -XX:TieredStopAtLevel=4" : "";
+    return Map.of("_JAVA_OPTIONS", "-XX:AOTMode=off " + heap + compiler);
   }
 
   private ComparedSystem start(
@@ -165,7 +179,13 @@ public final class CompareCommand implements Callable<Integer> {
     List<String> targets = List.of("target", "second");
     Map<String, String> withBurstQueue = new HashMap<>(settings); // as in the local environment
     withBurstQueue.put("DELAYLINE_BURST_QUEUE", "burst");
+        withBurstQueue.computeIfPresent("DELAYLINE_EVENTS_TOPIC", (_, suffix) -> {
+      testbed.world().topics().create(List.of(name + "-" + suffix), 4, Map.of());
+      return name + "-" + suffix;
+    });
     Map<String, String> jvm = relayJvmOptions();
+
+
     return switch (name) {
       case DELAYLINE ->
           new ComparedRelay(
@@ -181,6 +201,11 @@ public final class CompareCommand implements Callable<Integer> {
           new ComparedRelay(
               new TestDeployment(testbed, "previous", withBurstQueue, targets),
               ReleasedJar.V0_2_0.find(),
+              jvm);
+      case LATEST ->
+          new ComparedRelay(
+              new TestDeployment(testbed, "latest", withBurstQueue, targets),
+              ReleasedJar.V0_3_0.find(),
               jvm);
       case PRODUCER -> new KafkaProducerBaseline(testbed.world(), "bare");
       case ARTEMIS -> new ArtemisBroker(testbed.directory().resolve("artemis"));

@@ -14,16 +14,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** One replica of a Delayline build, with its own topics, queues and table. */
 final class ComparedRelay implements ComparedSystem {
   private final TestDeployment deployment;
-  private final RelayProcess relay;
+  private final Supplier<RelayProcess> starter;
+  private RelayProcess relay;
 
   ComparedRelay(TestDeployment deployment, Path jar, Map<String, String> environment) {
     this.deployment = deployment;
-    this.relay = deployment.start(jar, environment);
+    this.starter = () -> deployment.start(jar, environment);
+    this.relay = starter.get();
+    deployment.site().awaitServing(List.of(relay));
+  }
+
+  @Override
+  public void restart() {
+    relay.stop();
+    relay = starter.get();
     deployment.site().awaitServing(List.of(relay));
   }
 

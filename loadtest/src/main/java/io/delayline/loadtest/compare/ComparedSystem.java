@@ -12,6 +12,7 @@ interface ComparedSystem extends AutoCloseable {
     DELAYLINE,
     RELEASED,
     PREVIOUS,
+    LATEST,
     PRODUCER,
     ARTEMIS;
 
@@ -23,6 +24,9 @@ interface ComparedSystem extends AutoCloseable {
 
   /** Returns the result of the workload, followed by that of the side traffic if any was sent. */
   List<RunResult> run(ComparisonScenario scenario);
+
+  /** Replaces the replica with a new one. Other systems keep running. */
+  default void restart() {}
 
   /** The process that schedules the records; empty if this JVM does. */
   Optional<ProcessHandle> process();

@@ -21,9 +21,35 @@ record ComparisonScenario(
 
   private static final int LARGE_BURST = 200_000;
 
+  /** The features of the Terraform template that a burst of records without ids passes. */
+  private static final Map<String, String> TEMPLATE =
+      Map.of("DELAYLINE_CANCEL", "on", "DELAYLINE_ID_INDEX", "on");
+
+  /** The local environment also writes two history events per record. */
+  private static final Map<String, String> LOCAL_ENVIRONMENT =
+      Map.of(
+          "DELAYLINE_CANCEL", "on",
+          "DELAYLINE_ID_INDEX", "on",
+          "DELAYLINE_HISTORY", "on",
+          "DELAYLINE_EVENTS_TOPIC", "events");
+
+  /** Each run starts a new replica, which is 100 s old when the burst is due. */
+  static final ComparisonScenario FIRST_BURST =
+      new ComparisonScenario(
+          "first-burst",
+          burst(LARGE_BURST, "95s").withIds(Workload.IdUsage.NONE),
+          Optional.empty(),
+          TEMPLATE);
+
   static final List<ComparisonScenario> ALL =
       List.of(
+          FIRST_BURST,
           of("burst", burst(20_000, "11s")),
+          new ComparisonScenario(
+              "local-burst",
+              burst(20_000, "8s").withIds(Workload.IdUsage.NONE),
+              Optional.empty(),
+              LOCAL_ENVIRONMENT),
           of("spread", scattered(20_000, 0, "5s..35s")),
           of("trickle", scattered(300, 40, "3s..6s")),
           new ComparisonScenario(
@@ -41,7 +67,8 @@ record ComparisonScenario(
    */
   ComparisonScenario warmUp() {
     boolean large = workload.records() >= LARGE_BURST;
-    return of("warm-up", large ? burst(LARGE_BURST, "25s") : burst(20_000, "6s"));
+    Workload shorter = large ? burst(LARGE_BURST, "25s") : burst(20_000, "6s");
+    return of("warm-up", shorter.withIds(workload.ids()));
   }
 
   private static ComparisonScenario of(String name, Workload workload) {

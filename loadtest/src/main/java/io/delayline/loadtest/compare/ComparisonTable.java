@@ -42,8 +42,23 @@ final class ComparisonTable {
     }
     if (system != SystemName.ARTEMIS) {
       add("Kafka broker CPU, µs per record", system, cpu.broker());
+      cpu.threads()
+          .forEach((name, micros) -> add("CPU of " + name + ", µs per record", system, micros));
     }
+
     add("duplicates", system, (double) main.outcome().duplicates());
+    countViolations(results);
+  }
+
+  void addLaterBurst(String ordinal, SystemName system, List<RunResult> results) {
+    add(
+        ordinal + " burst, records per second",
+        system,
+        results.getFirst().outcome().drainPerSecond());
+    countViolations(results);
+  }
+
+  private void countViolations(List<RunResult> results) {
     violations +=
         results.stream()
             .map(RunResult::outcome)
@@ -56,6 +71,15 @@ final class ComparisonTable {
         .computeIfAbsent(figure, _ -> new EnumMap<>(SystemName.class))
         .computeIfAbsent(system, _ -> new ArrayList<>())
         .add(value);
+  }
+
+  /** The delivery rates of the system's latest run, to show progress. */
+  List<String> lastRates(SystemName system) {
+    return figures.entrySet().stream()
+        .filter(figure -> figure.getKey().matches("(.* burst, )?records per second"))
+        .map(figure -> Objects.requireNonNull(figure.getValue().get(system)).getLast())
+        .map(rate -> String.format(Locale.ROOT, "%,.0f records per second", rate))
+        .toList();
   }
 
   /** The number of lost, early or altered records in all runs. */

@@ -12,17 +12,22 @@ import java.util.stream.Stream;
 public record ReplicaCpu(ProcessHandle process) {
   /** The CPU time so far without the JIT compilers, whose work would end in a longer run. */
   public Duration withoutCompilers() {
+    Duration compilers = ofThreads("C1 Compiler").plus(ofThreads("C2 Compiler"));
+    return process.info().totalCpuDuration().orElseThrow().minus(compilers);
+  }
+
+  /** The CPU time of the living threads whose names start like this. */
+  public Duration ofThreads(String prefix) {
     try (Stream<Path> threads = Files.list(Path.of("/proc/" + process.pid() + "/task"))) {
-      long compilers = threads.mapToLong(ReplicaCpu::compilerNanos).sum();
-      return process.info().totalCpuDuration().orElseThrow().minusNanos(compilers);
+      return Duration.ofNanos(threads.mapToLong(thread -> nanos(thread, prefix)).sum());
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot list the relay's threads in /proc", e);
     }
   }
 
-  private static long compilerNanos(Path thread) {
+  private static long nanos(Path thread, String prefix) {
     try {
-      return Files.readString(thread.resolve("comm")).contains("CompilerThre")
+      return Files.readString(thread.resolve("comm")).startsWith(prefix)
           ? Long.parseLong(Files.readString(thread.resolve("schedstat")).split(" ", -1)[0])
           : 0;
     } catch (IOException e) {

@@ -9,7 +9,14 @@ import java.util.Map;
 
 /** Builds {@code java -jar delayline.jar} commands that use only the given configuration. */
 public final class RelayProcessBuilder {
-  /** Tuned for startup time: a local relay is started far more often than it is under load. */
+  /**
+   * The {@code _JAVA_OPTIONS} of a replica that users try bursts with. The heap of a test's replica
+   * needs a full collection in nearly every burst of 20,000 records, which can cost a quarter of
+   * its rate.
+   */
+  public static final String LARGE_HEAP = "-Xms768m -Xmx768m";
+
+  /** Without the optimizing compiler, a replica starts faster and is faster in its first bursts. */
   private static final List<String> JVM_OPTIONS =
       List.of(
           "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:+ExitOnOutOfMemoryError");
