@@ -3,6 +3,7 @@ package io.delayline.local.image;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.delayline.local.Directories;
+import io.delayline.local.LocalAwsResources;
 import io.delayline.local.RelayProcess;
 import io.delayline.local.Topics;
 import io.delayline.local.World;
@@ -12,6 +13,8 @@ import io.delayline.local.process.RelayJar;
 import io.delayline.local.process.RelayProcessBuilder;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +25,7 @@ import org.awaitility.Awaitility;
 
 /**
  * Builds the relay's ahead-of-time cache by running one replica in the local environment and
- * delivering a record on every path, and cancelling one by id. Makes no request to AWS.
+ * sending it records for every path, cancels and a prefetched burst. Makes no request to AWS.
  */
 public final class AotCacheTrainer {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -35,6 +38,12 @@ public final class AotCacheTrainer {
   /** One delay per path: delivery timer, SQS and DynamoDB. */
   private static final List<String> DELAYS = List.of("500ms", "3s", "10s");
 
+  /** Enough for the indexer to share calls. */
+  private static final int CANCELLED = 50;
+
+  /** With the drain's limit below, a part of these is prefetched from the burst queue. */
+  private static final int BURST = 4_000;
+
   private static final Map<String, String> SETTINGS = settings();
 
   private AotCacheTrainer() {}
@@ -43,6 +52,8 @@ public final class AotCacheTrainer {
     Map<String, String> settings = new HashMap<>(ScaledTimes.EIGHT_SECONDS);
     settings.put("DELAYLINE_CANCEL", "on");
     settings.put("DELAYLINE_ID_INDEX", "on");
+    settings.put("DELAYLINE_BURST_QUEUE", LocalAwsResources.BURST_QUEUE);
+    settings.put("DELAYLINE_MAX_IN_FLIGHT_RECORDS", "2000");
     return settings;
   }
 
@@ -82,7 +93,7 @@ public final class AotCacheTrainer {
       send(world.kafka().bootstrap());
       Awaitility.await("all training records are delivered")
           .atMost(TIMEOUT)
-          .until(() -> relay.status().at("/records/delivered").asInt() >= DELAYS.size());
+          .until(() -> relay.status().at("/records/delivered").asInt() >= DELAYS.size() + BURST);
       relay.requestStop();
       Awaitility.await("the relay has written its cache and exited")
           .atMost(CACHE_WRITE_TIMEOUT)
@@ -95,22 +106,35 @@ public final class AotCacheTrainer {
     Map<String, Object> settings = Map.of("bootstrap.servers", bootstrap);
     try (KafkaProducer<byte[], byte[]> producer =
         new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
-      var _ = producer.send(record("cancelled", "delay-for", "1h"));
-      var _ = producer.send(record("cancelled", "delay-cancel", "true"));
-      for (String delay : DELAYS) {
-        var _ = producer.send(record(delay, "delay-for", delay));
+      for (ProducerRecord<byte[], byte[]> record : records()) {
+        var _ = producer.send(record);
       }
     }
   }
 
-  private static ProducerRecord<byte[], byte[]> record(String id, String header, String value) {
-    byte[] key = id.getBytes(UTF_8);
+  private static List<ProducerRecord<byte[], byte[]>> records() {
+    List<ProducerRecord<byte[], byte[]>> records = new ArrayList<>();
+    String soon = String.valueOf(Instant.now().plusSeconds(8).toEpochMilli());
+    String later = String.valueOf(Instant.now().plusSeconds(3_600).toEpochMilli());
+    DELAYS.forEach(delay -> records.add(record(Map.of("delay-id", delay, "delay-for", delay))));
+    for (int i = 0; i < CANCELLED; i++) {
+      String id = "order-" + i;
+      records.add(record(Map.of("delay-id", id, "delay-for", "14m")));
+      records.add(record(Map.of("delay-id", id, "delay-for", "1h", "delay-replaces", "any")));
+      records.add(record(Map.of("delay-id", id, "delay-cancel", "true")));
+      records.add(record(Map.of("delay-id", id, "delay-cancel", "true", "delay-until", later)));
+    }
+    for (int i = 0; i < BURST; i++) {
+      records.add(record(Map.of("delay-until", soon)));
+    }
+    return records;
+  }
+
+  private static ProducerRecord<byte[], byte[]> record(Map<String, String> headers) {
+    byte[] key = headers.getOrDefault("delay-id", "burst").getBytes(UTF_8);
     ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(World.DELAY_TOPIC, key, key);
-    record
-        .headers()
-        .add("delay-topic", TARGET.getBytes(UTF_8))
-        .add("delay-id", key)
-        .add(header, value.getBytes(UTF_8));
+    record.headers().add("delay-topic", TARGET.getBytes(UTF_8));
+    headers.forEach((name, value) -> record.headers().add(name, value.getBytes(UTF_8)));
     return record;
   }
 }
