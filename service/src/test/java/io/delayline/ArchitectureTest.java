@@ -218,6 +218,7 @@ class ArchitectureTest {
             .or(
                 inClasses(
                     "app.ShutdownHook",
+                    "app.WarmUpQueue",
                     "app.RelayCommands",
                     "cli.RelayHttpClient",
                     "runtime.SystemHost",

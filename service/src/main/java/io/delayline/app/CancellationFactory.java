@@ -18,6 +18,7 @@ import io.delayline.runtime.MeterNames;
 import io.delayline.runtime.Tuning;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /** Builds cancellation, the id index and the publishers of events. */
 final class CancellationFactory {
@@ -64,10 +65,12 @@ final class CancellationFactory {
         off ? CancellationCheck.NONE : service.check(), service.handler(), indexer);
   }
 
-  static LifecycleEventRecorder createHistory(ReplicaContext context) {
+  static LifecycleEventRecorder createHistory(ReplicaContext context, BooleanSupplier inBurst) {
     return context.config().cancellation().history() == Config.HistoryMode.ON
         ? LifecycleEventRecorder.of(
-            createPublisher(context), context.wall(), CancellationFactory::describe)
+            createPublisher(context).yieldingTo(inBurst, context.host().newSleeper()),
+            context.wall(),
+            CancellationFactory::describe)
         : LifecycleEventRecorder.NONE;
   }
 

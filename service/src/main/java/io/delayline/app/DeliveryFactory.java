@@ -25,16 +25,17 @@ final class DeliveryFactory {
       MessageDeliverer deliverer,
       ClusterHealthProbe cluster,
       PurgeMonitor purges,
+      LifecycleEventRecorder history,
       List<WorkerLoop> workers) {}
 
   private DeliveryFactory() {}
 
-  static Delivery create(
-      ReplicaContext context, LifecycleEventRecorder history, Consumer<Duration> lateness) {
+  static Delivery create(ReplicaContext context, Consumer<Duration> lateness) {
     Host host = context.host();
     Sleeper timerSleeper = host.newSleeper();
     var timer = new DeliveryTimer(host.wall(), host.nanos(), context.clock(), timerSleeper);
     context.registry().gauge(MeterNames.HELD, timer, DeliveryTimer::size);
+    LifecycleEventRecorder history = CancellationFactory.createHistory(context, timer::isInBurst);
 
     Sleeper clusterSleeper = host.newSleeper();
     var cluster =
@@ -64,6 +65,7 @@ final class DeliveryFactory {
         createDeliverer(context, cluster, purges, metrics),
         cluster,
         purges,
+        history,
         List.of(
             new WorkerLoop("hold", timer, timerSleeper, host),
             new WorkerLoop("purges", purges, purgeSleeper, host),

@@ -50,6 +50,7 @@ public final class RelayCommands {
         Replica replica = built.replica();
         telemetry.attach(replica, built.timer(), adapters.get().clock());
         replica.start();
+        WarmUp.startIfUseful(config, lifecycle, host);
         replica.supervise();
         replica.stop(config.service().shutdownBudget());
       }

@@ -3,7 +3,6 @@ package io.delayline.app;
 import io.delayline.backlog.BacklogCounter;
 import io.delayline.backlog.ScalingForecast;
 import io.delayline.delivery.DeliveryTimer;
-import io.delayline.events.LifecycleEventRecorder;
 import io.delayline.intake.IntakeLoop;
 import io.delayline.runtime.StartupBarrier;
 import io.delayline.runtime.WorkerLoop;
@@ -28,24 +27,41 @@ final class ReplicaFactory {
 
   private ReplicaFactory() {}
 
-  static Result create(ReplicaContext context, Consumer<Duration> lateness) {
-    // Shared by the stages.
-    LifecycleEventRecorder history = CancellationFactory.createHistory(context);
+  /** Storage and delivery, which the other stages share, and the drain, which connects them. */
+  record DeliveryStages(
+      CancellationFactory.Cancellation cancellation,
+      StorageFactory.Storage storage,
+      DeliveryFactory.Delivery delivery,
+      SeriesFactory.Series series,
+      DrainFactory.Drain drain) {}
+
+  static DeliveryStages createDeliveryStages(ReplicaContext context, Consumer<Duration> lateness) {
+
     var cancellation = CancellationFactory.create(context);
     var scaling = context.config().scaling();
     var forecast =
         new ScalingForecast(
             scaling.maxReplicas(), scaling.replicaRate(), context.wall(), context.lifecycle());
     context.lifecycle().addProblemCheck(forecast::problem);
-    var storage = StorageFactory.create(context, history, forecast);
-    var delivery = DeliveryFactory.create(context, history, lateness.andThen(forecast::delivered));
+    var delivery = DeliveryFactory.create(context, lateness.andThen(forecast::delivered));
+    var storage = StorageFactory.create(context, delivery.history(), forecast);
 
-    // The stages that feed delivery.
-    IntakeLoop intake = IntakeFactory.create(context, storage, cancellation, delivery, history);
     var series = SeriesFactory.create(context, storage, delivery);
-    var promotion = PromotionFactory.create(context, storage, delivery, history, series.onTick());
     var drain =
         DrainFactory.create(context, storage, cancellation.check(), delivery, series.occurrences());
+    return new DeliveryStages(cancellation, storage, delivery, series, drain);
+  }
+
+  static Result create(ReplicaContext context, Consumer<Duration> lateness) {
+    DeliveryStages stages = createDeliveryStages(context, lateness);
+    var storage = stages.storage();
+    var delivery = stages.delivery();
+    var series = stages.series();
+    var drain = stages.drain();
+    IntakeLoop intake =
+        IntakeFactory.create(context, storage, stages.cancellation(), delivery, delivery.history());
+    var promotion =
+        PromotionFactory.create(context, storage, delivery, delivery.history(), series.onTick());
 
     List<WorkerLoop> sources = new ArrayList<>();
     // On a new table, records taken in without a checkpoint would overflow for minutes.

@@ -79,7 +79,7 @@ record ReplicaTelemetry(
             new BacklogEndpoint(metrics.registry())::json,
             held::json);
     Optional<CloudWatchPublisher> cloudwatch = cloudwatch(config, metrics.registry(), calls);
-    Consumer<Duration> lateness = LatenessMetric.register(metrics.registry())::record;
+    Consumer<Duration> lateness = latenessRecorder(metrics.registry());
     return new ReplicaTelemetry(
         metrics,
         cloudwatch.map(published -> lateness.andThen(published::delivered)).orElse(lateness),
@@ -87,6 +87,10 @@ record ReplicaTelemetry(
         StatusHttpServer.start(config.service().httpAddress(), endpoints),
         replica,
         held);
+  }
+
+  static Consumer<Duration> latenessRecorder(MeterRegistry registry) {
+    return LatenessMetric.register(registry)::record;
   }
 
   private static void registerGauges(ReplicaLifecycle lifecycle, MeterRegistry registry) {

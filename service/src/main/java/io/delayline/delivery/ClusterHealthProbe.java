@@ -30,7 +30,7 @@ public final class ClusterHealthProbe implements LoopStep {
   private volatile OptionalLong probeStartNanos = OptionalLong.empty();
   private volatile boolean available;
   private int sendTimeouts;
-  private boolean loggedAvailable;
+  private boolean loggedOutage;
 
   /**
    * @param nanos the monotonic clock, as {@link System#nanoTime}
@@ -80,10 +80,10 @@ public final class ClusterHealthProbe implements LoopStep {
           "unavailable",
           "Kafka is unavailable; SQS receives are paused until it responds. Check the brokers, the"
               + " network and the Kafka client settings.");
-    } else if (!loggedAvailable) {
-      log.info("Kafka is available");
+    } else if (loggedOutage) {
+      log.info("Kafka is available again");
     }
-    loggedAvailable = reachable;
+    loggedOutage = !reachable;
   }
 
   private synchronized int sendTimeouts() {

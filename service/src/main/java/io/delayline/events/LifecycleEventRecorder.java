@@ -9,13 +9,17 @@ import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.HeaderNormalizer;
+import io.delayline.model.MessageId;
+import io.delayline.model.RecordOrigin;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Publishes a lifecycle event for each step of each message, if enabled. Never blocks. Thread-safe.
@@ -75,10 +79,11 @@ public final class LifecycleEventRecorder {
 
   /** The target has acknowledged a message. */
   public void delivered(DelayedMessage message, Duration late) {
-    events.ifPresent(publisher ->
-        publish(
-            publisher,
-            event(EventType.DELIVERED, message).with(LifecycleEvent.LATENESS, late.toMillis())));
+    events.ifPresent(publisher -> {
+      Supplier<LifecycleEvent> event = lazyEvent(EventType.DELIVERED, message);
+      publisher.publishLazily(
+          () -> event.get().with(LifecycleEvent.LATENESS, late.toMillis()), () -> {});
+    });
   }
 
   /** The purge with this id has dropped a message. */
@@ -114,8 +119,17 @@ public final class LifecycleEventRecorder {
   }
 
   private LifecycleEvent event(EventType kind, DelayedMessage message) {
-    return LifecycleEvent.of(kind, message.target().topic(), message.id(), wall.instant())
-        .with(LifecycleEvent.ORIGIN, message.source().origin().toString());
+    return lazyEvent(kind, message).get();
+  }
+
+  /** The result does not refer to the message, so a waiting event keeps no payload in memory. */
+  private Supplier<LifecycleEvent> lazyEvent(EventType kind, DelayedMessage message) {
+    String topic = message.target().topic();
+    MessageId id = message.id();
+    RecordOrigin origin = message.source().origin();
+    Instant at = wall.instant();
+    return () ->
+        LifecycleEvent.of(kind, topic, id, at).with(LifecycleEvent.ORIGIN, origin.toString());
   }
 
   private static void publish(EventPublisher publisher, LifecycleEvent event) {

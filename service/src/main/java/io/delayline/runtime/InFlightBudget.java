@@ -132,6 +132,10 @@ public final class InFlightBudget {
     return records;
   }
 
+    public synchronized long reservedRecords() {
+    return reservedRecords;
+  }
+
   /** Bytes in use, excluding reservations. */
   public synchronized long bytes() {
     return bytes;

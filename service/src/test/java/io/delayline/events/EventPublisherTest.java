@@ -9,13 +9,17 @@ import io.delayline.model.Rejection;
 import io.delayline.model.SendOutcome;
 import io.delayline.runtime.QueuedExecutor;
 import io.delayline.runtime.RateLimitedLogger;
+import io.delayline.runtime.Sleeper;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class EventPublisherTest {
   private static final Instant DUE = Instant.parse("2026-01-01T00:00:00Z");
@@ -47,6 +51,31 @@ class EventPublisherTest {
     calls.runAll();
     assertThat(topic.events()).hasSize(EventPublisher.MAX_IN_FLIGHT + 1);
     assertThat(callbacks).isEqualTo(EventPublisher.MAX_IN_FLIGHT + 8);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 0", "20000, 0", "20007, 7", "40000, 20000"})
+  void historyWaitsForTheEndOfABurstUnlessTooMuchIsHeld(int published, int sentDuringBurst) {
+    List<Integer> sentAtSleep = new ArrayList<>();
+    Sleeper endsTheBurst =
+        new Sleeper() {
+          @Override
+          public void sleep(Duration duration) {
+            sentAtSleep.add(topic.events().size());
+          }
+
+          @Override
+          public void wake() {}
+        };
+    EventPublisher history = events.yieldingTo(sentAtSleep::isEmpty, endsTheBurst);
+
+    for (int i = 0; i < published; i++) {
+      history.publish(EVENT, () -> {});
+    }
+    calls.runAll();
+
+    assertThat(sentAtSleep).containsExactly(sentDuringBurst);
+    assertThat(topic.events()).hasSize(published);
   }
 
   /**

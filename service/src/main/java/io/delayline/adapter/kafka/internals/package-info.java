@@ -1,7 +1,7 @@
 /**
  * The only code that uses classes of kafka-clients outside its public API. It limits the size of
  * decompressed records, stops producers from creating topics, retries transient authentication
- * failures and predicts a key's partition.
+ * failures, predicts a key's partition and answers the producer of the warm-up.
  *
  * <h2>Upgrading kafka-clients</h2>
  *

@@ -1,0 +1,178 @@
+package io.delayline.app;
+
+import io.delayline.adapter.kafka.KafkaSettings;
+import io.delayline.adapter.kafka.producer.DiscardingTarget;
+import io.delayline.backlog.BacklogStore;
+import io.delayline.cancel.InMemoryMarkerStore;
+import io.delayline.checkpoint.CheckpointStore;
+import io.delayline.config.Config;
+import io.delayline.config.ConfigReader;
+import io.delayline.delivery.DeadLetterSink;
+import io.delayline.events.EventSink;
+import io.delayline.events.LifecycleEventRecorder;
+import io.delayline.health.CallFailureMonitor;
+import io.delayline.index.IdIndexStore;
+import io.delayline.intake.MessageSource;
+import io.delayline.intake.RecordReader;
+import io.delayline.park.ParkedStore;
+import io.delayline.payload.ChunkStore;
+import io.delayline.promote.TickQueue;
+import io.delayline.purge.InMemoryPurgeStore;
+import io.delayline.runtime.Host;
+import io.delayline.runtime.ReplicaLifecycle;
+import io.delayline.runtime.WorkerLoop;
+import io.delayline.telemetry.LatenessMetric;
+import io.delayline.telemetry.PrometheusMetrics;
+import io.delayline.tier.ObjectStore;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Has the JIT compiler compile the delivery of a burst before the first real one is due. Synthetic
+ * records pass through a second drain, timer and producer, which the replica's factories build so
+ * that the compiler sees the same types. They have their own ports and meters, and no way to reach
+ * Kafka or AWS.
+ */
+final class WarmUp {
+  private static final Logger log = LoggerFactory.getLogger(WarmUp.class);
+
+  /** Code that runs once per record is optimized after about 15,000 calls, and again later. */
+  private static final int ROUNDS = 30;
+
+  /** Few enough to be delivered in a fraction of a second. */
+  private static final int RECORDS_PER_KIND = 2_500;
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+  /** Waits for the next round. */
+  interface Pacer {
+    /** Returns false if the warm-up must end. */
+    boolean awaitTurn() throws InterruptedException;
+  }
+
+  private WarmUp() {}
+
+  /** Starts in the background. An installation that expects large bursts has a burst queue. */
+  static void startIfUseful(Config config, ReplicaLifecycle lifecycle, Host host) {
+    if (config.burst().queue().isEmpty() || !WarmUpPacer.hasOptimizingCompiler()) {
+      return;
+    }
+    host.start(
+        "warm-up",
+        () -> {
+          try {
+            long delivered = run(config, ROUNDS, WarmUpPacer.of(config, lifecycle));
+            log.info("Warmed up for bursts with {} synthetic records", delivered);
+          } catch (IOException | InterruptedException | RuntimeException e) {
+            log.warn(
+                "The warm-up failed, so this replica's first burst will be slower. Nothing else is"
+                    + " affected. If this recurs, report it with this stack trace.",
+                e);
+          }
+        });
+  }
+
+  /** Returns the number of synthetic records that were delivered. */
+  static long run(Config real, int rounds, Pacer pacer) throws IOException, InterruptedException {
+    if (!pacer.awaitTurn()) {
+      return 0;
+    }
+    Host host = Host.real();
+    var queue = new WarmUpQueue();
+    try (var target = new DiscardingTarget(KafkaAdapters.settings(real));
+        var metrics = new PrometheusMetrics()) {
+      List<WorkerLoop> loops = createLoops(real, queue, target, host, metrics.registry());
+      loops.forEach(WorkerLoop::start);
+      try {
+        for (int round = 0; round < rounds && pacer.awaitTurn(); round++) {
+          Instant now = Instant.ofEpochMilli(host.wall().millis());
+          String topic = "warm-up-" + round; // A real burst is often the first for its target.
+          queue.add(RECORDS_PER_KIND, topic, now.plusMillis(300));
+          queue.add(
+              RECORDS_PER_KIND, topic, now.minusSeconds(3)); // The end of a large burst is late.
+          awaitDelivery(queue, host);
+        }
+      } finally {
+        loops.forEach(WorkerLoop::stop);
+        host.close(POLL_INTERVAL);
+      }
+      return LatenessMetric.register(metrics.registry()).count();
+    }
+  }
+
+  private static void awaitDelivery(WarmUpQueue queue, Host host) throws InterruptedException {
+    long start = host.nanos().getAsLong();
+    while (!queue.isEmpty()) {
+      if (host.nanos().getAsLong() - start > Replica.STALL_TIMEOUT.toNanos()) {
+        throw new IllegalStateException("The synthetic records were not delivered.");
+      }
+      host.newSleeper().sleep(POLL_INTERVAL);
+    }
+  }
+
+  private static List<WorkerLoop> createLoops(
+      Config real, WarmUpQueue queue, DiscardingTarget target, Host host, MeterRegistry registry) {
+    boolean cancels = real.cancellation().mode() != Config.CancelMode.OFF;
+    Config config =
+        new ConfigReader(Runtime.getRuntime().maxMemory(), KafkaSettings::lockReason)
+            .read(
+                Map.of(
+                    "DELAYLINE_KAFKA_BOOTSTRAP_SERVERS",
+                    target.bootstrapServers(),
+                    "DELAYLINE_CANCEL",
+                    cancels ? "on" : "off"));
+    var ports =
+        new ServicePorts(
+            unavailable(MessageSource.class),
+            unavailable(RecordReader.class),
+            queue,
+            Optional.empty(),
+            target.emitter(),
+            unavailable(DeadLetterSink.class),
+            target,
+            unavailable(ParkedStore.class),
+            unavailable(ChunkStore.class),
+            ObjectStore.NONE,
+            new InMemoryMarkerStore(),
+            unavailable(IdIndexStore.class),
+            EventSink.NONE,
+            unavailable(CheckpointStore.class),
+            unavailable(BacklogStore.class),
+            new InMemoryPurgeStore(LifecycleEventRecorder.NONE),
+            unavailable(TickQueue.class),
+            ServiceAdapters.newSkewMonitor(config),
+            _ -> {},
+            _ -> {});
+    var decorated = DecoratedPorts.of(ports, config, host, new CallFailureMonitor(host.nanos()));
+    var stages =
+        ReplicaFactory.createDeliveryStages(
+            new ReplicaContext(config, decorated, host, registry, new ReplicaLifecycle()),
+            ReplicaTelemetry.latenessRecorder(registry));
+    return Stream.of(
+            stages.delivery().workers(), stages.drain().workers(), stages.drain().receivers())
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /** Returns a port that synthetic records do not need, and whose calls fail. */
+  private static <T> T unavailable(Class<T> port) {
+    InvocationHandler handler =
+        (proxy, method, arguments) -> {
+          if (method.isDefault()) {
+            return InvocationHandler.invokeDefault(proxy, method, arguments);
+          }
+          throw new IllegalStateException("The warm-up must not call " + method);
+        };
+    return port.cast(Proxy.newProxyInstance(port.getClassLoader(), new Class<?>[] {port}, handler));
+  }
+}
