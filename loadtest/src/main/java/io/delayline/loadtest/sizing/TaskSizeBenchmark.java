@@ -5,11 +5,14 @@ import io.delayline.loadtest.deployment.LocalTestbed;
 import io.delayline.loadtest.deployment.SystemUnderTest;
 import io.delayline.loadtest.deployment.TestDeployment;
 import io.delayline.loadtest.workload.Workload;
+import io.delayline.local.RelayProcess;
 import io.delayline.ops.terminal.CommandRunner;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.awaitility.Awaitility;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -28,6 +31,8 @@ import picocli.CommandLine.Option;
           + " 2 invalid usage."
     })
 public final class TaskSizeBenchmark implements Callable<Integer> {
+  private static final Map<String, String> BURST_QUEUE = Map.of("DELAYLINE_BURST_QUEUE", "burst");
+
   @Option(names = "--vcpu", paramLabel = "N", description = "The CPU quota (${DEFAULT-VALUE}).")
   private double vcpu = 1;
 
@@ -76,10 +81,9 @@ public final class TaskSizeBenchmark implements Callable<Integer> {
     }
     int memory = memoryMib > 0 ? memoryMib : (int) (2_048 * vcpu);
     try (LocalTestbed testbed = LocalTestbed.forLoadTests(AwsLatencyProxies.TYPICAL);
-        TestDeployment deployment = new TestDeployment(testbed, "size", Map.of(), List.of("out"));
-        RelayContainer container =
-            RelayContainer.start(
-                image, vcpu, memory, settings(testbed, deployment), testbed.directory())) {
+        TestDeployment deployment =
+            new TestDeployment(testbed, "size", BURST_QUEUE, List.of("out"));
+        RelayContainer container = startAfterFirstTick(testbed, deployment, memory)) {
       Duration start = container.awaitServing(deployment.site());
       System.out.printf(
           "%s vCPU, %d MiB: serving after %.1f s. Log: %s%n",
@@ -95,6 +99,24 @@ public final class TaskSizeBenchmark implements Callable<Integer> {
     }
   }
 
+  /**
+   * The first tick of a new table reads 15 minutes of empty partitions, which a new replica of a
+   * running installation never does. Another replica therefore makes that tick.
+   */
+  private RelayContainer startAfterFirstTick(
+      LocalTestbed testbed, TestDeployment deployment, int memory) {
+    try (RelayProcess first = deployment.site().start(Map.of())) {
+      deployment.site().awaitServing(List.of(first));
+      long promoted = Instant.now().plus(Duration.ofMinutes(10)).getEpochSecond();
+      Awaitility.await("the first tick")
+          .atMost(Duration.ofMinutes(3))
+          .until(() -> first.status().findPath("lowest").asLong() > promoted);
+      first.stop();
+    }
+    return RelayContainer.start(
+        image, vcpu, memory, settings(testbed, deployment), testbed.directory());
+  }
+
   private boolean measure(SizingSteps steps) {
     steps.firstRecords();
     if (!firstRecordsOnly) {
@@ -108,6 +130,7 @@ public final class TaskSizeBenchmark implements Callable<Integer> {
   private static Map<String, String> settings(LocalTestbed testbed, TestDeployment deployment) {
     Map<String, String> settings = deployment.site().environment();
     settings.putAll(testbed.awsProxies().environment());
+    settings.put("DELAYLINE_BURST_QUEUE", "size-burst");
     settings.put("DELAYLINE_CANCEL", "on");
     settings.put("DELAYLINE_ID_INDEX", "on");
     return settings;
