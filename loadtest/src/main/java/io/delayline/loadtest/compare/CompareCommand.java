@@ -179,12 +179,13 @@ public final class CompareCommand implements Callable<Integer> {
     List<String> targets = List.of("target", "second");
     Map<String, String> withBurstQueue = new HashMap<>(settings); // as in the local environment
     withBurstQueue.put("DELAYLINE_BURST_QUEUE", "burst");
-        withBurstQueue.computeIfPresent("DELAYLINE_EVENTS_TOPIC", (_, suffix) -> {
-      testbed.world().topics().create(List.of(name + "-" + suffix), 4, Map.of());
-      return name + "-" + suffix;
-    });
+    withBurstQueue.computeIfPresent(
+        "DELAYLINE_EVENTS_TOPIC",
+        (_, suffix) -> {
+          testbed.world().topics().create(List.of(name + "-" + suffix), 4, Map.of());
+          return name + "-" + suffix;
+        });
     Map<String, String> jvm = relayJvmOptions();
-
 
     return switch (name) {
       case DELAYLINE ->

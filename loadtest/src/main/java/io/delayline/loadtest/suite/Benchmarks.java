@@ -320,6 +320,7 @@ public final class Benchmarks {
                   "other records: maximum lateness", 2_000, "ms", SeriesFigures.OTHER_LATENESS),
               memoryGoal()));
 
+  /** Each form takes a minute until it is committed, so that each includes one tick. */
   private static final Benchmark IDS =
       new Benchmark(
           "ids",
@@ -328,7 +329,7 @@ public final class Benchmarks {
           RelayProfile.ID_LOAD,
           1,
           1,
-          halfCancelled(200, 20, "30m"),
+          halfCancelled(200, 58, "30m"),
           goals(
               cpuVersusPlain(IdLoadRunner.INDEXED, 1.75),
               callsPerMessage(IdLoadRunner.INDEXED, 1.2),
