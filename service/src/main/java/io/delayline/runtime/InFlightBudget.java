@@ -132,7 +132,7 @@ public final class InFlightBudget {
     return records;
   }
 
-    public synchronized long reservedRecords() {
+  public synchronized long reservedRecords() {
     return reservedRecords;
   }
 
