@@ -19,7 +19,9 @@ final class SizingSteps {
   /** The index omits records that are due within 5 s. */
   private static final DelayDistribution STEP_DELAYS = DelayDistribution.parse("6s..8s");
 
-  private static final DelayDistribution BURST_DELAY = DelayDistribution.parse("25s");
+  /** The replica is then about 100 s old. */
+  private static final DelayDistribution BURST_DELAY = DelayDistribution.parse("85s");
+
   private static final int BURST_RECORDS_PER_VCPU = 80_000;
   private static final double ON_TIME_SECONDS = 2;
 

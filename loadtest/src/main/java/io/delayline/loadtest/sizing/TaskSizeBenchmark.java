@@ -23,8 +23,9 @@ import picocli.CommandLine.Option;
     usageHelpAutoWidth = true,
     description =
         "Starts the image with a CPU quota, against local services with 20 ms per AWS call."
-            + " Measures its start, its first cancels by id, the steady rates that stay within 2 s,"
-            + " and a burst. Needs Docker on Linux, an idle machine and about four minutes.%n",
+            + " Measures its start, its first cancels by id, its first burst, and the steady rates"
+            + " that stay within 2 s. Needs Docker on Linux, an idle machine and about five"
+            + " minutes.%n",
     footer = {
       "",
       "Exit codes: 0 measured, 1 a record was lost, early or altered, or the poll loop stalled,"
@@ -120,9 +121,9 @@ public final class TaskSizeBenchmark implements Callable<Integer> {
   private boolean measure(SizingSteps steps) {
     steps.firstRecords();
     if (!firstRecordsOnly) {
+      steps.burst();
       steps.steady(Workload.IdUsage.UNIQUE, idRates, seconds);
       steps.steady(Workload.IdUsage.NONE, rates, seconds);
-      steps.burst();
     }
     return steps.isCorrect();
   }
