@@ -36,7 +36,6 @@ final class ReplicaFactory {
       DrainFactory.Drain drain) {}
 
   static DeliveryStages createDeliveryStages(ReplicaContext context, Consumer<Duration> lateness) {
-
     var cancellation = CancellationFactory.create(context);
     var scaling = context.config().scaling();
     var forecast =

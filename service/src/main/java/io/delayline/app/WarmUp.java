@@ -50,7 +50,7 @@ final class WarmUp {
   private static final int ROUNDS = 30;
 
   /** Few enough to be delivered in a fraction of a second. */
-  private static final int RECORDS_PER_KIND = 2_500;
+  private static final int RECORDS_PER_DUE_TIME = 2_500;
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
@@ -71,7 +71,7 @@ final class WarmUp {
         "warm-up",
         () -> {
           try {
-            long delivered = run(config, ROUNDS, WarmUpPacer.of(config, lifecycle));
+            long delivered = run(config, WarmUpPacer.of(config, lifecycle));
             log.info("Warmed up for bursts with {} synthetic records", delivered);
           } catch (IOException | InterruptedException | RuntimeException e) {
             log.warn(
@@ -83,7 +83,7 @@ final class WarmUp {
   }
 
   /** Returns the number of synthetic records that were delivered. */
-  static long run(Config real, int rounds, Pacer pacer) throws IOException, InterruptedException {
+  static long run(Config real, Pacer pacer) throws IOException, InterruptedException {
     if (!pacer.awaitTurn()) {
       return 0;
     }
@@ -94,12 +94,12 @@ final class WarmUp {
       List<WorkerLoop> loops = createLoops(real, queue, target, host, metrics.registry());
       loops.forEach(WorkerLoop::start);
       try {
-        for (int round = 0; round < rounds && pacer.awaitTurn(); round++) {
+        for (int round = 0; round < ROUNDS && pacer.awaitTurn(); round++) {
           Instant now = Instant.ofEpochMilli(host.wall().millis());
           String topic = "warm-up-" + round; // A real burst is often the first for its target.
-          queue.add(RECORDS_PER_KIND, topic, now.plusMillis(300));
-          queue.add(
-              RECORDS_PER_KIND, topic, now.minusSeconds(3)); // The end of a large burst is late.
+          queue.add(RECORDS_PER_DUE_TIME, topic, now.plusMillis(300));
+          // The end of a large burst is late.
+          queue.add(RECORDS_PER_DUE_TIME, topic, now.minusSeconds(3));
           awaitDelivery(queue, host);
         }
       } finally {

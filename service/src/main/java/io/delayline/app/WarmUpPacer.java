@@ -17,8 +17,8 @@ final class WarmUpPacer implements WarmUp.Pacer {
   private static final double MAX_CPU_SHARE = 0.5;
 
   /**
-   * The JVM does not see every CPU quota, so a lower {@code DELAYLINE_REPLICA_RATE} than this tells
-   * a smaller task.
+   * The JVM does not see every CPU quota. A {@code DELAYLINE_REPLICA_RATE} below this value means
+   * that the task has less than one vCPU.
    */
   private static final double RATE_OF_ONE_VCPU = 10_000;
 

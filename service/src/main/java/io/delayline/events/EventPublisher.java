@@ -58,7 +58,6 @@ public final class EventPublisher {
       BooleanSupplier inBurst,
       Sleeper sleeper) {
     this.topic = topic;
-
     this.executor = executor;
     this.lost = lost;
     this.warnings = warnings;
@@ -87,7 +86,6 @@ public final class EventPublisher {
 
   /** Like {@link #publish}, but the sender's thread builds the event. */
   void publishLazily(Supplier<LifecycleEvent> event, Runnable callback) {
-
     if (!budget.tryReserve(1, 0)) {
       drop(callback);
       return;
@@ -111,7 +109,6 @@ public final class EventPublisher {
   private void send(
       Supplier<LifecycleEvent> event, CircuitBreaker.CallPermit ticket, OnceOnlyCallback once) {
     awaitEndOfBurst();
-
     if (ticket.isRevoked()) {
       once.accept(SendOutcome.notApplied("the events topic is unavailable"));
     } else {

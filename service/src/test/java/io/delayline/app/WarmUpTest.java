@@ -32,7 +32,7 @@ class WarmUpTest {
       var turns = new AtomicInteger(2); // one to start, and one round
 
       long delivered =
-          WarmUp.run(config(realBroker.getLocalPort()), 30, () -> turns.getAndDecrement() > 0);
+          WarmUp.run(config(realBroker.getLocalPort()), () -> turns.getAndDecrement() > 0);
 
       assertThat(delivered).isEqualTo(5_000);
       realBroker.setSoTimeout(1);
