@@ -87,6 +87,55 @@ public final class DelayedRecordFactory {
   }
 
   /**
+   * Like {@link #delay(ProducerRecord, Schedule)}, but also returns a handle with which you can
+   * cancel or reschedule the message.
+   *
+   * @throws IllegalArgumentException unless the record has a key, and the schedule is made with
+   *     {@link Schedule#at} and has an {@linkplain Schedule#withId id}
+   */
+  public <K, V> ScheduledRecord<K, V> schedule(ProducerRecord<K, V> record, Schedule schedule) {
+    if (schedule.isSeries()) {
+      throw new IllegalArgumentException(
+          "A series has no handle, because it has many due times. Use delay and stop.");
+    }
+    if (record.key() == null) {
+      throw new IllegalArgumentException(
+          "Without a key, a cancel can go to another partition than its message and miss it. Give"
+              + " the record a key, such as its id.");
+    }
+    ProducerRecord<K, V> delayed = delay(record, schedule);
+    String id = requireId(delayed, "A handle needs an id.");
+    Optional<Instant> due = schedule.dueTime(record.topic(), id);
+    if (due.isEmpty()) {
+      throw new IllegalArgumentException(
+          "A handle needs the exact due time, but Schedule.after counts from a timestamp that is"
+              + " set later. Use Schedule.at(clock.instant().plus(delay)).");
+    }
+    return new ScheduledRecord<>(
+        delayed, new MessageHandle<>(record.topic(), id, record.key(), due.get()));
+  }
+
+  /**
+   * Like {@link #schedule}, but also cancels the message of the old handle. Once the send has
+   * succeeded, store the new handle in its place. The relay needs cancellation enabled.
+   *
+   * @throws IllegalArgumentException also if the target, the id or the key differs from the old
+   *     one, or if the due time does not
+   */
+  public <K, V> ScheduledRecord<K, V> reschedule(
+      MessageHandle<K> old, ProducerRecord<K, V> record, Schedule schedule) {
+    MessageHandle<K> handle = schedule(record, schedule).handle();
+    if (!handle.topic().equals(old.topic())
+        || !handle.id().equals(old.id())
+        || !Objects.deepEquals(handle.key(), old.key())) {
+      throw new IllegalArgumentException(
+          "%s cannot replace %s. Keep the target, the id and the key, or cancel and schedule anew."
+              .formatted(handle, old));
+    }
+    return new ScheduledRecord<>(reschedule(record, schedule, old.due()), handle);
+  }
+
+  /**
    * Like {@link #delay(ProducerRecord, Schedule)}, but also cancels all pending messages with the
    * same target and id, if there are any. The relay needs cancellation and the id index enabled.
    *
@@ -110,8 +159,10 @@ public final class DelayedRecordFactory {
       throw new IllegalArgumentException(
           "A series replaces everything with its id. Omit the old due time.");
     }
-    ProducerRecord<K, V> replacement = replacement(record, schedule, HeaderValues.dueTime(oldDue));
-    if (schedule.isAt(oldDue, record.topic(), requireId(replacement, NO_OLD_ID))) {
+    String old = HeaderValues.dueTime(oldDue);
+    ProducerRecord<K, V> replacement = replacement(record, schedule, old);
+    Optional<Instant> due = schedule.dueTime(record.topic(), requireId(replacement, NO_OLD_ID));
+    if (due.isPresent() && due.get().toEpochMilli() == Long.parseLong(old)) {
       throw new IllegalArgumentException(
           "The new due time equals the old one. To change only the content, omit the old due"
               + " time.");
@@ -146,12 +197,18 @@ public final class DelayedRecordFactory {
    * Like {@link #cancel(String, Object, String)}, but only for the message that is due at exactly
    * this time. The relay needs no id index for it, and does not check that the message exists. For
    * a series, it skips that one occurrence. The time must include any {@linkplain
-   * Schedule#spreadOffset spread}.
+   * Schedule#spreadOffset spread}. If it is wrong by a millisecond, the message is delivered, so
+   * prefer {@link #cancel(MessageHandle)}.
    */
   public <K, V> ProducerRecord<K, V> cancel(String topic, @Nullable K key, String id, Instant due) {
     ProducerRecord<K, V> cancel = cancel(topic, key, id);
     Schedule.at(due).applyTo(cancel);
     return cancel;
+  }
+
+  /** Returns a record that cancels the handle's message. The relay needs no id index for it. */
+  public <K, V> ProducerRecord<K, V> cancel(MessageHandle<K> handle) {
+    return cancel(handle.topic(), handle.key(), handle.id(), handle.due());
   }
 
   /**

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -136,8 +137,8 @@ public final class Schedule {
   }
 
   /**
-   * Returns the offset that {@link #withSpread} adds to the due time of a message with an id. Add
-   * it yourself to cancel or reschedule that message by its due time.
+   * Returns the offset that {@link #withSpread} adds to the due time of a message with an id. A
+   * cancel by due time must include it, as a {@link MessageHandle} does.
    *
    * @param topic the target topic
    * @throws IllegalArgumentException unless the window is from one second to one day
@@ -203,17 +204,15 @@ public final class Schedule {
     return headers.containsKey(ControlHeader.EVERY) || headers.containsKey(ControlHeader.CRON);
   }
 
-  /** Returns whether a message with this target and id is due at that time, spread included. */
-  boolean isAt(Instant due, String topic, String id) {
-    String until = headers.get(ControlHeader.UNTIL);
+  /** Returns the due time of a single message, spread included, unless its delay is relative. */
+  Optional<Instant> dueTime(String topic, String id) {
     String spread = headers.get(ControlHeader.SPREAD);
-    long offset =
+    Duration offset =
         spread == null
-            ? 0
-            : spreadOffset(topic, id, Duration.ofMillis(Long.parseLong(spread.replace("ms", ""))))
-                .toMillis();
-    return until != null
-        && Long.parseLong(until) + offset == Long.parseLong(HeaderValues.dueTime(due));
+            ? Duration.ZERO
+            : spreadOffset(topic, id, Duration.ofMillis(Long.parseLong(spread.replace("ms", ""))));
+    return Optional.ofNullable(headers.get(ControlHeader.UNTIL))
+        .map(until -> Instant.ofEpochMilli(Long.parseLong(until)).plus(offset));
   }
 
   void applyTo(ProducerRecord<?, ?> record) {

@@ -68,6 +68,22 @@ class ClientIT {
   }
 
   @Test
+  void reschedulesWithAStoredHandleThatNamesTheRelaysDueTime() throws Exception {
+    Schedule later = Schedule.at(Instant.now().plusSeconds(3600)).withId(key);
+    var old = RECORDS.schedule(record("old"), later);
+    var oldPosition = producer.send(old.record()).get();
+    var stored = MessageHandle.parse(old.handle().toText());
+    Instant past = Instant.ofEpochSecond(Instant.now().getEpochSecond() - 3600, 1);
+    Schedule overdue = Schedule.at(past).withId(key).withSpread(Duration.ofHours(1));
+    var moved = RECORDS.reschedule(stored, record("new"), overdue);
+    var newPosition = producer.send(moved.record()).get();
+
+    assertThat(newPosition.partition()).isEqualTo(oldPosition.partition());
+    assertThat(DelayedHeaders.of(read(topic, key, 1).get(0)).due()).contains(moved.handle().due());
+    assertEvent(key, "moved");
+  }
+
+  @Test
   void reschedulesByIdAlone() throws Exception {
     send(RECORDS.delay(record("old"), Schedule.after(Duration.ofDays(3)).withId(key)));
     send(RECORDS.reschedule(record("new"), Schedule.after(Duration.ZERO).withId(key)));

@@ -125,6 +125,29 @@ class ClientContractTest {
   }
 
   @Test
+  void aStoredHandleNamesTheMessageThatTheRelayScheduled() {
+    Random random = new Random(1);
+    for (int i = 0; i < 200; i++) {
+      Schedule schedule =
+          Schedule.at(DUE.plusNanos(random.nextLong(1L << 50))).withId(" größe/" + i);
+      if (random.nextBoolean()) {
+        schedule = schedule.withSpread(Duration.ofNanos(random.nextLong(1L << 30, 1L << 46)));
+      }
+      var scheduled = records.schedule(order, schedule);
+      var original = new CancelKey("orders", message(scheduled.record()).id());
+      var stored = MessageHandle.parse(scheduled.handle().toText());
+      var moved = records.reschedule(stored, order, Schedule.at(NOW).withId(stored.id()));
+
+      var cancel = (DecodedRecord.Cancellation) decode(records.cancel(stored));
+      var move = (DecodedRecord.Cancellation) decode(moved.record());
+
+      assertThat(cancel.cancel().subject()).isEqualTo(original);
+      assertThat(move.cancel().subject()).isEqualTo(original);
+      assertThat(move.replacement().map(DelayedMessage::due)).contains(moved.handle().due());
+    }
+  }
+
+  @Test
   void requestsByIdReachTheIndexKeyOfTheMessageAndItsRetry() {
     decoder = decoder.withIdIndex(TopicPatterns.ALL);
     Schedule schedule = Schedule.at(DUE).withId("7").withExpiry(Duration.ofMinutes(10));

@@ -2,11 +2,13 @@ package io.delayline.ops;
 
 import static io.delayline.ops.TestRelayFixture.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.delayline.client.DelayedRecordFactory;
+import io.delayline.client.MessageHandle;
 import io.delayline.client.Schedule;
 import io.delayline.client.testing.TestRelayClient;
 import io.delayline.client.testing.TestRelayExtension;
@@ -25,6 +27,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -116,20 +119,22 @@ class ApplicationTestRelayIT {
 
   /** Follows "By due time" in docs/cancellation.md, without the id index. */
   @Test
-  void cancelsByADueTimeThatIsComputedFromTheOrder() throws Exception {
+  void cancelsWithAStoredHandleButNotWithAWrongDueTime() throws Exception {
     var records = new DelayedRecordFactory("delay");
-    Instant createdAt = relay.clock().instant().truncatedTo(ChronoUnit.MILLIS);
-    Instant due = createdAt.plus(Duration.ofMinutes(30));
+    Instant due = relay.clock().instant().plus(Duration.ofMinutes(30));
+    Map<String, String> stored = new HashMap<>();
     for (String id : List.of("paid", "unpaid", "wrong-time")) {
       var timeout = new ProducerRecord<>(target, id.getBytes(UTF_8), id.getBytes(UTF_8));
-      producer.send(records.delay(timeout, Schedule.at(due).withId(id))).get();
+      var scheduled = records.schedule(timeout, Schedule.at(due).withId(id));
+      producer.send(scheduled.record()).get();
+      stored.put(id, scheduled.handle().mapKey(bytes -> new String(bytes, UTF_8)).toText());
     }
     relay.advance(Duration.ofMinutes(20));
 
-    Instant computed = Instant.ofEpochMilli(createdAt.toEpochMilli()).plus(Duration.ofMinutes(30));
-    producer.send(records.cancel(target, "paid".getBytes(UTF_8), "paid", computed)).get();
+    var paid = MessageHandle.parse(requireNonNull(stored.get("paid")));
+    producer.send(records.cancel(paid.mapKey(text -> text.getBytes(UTF_8)))).get();
     byte[] key = "wrong-time".getBytes(UTF_8);
-    producer.send(records.cancel(target, key, "wrong-time", computed.minusMillis(1))).get();
+    producer.send(records.cancel(target, key, "wrong-time", paid.due().minusMillis(1))).get();
     relay.advance(DAY);
 
     assertThat(values(target)).containsExactly("unpaid", "wrong-time");

@@ -1,0 +1,93 @@
+package io.delayline.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.function.Function;
+
+/**
+ * Identifies one scheduled message, so that you can cancel or reschedule it without the id index.
+ * Get it from {@link DelayedRecordFactory#schedule}, and store its {@linkplain #toText text}. It
+ * does not cover the message's retries, or a copy that someone has moved to another time.
+ *
+ * @param topic the target topic
+ * @param key the key, which puts a cancel behind the message in the same partition
+ * @param due the due time including any spread, rounded up to a millisecond
+ */
+public record MessageHandle<K>(String topic, String id, K key, Instant due) {
+  private static final String VERSION = "v1";
+
+  /** Validates the parts as {@link Schedule} does. The key must not be null. */
+  public MessageHandle {
+    HeaderValues.notBlank(topic, "target topic");
+    HeaderValues.id(id);
+    Objects.requireNonNull(key, "key");
+    due = Instant.ofEpochMilli(Long.parseLong(HeaderValues.dueTime(due)));
+  }
+
+  /**
+   * Reads the result of {@link #toText}.
+   *
+   * @throws IllegalArgumentException if the text is malformed, truncated or of a later version
+   */
+  public static MessageHandle<String> parse(String text) {
+    String[] parts = text.split("/", -1);
+    if (parts[0].matches("v\\d+") && !parts[0].equals(VERSION)) {
+      throw new IllegalArgumentException(
+          "The handle has version %s, but this client reads only %s. Upgrade the client."
+              .formatted(parts[0], VERSION));
+    }
+    RuntimeException cause = null;
+    try {
+      if (parts.length == 5) {
+        Instant due = Instant.parse(parts[4]);
+        var handle = new MessageHandle<>(decode(parts[1]), decode(parts[2]), decode(parts[3]), due);
+        // Decoding repairs some damage, and the result would then name another message.
+        if (handle.toText().equals(text)) {
+          return handle;
+        }
+      }
+    } catch (IllegalArgumentException | DateTimeException e) {
+      cause = e;
+    }
+    throw new IllegalArgumentException(
+        "'%s' is not a handle of the form v1/TOPIC/ID/KEY/DUE. Store the result of toText() unchanged and in full."
+            .formatted(text),
+        cause);
+  }
+
+  /**
+   * Returns ASCII text such as {@code v1/orders/reminder-7/customer-7/2027-03-01T09:00:00.250Z}.
+   * The topic, the id and the key are URL-encoded.
+   *
+   * @throws IllegalStateException if the key is not a String; see {@link #mapKey}
+   */
+  public String toText() {
+    if (!(key instanceof String text)) {
+      throw new IllegalStateException(
+          "The key is a %s. Convert it to a String with mapKey, and back again after parse."
+              .formatted(key.getClass().getSimpleName()));
+    }
+    return String.join("/", VERSION, encode(topic), encode(id), encode(text), due.toString());
+  }
+
+  /**
+   * Returns a copy with a converted key. For a Long, store {@code mapKey(String::valueOf).toText()}
+   * and read it with {@code parse(text).mapKey(Long::valueOf)}.
+   */
+  public <T> MessageHandle<T> mapKey(Function<? super K, ? extends T> conversion) {
+    return new MessageHandle<>(topic, id, conversion.apply(key), due);
+  }
+
+  private static String encode(String part) {
+    return URLEncoder.encode(part, UTF_8);
+  }
+
+  private static String decode(String part) {
+    return URLDecoder.decode(part, UTF_8);
+  }
+}
