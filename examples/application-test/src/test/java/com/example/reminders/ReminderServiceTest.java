@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.delayline.client.testing.TestRelayExtension;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -22,8 +23,7 @@ class ReminderServiceTest {
   static final TestRelayExtension relay =
       TestRelayExtension.start(() -> kafka.bootstrapServers())
           .withTopics(ReminderService.TOPIC)
-          .withSetting("DELAYLINE_CANCEL", "on")
-          .withSetting("DELAYLINE_ID_INDEX", "on");
+          .withSetting("DELAYLINE_CANCEL", "on");
 
   private TestClients clients;
   private ReminderService service;
@@ -57,6 +57,19 @@ class ReminderServiceTest {
 
     relay.advance(Duration.ofDays(30));
     assertEquals(List.of("Please pay A-1 today"), clients.newReminders());
+  }
+
+  @Test
+  void cancelsAReminderThatWasMoved() throws Exception {
+    var midnight = relay.clock().instant().truncatedTo(ChronoUnit.DAYS);
+    relay.advanceTo(midnight.plus(Duration.ofHours(36)));
+    service.invoiceSent("A-1");
+    service.remindTomorrow("A-1");
+    service.remindTomorrow("A-1");
+    service.invoicePaid("A-1");
+
+    relay.advance(Duration.ofDays(30));
+    assertEquals(List.of(), clients.newReminders());
   }
 
   @BeforeAll

@@ -2,6 +2,7 @@ package com.example.billing;
 
 import io.delayline.client.DelayedRecordFactory;
 import io.delayline.client.spring.DelayedRetryRecoverer;
+import java.time.InstantSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
@@ -18,6 +19,11 @@ public class BillingApplication {
   @Bean
   DelayedRecordFactory delayedRecords() {
     return new DelayedRecordFactory("delay");
+  }
+
+  @Bean
+  InstantSource clock() {
+    return InstantSource.system();
   }
 
   /** Hands a record whose listener throws to the relay's policy {@code DELAYLINE_RETRY_MAIL}. */

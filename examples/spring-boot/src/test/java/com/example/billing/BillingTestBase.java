@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import io.delayline.client.testing.TestRelayExtension;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -16,6 +17,7 @@ import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Primary;
 import org.springframework.kafka.core.KafkaAdmin;
 import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.kafka.test.EmbeddedKafkaBroker;
@@ -39,8 +41,14 @@ abstract class BillingTestBase {
       return TestRelayExtension.start(broker.getBrokersAsString())
           .forApplicationStartedAt(Instant.ofEpochMilli(context.getStartupDate()))
           .withSetting("DELAYLINE_CANCEL", "on")
-          .withSetting("DELAYLINE_ID_INDEX", "on")
+          .withSetting("DELAYLINE_ID_INDEX", DailyReport.TOPIC) // only the series needs it
           .withSetting("DELAYLINE_RETRY_MAIL", "10m,1h");
+    }
+
+    @Bean
+    @Primary
+    InstantSource testClock(TestRelayExtension relay) {
+      return relay.clock();
     }
 
     @Bean

@@ -8,6 +8,7 @@ import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 
+import io.delayline.client.DelayedRecordFactory;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +29,7 @@ class InvoiceServiceTest extends BillingTestBase {
   @Autowired private InvoiceService invoices;
   @Autowired private TransactionTemplate transactions;
   @Autowired private JdbcClient database;
+  @Autowired private DelayedRecordFactory records;
 
   @Test
   void remindsAfterThreeDays() {
@@ -115,12 +117,14 @@ class InvoiceServiceTest extends BillingTestBase {
   }
 
   @Test
-  void dropsADuplicateReminder() {
+  void dropsADuplicateReminder() throws Exception {
+    long delivered = endOffset(InvoiceService.TOPIC);
     invoices.create(id);
     advance(THREE_DAYS);
-    kafka.send(InvoiceService.TOPIC, id, id);
+    kafka.send(records.delay(new ProducerRecord<>(InvoiceService.TOPIC, id, id), Duration.ZERO));
 
-    advance(Duration.ZERO);
+    advance(Duration.ofSeconds(1));
+    assertThat(endOffset(InvoiceService.TOPIC)).isEqualTo(delivered + 2);
     verify(mailer).send(reminder);
   }
 
