@@ -13,6 +13,7 @@ import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexRange;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
+import io.delayline.runtime.Sleeper;
 import io.delayline.series.SeriesState;
 import io.delayline.series.SeriesStore;
 import java.io.IOException;
@@ -70,7 +71,7 @@ class IdIndexStoreContractIT extends IdIndexStoreContract {
           .containsExactlyInAnyOrderElementsOf(
               Files.readAllLines(Path.of("src/test/resources/id-index-v1.jsonl")));
     }
-    var status = new CancelStatusQuery(table.markerStore());
+    var status = new CancelStatusQuery(table.markerStore(), Sleeper::real);
     assertThat(ENTRIES)
         .filteredOn(entry -> status.isCancelled(subject, entry.position()))
         .containsExactly(ENTRIES.getFirst());
@@ -89,7 +90,7 @@ class IdIndexStoreContractIT extends IdIndexStoreContract {
           .map(DynamoJson::toJson)
           .isEqualTo(Files.readAllLines(Path.of("src/test/resources/tagged-marker.jsonl")));
     }
-    var status = new CancelStatusQuery(table.markerStore());
+    var status = new CancelStatusQuery(table.markerStore(), Sleeper::real);
     assertThat(ENTRIES).allMatch(entry -> status.isCancelled(subject, entry.position()));
   }
 

@@ -15,6 +15,7 @@ import io.delayline.cancel.CancelMarker;
 import io.delayline.cancel.CancelMarker.MarkerState;
 import io.delayline.cancel.CancelStatusQuery;
 import io.delayline.cancel.FixtureMarkers;
+import io.delayline.cancel.MarkerRange;
 import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.checkpoint.Cursor;
 import io.delayline.checkpoint.Frontier;
@@ -42,6 +43,7 @@ import io.delayline.payload.ChunkStore.Chunk;
 import io.delayline.payload.ChunkStore.ChunkKey;
 import io.delayline.purge.PurgeRule;
 import io.delayline.purge.PurgeRules;
+import io.delayline.runtime.Sleeper;
 import io.delayline.series.SeriesContinuation;
 import io.delayline.series.SeriesState;
 import java.io.IOException;
@@ -206,8 +208,11 @@ class ReleasedItemsIT {
     var released = load("cancel-markers").markerStore();
     assertThat(released.readWatermark()).isEqualTo(SECOND - 60);
     states.forEach((marker, state) -> {
-      assertThat(released.read(marker.key(), 100)).containsEntry(marker, state);
-      assertThat(released.read(marker.key(), marker.subject())).isEqualTo(Map.of(marker, state));
+      assertThat(FixtureMarkers.read(released, MarkerRange.all(marker.key())))
+          .containsEntry(marker, state);
+      assertThat(
+              FixtureMarkers.read(released, MarkerRange.ofSubject(marker.key(), marker.subject())))
+          .isEqualTo(Map.of(marker, state));
       assertThat(released.createIfAbsent(marker, EXPIRES_AT)).isEqualTo(state);
     });
     assertThat(released.decide(undecided, MarkerState.CANCELLED)).isEqualTo(MarkerState.CANCELLED);
@@ -301,7 +306,7 @@ class ReleasedItemsIT {
         .containsExactly(retry, message);
     assertThat(released.idIndex().latest(IndexRange.all(key, EntryKind.REQUEST), 9))
         .containsExactly(replacement, cancel);
-    assertThat(released.markerStore().read(marker.key(), 9))
+    assertThat(FixtureMarkers.read(released.markerStore(), MarkerRange.all(marker.key())))
         .isEqualTo(Map.of(marker, MarkerState.ASKED));
   }
 
@@ -415,9 +420,9 @@ class ReleasedItemsIT {
         });
 
     var released = load("0.4.0/tagged-markers").markerStore();
-    assertThat(released.read(decided.key(), 9))
+    assertThat(FixtureMarkers.read(released, MarkerRange.all(decided.key())))
         .isEqualTo(Map.of(decided, MarkerState.CANCELLED, undecided, MarkerState.ASKED));
-    var status = new CancelStatusQuery(released);
+    var status = new CancelStatusQuery(released, Sleeper::real);
     var later = new RecordOrigin("delay", 3, 10);
     assertThat(status.isCancelled(subject, new RecordWriteOrder(CREATED, later)))
         .as("a copy in the same millisecond is cancelled")

@@ -19,6 +19,7 @@ import java.util.function.BiFunction;
  */
 public record ReplayedMarkerWriter(
     MarkerStore store,
+    CancelStatusQuery status,
     CancelPolicy policy,
     BiFunction<CancelKey, RecordWriteOrder, Optional<Boolean>> reportedInTime)
     implements CancelDecider.MarkerWriter {
@@ -41,6 +42,11 @@ public record ReplayedMarkerWriter(
                 .apply(subject, marker.position())
                 .orElse(requested.isBefore(subject.due().minus(policy.window())));
     return inTime && write(marker, MarkerState.CANCELLED) == MarkerState.CANCELLED;
+  }
+
+  @Override
+  public CancelledMessages cancelsOf(CancelKey subject) {
+    return status.cancelsOf(subject);
   }
 
   /** Stores a marker with this state, unless it is already decided. Returns its final state. */

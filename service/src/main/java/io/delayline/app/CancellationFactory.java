@@ -1,6 +1,7 @@
 package io.delayline.app;
 
 import io.delayline.cancel.CancelHandler;
+import io.delayline.cancel.CancelLog;
 import io.delayline.cancel.CancellationCheck;
 import io.delayline.cancel.CancellationService;
 import io.delayline.codec.NewerBundleVersionException;
@@ -30,6 +31,7 @@ final class CancellationFactory {
   record Cancellation(
       CancellationCheck check,
       CancelHandler handler,
+      CancelLog log,
       IdIndexer indexer,
       DefinitionWriter definitions) {}
 
@@ -37,6 +39,7 @@ final class CancellationFactory {
 
   static Cancellation create(ReplicaContext context) {
     Config config = context.config();
+    Config.CancelMode mode = config.cancellation().mode();
     Duration ttlGrace = config.parking().ttlGrace();
     var service =
         new CancellationService(
@@ -46,9 +49,11 @@ final class CancellationFactory {
             context.newExecutor(Tuning.MARKER_READS),
             context.host().bulkExecutor(Tuning.MARKER_WRITES),
             context.host().timer(Tuning.MARKER_LINGER),
+            context.host()::newSleeper,
             context.host().random(),
             context.registry(),
             config.cancelPolicy(),
+            () -> mode == Config.CancelMode.PACKED && context.ports().source().allMembersPack(),
             createPublisher(context));
     SeriesStore index = context.ports().idIndex().withBreaker();
     BoundedExecutor indexCalls = context.host().bulkExecutor(Tuning.INDEX_CALLS);
@@ -62,10 +67,11 @@ final class CancellationFactory {
             indexCalls,
             context.host().timer(Tuning.INDEX_LINGER),
             context.registry());
-    boolean off = config.cancellation().mode() == Config.CancelMode.OFF;
+    context.lifecycle().addProblemCheck(service.log()::problem);
     return new Cancellation(
-        off ? CancellationCheck.NONE : service.check(),
+        mode == Config.CancelMode.OFF ? CancellationCheck.NONE : service.check(),
         service.handler(),
+        service.log(),
         indexer,
         new DefinitionWriter(index, indexCalls, context.wall()));
   }

@@ -13,7 +13,7 @@ public record DisabledFeature(String feature, String setting, String consequence
   public static List<DisabledFeature> of(Config config) {
     var cancel = config.cancellation();
     List<DisabledFeature> off = new ArrayList<>();
-    if (cancel.mode() != Config.CancelMode.ON) {
+    if (!cancel.mode().acceptsCancels()) {
       off.add(
           new DisabledFeature(
               "cancellation",

@@ -5,6 +5,7 @@ import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.adapter.kafka.admin.ConsumerGroupMembers;
 import io.delayline.adapter.kafka.consumer.KafkaMessageSource;
 import io.delayline.adapter.kafka.consumer.KafkaRecordReader;
+import io.delayline.adapter.kafka.consumer.PackingMembers;
 import io.delayline.adapter.kafka.producer.KafkaEventSink;
 import io.delayline.adapter.kafka.producer.KafkaTopicMetadata;
 import io.delayline.adapter.kafka.producer.RecordSender;
@@ -42,9 +43,12 @@ public record KafkaAdapters(
     KafkaSettings settings = settings(config);
     Duration timeout = config.kafka().deliveryTimeout();
     long buffer = config.inFlight().bytesPerSide();
+    KafkaSettings member =
+        ConsumerGroupMembers.advertise(settings, AdvertisedAddress.of(config), httpPort);
+    boolean packs = config.cancellation().mode() == Config.CancelMode.PACKED;
     KafkaMessageSource source =
         KafkaMessageSource.open(
-            ConsumerGroupMembers.advertise(settings, AdvertisedAddress.of(config), httpPort),
+            packs ? PackingMembers.advertise(member) : member,
             groupId,
             config.topics().delayTopics());
     RecordSender targets = RecordSender.forTargets(settings, timeout, buffer);

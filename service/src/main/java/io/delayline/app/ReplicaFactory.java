@@ -2,6 +2,8 @@ package io.delayline.app;
 
 import io.delayline.backlog.BacklogCounter;
 import io.delayline.backlog.ScalingForecast;
+import io.delayline.cancel.CancelLog;
+import io.delayline.config.Config;
 import io.delayline.delivery.DeliveryTimer;
 import io.delayline.intake.IntakeLoop;
 import io.delayline.runtime.StartupBarrier;
@@ -59,7 +61,15 @@ final class ReplicaFactory {
     var series = stages.series();
     var drain = stages.drain();
     IntakeLoop intake = IntakeFactory.create(context, storage, stages.cancellation(), delivery);
-    var promotion = PromotionFactory.create(context, storage, delivery, series.onTick());
+    CancelLog cancelLog = stages.cancellation().log();
+    Runnable onTick =
+        () -> {
+          series.onTick().run();
+          if (context.config().cancellation().mode() != Config.CancelMode.OFF) {
+            cancelLog.onTick();
+          }
+        };
+    var promotion = PromotionFactory.create(context, storage, delivery, onTick);
 
     List<WorkerLoop> sources = new ArrayList<>();
     // On a new table, records taken in without a checkpoint would overflow for minutes.
@@ -81,6 +91,7 @@ final class ReplicaFactory {
                 () -> {
                   promotion.ticks().stop();
                   series.stopSweep().run();
+                  cancelLog.stop();
                   drain.stopWaitingWork();
                 },
                 intake::close,

@@ -2,6 +2,7 @@ package io.delayline.cancel;
 
 import io.delayline.cancel.CancelMarker.MarkerState;
 import io.delayline.model.MessageId;
+import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.text.QuotedText;
 import java.time.Duration;
@@ -32,6 +33,14 @@ public final class CancelDecider {
      */
     boolean tryWrite(CancelKey subject, CancelMarker marker, Instant requested);
 
+    /** Returns the effective markers of a subject for which a marker did not take effect. */
+    CancelledMessages cancelsOf(CancelKey subject);
+
+    /** See {@link CancelLogWriter#offer}. */
+    default boolean offerToLog(CancelKey subject, CancelLogWriter.Write write) {
+      return false;
+    }
+
     /**
      * Writes an undecided marker with the same effect as this tagged one, without blocking.
      *
@@ -46,12 +55,12 @@ public final class CancelDecider {
   }
 
   private final MarkerStore store;
-  private final CancelMarkerResolver resolver;
+
   private final MarkerWriter writer;
 
   CancelDecider(MarkerStore store, MarkerWriter writer) {
     this.store = store;
-    this.resolver = new CancelMarkerResolver(store);
+
     this.writer = writer;
   }
 
@@ -75,11 +84,17 @@ public final class CancelDecider {
     return unquoted.orElse(cancelExactly(subject, position));
   }
 
+  /** Offers the marker of {@link #cancel} to the log. See {@link CancelLogWriter#offer}. */
+  boolean offerToLog(CancelKey subject, CancelLogWriter.Write write) {
+    return QuotedText.parseJson(subject.id().delayId()).isEmpty()
+        && writer.offerToLog(subject, write);
+  }
+
   private @Nullable RecordWriteOrder cancelExactly(CancelKey subject, RecordWriteOrder position) {
     boolean effective =
         writer.tryWrite(subject, CancelMarker.of(subject, position), position.timestamp());
     // An earlier cancel may have been in time.
-    return effective ? position : resolver.resolve(subject).upTo(subject);
+    return effective ? position : writer.cancelsOf(subject).upTo();
   }
 
   /**
@@ -97,7 +112,7 @@ public final class CancelDecider {
       return false; // Such a message is delivered without a check.
     }
     return writer.tryWrite(subject, marker, request.timestamp())
-        || resolver.resolve(subject).contains(subject, message);
+        || writer.cancelsOf(subject).contains(message);
   }
 
   /**
@@ -116,12 +131,25 @@ public final class CancelDecider {
         written ->
             callback.accept(() ->
                 written.isPresent()
-                    ? confirm(written.get()) || resolver.resolve(subject).contains(subject, message)
+                    ? confirm(written.get()) || writer.cancelsOf(subject).contains(message)
                     : cancelMessage(subject, message, request));
+    Runnable alone = () -> onWritten.accept(Optional.empty());
+    Consumer<SendOutcome> onPacked =
+        outcome -> {
+          if (outcome instanceof SendOutcome.Acknowledged) {
+            callback.accept(() -> true);
+          } else {
+            alone.run();
+          }
+        };
+    if (writer.offerToLog(
+        subject, new CancelLogWriter.Write(marker, () -> true, onPacked, alone))) {
+      return;
+    }
     if (marker.hasTag() && !isPastDeadline(subject, marker)) {
       writer.writeInBatch(subject, marker, onWritten);
     } else {
-      onWritten.accept(Optional.empty());
+      alone.run();
     }
   }
 

@@ -55,6 +55,31 @@ public final class CancelHandler {
       BooleanSupplier mayStart,
       Consumer<SendOutcome> onResult,
       Runnable onEventDone) {
+    Runnable alone = () -> handleAlone(cancel, mayStart, onResult, onEventDone);
+    Consumer<SendOutcome> onPacked =
+        outcome -> {
+          if (outcome instanceof SendOutcome.Acknowledged) {
+            publishResult(event(cancel, cancel.position()), onEventDone);
+          }
+          onResult.accept(outcome);
+        };
+    var marker = CancelMarker.of(cancel.subject(), cancel.position());
+    // A replacement that is due soon cannot spare the linger.
+    boolean isUrgent =
+        cancel.replacement().stream()
+            .anyMatch(next -> next.due().isBefore(wall.instant().plus(CancelDecider.MIN_WINDOW)));
+    if (isUrgent
+        || !decider.offerToLog(
+            cancel.subject(), new CancelLogWriter.Write(marker, mayStart, onPacked, alone))) {
+      alone.run();
+    }
+  }
+
+  private void handleAlone(
+      CancelRequest cancel,
+      BooleanSupplier mayStart,
+      Consumer<SendOutcome> onResult,
+      Runnable onEventDone) {
     Instant due = cancel.subject().due();
     Instant firstDue = cancel.replacement().map(MessageId::due).filter(due::isAfter).orElse(due);
     try {

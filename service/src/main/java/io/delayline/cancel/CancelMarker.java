@@ -38,6 +38,11 @@ public record CancelMarker(CancelMarkerKey key, String subject, RecordWriteOrder
     return new CancelMarker(subject.markerKey(), subject.encoded(), upTo);
   }
 
+  /** Returns the marker for a subject in its stored form. */
+  static CancelMarker of(String subject, RecordWriteOrder upTo) {
+    return new CancelMarker(CancelMarkerKey.of(cancelKeyOf(subject)), subject, upTo);
+  }
+
   /**
    * Returns a marker for only the message at this position. Its subject has a suffix, so that a
    * release without such markers ignores it rather than cancelling other messages too.
@@ -77,12 +82,25 @@ public record CancelMarker(CancelMarkerKey key, String subject, RecordWriteOrder
     return Instant.ofEpochSecond(key.second()).plus(retention);
   }
 
-  /** An id can end like the suffix, so the suffix is located by the id's length. */
   boolean isForSingleMessage() {
+    return cancelKey().length() < subject.length();
+  }
+
+  /** Returns the stored form of the {@link CancelKey}, which is the subject without a suffix. */
+  String cancelKey() {
+    return cancelKeyOf(subject);
+  }
+
+  /** An id can end like the suffix, so the suffix is located by the id's length. */
+  private static String cancelKeyOf(String subject) {
+    if (!subject.endsWith(SINGLE_MESSAGE_SUFFIX)) {
+      return subject;
+    }
     Matcher prefix = SUBJECT_PREFIX.matcher(subject);
-    return prefix.lookingAt()
-        && subject.startsWith(
-            SINGLE_MESSAGE_SUFFIX, prefix.end() + Integer.parseInt(prefix.group(1)));
+    int end = subject.length() - SINGLE_MESSAGE_SUFFIX.length();
+    return prefix.lookingAt() && prefix.end() + Integer.parseInt(prefix.group(1)) == end
+        ? subject.substring(0, end)
+        : subject;
   }
 
   /** Returns the DynamoDB sort key, at most 870 bytes. */

@@ -1,12 +1,12 @@
 package io.delayline.cancel;
 
-import io.delayline.cancel.CancelMarker.MarkerState;
 import io.delayline.cancel.CancellationCheck.CancelVerdict;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.ThrottledException;
 import io.delayline.runtime.BoundedExecutor;
 import io.delayline.runtime.CircuitBreaker;
+import io.delayline.runtime.Sleeper;
 import io.micrometer.core.instrument.Counter;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
@@ -26,38 +27,41 @@ import org.jspecify.annotations.Nullable;
  * stale, because the second is closed before it is read. Thread-safe.
  */
 public final class CancelMarkerReader implements CancellationCheck {
-  /** A shard with more markers is not cached; its messages are looked up individually. */
-  private static final int MAX_MARKERS_PER_SHARD = 50_000;
-
-  /** A marker takes about 200 bytes. The least recently used shards are evicted. */
-  private static final int MAX_CACHED_MARKERS = 200_000;
+  /** Holds all shards of the largest second that is cached. The least recently used are evicted. */
+  private static final long MAX_CACHED_BYTES = MarkerPlace.SHARDS * MarkerCache.MAX_BYTES;
 
   private static final int MAX_CACHED_SHARDS = 10_000;
 
   private record PendingCheck(
       CancelKey subject, RecordWriteOrder position, Consumer<CancelVerdict> callback) {}
 
-  /**
-   * The markers read from one shard.
-   *
-   * @param complete false if the shard has too many markers to cache
-   */
-  private record ShardMarkers(CancelledMessages cancelled, boolean complete) {}
-
   private static final class CachedShard {
-    final List<PendingCheck> waiting = new ArrayList<>();
-    @Nullable ShardMarkers markers;
+    final CancelMarkerKey key;
+    final MarkerCache markers;
+    List<PendingCheck> waiting = new ArrayList<>();
+    boolean isReading;
+    long countedBytes;
+
+    /** Null until the shard is loaded. */
+    volatile @Nullable OffsetOrder order;
+
+    CachedShard(CancelMarkerKey key, MarkerCache markers) {
+      this.key = key;
+      this.markers = markers;
+    }
   }
 
   private final MarkerStore store;
   private final CancelMarkerResolver resolver;
   private final CancelWatermark watermark;
+  private final CancelLog log;
   private final InstantSource wall;
+  private final Supplier<Sleeper> sleepers;
   private final BoundedExecutor executor;
   private final Counter suppressed;
   private final Map<CancelMarkerKey, CachedShard> shards = new LinkedHashMap<>(16, 0.75f, true);
   private final CircuitBreaker breaker = new CircuitBreaker();
-  private int cachedMarkers;
+  private long cachedBytes;
 
   /**
    * @param executor runs the reads with bounded concurrency
@@ -66,13 +70,17 @@ public final class CancelMarkerReader implements CancellationCheck {
   CancelMarkerReader(
       MarkerStore store,
       CancelWatermark watermark,
+      CancelLog log,
       InstantSource wall,
+      Supplier<Sleeper> sleepers,
       BoundedExecutor executor,
       Counter suppressed) {
     this.store = store;
     this.resolver = new CancelMarkerResolver(store);
     this.watermark = watermark;
+    this.log = log;
     this.wall = wall;
+    this.sleepers = sleepers;
     this.executor = executor;
     this.suppressed = suppressed;
   }
@@ -85,23 +93,37 @@ public final class CancelMarkerReader implements CancellationCheck {
     }
     PendingCheck check =
         new PendingCheck(CancelKey.of(message), RecordWriteOrder.of(message.source()), callback);
-    CancelMarkerKey key = check.subject().markerKey();
-    CachedShard shard;
-    boolean first;
-    @Nullable ShardMarkers markers;
+    CachedShard shard = shardOf(check.subject());
+    OffsetOrder order = shard.order;
+    Optional<MarkerIndex> cached = shard.markers.cached();
+    if (order != null && cached.isPresent()) {
+      complete(check, cached.get().markersOf(check.subject()), order);
+      return;
+    }
     synchronized (this) {
-      shard = shards.computeIfAbsent(key, any -> new CachedShard());
-      first = shard.waiting.isEmpty();
-      markers = shard.markers;
-      if (markers == null) {
-        shard.waiting.add(check);
-      }
+      shard.waiting.add(check);
     }
-    if (markers != null) {
-      complete(check, markers);
-    } else if (first) {
-      execute(executor, () -> read(key, shard), cause -> finishRead(key, shard, null, cause));
-    }
+    startReading(shard);
+  }
+
+  /**
+   * Closes the subject's second, and returns its markers. Blocks.
+   *
+   * @throws ServiceUnavailableException if the table is unavailable
+   */
+  CancelledMessages cancelsOf(CancelKey subject) {
+    CachedShard shard = shardOf(subject);
+    OffsetOrder order = load(shard);
+    MarkerIndex index = shard.markers.read(List.of(subject));
+    return new CancelledMessages(subject, markersOf(subject, shard, index), order);
+  }
+
+  private synchronized CachedShard shardOf(CancelKey subject) {
+    return shards.computeIfAbsent(
+        subject.markerKey(),
+        key ->
+            new CachedShard(
+                key, new MarkerCache(store, MarkerRange.all(key), resolver::resolve, sleepers)));
   }
 
   /** Cancelling requires a producer-assigned id and a delay of at least the minimum window. */
@@ -128,29 +150,63 @@ public final class CancelMarkerReader implements CancellationCheck {
     }
   }
 
-  private void read(CancelMarkerKey key, CachedShard shard) {
-    @Nullable ShardMarkers markers = null;
+  private void startReading(CachedShard shard) {
+    synchronized (this) {
+      if (shard.isReading || shard.waiting.isEmpty()) {
+        return;
+      }
+      shard.isReading = true;
+    }
+    execute(executor, () -> read(shard), cause -> fail(shard, takeWaiting(shard), cause));
+  }
+
+  private void read(CachedShard shard) {
+    List<PendingCheck> checks = new ArrayList<>();
+    @Nullable MarkerIndex found = null;
     String cause = "the marker read was aborted by an unexpected error";
     try {
-      watermark.checkClosable(key.second());
-      markers = withCircuitBreaker(() -> read(key));
+      watermark.checkClosable(shard.key.second());
+      found =
+          withCircuitBreaker(() -> {
+            load(shard);
+            checks.addAll(takeWaiting(shard));
+            return shard.markers.read(checks.stream().map(PendingCheck::subject).toList());
+          });
     } catch (RuntimeException e) {
       cause = String.valueOf(e.getMessage());
     } finally { // Complete the waiting checks even after an Error.
-      finishRead(key, shard, markers, cause);
+      if (found == null) {
+        checks.addAll(takeWaiting(shard));
+        fail(shard, checks, cause);
+      }
+    }
+    if (found != null) {
+      endReading(shard);
+      for (PendingCheck check : checks) {
+        complete(check, shard, found);
+      }
     }
   }
 
-  private ShardMarkers read(CancelMarkerKey key) {
-    watermark.close(key.second());
-    Map<CancelMarker, MarkerState> found = store.read(key, MAX_MARKERS_PER_SHARD);
-    boolean complete = found.size() <= MAX_MARKERS_PER_SHARD;
-    return new ShardMarkers(complete ? resolver.resolve(found) : CancelledMessages.NONE, complete);
+  private OffsetOrder load(CachedShard shard) {
+    OffsetOrder order = shard.order;
+    if (order == null) {
+      try {
+        watermark.close(shard.key.second());
+        shard.markers.load();
+      } finally {
+        countAndEvict(shard);
+      }
+      boolean isEmpty = shard.markers.cached().filter(index -> index.bytes() == 0).isPresent();
+      order = isEmpty ? OffsetOrder.NONE : new OffsetOrder(store.readLogs());
+      shard.order = order;
+    }
+    return order;
   }
 
   /**
    * Fails fast while the table is unavailable, because waiting messages occupy shared memory.
-   * Throttling does not trip the breaker: it may affect only one second with many markers.
+   * Throttling and unreadable packs do not trip the breaker: they may affect only one second.
    */
   private <T extends @Nullable Object> T withCircuitBreaker(Supplier<T> reading) {
     CircuitBreaker.CallPermit ticket =
@@ -166,73 +222,86 @@ public final class CancelMarkerReader implements CancellationCheck {
       } catch (ThrottledException e) {
         ticket.onSuccess();
         throw e;
+      } catch (UnreadablePackException e) {
+        log.report(e);
+        ticket.onSuccess();
+        throw e;
       }
     }
   }
 
-  private void finishRead(
-      CancelMarkerKey key, CachedShard shard, @Nullable ShardMarkers markers, String cause) {
-    List<PendingCheck> waiting;
+  private synchronized List<PendingCheck> takeWaiting(CachedShard shard) {
+    List<PendingCheck> waiting = shard.waiting;
+    shard.waiting = new ArrayList<>();
+    return waiting;
+  }
+
+  private void fail(CachedShard shard, List<PendingCheck> checks, String cause) {
+    endReading(shard);
+    checks.forEach(check -> check.callback().accept(unknown(cause)));
+  }
+
+  private void endReading(CachedShard shard) {
     synchronized (this) {
-      waiting = List.copyOf(shard.waiting);
-      shard.waiting.clear();
-      shard.markers = markers;
-      if (markers == null) {
-        shards.remove(key);
-      } else {
-        cachedMarkers += markers.cancelled().size();
-        evictEldest();
-      }
+      shard.isReading = false;
     }
-    for (PendingCheck check : waiting) {
-      if (markers == null) {
-        check.callback().accept(unknown(cause));
-      } else {
-        complete(check, markers);
-      }
-    }
+    countAndEvict(shard);
+    startReading(shard);
   }
 
-  private void evictEldest() {
+  private synchronized void countAndEvict(CachedShard shard) {
+    if (shard.equals(shards.get(shard.key))) {
+      long bytes = shard.markers.bytes();
+      cachedBytes += bytes - shard.countedBytes;
+      shard.countedBytes = bytes;
+    }
     var eldest = shards.values().iterator();
-    while ((cachedMarkers > MAX_CACHED_MARKERS || shards.size() > MAX_CACHED_SHARDS)
+    while ((cachedBytes > MAX_CACHED_BYTES || shards.size() > MAX_CACHED_SHARDS)
         && eldest.hasNext()) {
-      CachedShard shard = eldest.next();
-      if (shard.markers != null) {
-        cachedMarkers -= shard.markers.cancelled().size();
+      CachedShard candidate = eldest.next();
+      if (!candidate.isReading) {
+        cachedBytes -= candidate.countedBytes;
         eldest.remove();
       }
     }
   }
 
-  private void complete(PendingCheck check, ShardMarkers markers) {
-    if (markers.complete()) {
-      complete(check, markers.cancelled());
-    } else {
+  private void complete(PendingCheck check, CachedShard shard, MarkerIndex index) {
+    if (shard.markers.lacksSingleMarkers()) {
       Instant due = check.subject().due(); // With a deadline, they wait for the reads of shards.
       execute(
           executor.dueAt(due, due),
-          () -> lookUpIndividually(check),
+          () -> lookUpIndividually(check, shard, index),
           cause -> check.callback().accept(unknown(cause)));
+    } else {
+      complete(check, index.markersOf(check.subject()), load(shard));
     }
   }
 
-  private void complete(PendingCheck check, CancelledMessages cancelled) {
-    boolean deliver = !cancelled.contains(check.subject(), check.position());
+  private void complete(PendingCheck check, List<CancelMarker> markers, OffsetOrder order) {
+    boolean deliver =
+        !new CancelledMessages(check.subject(), markers, order).contains(check.position());
     suppressed.increment(deliver ? 0 : 1);
     check.callback().accept(deliver ? CancelVerdict.NOT_CANCELLED : CancelVerdict.CANCELLED);
   }
 
-  /** Looks up one message in a shard that is too large to cache. */
-  private void lookUpIndividually(PendingCheck check) {
-    CancelledMessages cancelled;
+  private void lookUpIndividually(PendingCheck check, CachedShard shard, MarkerIndex index) {
+    List<CancelMarker> markers;
     try {
-      cancelled = withCircuitBreaker(() -> resolver.resolve(check.subject()));
+      markers = withCircuitBreaker(() -> markersOf(check.subject(), shard, index));
     } catch (RuntimeException e) {
       check.callback().accept(unknown(String.valueOf(e.getMessage())));
       return;
     }
-    complete(check, cancelled);
+    complete(check, markers, load(shard));
+  }
+
+  private List<CancelMarker> markersOf(CancelKey subject, CachedShard shard, MarkerIndex index) {
+    List<CancelMarker> markers = new ArrayList<>(index.markersOf(subject));
+    if (shard.markers.lacksSingleMarkers()) {
+      markers.addAll(resolver.resolve(subject));
+    }
+    return markers;
   }
 
   private static CancelVerdict unknown(String cause) {

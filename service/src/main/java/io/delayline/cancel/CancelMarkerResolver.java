@@ -10,12 +10,13 @@ import java.util.stream.Collectors;
 /** Resolves the markers of a closed second into effective cancellations. */
 record CancelMarkerResolver(MarkerStore store) {
   /**
-   * Returns what the markers cancel. Undecided markers are set to {@code TOO_LATE}, unless the
-   * cancelling replica decides them first.
+   * Returns the single markers of a page that are in effect. Undecided markers are set to {@code
+   * TOO_LATE}, unless the cancelling replica decides them first.
    *
    * @throws io.delayline.model.ServiceUnavailableException if the table is unavailable
    */
-  CancelledMessages resolve(Map<CancelMarker, MarkerState> markers) {
+  List<CancelMarker> resolve(MarkerPage page) {
+    Map<CancelMarker, MarkerState> markers = page.markers();
     // A request that was retried leaves markers behind whose decision would change nothing.
     Set<CancelMarker> covered =
         markers.keySet().stream()
@@ -31,11 +32,14 @@ record CancelMarkerResolver(MarkerStore store) {
         effective.add(marker);
       }
     });
-    return CancelledMessages.of(effective, store);
+    return effective;
   }
 
-  /** Reads and resolves the markers of one key. */
-  CancelledMessages resolve(CancelKey subject) {
-    return resolve(store.read(subject.markerKey(), subject.encoded()));
+  /** Reads and resolves the single markers of one key. */
+  List<CancelMarker> resolve(CancelKey subject) {
+    List<CancelMarker> effective = new ArrayList<>();
+    MarkerRange.ofSubject(subject.markerKey(), subject.encoded())
+        .readAll(store, page -> effective.addAll(resolve(page)));
+    return effective;
   }
 }

@@ -9,8 +9,10 @@ import java.time.Duration;
  *     CancelDecider#MIN_WINDOW}
  * @param maxClockSkew the largest tolerated error of a replica's clock
  * @param markerRetention how long after its due time a duplicate of a message can still appear
+ * @param tickPeriod how often packed markers are moved
  */
-public record CancelPolicy(Duration window, Duration maxClockSkew, Duration markerRetention) {
+public record CancelPolicy(
+    Duration window, Duration maxClockSkew, Duration markerRetention, Duration tickPeriod) {
   /**
    * Returns how far ahead of now the watermark may be raised without failing a cancel that arrives
    * before the window. Allows for a slow clock on the cancelling replica, a fast one on the raising

@@ -15,30 +15,43 @@ final class CancelWatermark {
   private final InstantSource wall;
   private final ClockSkewMonitor clock;
   private final CancelPolicy policy;
+  private final CancelLog log;
   private final AtomicLong known = new AtomicLong(Long.MIN_VALUE);
 
   CancelWatermark(
-      MarkerStore store, InstantSource wall, ClockSkewMonitor clock, CancelPolicy policy) {
+      MarkerStore store,
+      InstantSource wall,
+      ClockSkewMonitor clock,
+      CancelPolicy policy,
+      CancelLog log) {
     this.store = store;
     this.wall = wall;
     this.clock = clock;
     this.policy = policy;
+    this.log = log;
   }
 
   /**
-   * Blocks until the epoch second is closed.
+   * Blocks until the epoch second is closed, and all its markers are under its keys.
    *
    * @throws ServiceUnavailableException if the table is unavailable or {@link #checkClosable} fails
    */
   void close(long second) {
-    if (second < known.get()) {
-      return;
+    if (second >= known.get()) {
+      checkClosable(second);
+      long lookahead = wall.instant().getEpochSecond() + policy.watermarkLookahead().toSeconds();
+      long watermark = Math.max(second + 1, lookahead);
+      store.raiseWatermark(watermark);
+      known.accumulateAndGet(watermark, Math::max);
     }
-    checkClosable(second);
-    long lookahead = wall.instant().getEpochSecond() + policy.watermarkLookahead().toSeconds();
-    long watermark = Math.max(second + 1, lookahead);
-    store.raiseWatermark(watermark);
+    log.completeClosing(second, known.get());
+  }
+
+  /** Reads the watermark, so that a second that another replica has closed needs no raise. */
+  long read() {
+    long watermark = store.readWatermark();
     known.accumulateAndGet(watermark, Math::max);
+    return watermark;
   }
 
   /**

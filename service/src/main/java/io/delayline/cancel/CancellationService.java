@@ -4,15 +4,19 @@ import io.delayline.events.EventPublisher;
 import io.delayline.runtime.BoundedExecutor;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.MeterNames;
+import io.delayline.runtime.Sleeper;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /** The read side and the write side of one replica's cancellation, which share a watermark. */
 public final class CancellationService {
   private final CancellationCheck check;
   private final CancelHandler handler;
+  private final CancelLog log;
 
   /**
    * Creates both sides without calling the table.
@@ -20,6 +24,7 @@ public final class CancellationService {
    * @param reads runs marker reads with bounded concurrency
    * @param writes runs cancel decisions with bounded concurrency
    * @param lingerTimer ends the wait of markers for a shared write
+   * @param writesPacks whether markers may share items at the moment
    */
   public CancellationService(
       MarkerStore store,
@@ -28,19 +33,27 @@ public final class CancellationService {
       BoundedExecutor reads,
       BoundedExecutor writes,
       Executor lingerTimer,
+      Supplier<Sleeper> sleepers,
       RandomGenerator random,
       MeterRegistry registry,
       CancelPolicy policy,
+      BooleanSupplier writesPacks,
       EventPublisher events) {
-    var watermark = new CancelWatermark(store, wall, clock, policy);
+    this.log = new CancelLog(store, wall, sleepers, reads, policy);
+    var watermark = new CancelWatermark(store, wall, clock, policy, log);
     var batcher = new MarkerBatcher(store, writes, lingerTimer, wall, random, policy);
-    this.check =
+    var logWriter =
+        new CancelLogWriter(store, writes, lingerTimer, wall, random, policy, writesPacks);
+    var reader =
         new CancelMarkerReader(
-            store, watermark, wall, reads, registry.counter(MeterNames.CANCELLED));
+            store, watermark, log, wall, sleepers, reads, registry.counter(MeterNames.CANCELLED));
+    this.check = reader;
     this.handler =
         new CancelHandler(
             new CancelDecider(
-                store, new ReplicaMarkerWriter(store, batcher, watermark, wall, policy)),
+                store,
+                new ReplicaMarkerWriter(
+                    store, batcher, logWriter, watermark, reader, wall, policy)),
             events,
             writes,
             wall,
@@ -53,5 +66,9 @@ public final class CancellationService {
 
   public CancelHandler handler() {
     return handler;
+  }
+
+  public CancelLog log() {
+    return log;
   }
 }

@@ -1,49 +1,28 @@
 package io.delayline.cancel;
 
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The messages that a set of effective cancel markers suppresses. Immutable. */
-final class CancelledMessages {
-  static final CancelledMessages NONE = new CancelledMessages(List.of(), OffsetOrder.NONE);
-
-  private final Map<String, List<CancelMarker>> bySubject = new HashMap<>();
-  private final Set<CancelMarker> singleMessages = new HashSet<>();
-  private final OffsetOrder order;
-  private final int size;
-
-  private CancelledMessages(List<CancelMarker> effective, OffsetOrder order) {
-    this.order = order;
-    this.size = effective.size();
-    for (CancelMarker marker : effective) {
-      if (marker.isForSingleMessage()) {
-        singleMessages.add(marker);
-      } else {
-        bySubject.computeIfAbsent(marker.subject(), _ -> new ArrayList<>(1)).add(marker);
-      }
-    }
-  }
-
+/**
+ * The messages with one key that its effective markers suppress.
+ *
+ * @param markers those for all messages with the key, and those for single ones
+ */
+record CancelledMessages(CancelKey subject, List<CancelMarker> markers, OffsetOrder order) {
   /** Reads the {@link OffsetOrder} if there are markers. */
-  static CancelledMessages of(List<CancelMarker> effective, MarkerStore store) {
-    return effective.isEmpty()
-        ? NONE
-        : new CancelledMessages(effective, new OffsetOrder(store.readLogs()));
+  static CancelledMessages of(CancelKey subject, List<CancelMarker> markers, MarkerStore store) {
+    return new CancelledMessages(
+        subject, markers, markers.isEmpty() ? OffsetOrder.NONE : new OffsetOrder(store.readLogs()));
   }
 
-  boolean contains(CancelKey subject, RecordWriteOrder position) {
-    List<CancelMarker> markers = markersOf(subject);
-    return markers.stream().anyMatch(marker -> covers(marker, position, markers))
-        || (!singleMessages.isEmpty()
-            && singleMessages.contains(CancelMarker.forSingleMessage(subject, position)));
+  boolean contains(RecordWriteOrder position) {
+    return forAllMessages().anyMatch(marker -> covers(marker, position))
+        || (!markers.isEmpty()
+            && markers.contains(CancelMarker.forSingleMessage(subject, position)));
   }
 
-  private boolean covers(CancelMarker marker, RecordWriteOrder message, List<CancelMarker> all) {
+  private boolean covers(CancelMarker marker, RecordWriteOrder message) {
     RecordWriteOrder position = marker.position();
     boolean isEarlierByTime = !message.isAfter(marker.upTo());
     if (message.timestamp().equals(position.timestamp())) {
@@ -54,7 +33,8 @@ final class CancelledMessages {
     }
     // The id index marks each message itself, and a repeat cancels no more than its original.
     return isEarlierByTime
-        || (!marker.hasTag() && all.stream().noneMatch(other -> repeats(position, other, message)));
+        || (!marker.hasTag()
+            && forAllMessages().noneMatch(other -> repeats(position, other, message)));
   }
 
   /** Returns whether the cancel repeats one from before the message, as a mirror may do. */
@@ -66,18 +46,11 @@ final class CancelledMessages {
   }
 
   /** Returns the position of the latest marker for all messages with this key, if there is one. */
-  @Nullable RecordWriteOrder upTo(CancelKey subject) {
-    return markersOf(subject).stream()
-        .map(CancelMarker::upTo)
-        .reduce(RecordWriteOrder::later)
-        .orElse(null);
+  @Nullable RecordWriteOrder upTo() {
+    return forAllMessages().map(CancelMarker::upTo).reduce(RecordWriteOrder::later).orElse(null);
   }
 
-  private List<CancelMarker> markersOf(CancelKey subject) {
-    return bySubject.getOrDefault(subject.encoded(), List.of());
-  }
-
-  int size() {
-    return size;
+  private Stream<CancelMarker> forAllMessages() {
+    return markers.stream().filter(marker -> !marker.isForSingleMessage());
   }
 }

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -17,7 +18,10 @@ public class InMemoryMarkerStore implements MarkerStore {
   /** A marker with its attributes. */
   public record Item(CancelMarker marker, MarkerState state, Instant expiresAt) {}
 
+  private static final int PAGE_MARKERS = 4_000;
+
   private final NavigableMap<String, Item> items = new TreeMap<>();
+  private final NavigableMap<String, MarkerPack> packs = new TreeMap<>();
   private final Map<String, DelayTopicLog> logs = new TreeMap<>();
   private long watermark;
 
@@ -48,13 +52,41 @@ public class InMemoryMarkerStore implements MarkerStore {
   }
 
   @Override
-  public synchronized Map<CancelMarker, MarkerState> read(CancelMarkerKey key, int limit) {
-    return states(itemsOf(key, "").limit(1L + limit));
+  public synchronized MarkerPage read(MarkerRange range) {
+    List<Item> found = select(items, range).limit(PAGE_MARKERS).toList();
+    return found.size() < PAGE_MARKERS
+        ? new MarkerPage(states(found.stream()), select(packs, range).toList(), Optional.empty())
+        : new MarkerPage(
+            states(found.stream()),
+            List.of(),
+            Optional.of(range.continuedAfter(found.getLast().marker().sortKey())));
+  }
+
+  private static <T> Stream<T> select(NavigableMap<String, T> stored, MarkerRange range) {
+    String from = range.after().map(sortKey -> sortKey + '\0').orElse(range.prefix());
+    String to = range.below().orElse(range.prefix() + Character.MAX_VALUE);
+    return stored.subMap(keyOf(range.place(), from), keyOf(range.place(), to)).values().stream();
   }
 
   @Override
-  public synchronized Map<CancelMarker, MarkerState> read(CancelMarkerKey key, String subject) {
-    return states(itemsOf(key, subject + " "));
+  public synchronized List<SendOutcome> putPacks(List<MarkerPack> batch, Duration retention) {
+    batch.forEach(pack -> packs.put(keyOf(pack.place(), pack.sortKey()), pack));
+    return Collections.nCopies(batch.size(), SendOutcome.ACKNOWLEDGED);
+  }
+
+  @Override
+  public synchronized MarkerState decidePack(MarkerPack pack, MarkerState decision) {
+    MarkerPack stored =
+        packs.computeIfPresent(
+            keyOf(pack.place(), pack.sortKey()),
+            (_, old) -> old.state() == MarkerState.ASKED ? old.withState(decision) : old);
+    return stored == null ? MarkerState.TOO_LATE : stored.state();
+  }
+
+  @Override
+  public synchronized List<SendOutcome> deletePacks(List<MarkerPack> batch) {
+    batch.forEach(pack -> packs.remove(keyOf(pack.place(), pack.sortKey())));
+    return Collections.nCopies(batch.size(), SendOutcome.ACKNOWLEDGED);
   }
 
   @Override
@@ -82,14 +114,20 @@ public class InMemoryMarkerStore implements MarkerStore {
     return List.copyOf(items.values());
   }
 
+  /** Returns a snapshot of all packs, sorted by key. */
+  public synchronized List<MarkerPack> packs() {
+    return List.copyOf(packs.values());
+  }
+
   /** Writes an item unconditionally. */
   public synchronized void putItem(Item item) {
     items.put(keyOf(item.marker()), item);
   }
 
-  /** Deletes the markers, the logs and the watermark. */
+  /** Deletes the markers, the packs, the logs and the watermark. */
   public synchronized void clear() {
     items.clear();
+    packs.clear();
     logs.clear();
     watermark = 0;
   }
@@ -100,8 +138,7 @@ public class InMemoryMarkerStore implements MarkerStore {
 
   /** Returns the items whose sort key has this prefix. The caller holds the lock. */
   Stream<Item> itemsOf(CancelMarkerKey key, String prefix) {
-    String first = key + " " + prefix;
-    return items.subMap(first, first + Character.MAX_VALUE).values().stream();
+    return select(items, new MarkerRange(key, prefix, Optional.empty(), Optional.empty()));
   }
 
   static Map<CancelMarker, MarkerState> states(Stream<Item> found) {
@@ -111,6 +148,10 @@ public class InMemoryMarkerStore implements MarkerStore {
   }
 
   private static String keyOf(CancelMarker marker) {
-    return marker.key() + " " + marker.sortKey();
+    return keyOf(marker.key(), marker.sortKey());
+  }
+
+  private static String keyOf(MarkerPlace place, String sortKey) {
+    return place.partitionKey() + " " + sortKey;
   }
 }

@@ -5,13 +5,12 @@ import io.delayline.model.SendOutcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Stores cancel markers and the cancel watermark. Every method throws {@link
  * io.delayline.model.ServiceUnavailableException} if the call fails, or its subclass {@link
  * io.delayline.model.ThrottledException} if it is throttled. A failed write may have taken effect;
- * all writes but {@link #putAll} are idempotent.
+ * all writes but {@link #putAll} and {@link #appendToLog} are idempotent.
  */
 public interface MarkerStore {
   /**
@@ -38,17 +37,26 @@ public interface MarkerStore {
    */
   MarkerState decide(CancelMarker marker, MarkerState decision);
 
-  /**
-   * Reads the markers of a key with strong consistency.
-   *
-   * @param limit reading may stop once the result exceeds this size
-   */
-  Map<CancelMarker, MarkerState> read(CancelMarkerKey key, int limit);
+  /** Reads one page with strong consistency. */
+  MarkerPage read(MarkerRange range);
+
+  /** Writes an undecided pack. The write has no condition, so the pack must be new. */
+  default SendOutcome appendToLog(MarkerPack pack) {
+    return putPacks(List.of(pack), Duration.ZERO).getFirst();
+  }
 
   /**
-   * Reads all markers of one subject, including those for single messages, with strong consistency.
+   * Writes up to 25 packs with different keys, and returns their outcomes in order.
+   *
+   * @param retention see {@link MarkerPack#expiry}
    */
-  Map<CancelMarker, MarkerState> read(CancelMarkerKey key, String subject);
+  List<SendOutcome> putPacks(List<MarkerPack> packs, Duration retention);
+
+  /** Like {@link #decide}, for a pack of the log. */
+  MarkerState decidePack(MarkerPack pack, MarkerState decision);
+
+  /** Deletes up to 25 packs, and returns their outcomes in order instead of throwing. */
+  List<SendOutcome> deletePacks(List<MarkerPack> packs);
 
   /** Reads the watermark with strong consistency. Earlier epoch seconds are closed. Initially 0. */
   long readWatermark();

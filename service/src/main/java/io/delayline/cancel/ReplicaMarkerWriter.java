@@ -11,7 +11,9 @@ import java.util.function.Consumer;
 record ReplicaMarkerWriter(
     MarkerStore store,
     MarkerBatcher batcher,
+    CancelLogWriter log,
     CancelWatermark watermark,
+    CancelMarkerReader reader,
     InstantSource wall,
     CancelPolicy policy)
     implements CancelDecider.MarkerWriter {
@@ -27,6 +29,16 @@ record ReplicaMarkerWriter(
   }
 
   @Override
+  public CancelledMessages cancelsOf(CancelKey subject) {
+    return reader.cancelsOf(subject);
+  }
+
+  @Override
+  public boolean offerToLog(CancelKey subject, CancelLogWriter.Write write) {
+    return log.offer(subject, write);
+  }
+
+  @Override
   public void writeInBatch(
       CancelKey subject, CancelMarker marker, Consumer<Optional<CancelMarker>> callback) {
     if (wall.instant().isBefore(windowStart(subject))) {
@@ -39,6 +51,7 @@ record ReplicaMarkerWriter(
   @Override
   public void endLinger() {
     batcher.flushNow();
+    log.flushNow();
   }
 
   private Instant windowStart(CancelKey subject) {
@@ -55,7 +68,7 @@ record ReplicaMarkerWriter(
   private boolean writeAndDecide(CancelMarker marker, Instant expiresAt) {
     MarkerState state = store.createIfAbsent(marker, expiresAt);
     if (state == MarkerState.ASKED) {
-      boolean open = store.readWatermark() <= marker.key().second();
+      boolean open = watermark.read() <= marker.key().second();
       state = store.decide(marker, open ? MarkerState.CANCELLED : MarkerState.TOO_LATE);
     }
     return state == MarkerState.CANCELLED;

@@ -8,6 +8,9 @@
  *       takes effect only if its second was still open.
  * </ul>
  *
+ * <p>With {@link CancelLogWriter}, many markers share one item of a log, which is decided like one
+ * marker. {@link CancelLog} moves them to their seconds, at the latest when those are closed.
+ *
  * <p>Both sides write before they read, so no reader misses an effective marker. The result depends
  * on the table rather than on clocks, is the same on every replica and is final. While the table is
  * unavailable, cancels and cancellable messages wait.

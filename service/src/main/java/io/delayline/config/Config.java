@@ -81,7 +81,8 @@ public record Config(
 
   public CancelPolicy cancelPolicy() {
     Duration retention = parking.ttlGrace().plus(PayloadWriter.EXTRA_RETENTION);
-    return new CancelPolicy(cancellation.window(), service.maxClockSkew(), retention);
+    return new CancelPolicy(
+        cancellation.window(), service.maxClockSkew(), retention, parking.tickPeriod());
   }
 
   /** Creates the decoder that a replica with these settings uses. */
@@ -91,7 +92,7 @@ public record Config(
             rules.levels(),
             rules.horizon(),
             rules.retries(),
-            cancellation.mode() == CancelMode.ON)
+            cancellation.mode().acceptsCancels())
         .withIdIndex(cancellation.idIndex());
   }
 
@@ -241,7 +242,14 @@ public record Config(
     OBEY,
 
     /** Cancel records are accepted and markers are honoured. */
-    ON
+    ON,
+
+    /** Like {@link #ON}, and markers share items while every replica has this mode. */
+    PACKED;
+
+    public boolean acceptsCancels() {
+      return this == ON || this == PACKED;
+    }
   }
 
   /**

@@ -303,7 +303,8 @@ final class ConfigKeys {
           "off",
           ConfigValueType.oneOf(Config.CancelMode.class),
           "Whether records may cancel and replace messages. Deploy 'obey' to all replicas before"
-              + " 'on': it honours existing cancellations but rejects new ones.");
+              + " 'on': it honours existing cancellations but rejects new ones. 'packed' is 'on'"
+              + " with cheaper markers, which releases before 0.5.0 cannot read.");
   static final ConfigKey<Duration> CANCEL_WINDOW =
       CANCELLATION.define(
           "CANCEL_WINDOW",

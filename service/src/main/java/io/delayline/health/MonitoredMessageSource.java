@@ -34,6 +34,11 @@ public record MonitoredMessageSource(MessageSource delegate, MonitoredResource t
   }
 
   @Override
+  public boolean allMembersPack() {
+    return delegate.allMembersPack();
+  }
+
+  @Override
   public void join(RebalanceListener ownership) {
     delegate.join(ownership);
   }

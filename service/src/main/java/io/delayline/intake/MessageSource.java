@@ -36,6 +36,14 @@ public interface MessageSource extends AutoCloseable {
    */
   default void watchLogs(Consumer<SourceLog> listener) {}
 
+  /**
+   * Returns whether every member of the group is known to have {@code DELAYLINE_CANCEL=packed}, and
+   * so to read packs of cancel markers. Thread-safe.
+   */
+  default boolean allMembersPack() {
+    return false;
+  }
+
   /** Joins the group; a no-op for a member. */
   void join(RebalanceListener listener);
 

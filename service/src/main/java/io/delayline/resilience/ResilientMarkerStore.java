@@ -2,8 +2,10 @@ package io.delayline.resilience;
 
 import io.delayline.cancel.CancelMarker;
 import io.delayline.cancel.CancelMarker.MarkerState;
-import io.delayline.cancel.CancelMarkerKey;
 import io.delayline.cancel.DelayTopicLog;
+import io.delayline.cancel.MarkerPack;
+import io.delayline.cancel.MarkerPage;
+import io.delayline.cancel.MarkerRange;
 import io.delayline.cancel.MarkerStore;
 import io.delayline.health.ExternalCall;
 import io.delayline.model.SendOutcome;
@@ -11,7 +13,6 @@ import io.delayline.resilience.CallRetrier.Policy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 
 /** Retries and monitors the calls for cancel markers. */
@@ -49,13 +50,34 @@ public final class ResilientMarkerStore implements MarkerStore {
   }
 
   @Override
-  public Map<CancelMarker, MarkerState> read(CancelMarkerKey key, int limit) {
-    return table.get(ExternalCall.READ_MARKERS, () -> delegate.read(key, limit));
+  public MarkerPage read(MarkerRange range) {
+    return table.get(ExternalCall.READ_MARKERS, () -> delegate.read(range));
+  }
+
+  /** Is not repeated, for the same reason as {@link #putAll}. */
+  @Override
+  public SendOutcome appendToLog(MarkerPack pack) {
+    return table.single(
+        ExternalCall.WRITE_MARKERS, Policy.NOT_IDEMPOTENT, pack, delegate::appendToLog);
   }
 
   @Override
-  public Map<CancelMarker, MarkerState> read(CancelMarkerKey key, String subject) {
-    return table.get(ExternalCall.READ_MARKERS, () -> delegate.read(key, subject));
+  public List<SendOutcome> putPacks(List<MarkerPack> packs, Duration retention) {
+    return table.batch(
+        ExternalCall.WRITE_MARKERS,
+        Policy.STANDARD,
+        packs,
+        batch -> delegate.putPacks(batch, retention));
+  }
+
+  @Override
+  public MarkerState decidePack(MarkerPack pack, MarkerState decision) {
+    return table.get(ExternalCall.DECIDE_MARKER, () -> delegate.decidePack(pack, decision));
+  }
+
+  @Override
+  public List<SendOutcome> deletePacks(List<MarkerPack> packs) {
+    return table.batch(ExternalCall.WRITE_MARKERS, Policy.STANDARD, packs, delegate::deletePacks);
   }
 
   @Override

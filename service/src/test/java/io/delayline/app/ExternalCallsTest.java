@@ -81,6 +81,10 @@ class ExternalCallsTest {
       markers.readWatermark             | GetItem                      | parked         | dynamodb:GetItem            | unready
       markers.raiseWatermark              | UpdateItem                   | parked         | dynamodb:UpdateItem         | unready
       markers.readLogs           | Query                        | parked         | dynamodb:Query              | unready
+      markers.appendToLog        | BatchWriteItem               | parked         | dynamodb:BatchWriteItem     | unready
+      markers.putPacks           | BatchWriteItem               | parked         | dynamodb:BatchWriteItem     | unready
+      markers.decidePack         | UpdateItem                   | parked         | dynamodb:UpdateItem         | unready
+      markers.deletePacks        | BatchWriteItem               | parked         | dynamodb:BatchWriteItem     | unready
       markers.putLog             | PutItem                      | parked         | dynamodb:PutItem            | unready
       idIndex.put                | PutItem                      | parked         | dynamodb:PutItem            | unready
       idIndex.putAll             | BatchWriteItem               | parked         | dynamodb:BatchWriteItem     | unready
@@ -140,6 +144,7 @@ class ExternalCallsTest {
           // failure
           "source.session",
           "source.join",
+          "source.allMembersPack",
           "source.watchLogs",
           "source.changedPositions",
           "source.failures",

@@ -7,6 +7,7 @@ import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.runtime.ManualClock;
+import io.delayline.runtime.Sleeper;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +16,7 @@ class CancelStatusQueryTest {
   private static final Instant DUE = NOON.plusSeconds(60);
 
   private final CancellationFixture fixture = new CancellationFixture(new ManualClock(NOON));
-  private final CancelStatusQuery query = new CancelStatusQuery(fixture.store);
+  private final CancelStatusQuery query = new CancelStatusQuery(fixture.store, Sleeper::real);
 
   @Test
   void findsCancelByDueSecond() {

@@ -12,6 +12,7 @@ import io.delayline.model.SendOutcome;
 import io.delayline.model.SourceRecord;
 import io.delayline.runtime.BoundedExecutor;
 import io.delayline.runtime.ClockSkewMonitor;
+import io.delayline.runtime.FakeSleeper;
 import io.delayline.runtime.ManualClock;
 import io.delayline.runtime.RateLimitedLogger;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -32,6 +33,7 @@ public final class CancellationFixture {
   public final FakeEventSink topic = new FakeEventSink();
   public final CancellationService service;
   public Executor lingerTimer = Runnable::run;
+  public boolean writesPacks;
   private final ManualClock clock;
   private final Random random = new Random(1);
 
@@ -66,9 +68,11 @@ public final class CancellationFixture {
         new BoundedExecutor(calls, Integer.MAX_VALUE),
         new BoundedExecutor(calls, Integer.MAX_VALUE),
         task -> lingerTimer.execute(task),
+        () -> new FakeSleeper(clock),
         random,
         registry,
-        new CancelPolicy(WINDOW, Duration.ofSeconds(2), Duration.ofDays(22)),
+        new CancelPolicy(WINDOW, Duration.ofSeconds(2), Duration.ofDays(22), Duration.ofMinutes(1)),
+        () -> writesPacks,
         new EventPublisher(
             topic, calls, registry.counter("lost"), new RateLimitedLogger(() -> 0, line -> {})));
   }

@@ -3,10 +3,20 @@ package io.delayline.cancel;
 import io.delayline.cancel.CancelMarker.MarkerState;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
+import io.delayline.model.SendOutcome;
+import io.delayline.model.ServiceUnavailableException;
 import io.delayline.queue.FakeDelayQueue.CallFault;
 import io.delayline.queue.FaultScript;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Adds faults, call counts and copying to the in-memory marker store. */
 public final class FakeMarkerStore extends InMemoryMarkerStore {
@@ -16,10 +26,18 @@ public final class FakeMarkerStore extends InMemoryMarkerStore {
     DECIDE,
     READ,
     CLOSED,
-    CLOSE
+    CLOSE,
+    PUT_PACKS,
+    DECIDE_PACK,
+    DELETE_PACKS,
+    READ_LOG,
+    READ_WINDOW
   }
 
   private final FaultScript<Call> script = new FaultScript<>();
+
+  /** The markers that have taken effect in a pack, by their cancel key. */
+  private final Map<String, Set<CancelMarker>> packed = new HashMap<>();
 
   /** Lets the next calls of this kind fail, one fault each, after those scripted before. */
   public synchronized void fail(Call call, CallFault... faults) {
@@ -62,13 +80,15 @@ public final class FakeMarkerStore extends InMemoryMarkerStore {
     return marker.hasTag() ? marker.withTag("") : marker;
   }
 
-  /** Returns whether an effective marker cancels the message. */
+  /** Returns whether a marker that has taken effect cancels the message. */
   public synchronized boolean cancels(String topic, MessageId id, RecordWriteOrder message) {
     CancelMarker single = CancelMarker.forSingleMessage(new CancelKey(topic, id), message);
     String subject = new CancelKey(topic, id).encoded();
-    return itemsOf(single.key(), subject)
-        .filter(item -> item.state() == MarkerState.CANCELLED)
-        .map(Item::marker)
+    return Stream.concat(
+            packed.getOrDefault(subject, Set.of()).stream(),
+            itemsOf(single.key(), subject)
+                .filter(item -> item.state() == MarkerState.CANCELLED)
+                .map(Item::marker))
         .anyMatch(marker ->
             marker.equals(single)
                 || (marker.subject().equals(subject) && !message.isAfter(marker.upTo())));
@@ -85,13 +105,46 @@ public final class FakeMarkerStore extends InMemoryMarkerStore {
   }
 
   @Override
-  public synchronized Map<CancelMarker, MarkerState> read(CancelMarkerKey key, int limit) {
-    return script.call(Call.READ, () -> super.read(key, limit));
+  public synchronized MarkerPage read(MarkerRange range) {
+    Call call =
+        switch (range.place()) {
+          case MarkerPlace.Log _ -> Call.READ_LOG;
+          case MarkerPlace.Window _ -> Call.READ_WINDOW;
+          case CancelMarkerKey _ -> Call.READ;
+        };
+    return script.call(call, () -> super.read(range));
   }
 
   @Override
-  public synchronized Map<CancelMarker, MarkerState> read(CancelMarkerKey key, String subject) {
-    return script.call(Call.READ, () -> super.read(key, subject));
+  public synchronized List<SendOutcome> putPacks(List<MarkerPack> packs, Duration retention) {
+    return batch(Call.PUT_PACKS, packs, () -> super.putPacks(packs, retention));
+  }
+
+  @Override
+  public synchronized MarkerState decidePack(MarkerPack pack, MarkerState decision) {
+    return script.call(
+        Call.DECIDE_PACK,
+        () -> {
+          MarkerState state = super.decidePack(pack, decision);
+          for (CancelMarker marker : pack.withState(state).effectiveMarkers()) {
+            packed.computeIfAbsent(marker.cancelKey(), _ -> new HashSet<>(2)).add(marker);
+          }
+          return state;
+        });
+  }
+
+  @Override
+  public synchronized List<SendOutcome> deletePacks(List<MarkerPack> packs) {
+    return batch(Call.DELETE_PACKS, packs, () -> super.deletePacks(packs));
+  }
+
+  private List<SendOutcome> batch(
+      Call call, List<MarkerPack> packs, Supplier<List<SendOutcome>> write) {
+    try {
+      return script.call(call, write::get);
+    } catch (ServiceUnavailableException e) {
+      return Collections.nCopies(packs.size(), SendOutcome.unknownOutcome("injected"));
+    }
   }
 
   @Override

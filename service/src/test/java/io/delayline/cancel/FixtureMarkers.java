@@ -1,6 +1,11 @@
 package io.delayline.cancel;
 
+import io.delayline.cancel.CancelMarker.MarkerState;
 import io.delayline.model.DelayedMessage;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 
 /** Gives compatibility tests in other packages the markers that the relay derives. */
 public final class FixtureMarkers {
@@ -18,5 +23,19 @@ public final class FixtureMarkers {
 
   public static CancelMarker tagged(CancelKey subject, RecordWriteOrder message, String tag) {
     return CancelMarker.of(subject, message).withTag(tag);
+  }
+
+  /** Reads the single markers of all pages. */
+  public static Map<CancelMarker, MarkerState> read(MarkerStore store, MarkerRange range) {
+    Map<CancelMarker, MarkerState> markers = new LinkedHashMap<>();
+    range.readAll(store, page -> markers.putAll(page.markers()));
+    return markers;
+  }
+
+  /** Reads the packs of all pages. */
+  public static List<MarkerPack> readPacks(MarkerStore store, MarkerRange range) {
+    List<MarkerPack> packs = new ArrayList<>();
+    range.readAll(store, page -> packs.addAll(page.packs()));
+    return packs;
   }
 }

@@ -8,8 +8,10 @@ import io.delayline.model.RecordOrigin;
 import io.delayline.model.SendOutcome;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -50,7 +52,7 @@ public abstract class MarkerStoreContract {
     assertThat(store().putAll(List.of(first, second), Duration.ofDays(22)))
         .containsExactly(SendOutcome.ACKNOWLEDGED, SendOutcome.ACKNOWLEDGED);
     store().decide(second, MarkerState.CANCELLED);
-    assertThat(store().read(first.key(), first.subject()))
+    assertThat(FixtureMarkers.read(store(), MarkerRange.ofSubject(first.key(), first.subject())))
         .isEqualTo(Map.of(first, MarkerState.ASKED, second, MarkerState.CANCELLED));
     assertThat(second.position()).isEqualTo(WRITTEN);
   }
@@ -58,7 +60,7 @@ public abstract class MarkerStoreContract {
   @Test
   protected void reportsMissingMarkerAsTooLateWithoutCreatingIt() {
     assertThat(store().decide(marker("a"), MarkerState.CANCELLED)).isEqualTo(MarkerState.TOO_LATE);
-    assertThat(store().read(marker("a").key(), 10)).isEmpty();
+    assertThat(FixtureMarkers.read(store(), MarkerRange.all(marker("a").key()))).isEmpty();
   }
 
   /** Ids may contain any character, including the sort key's separators. */
@@ -75,10 +77,13 @@ public abstract class MarkerStoreContract {
       store().createIfAbsent(marker, EXPIRES);
     }
     store().decide(again, MarkerState.TOO_LATE);
-    assertThat(store().read(key, subject("a").encoded()))
+    assertThat(FixtureMarkers.read(store(), MarkerRange.ofSubject(key, subject("a").encoded())))
         .isEqualTo(Map.of(marker("a"), MarkerState.ASKED, again, MarkerState.TOO_LATE));
-    assertThat(store().read(key, 10)).hasSize(3);
-    assertThat(store().read(new CancelMarkerKey(key.second(), key.shard() + 1), 10)).isEmpty();
+    assertThat(FixtureMarkers.read(store(), MarkerRange.all(key))).hasSize(3);
+    assertThat(
+            FixtureMarkers.read(
+                store(), MarkerRange.all(new CancelMarkerKey(key.second(), key.shard() + 1))))
+        .isEmpty();
   }
 
   /** A DynamoDB page holds 1 MB, and each of these markers has a sort key of nearly 800 bytes. */
@@ -97,7 +102,8 @@ public abstract class MarkerStoreContract {
           .containsOnly(SendOutcome.ACKNOWLEDGED);
     }
 
-    assertThat(store().read(key, markers.size()).keySet()).isEqualTo(Set.copyOf(markers));
+    assertThat(FixtureMarkers.read(store(), MarkerRange.all(key)).keySet())
+        .isEqualTo(Set.copyOf(markers));
   }
 
   @Test
@@ -105,8 +111,59 @@ public abstract class MarkerStoreContract {
     for (String id : new String[] {"two\nlines", "日本", "😀", "a\0b", " ", "é".repeat(128)}) {
       CancelMarker marker = marker(id);
       store().createIfAbsent(marker, EXPIRES);
-      assertThat(store().read(marker.key(), marker.subject())).containsOnlyKeys(marker);
+      assertThat(
+              FixtureMarkers.read(store(), MarkerRange.ofSubject(marker.key(), marker.subject())))
+          .containsOnlyKeys(marker);
     }
+  }
+
+  @Test
+  protected void decidesAndDeletesAPackOfTheLog() {
+    MarkerPack pack =
+        MarkerPack.forLog(List.of(marker("a"), marker("😀")), new Random(1)).getFirst();
+    MarkerRange log = MarkerRange.all(pack.place());
+
+    assertThat(store().appendToLog(pack)).isEqualTo(SendOutcome.ACKNOWLEDGED);
+    assertThat(FixtureMarkers.readPacks(store(), log))
+        .extracting(MarkerPack::state)
+        .containsExactly(MarkerState.ASKED);
+    assertThat(store().decidePack(pack, MarkerState.CANCELLED)).isEqualTo(MarkerState.CANCELLED);
+    assertThat(store().decidePack(pack, MarkerState.TOO_LATE)).isEqualTo(MarkerState.CANCELLED);
+    assertThat(packedIn(log)).containsExactlyInAnyOrder(marker("a"), marker("😀"));
+    assertThat(packedIn(MarkerRange.dueBefore(pack.place(), DUE.getEpochSecond()))).isEmpty();
+    assertThat(packedIn(MarkerRange.dueBefore(pack.place(), DUE.getEpochSecond() + 1))).hasSize(2);
+
+    assertThat(store().deletePacks(List.of(pack))).containsExactly(SendOutcome.ACKNOWLEDGED);
+    assertThat(store().decidePack(pack, MarkerState.CANCELLED)).isEqualTo(MarkerState.TOO_LATE);
+    assertThat(FixtureMarkers.readPacks(store(), log)).isEmpty();
+  }
+
+  @Test
+  protected void keepsPacksBesideTheSingleMarkersOfASecond() {
+    CancelMarker single = marker("a");
+    CancelMarker packed = single.withTag("");
+    List<MarkerPack> packs = new ArrayList<>(MarkerPack.copies(single.key(), List.of(packed)));
+    packs.addAll(MarkerPack.copies(new MarkerPlace.Window(300, 0), List.of(marker("b"))));
+    store().createIfAbsent(single, EXPIRES);
+
+    for (int i = 0; i < 2; i++) {
+      assertThat(store().putPacks(packs, Duration.ofDays(22)))
+          .containsOnly(SendOutcome.ACKNOWLEDGED);
+    }
+
+    assertThat(FixtureMarkers.read(store(), MarkerRange.all(single.key())))
+        .containsOnlyKeys(single);
+    assertThat(packedIn(MarkerRange.all(single.key()))).containsExactly(packed);
+    assertThat(FixtureMarkers.read(store(), MarkerRange.packsOf(single.key()))).isEmpty();
+    assertThat(packedIn(MarkerRange.packsOf(single.key()))).containsExactly(packed);
+    assertThat(packedIn(MarkerRange.ofSubject(single.key(), single.subject()))).isEmpty();
+    assertThat(packedIn(MarkerRange.all(packs.getLast().place()))).containsExactly(marker("b"));
+  }
+
+  private List<CancelMarker> packedIn(MarkerRange range) {
+    return FixtureMarkers.readPacks(store(), range).stream()
+        .flatMap(pack -> pack.effectiveMarkers().stream())
+        .toList();
   }
 
   @Test

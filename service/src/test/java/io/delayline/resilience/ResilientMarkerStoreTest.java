@@ -3,11 +3,16 @@ package io.delayline.resilience;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.cancel.CancelMarker;
+import io.delayline.cancel.CancelMarker.MarkerState;
 import io.delayline.cancel.CancelMarkerKey;
+import io.delayline.cancel.FakeMarkerStore;
 import io.delayline.cancel.InMemoryMarkerStore;
+import io.delayline.cancel.MarkerPack;
+import io.delayline.cancel.MarkerPlace;
 import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SendOutcome;
+import io.delayline.queue.FakeDelayQueue.CallFault;
 import io.delayline.runtime.FakeHost;
 import io.delayline.runtime.ManualClock;
 import java.time.Duration;
@@ -38,5 +43,19 @@ class ResilientMarkerStoreTest {
     var marker = new CancelMarker(new CancelMarkerKey(60, 0), "subject", position);
 
     assertThat(store.putAll(List.of(marker), Duration.ZERO)).containsExactly(unknown);
+  }
+
+  /** A late write of the first attempt would make a cancelled pack undecided again. */
+  @Test
+  void neverRepeatsTheWriteOfAPackThatCanStillArrive() {
+    var table = new FakeMarkerStore();
+    table.fail(FakeMarkerStore.Call.PUT_PACKS, CallFault.LOST_REQUEST);
+    var store =
+        new ResilientMarkerStore(
+            table, ResourceCaller.unmonitored(new FakeHost(new ManualClock(Instant.EPOCH))));
+
+    var pack = new MarkerPack(new MarkerPlace.Log(0), "key", MarkerState.ASKED, new byte[1]);
+    assertThat(store.appendToLog(pack)).isInstanceOf(SendOutcome.Retriable.class);
+    assertThat(table.calls(FakeMarkerStore.Call.PUT_PACKS)).isOne();
   }
 }

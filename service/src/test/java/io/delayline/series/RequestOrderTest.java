@@ -19,6 +19,7 @@ import io.delayline.model.SendOutcome;
 import io.delayline.runtime.BoundedExecutor;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.ManualClock;
+import io.delayline.runtime.Sleeper;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
@@ -85,7 +86,7 @@ class RequestOrderTest {
     }
 
     private boolean isCancelled(IndexEntry entry, MessageId id) {
-      return new CancelStatusQuery(cancels.store)
+      return new CancelStatusQuery(cancels.store, Sleeper::real)
           .isCancelled(new CancelKey(KEY.topic(), id), entry.position());
     }
   }

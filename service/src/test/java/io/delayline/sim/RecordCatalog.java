@@ -108,7 +108,7 @@ final class RecordCatalog {
     return PREFIX + number;
   }
 
-  /** Registers a replacement, which has another record's id but its own due time. */
+  /** Registers a record whose id is not its number, such as a replacement. */
   void registerReplacement(String id, Instant due, int number) {
     replacements.put(id + "@" + due.toEpochMilli(), number);
   }
@@ -145,6 +145,7 @@ final class RecordCatalog {
     return messages(bundle).stream()
         .filter(message ->
             GENERATED_ID.matcher(message.id().delayId()).matches()
+                || replacements.containsKey(message.id().toString())
                 || origins.containsKey(message.source().origin().toString()))
         .map(this::number)
         .toList();

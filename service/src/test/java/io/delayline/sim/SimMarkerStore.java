@@ -1,21 +1,38 @@
 package io.delayline.sim;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.delayline.cancel.CancelMarker;
 import io.delayline.cancel.CancelMarker.MarkerState;
-import io.delayline.cancel.CancelMarkerKey;
 import io.delayline.cancel.DelayTopicLog;
 import io.delayline.cancel.FakeMarkerStore;
+import io.delayline.cancel.MarkerPack;
+import io.delayline.cancel.MarkerPage;
+import io.delayline.cancel.MarkerRange;
 import io.delayline.cancel.MarkerStore;
 import io.delayline.model.SendOutcome;
+import io.delayline.model.ServiceUnavailableException;
+import io.delayline.model.ThrottledException;
+import io.delayline.park.ParkedStore;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Function;
 
 /** One process's cancel marker store, with simulated latency and faults. */
 final class SimMarkerStore implements MarkerStore {
-  private static final long MARKER_BYTES = 150;
+  private static final long PAGE_BYTES = 1 << 20;
+
+  /** The attribute names of a marker, its two numbers and its longest state. */
+  private static final int MARKER_BYTES = "pkskstatesubjectupTobyexpiresAtcancelled".length() + 16;
+
+  /** The same for a pack, which has either a state or an expiry. */
+  private static final int PACK_BYTES = "pkskpackexpiresAt".length() + 7;
 
   private final RemoteCallSimulator calls;
   private final FakeMarkerStore store;
@@ -29,7 +46,7 @@ final class SimMarkerStore implements MarkerStore {
   public MarkerState createIfAbsent(CancelMarker marker, Instant expiresAt) {
     return calls.write(
         RemoteOperation.PUT_MARKER,
-        partition(marker.key()),
+        marker.key().partitionKey(),
         () -> store.createIfAbsent(marker, expiresAt));
   }
 
@@ -38,7 +55,7 @@ final class SimMarkerStore implements MarkerStore {
     return calls.writeAll(
         RemoteOperation.PUT_MARKER,
         markers,
-        marker -> partition(marker.key()),
+        marker -> marker.key().partitionKey(),
         marker -> store.putAll(List.of(stored(marker)), retention));
   }
 
@@ -52,7 +69,7 @@ final class SimMarkerStore implements MarkerStore {
   public MarkerState decide(CancelMarker marker, MarkerState decision) {
     return calls.write(
         RemoteOperation.DECIDE_MARKER,
-        partition(marker.key()),
+        marker.key().partitionKey(),
         () ->
             calls.env().isDisabled(Safeguard.CONDITIONAL_DECISION)
                 ? store.overwrite(marker, decision)
@@ -60,23 +77,105 @@ final class SimMarkerStore implements MarkerStore {
   }
 
   @Override
-  public Map<CancelMarker, MarkerState> read(CancelMarkerKey key, int max) {
-    return query(key, () -> store.read(key, max));
+  public MarkerPage read(MarkerRange range) {
+    return calls.read(
+        RemoteOperation.READ_MARKERS,
+        range.place().partitionKey(),
+        () -> shorten(range, store.read(range)),
+        SimMarkerStore::bytes);
+  }
+
+  /** A page ends at 1 MiB, and sometimes before. */
+  private MarkerPage shorten(MarkerRange range, MarkerPage full) {
+    Random random = calls.env().scheduler().random();
+    int items = full.markers().size() + full.packs().size();
+    int maxItems = items > 0 && random.nextInt(8) == 0 ? 1 + random.nextInt(items) : items + 1;
+    Map<CancelMarker, MarkerState> markers = new LinkedHashMap<>();
+    List<MarkerPack> packs = new ArrayList<>();
+    long bytes = 0;
+    for (var marker : full.markers().entrySet()) {
+      markers.put(marker.getKey(), marker.getValue());
+      bytes += bytes(marker.getKey());
+      if (bytes >= PAGE_BYTES || markers.size() == maxItems) {
+        return new MarkerPage(
+            markers, packs, Optional.of(range.continuedAfter(marker.getKey().sortKey())));
+      }
+    }
+    for (MarkerPack pack : full.packs()) {
+      packs.add(pack);
+      bytes += bytes(pack);
+      if (bytes >= PAGE_BYTES || markers.size() + packs.size() == maxItems) {
+        return new MarkerPage(markers, packs, Optional.of(range.continuedAfter(pack.sortKey())));
+      }
+    }
+    return full;
+  }
+
+  private static long bytes(MarkerPage page) {
+    return page.markers().keySet().stream().mapToLong(SimMarkerStore::bytes).sum()
+        + page.packs().stream().mapToLong(SimMarkerStore::bytes).sum();
+  }
+
+  /** The sort key repeats the subject, the origin and the timestamp, with two separators. */
+  static long bytes(CancelMarker marker) {
+    int repeated = marker.subject().length() + marker.upTo().origin().toString().length();
+    return MARKER_BYTES + marker.key().partitionKey().length() + 2L * repeated + 15;
+  }
+
+  static long bytes(MarkerPack pack) {
+    return PACK_BYTES
+        + pack.place().partitionKey().length()
+        + pack.sortKey().length()
+        + pack.content().length;
   }
 
   @Override
-  public Map<CancelMarker, MarkerState> read(CancelMarkerKey key, String subject) {
-    return query(key, () -> store.read(key, subject));
+  public List<SendOutcome> putPacks(List<MarkerPack> packs, Duration retention) {
+    return writeAll(packs, pack -> store.putPacks(List.of(pack), retention).getFirst());
   }
 
-  private Map<CancelMarker, MarkerState> query(
-      CancelMarkerKey key, Supplier<Map<CancelMarker, MarkerState>> read) {
-    return calls.read(
-        RemoteOperation.READ_MARKERS, partition(key), read, found -> found.size() * MARKER_BYTES);
+  @Override
+  public List<SendOutcome> deletePacks(List<MarkerPack> packs) {
+    return writeAll(packs, pack -> store.deletePacks(List.of(pack)).getFirst());
   }
 
-  private static String partition(CancelMarkerKey key) {
-    return "cancel#" + key;
+  /** A delete costs as much as the write of its item. */
+  private List<SendOutcome> writeAll(
+      List<MarkerPack> packs, Function<MarkerPack, SendOutcome> write) {
+    assertThat(packs.stream().map(pack -> pack.place() + pack.sortKey()))
+        .doesNotHaveDuplicates()
+        .hasSizeBetween(1, ParkedStore.MAX_BATCH);
+    return calls.batch(
+        RemoteOperation.PUT_MARKER,
+        packs,
+        taken ->
+            taken.stream()
+                .map(pack ->
+                    tryCharge(pack)
+                        ? write.apply(pack)
+                        : SendOutcome.notApplied("left unprocessed"))
+                .toList());
+  }
+
+  private boolean tryCharge(MarkerPack pack) {
+    return calls
+        .env()
+        .table()
+        .throughput()
+        .writes()
+        .tryConsume(pack.place().partitionKey(), bytes(pack));
+  }
+
+  /** An update costs as much as the write of its item. */
+  @Override
+  public MarkerState decidePack(MarkerPack pack, MarkerState decision) {
+    Optional<MarkerState> state =
+        calls.call(
+            RemoteOperation.DECIDE_MARKER,
+            () ->
+                tryCharge(pack) ? Optional.of(store.decidePack(pack, decision)) : Optional.empty());
+    return state.orElseThrow(() ->
+        new ThrottledException("throttled", new ServiceUnavailableException("at the key's limit")));
   }
 
   @Override

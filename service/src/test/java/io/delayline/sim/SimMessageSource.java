@@ -81,6 +81,12 @@ final class SimMessageSource implements MessageSource {
     env.topics().reportedLog().ifPresent(listener);
   }
 
+  /** The simulation has no replicas of earlier releases. */
+  @Override
+  public boolean allMembersPack() {
+    return true;
+  }
+
   @Override
   public void join(RebalanceListener ownership) {
     group.join(new OwnershipRecorder(ownership));

@@ -7,7 +7,6 @@ import io.delayline.cancel.OffsetOrder;
 import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.client.DelayedRecordFactory;
 import io.delayline.client.Schedule;
-import io.delayline.config.Config;
 import io.delayline.headers.SeriesHeaderParser;
 import io.delayline.headers.UpToParameter;
 import io.delayline.index.IndexEntry;
@@ -122,7 +121,7 @@ public record CancelAndRescheduleService(DeploymentClient client, Duration timeo
     if (!series.isStoppable(Instant.now())) {
       return ChangeResult.endedEarlier(null, series.lastDue());
     }
-    if (index().isIndexed(topic) && client.config().cancellation().mode() == Config.CancelMode.ON) {
+    if (index().isIndexed(topic) && client.config().cancellation().mode().acceptsCancels()) {
       ChangeResult result = cancel(topic, id, null);
       if (result.outcome() != ChangeOutcome.REJECTED) {
         return result;
@@ -241,7 +240,7 @@ public record CancelAndRescheduleService(DeploymentClient client, Duration timeo
   }
 
   private Candidates candidates(String topic, String id, @Nullable Instant due) {
-    if (client.config().cancellation().mode() != Config.CancelMode.ON) {
+    if (!client.config().cancellation().mode().acceptsCancels()) {
       throw new ConfigurationException(
           "Cancellation is off. Set DELAYLINE_CANCEL=on for the replicas and for this command.");
     }

@@ -22,6 +22,7 @@ import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.ConfigurationException;
+import io.delayline.runtime.Sleeper;
 import io.delayline.tier.ObjectStore;
 import io.delayline.tier.SliceSchedule;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -258,7 +259,7 @@ public final class DeploymentClient implements AutoCloseable {
   }
 
   public CancelStatusQuery cancels() {
-    return new CancelStatusQuery(table().markerStore());
+    return new CancelStatusQuery(table().markerStore(), Sleeper::real);
   }
 
   /** Returns the checkpoint store, with the plausibility checks that replicas apply. */

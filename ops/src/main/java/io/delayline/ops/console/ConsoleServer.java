@@ -131,7 +131,7 @@ public final class ConsoleServer implements AutoCloseable {
         table.equals(group) ? table : table + " / " + group,
         options.allowChanges(),
         options.showPayloads(),
-        config.cancellation().mode() == Config.CancelMode.ON,
+        config.cancellation().mode().acceptsCancels(),
         config.topics().delayTopics(),
         config.parking().table(),
         config.shortDelay().shortDelayMax().toMillis(),

@@ -4,6 +4,8 @@ import io.delayline.adapter.aws.dynamodb.ScannedItem;
 import io.delayline.cancel.CancelHandler;
 import io.delayline.cancel.CancelMarker;
 import io.delayline.cancel.CancelRequest;
+import io.delayline.cancel.CancelStatusQuery;
+import io.delayline.cancel.MarkerStore;
 import io.delayline.cancel.ReplayedMarkerWriter;
 import io.delayline.config.Config;
 import io.delayline.events.EventPublisher;
@@ -71,9 +73,13 @@ final class RequestReplay {
     this.results = results;
     this.index = table.stores().idIndex();
     this.stopper = SeriesStopper.of(index, wall, ttlGrace);
+    MarkerStore store = table.stores().markerStore();
     this.markers =
         new ReplayedMarkerWriter(
-            table.stores().markerStore(), config.cancelPolicy(), results::wasCancelInTime);
+            store,
+            new CancelStatusQuery(store, context.host()::newSleeper),
+            config.cancelPolicy(),
+            results::wasCancelInTime);
     this.cancels = markers.handler(noEvents, wall);
     SeriesStore guarded = index.withBreaker();
     this.indexer =

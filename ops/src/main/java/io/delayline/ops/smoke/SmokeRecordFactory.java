@@ -62,7 +62,7 @@ final class SmokeRecordFactory {
     Instant queued = now.plus(lead).plus(Collections.min(List.of(MARGIN, queueRange)));
     Instant parked = now.plus(lead).plus(queueRange).plus(MARGIN);
     Instant cancellable = now.plus(config.cancellation().window()).plus(MARGIN);
-    boolean cancels = config.cancellation().mode() == Config.CancelMode.ON;
+    boolean cancels = config.cancellation().mode().acceptsCancels();
     return switch (path) {
       case HELD -> several(now.plus(lead));
       case QUEUE -> several(queued);

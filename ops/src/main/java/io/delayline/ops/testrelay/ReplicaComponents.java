@@ -120,9 +120,11 @@ final class ReplicaComponents {
         new BoundedExecutor(CALLING_THREAD, Integer.MAX_VALUE),
         new BoundedExecutor(CALLING_THREAD, Integer.MAX_VALUE),
         CALLING_THREAD,
+        Sleeper::real,
         new Random(),
         registry,
         policy,
+        () -> false,
         events);
   }
 

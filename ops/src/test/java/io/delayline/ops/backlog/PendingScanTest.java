@@ -33,6 +33,7 @@ import io.delayline.purge.PurgeRule;
 import io.delayline.purge.PurgeRules;
 import io.delayline.runtime.ManualClock;
 import io.delayline.runtime.ReplicaLifecycle;
+import io.delayline.runtime.Sleeper;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -102,7 +103,7 @@ class PendingScanTest {
             tier.locator.rows(),
             slices,
             counts,
-            new CancelStatusQuery(markers)::isCancelled,
+            new CancelStatusQuery(markers, Sleeper::real)::isCancelled,
             KnownPurges.read(purges),
             Optional.of(new PromotionProgress(snapshot, frontier, Duration.ofMinutes(1))));
     return new PendingScan(

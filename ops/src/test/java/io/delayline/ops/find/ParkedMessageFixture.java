@@ -19,6 +19,7 @@ import io.delayline.ops.client.ParkedRowReader;
 import io.delayline.park.FakeParkedStore;
 import io.delayline.park.ParkedRow;
 import io.delayline.runtime.ManualClock;
+import io.delayline.runtime.Sleeper;
 import io.delayline.tier.ObjectStore;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,7 +41,7 @@ final class ParkedMessageFixture {
         new ParkedRowReader(store, () -> ObjectStore.NONE),
         Optional.empty(),
         checkpoints,
-        new CancelStatusQuery(markers),
+        new CancelStatusQuery(markers, Sleeper::real),
         Optional.empty());
   }
 

@@ -13,6 +13,7 @@ import io.delayline.ops.TierFixture;
 import io.delayline.ops.client.Deadline;
 import io.delayline.park.FakeParkedStore;
 import io.delayline.runtime.ManualClock;
+import io.delayline.runtime.Sleeper;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +30,7 @@ class SliceSearchTest {
             tier.locator.rows(),
             Optional.of(new SliceSearch(tier.locator, timeLimit)),
             checkpoints,
-            new CancelStatusQuery(new FakeMarkerStore()),
+            new CancelStatusQuery(new FakeMarkerStore(), Sleeper::real),
             Optional.empty())
         .find("orders", IndexedMessageLookup.toSecond(id));
   }

@@ -1,5 +1,7 @@
 package io.delayline.adapter.kafka;
 
+import static org.apache.kafka.clients.CommonClientConfigs.CLIENT_ID_CONFIG;
+
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -357,5 +359,16 @@ public record KafkaSettings(
    */
   private static int requestTimeoutMs(Duration deliveryTimeout) {
     return Math.toIntExact((deliveryTimeout.toMillis() - 10L * LINGER_MS) * 3 / 4);
+  }
+
+  /** The consumer's client id, or an empty string if none is set. */
+  public String consumerClientId() {
+    return consumer.getOrDefault(CLIENT_ID_CONFIG, common.getOrDefault(CLIENT_ID_CONFIG, ""));
+  }
+
+  public KafkaSettings withConsumerClientId(String clientId) {
+    Map<String, String> changed = new HashMap<>(consumer);
+    changed.put(CLIENT_ID_CONFIG, clientId);
+    return new KafkaSettings(common, changed, producer, admin);
   }
 }

@@ -1,6 +1,7 @@
 package io.delayline.adapter.aws.dynamodb;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.delayline.cancel.MarkerPlace;
 import io.delayline.park.ParkedStore.StoredItem;
 import io.delayline.purge.PurgeStore;
 import java.util.ArrayList;
@@ -50,7 +51,7 @@ public final class AwsCliItemParser {
             || key.equals(TableAttributes.BACKLOG)
             || key.equals(PurgeStore.PARTITION_KEY)
             || key.startsWith(TableAttributes.CHUNK + "#")
-            || key.startsWith(TableAttributes.MARKER + "#");
+            || MarkerPlace.parse(key).isPresent();
     return new ParsedItem(key, !reserved, ParkedRowItemMapper.parse(item));
   }
 

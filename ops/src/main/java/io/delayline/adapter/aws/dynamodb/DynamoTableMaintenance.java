@@ -1,8 +1,7 @@
 package io.delayline.adapter.aws.dynamodb;
 
 import io.delayline.adapter.aws.AwsAction;
-import io.delayline.cancel.CancelMarker;
-import io.delayline.cancel.CancelMarkerKey;
+import io.delayline.cancel.MarkerPlace;
 import io.delayline.index.IndexKey;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.park.ParkedStore;
@@ -11,7 +10,7 @@ import io.delayline.payload.ChunkStore.ChunkKey;
 import io.delayline.resilience.CallRetrier;
 import io.delayline.runtime.CallPurpose;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -43,7 +42,7 @@ public final class DynamoTableMaintenance implements TableMaintenance {
     ScanResponse page;
     do {
       page = CallRetrier.forBulkCommand(() -> calls.call(SCAN, () -> completePage(request)));
-      page.items().forEach(item -> parse(item).ifPresent(visitor));
+      page.items().forEach(item -> visit(item, visitor));
       request.exclusiveStartKey(page.lastEvaluatedKey());
     } while (!page.lastEvaluatedKey().isEmpty());
   }
@@ -57,17 +56,23 @@ public final class DynamoTableMaintenance implements TableMaintenance {
     return page;
   }
 
-  private static Optional<ScannedItem> parse(Map<String, AttributeValue> item) {
+  private static void visit(Map<String, AttributeValue> item, Consumer<ScannedItem> visitor) {
     String partitionKey = item.getOrDefault(TableAttributes.PK, TableAttributes.text("")).s();
+    MarkerPlace.parse(partitionKey)
+        .map(place -> CancelMarkerItemMapper.page(place, List.of(item), Optional.empty()))
+        .ifPresentOrElse(
+            page -> ScannedItem.Marker.forEachIn(page, visitor),
+            () -> parse(partitionKey, item).ifPresent(visitor));
+  }
+
+  private static Optional<ScannedItem> parse(
+      String partitionKey, Map<String, AttributeValue> item) {
     String[] parts = partitionKey.split("#", 3);
     if (parts.length < 3) {
       return RowPartitionKey.parse(partitionKey).flatMap(key -> row(key, item));
     }
     return switch (parts[0]) {
       case TableAttributes.CHUNK -> chunk(parts[1], parts[2], item);
-      case TableAttributes.MARKER ->
-          RowPartitionKey.parse(parts[1] + "#" + parts[2])
-              .flatMap(key -> marker(new CancelMarkerKey(key.second(), key.shard()), item));
       case TableAttributes.ID_INDEX -> entry(new IndexKey(parts[1], parts[2]), item);
       default -> Optional.empty();
     };
@@ -86,15 +91,6 @@ public final class DynamoTableMaintenance implements TableMaintenance {
             .toChunk(new ChunkKey(id, Integer.parseInt(number)))
             .map(ScannedItem.Chunk::new)
         : Optional.empty();
-  }
-
-  private static Optional<ScannedItem> marker(
-      CancelMarkerKey key, Map<String, AttributeValue> item) {
-    Map<CancelMarker, CancelMarker.MarkerState> found = new HashMap<>();
-    CancelMarkerItemMapper.read(key, item, found);
-    return found.entrySet().stream()
-        .findAny()
-        .map(marker -> new ScannedItem.Marker(marker.getKey(), marker.getValue()));
   }
 
   private static Optional<ScannedItem> entry(IndexKey key, Map<String, AttributeValue> attributes) {

@@ -1,12 +1,15 @@
 package io.delayline.adapter.aws.dynamodb;
 
 import io.delayline.cancel.CancelMarker;
+import io.delayline.cancel.MarkerPack;
+import io.delayline.cancel.MarkerPage;
 import io.delayline.index.IndexEntry;
 import io.delayline.model.Bundle;
 import io.delayline.park.RowKey;
 import io.delayline.payload.ChunkStore;
 import io.delayline.series.SeriesState;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** A well-formed table item that holds a message, a part of one, or a request. */
 public sealed interface ScannedItem {
@@ -15,7 +18,15 @@ public sealed interface ScannedItem {
 
   record Chunk(ChunkStore.Chunk chunk) implements ScannedItem {}
 
-  record Marker(CancelMarker marker, CancelMarker.MarkerState state) implements ScannedItem {}
+  record Marker(CancelMarker marker, CancelMarker.MarkerState state) implements ScannedItem {
+    /** Visits the single markers, and those of the cancelled packs. */
+    public static void forEachIn(MarkerPage page, Consumer<ScannedItem> visitor) {
+      page.markers().forEach((marker, state) -> visitor.accept(new Marker(marker, state)));
+      for (MarkerPack pack : page.packs()) {
+        pack.effectiveMarkers().forEach(marker -> visitor.accept(new Marker(marker, pack.state())));
+      }
+    }
+  }
 
   /**
    * An entry of the id index.

@@ -1,31 +1,42 @@
 package io.delayline.adapter.aws.dynamodb;
 
+import static io.delayline.adapter.aws.dynamodb.StrictAttributeConverter.BINARY;
 import static io.delayline.adapter.aws.dynamodb.StrictAttributeConverter.NUMBER;
 import static io.delayline.adapter.aws.dynamodb.StrictAttributeConverter.TEXT;
 
 import io.delayline.cancel.CancelMarker;
 import io.delayline.cancel.CancelMarker.MarkerState;
 import io.delayline.cancel.CancelMarkerKey;
+import io.delayline.cancel.MarkerPack;
+import io.delayline.cancel.MarkerPage;
+import io.delayline.cancel.MarkerPlace;
+import io.delayline.cancel.MarkerRange;
 import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.enhanced.dynamodb.TableSchema;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
-/** Maps cancel markers and the cancel watermark to and from table items. */
+/** Maps cancel markers, their packs and the cancel watermark to and from table items. */
 final class CancelMarkerItemMapper {
-  /** A cancel marker as it is stored. */
+  /** A cancel marker or a pack as it is stored. */
   static final class MarkerItem extends AbstractKeyedItem {
     private @Nullable String state;
     private @Nullable String subject;
     private @Nullable Long upTo;
     private @Nullable String by;
+    private @Nullable SdkBytes pack;
     private @Nullable Long expiresAt;
   }
 
@@ -35,6 +46,7 @@ final class CancelMarkerItemMapper {
           .add(TEXT, TableAttributes.SUBJECT, it -> it.subject, (it, v) -> it.subject = v)
           .add(NUMBER, TableAttributes.UP_TO, it -> it.upTo, (it, v) -> it.upTo = v)
           .add(TEXT, TableAttributes.BY, it -> it.by, (it, v) -> it.by = v)
+          .add(BINARY, TableAttributes.PACK, it -> it.pack, (it, v) -> it.pack = v)
           .add(NUMBER, TableAttributes.EXPIRES_AT, it -> it.expiresAt, (it, v) -> it.expiresAt = v)
           .build();
 
@@ -50,12 +62,12 @@ final class CancelMarkerItemMapper {
 
   private CancelMarkerItemMapper() {}
 
-  static String partition(CancelMarkerKey key) {
-    return TableAttributes.MARKER + "#" + key;
+  static Map<String, AttributeValue> key(CancelMarker marker) {
+    return TableAttributes.key(marker.key().partitionKey(), marker.sortKey());
   }
 
-  static Map<String, AttributeValue> key(CancelMarker marker) {
-    return TableAttributes.key(partition(marker.key()), marker.sortKey());
+  static Map<String, AttributeValue> key(MarkerPack pack) {
+    return TableAttributes.key(pack.place().partitionKey(), pack.sortKey());
   }
 
   static Map<String, AttributeValue> watermarkKey() {
@@ -64,7 +76,7 @@ final class CancelMarkerItemMapper {
 
   static MarkerItem item(CancelMarker marker, MarkerState state, Instant expiresAt) {
     MarkerItem item = new MarkerItem();
-    item.partitionKey = partition(marker.key());
+    item.partitionKey = marker.key().partitionKey();
     item.sortKey = marker.sortKey();
     item.state = text(state);
     item.subject = marker.subject();
@@ -72,6 +84,16 @@ final class CancelMarkerItemMapper {
     item.by = marker.upTo().origin().toString();
     item.expiresAt = expiresAt.getEpochSecond();
     return item;
+  }
+
+  static Map<String, AttributeValue> item(MarkerPack pack, Duration retention) {
+    MarkerItem item = new MarkerItem();
+    item.partitionKey = pack.place().partitionKey();
+    item.sortKey = pack.sortKey();
+    item.state = pack.place() instanceof MarkerPlace.Log ? text(pack.state()) : null;
+    item.pack = SdkBytes.fromByteArrayUnsafe(pack.content());
+    item.expiresAt = pack.expiry(retention).map(Instant::getEpochSecond).orElse(null);
+    return SCHEMA.itemToMap(item, /* ignoreNulls= */ true);
   }
 
   static AttributeValue state(MarkerState state) {
@@ -89,12 +111,34 @@ final class CancelMarkerItemMapper {
         .findFirst();
   }
 
-  /** Adds the item's marker to {@code found}. A malformed item is skipped and cancels nothing. */
-  static void read(
-      CancelMarkerKey key,
-      Map<String, AttributeValue> attributes,
-      Map<CancelMarker, MarkerState> found) {
-    MarkerItem item = AbstractKeyedItem.read(SCHEMA, attributes);
+  static MarkerPage page(
+      MarkerPlace place, List<Map<String, AttributeValue>> items, Optional<MarkerRange> next) {
+    Map<CancelMarker, MarkerState> markers = new LinkedHashMap<>();
+    List<MarkerPack> packs = new ArrayList<>();
+    for (Map<String, AttributeValue> attributes : items) {
+      MarkerItem item = AbstractKeyedItem.read(SCHEMA, attributes);
+      if (place instanceof CancelMarkerKey key
+          && !item.sortKey.startsWith(MarkerPack.SORT_KEY_PREFIX)) {
+        addMarker(key, item, markers);
+      } else {
+        packs.add(pack(place, item));
+      }
+    }
+    return new MarkerPage(markers, packs, next);
+  }
+
+  /** A malformed item becomes a cancelled pack without content, which is unreadable. */
+  private static MarkerPack pack(MarkerPlace place, MarkerItem item) {
+    Optional<MarkerState> state =
+        place instanceof MarkerPlace.Log ? stateOf(item) : Optional.of(MarkerState.CANCELLED);
+    byte[] content =
+        item.pack == null || state.isEmpty() ? new byte[0] : item.pack.asByteArrayUnsafe();
+    return new MarkerPack(place, item.sortKey, state.orElse(MarkerState.CANCELLED), content);
+  }
+
+  /** A malformed item is skipped and cancels nothing. */
+  private static void addMarker(
+      CancelMarkerKey key, MarkerItem item, Map<CancelMarker, MarkerState> found) {
     Optional<RecordOrigin> by = Optional.ofNullable(item.by).flatMap(RecordOrigin::parse);
     if (item.subject != null && item.upTo != null && by.isPresent()) {
       CancelMarker marker =

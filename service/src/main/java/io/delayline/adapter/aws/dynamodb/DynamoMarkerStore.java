@@ -3,8 +3,10 @@ package io.delayline.adapter.aws.dynamodb;
 import io.delayline.adapter.aws.AwsAction;
 import io.delayline.cancel.CancelMarker;
 import io.delayline.cancel.CancelMarker.MarkerState;
-import io.delayline.cancel.CancelMarkerKey;
 import io.delayline.cancel.DelayTopicLog;
+import io.delayline.cancel.MarkerPack;
+import io.delayline.cancel.MarkerPage;
+import io.delayline.cancel.MarkerRange;
 import io.delayline.cancel.MarkerStore;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
@@ -12,7 +14,6 @@ import io.delayline.runtime.CallPurpose;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +43,9 @@ final class DynamoMarkerStore implements MarkerStore {
   public MarkerState createIfAbsent(CancelMarker marker, Instant expiresAt) {
     var item = CancelMarkerItemMapper.item(marker, MarkerState.ASKED, expiresAt);
     boolean written = calls.put(PUT, markers, item, WriteConditions.ABSENT);
-    return written ? MarkerState.ASKED : stateOf(marker).orElseThrow(() -> markerMissing(marker));
+    return written
+        ? MarkerState.ASKED
+        : stateOf(CancelMarkerItemMapper.key(marker)).orElseThrow(() -> markerMissing(marker));
   }
 
   @Override
@@ -66,9 +69,13 @@ final class DynamoMarkerStore implements MarkerStore {
 
   @Override
   public MarkerState decide(CancelMarker marker, MarkerState decision) {
+    return decide(CancelMarkerItemMapper.key(marker), decision);
+  }
+
+  private MarkerState decide(Map<String, AttributeValue> key, MarkerState decision) {
     UpdateItemRequest.Builder request =
         UpdateItemRequest.builder()
-            .key(CancelMarkerItemMapper.key(marker))
+            .key(key)
             .updateExpression("SET #state = :decision")
             .conditionExpression("#state = :asked")
             .expressionAttributeNames(Map.of("#state", TableAttributes.STATE))
@@ -76,37 +83,51 @@ final class DynamoMarkerStore implements MarkerStore {
                 Map.of(
                     ":decision", CancelMarkerItemMapper.state(decision),
                     ":asked", CancelMarkerItemMapper.state(MarkerState.ASKED)));
-    return calls.update(UPDATE, request) ? decision : stateOf(marker).orElse(MarkerState.TOO_LATE);
+    return calls.update(UPDATE, request) ? decision : stateOf(key).orElse(MarkerState.TOO_LATE);
   }
 
-  private Optional<MarkerState> stateOf(CancelMarker marker) {
-    Map<String, AttributeValue> item = calls.get(GET, CancelMarkerItemMapper.key(marker)).item();
+  private Optional<MarkerState> stateOf(Map<String, AttributeValue> key) {
+    Map<String, AttributeValue> item = calls.get(GET, key).item();
     return CancelMarkerItemMapper.stateOf(
         AbstractKeyedItem.read(CancelMarkerItemMapper.SCHEMA, item));
   }
 
   @Override
-  public Map<CancelMarker, MarkerState> read(CancelMarkerKey key, int limit) {
-    return read(key, DynamoCaller.partitionQuery(CancelMarkerItemMapper.partition(key)), limit);
+  public MarkerPage read(MarkerRange range) {
+    String partition = range.place().partitionKey();
+    QueryRequest.Builder query =
+        range.prefix().isEmpty()
+            ? DynamoCaller.partitionQuery(partition)
+            : DynamoCaller.prefixQuery(partition, range.prefix());
+    if (range.below().isPresent()) {
+      query =
+          DynamoCaller.prefixQuery(partition, range.below().get())
+              .keyConditionExpression("#pk = :pk AND #sk < :sk");
+    }
+    query.exclusiveStartKey(
+        range.after().map(sortKey -> TableAttributes.key(partition, sortKey)).orElse(null));
+    QueryResponse page = calls.page(QUERY, query);
+    return CancelMarkerItemMapper.page(
+        range.place(),
+        page.items(),
+        Optional.ofNullable(page.lastEvaluatedKey().get(TableAttributes.SK))
+            .map(sortKey -> range.continuedAfter(sortKey.s())));
   }
 
   @Override
-  public Map<CancelMarker, MarkerState> read(CancelMarkerKey key, String subject) {
-    var query = DynamoCaller.prefixQuery(CancelMarkerItemMapper.partition(key), subject + " ");
-    return read(key, query, Integer.MAX_VALUE);
+  public List<SendOutcome> putPacks(List<MarkerPack> packs, Duration retention) {
+    return calls.putAll(
+        PUT_ALL, packs.stream().map(pack -> CancelMarkerItemMapper.item(pack, retention)).toList());
   }
 
-  private Map<CancelMarker, MarkerState> read(
-      CancelMarkerKey key, QueryRequest.Builder query, int limit) {
-    Map<CancelMarker, MarkerState> found = new LinkedHashMap<>();
-    Map<String, AttributeValue> after = Map.of();
-    do {
-      QueryResponse page = DynamoCaller.retryUnlessFirstPage(after, () -> calls.page(QUERY, query));
-      page.items().forEach(item -> CancelMarkerItemMapper.read(key, item, found));
-      after = page.lastEvaluatedKey();
-      query.exclusiveStartKey(after);
-    } while (!after.isEmpty() && found.size() <= limit);
-    return found;
+  @Override
+  public MarkerState decidePack(MarkerPack pack, MarkerState decision) {
+    return decide(CancelMarkerItemMapper.key(pack), decision);
+  }
+
+  @Override
+  public List<SendOutcome> deletePacks(List<MarkerPack> packs) {
+    return calls.deleteAll(PUT_ALL, packs.stream().map(CancelMarkerItemMapper::key).toList());
   }
 
   @Override

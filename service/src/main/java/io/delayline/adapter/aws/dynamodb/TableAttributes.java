@@ -68,10 +68,10 @@ final class TableAttributes {
   /** Log attribute (N), in epoch milliseconds: earlier records may come from another log. */
   static final String SINCE = "since";
 
-  /** The partition key prefix of cancel markers. */
-  static final String MARKER = "cancel";
+  /** Pack attribute (B): the encoded cancel markers. */
+  static final String PACK = "pack";
 
-  /** Marker attribute (S): the state's name in lower case. */
+  /** Marker and log pack attribute (S): the state's name in lower case. */
   static final String STATE = "state";
 
   /** Marker and series list attribute (S): identifies the message to cancel, or the series. */

@@ -4,13 +4,12 @@ import io.delayline.adapter.kafka.ClusterAdmin;
 import io.delayline.adapter.kafka.KafkaClientFactory;
 import io.delayline.adapter.kafka.KafkaProblems;
 import io.delayline.adapter.kafka.KafkaSettings;
+import io.delayline.adapter.kafka.consumer.PackingMembers;
 import io.delayline.model.ServiceUnavailableException;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,10 +29,14 @@ import org.apache.kafka.common.errors.GroupIdNotFoundException;
  */
 public record ConsumerGroupMembers(List<String> addresses, boolean isStable) {
   private static final String CLIENT_ID = CommonClientConfigs.CLIENT_ID_CONFIG;
+
   private static final Pattern ADVERTISING_CLIENT_ID =
       Pattern.compile(
           "delayline-http-(?<port>\\d{1,5})"
-              + "(?:-at-(?<address>\\d{1,3}(?:\\.\\d{1,3}){3}|[\\da-f]{1,4}(?::[\\da-f]{1,4}){7}))?");
+              + "(?:-at-(?<address>\\d{1,3}(?:\\.\\d{1,3}){3}|[\\da-f]{1,4}(?::[\\da-f]{1,4}){7}))?"
+              + "(?:"
+              + PackingMembers.SUFFIX
+              + ")?");
 
   /** Whether the consumer's client id is free, because the operator has set none. */
   public static boolean canAdvertise(KafkaSettings settings) {
@@ -50,9 +53,7 @@ public record ConsumerGroupMembers(List<String> addresses, boolean isStable) {
       return settings;
     }
     String suffix = address.map(ip -> "-at-" + ip.getHostAddress()).orElse("");
-    Map<String, String> consumer = new HashMap<>(settings.consumer());
-    consumer.put(CLIENT_ID, "delayline-http-" + port + suffix);
-    return new KafkaSettings(settings.common(), consumer, settings.producer(), settings.admin());
+    return settings.withConsumerClientId("delayline-http-" + port + suffix);
   }
 
   /**

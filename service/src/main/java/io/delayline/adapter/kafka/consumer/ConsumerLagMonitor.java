@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -25,6 +26,8 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Measures a replica's lag: end offset minus committed offset, summed over its partitions.
@@ -35,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 final class ConsumerLagMonitor implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(ConsumerLagMonitor.class);
   private static final Duration INTERVAL = Duration.ofSeconds(2);
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
@@ -50,6 +54,7 @@ final class ConsumerLagMonitor implements AutoCloseable {
   private volatile Optional<String> failure = Optional.empty();
   private volatile Optional<String> openTransactions = Optional.empty();
   private volatile long records;
+  private volatile boolean allMembersPack;
   private volatile @Nullable Thread thread;
 
   ConsumerLagMonitor(String group, Collection<String> topics) {
@@ -60,7 +65,8 @@ final class ConsumerLagMonitor implements AutoCloseable {
   /** Starts measuring. The consumer's credentials have all the permissions that this needs. */
   void start(KafkaSettings settings) {
     Admin admin = new KafkaClientFactory(settings).consumerAdmin(TIMEOUT);
-    thread = Thread.ofPlatform().name("kafka-lag").daemon().start(() -> run(admin));
+    boolean packs = PackingMembers.isAdvertised(settings);
+    thread = Thread.ofPlatform().name("kafka-lag").daemon().start(() -> run(admin, packs));
   }
 
   void assigned(Set<TopicPartition> partitions) {
@@ -86,12 +92,20 @@ final class ConsumerLagMonitor implements AutoCloseable {
     return stableEnds.getOrDefault(partition, 0L);
   }
 
-  private void run(Admin admin) {
+  /** Whether this replica and all other members have packs of cancel markers, as last seen. */
+  boolean allMembersPack() {
+    return allMembersPack;
+  }
+
+  private void run(Admin admin, boolean packs) {
     try {
       while (true) {
         Thread.sleep(INTERVAL);
         errors.clear();
         try {
+          if (packs) {
+            checkMembers(admin);
+          }
           measure(admin);
         } catch (RuntimeException e) {
           errors.add(KafkaErrorClassifier.describe(e));
@@ -103,6 +117,25 @@ final class ConsumerLagMonitor implements AutoCloseable {
     } finally {
       admin.close(Duration.ZERO);
     }
+  }
+
+  private void checkMembers(Admin admin) throws InterruptedException {
+    boolean before = allMembersPack;
+    allMembersPack =
+        describeGroup(admin).filter(found -> PackingMembers.allPack(found, before)).isPresent();
+    if (allMembersPack != before) {
+      log.info(
+          allMembersPack
+              ? "Writing cancel markers in packs"
+              : "Writing single cancel markers until all replicas have DELAYLINE_CANCEL=packed");
+    }
+  }
+
+  private Optional<ConsumerGroupDescription> describeGroup(Admin admin)
+      throws InterruptedException {
+    return await(
+            "DescribeGroups for group " + group, admin.describeConsumerGroups(List.of(group)).all())
+        .map(groups -> groups.get(group));
   }
 
   private void measure(Admin admin) throws InterruptedException {
@@ -155,14 +188,14 @@ final class ConsumerLagMonitor implements AutoCloseable {
   }
 
   private Set<TopicPartition> unowned(Admin admin) throws InterruptedException {
-    var groups = admin.describeConsumerGroups(List.of(group)).all();
+
     Set<TopicPartition> partitions = new HashSet<>();
     for (var topic : admin.describeTopics(topics).topicNameValues().entrySet()) {
       await("Metadata for topic " + topic.getKey(), topic.getValue()).stream()
           .flatMap(description -> description.partitions().stream())
           .forEach(info -> partitions.add(new TopicPartition(topic.getKey(), info.partition())));
     }
-    await("DescribeGroups for group " + group, groups).orElse(Map.of()).values().stream()
+    describeGroup(admin).stream()
         .flatMap(description -> description.members().stream())
         .forEach(member -> partitions.removeAll(member.assignment().topicPartitions()));
     return partitions;

@@ -120,6 +120,11 @@ public final class KafkaMessageSource implements MessageSource {
   }
 
   @Override
+  public boolean allMembersPack() {
+    return lag.allMembersPack();
+  }
+
+  @Override
   public Duration session() {
     return session;
   }

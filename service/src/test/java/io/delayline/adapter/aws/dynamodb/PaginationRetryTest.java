@@ -3,7 +3,13 @@ package io.delayline.adapter.aws.dynamodb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.cancel.CancelMarkerKey;
+import io.delayline.cancel.MarkerRange;
+import io.delayline.resilience.ResilientMarkerStore;
+import io.delayline.resilience.ResourceCaller;
+import io.delayline.runtime.FakeHost;
+import io.delayline.runtime.ManualClock;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,9 +34,12 @@ class PaginationRetryTest {
 
   @Test
   void markerQueryResumesAtTheThrottledPage() {
-    new DynamoMarkerStore(new DynamoCaller(dynamo, "parked", metrics))
-        .read(new CancelMarkerKey(1, 0), 10);
-    assertThat(startKeys()).containsExactly(Map.of(), KEY, KEY);
+    var store = new DynamoMarkerStore(new DynamoCaller(dynamo, "parked", metrics));
+    var host = new FakeHost(new ManualClock(Instant.EPOCH));
+    MarkerRange.all(new CancelMarkerKey(1, 0))
+        .readAll(new ResilientMarkerStore(store, ResourceCaller.unmonitored(host)), _ -> {});
+    var key = TableAttributes.key("cancel#1#0", "a");
+    assertThat(startKeys()).containsExactly(Map.of(), key, key);
   }
 
   @Test

@@ -1,0 +1,127 @@
+package io.delayline.cancel;
+
+import io.delayline.cancel.CancelMarker.MarkerState;
+import io.delayline.model.SendOutcome;
+import io.delayline.model.ServiceUnavailableException;
+import io.delayline.queue.LingeringBatcher;
+import io.delayline.runtime.InFlightBudget;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import java.util.stream.Gatherers;
+
+/**
+ * Collects markers in packs, and treats each pack like a single marker: it writes the pack to the
+ * log as undecided, reads the watermark, and cancels the pack if all its seconds were still open.
+ * Thread-safe.
+ */
+final class CancelLogWriter extends LingeringBatcher<CancelLogWriter.Write, CancelMarker> {
+  /** A cancel needs a margin of this many tick periods, so that a tick can move its marker. */
+  private static final int MIN_TICKS = 2;
+
+  /**
+   * @param mayStart is asked just before the write; if it refuses, the write fails
+   * @param onOutcome receives {@link SendOutcome.Acknowledged} once the marker is in effect. After
+   *     a failure it may be in effect too.
+   * @param alone runs instead, and must not block, if there are too few markers for a pack
+   */
+  record Write(
+      CancelMarker marker,
+      BooleanSupplier mayStart,
+      Consumer<SendOutcome> onOutcome,
+      Runnable alone) {}
+
+  private final MarkerStore store;
+  private final InstantSource wall;
+  private final RandomGenerator random;
+  private final Duration margin;
+  private final BooleanSupplier isEnabled;
+
+  /**
+   * @param isEnabled whether every replica reads packs
+   */
+  CancelLogWriter(
+      MarkerStore store,
+      Executor calls,
+      Executor lingerTimer,
+      InstantSource wall,
+      RandomGenerator random,
+      CancelPolicy policy,
+      BooleanSupplier isEnabled) {
+    super(calls, lingerTimer, new InFlightBudget(MarkerCodec.MAX_MARKERS, Long.MAX_VALUE));
+    this.store = store;
+    this.wall = wall;
+    this.random = random;
+    this.margin = policy.window().plus(policy.tickPeriod().multipliedBy(MIN_TICKS));
+    this.isEnabled = isEnabled;
+  }
+
+  /** Adds a marker without blocking. Returns false if the caller must write it. */
+  boolean offer(CancelKey subject, Write write) {
+    boolean accepted =
+        isEnabled.getAsBoolean()
+            && wall.instant().plus(margin).isBefore(subject.due())
+            && !CancelDecider.isPastDeadline(subject, write.marker());
+    if (accepted) {
+      add(List.of(write), 0);
+    }
+    return accepted;
+  }
+
+  @Override
+  protected List<List<BatchEntry<Write, CancelMarker>>> pack(List<Write> writes) {
+    if (writes.size() < MarkerPack.MIN_MARKERS) {
+      runForAll(writes, write -> write.alone().run());
+      return List.of();
+    }
+    return writes.stream()
+        .map(write -> new BatchEntry<>(write.marker(), List.of(write)))
+        .gather(Gatherers.windowFixed(MarkerCodec.MAX_MARKERS))
+        .toList();
+  }
+
+  @Override
+  protected List<BatchEntry<Write, CancelMarker>> admit(
+      List<BatchEntry<Write, CancelMarker>> batch) {
+    return batch.stream().filter(entry -> admit(entry.items().getFirst())).toList();
+  }
+
+  private static boolean admit(Write write) {
+    boolean starts = write.mayStart().getAsBoolean();
+    if (!starts) {
+      write.onOutcome().accept(SendOutcome.notApplied("the partition is revoked"));
+    }
+    return starts;
+  }
+
+  @Override
+  protected List<SendOutcome> call(List<CancelMarker> markers) {
+    long earliest = markers.stream().mapToLong(each -> each.key().second()).min().orElseThrow();
+    SendOutcome outcome;
+    try {
+      outcome =
+          MarkerPack.forLog(markers, random).stream().allMatch(pack -> write(pack, earliest))
+              ? SendOutcome.ACKNOWLEDGED
+              : SendOutcome.notApplied("the pack of cancel markers did not take effect");
+    } catch (ServiceUnavailableException e) {
+      outcome = SendOutcome.notApplied(String.valueOf(e.getMessage()));
+    }
+    return Collections.nCopies(markers.size(), outcome);
+  }
+
+  private boolean write(MarkerPack pack, long earliestSecond) {
+    return store.appendToLog(pack) instanceof SendOutcome.Acknowledged
+        && store.readWatermark() <= earliestSecond
+        && store.decidePack(pack, MarkerState.CANCELLED) == MarkerState.CANCELLED;
+  }
+
+  @Override
+  protected void onOutcome(List<Write> writes, SendOutcome outcome) {
+    runForAll(writes, write -> write.onOutcome().accept(outcome));
+  }
+}
