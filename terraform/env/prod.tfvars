@@ -22,8 +22,9 @@ tasks              = { min = 2, max = 20 } # 29 USD per task and month; needs a 
 log_retention_days = 90
 
 settings = {
-  # Cancel and reschedule: 1.40 USD per million cancelled messages, and about 2 USD per task and month while messages have ids
-  DELAYLINE_CANCEL = "on"
+  # Cancel and reschedule: up to 1.40 USD per million cancelled messages, and about 2 USD per task and month while messages have ids.
+  # "packed" costs less than "on" at high rates. Before you roll back to 0.4.0 or earlier, see docs/deployment.md.
+  DELAYLINE_CANCEL = "packed"
 
   # Find and cancel by id alone: 0.75 USD per million messages with a delay-id, and more CPU. A list of targets limits the index to them.
   # Leave out the targets that you cancel by due time: see docs/capacity.md.

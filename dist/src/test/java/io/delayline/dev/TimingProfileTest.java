@@ -31,4 +31,10 @@ class TimingProfileTest {
         .containsEntry("DELAYLINE_HTTP_BIND_ADDRESS", "127.0.0.1")
         .doesNotContainKeys("DELAYLINE_TABLE", "DELAYLINE_S3_BUCKET", "HOME");
   }
+
+  @Test
+  void packsCancelsWithEitherTiming() {
+    assertThat(TimingProfile.SCALED.settings()).containsEntry("DELAYLINE_CANCEL", "packed");
+    assertThat(TimingProfile.REAL.settings()).containsEntry("DELAYLINE_CANCEL", "packed");
+  }
 }

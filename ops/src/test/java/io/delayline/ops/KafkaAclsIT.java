@@ -52,7 +52,7 @@ class KafkaAclsIT {
 
   private static final Map<String, String> FEATURES =
       Map.of(
-          "DELAYLINE_CANCEL", "on",
+          "DELAYLINE_CANCEL", "packed",
           "DELAYLINE_ID_INDEX", "on",
           "DELAYLINE_EVENTS_TOPIC", "delay.events",
           "DELAYLINE_HISTORY", "on",

@@ -30,7 +30,7 @@ class RedefinitionTest {
   private static final Map<String, String> SETTINGS =
       Map.of(
           "DELAYLINE_KAFKA_BOOTSTRAP_SERVERS", "127.0.0.1:1",
-          "DELAYLINE_CANCEL", "on",
+          "DELAYLINE_CANCEL", "packed",
           "DELAYLINE_ID_INDEX", "on",
           "DELAYLINE_EVENTS_TOPIC", "events",
           "DELAYLINE_RETRY_SLOW", "6h");
