@@ -3,6 +3,11 @@ package io.delayline.ops;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.ScannedItem;
+import io.delayline.adapter.aws.dynamodb.TableMaintenance;
+import io.delayline.cancel.CancelMarker.MarkerState;
+import io.delayline.cancel.FixtureMarkers;
+import io.delayline.cancel.MarkerRange;
 import io.delayline.client.DelayedRecordFactory;
 import io.delayline.client.Schedule;
 import io.delayline.local.drill.Site;
@@ -13,10 +18,13 @@ import io.delayline.ops.terminal.TerminalText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -48,7 +56,7 @@ class ChangeCommandsIT {
     Map<String, String> settings =
         Map.of(
             "DELAYLINE_CANCEL",
-            "on",
+            "packed",
             "DELAYLINE_ID_INDEX",
             indexed,
             "DELAYLINE_SHORT_DELAY_MAX",
@@ -112,6 +120,65 @@ class ChangeCommandsIT {
         .contains("\"outcome\":\"NOT_FOUND\"", "\"alreadyCancelled\":true");
     assertThat(cli.run(1, "cancel " + message + " --due " + due)).contains("ALREADY CANCELLED: ");
     assertThat(cli.run(1, "cancel --json " + message + "7")).contains("\"alreadyCancelled\":false");
+  }
+
+  @Test
+  void findPendingAndRecoverSeePackedCancels() {
+    Awaitility.await("the replica packs cancels")
+        .atMost(TIMEOUT)
+        .until(() -> site.relays().getFirst().log().contains("Writing cancel markers in packs"));
+    Instant due = Instant.now().plus(Duration.ofDays(20)).truncatedTo(ChronoUnit.MILLIS);
+    List<String> ids = IntStream.range(0, 16).mapToObj(i -> "timeout-" + i).toList();
+    var records = new DelayedRecordFactory(site.delayTopic());
+    var record = new ProducerRecord<>(indexed, KEY, new byte[0]);
+    String pending = "pending --from 19d --to 21d";
+    // The key and the linger put all cancels into one batch, so they reach the replica together.
+    try (var producer = site.kafka().producer(Map.of("linger.ms", "60000"))) {
+      Stream.concat(ids.stream(), Stream.of("kept"))
+          .forEach(id -> {
+            var _ = producer.send(records.delay(record, Schedule.at(due).withId(id)));
+          });
+      producer.flush();
+      await(pending, "timeout-15");
+      ids.forEach(id -> {
+        var _ = producer.send(records.cancel(indexed, KEY, id, due));
+      });
+    }
+
+    try (var client = DeploymentClient.create(null, site.environment())) {
+      // A scan can miss the markers that the replica moves meanwhile.
+      List<ScannedItem.Marker> markers =
+          Awaitility.await("the scan finds every marker")
+              .atMost(TIMEOUT)
+              .until(() -> scanMarkers(client, due), found -> found.size() == ids.size());
+      assertThat(markers).allMatch(found -> found.state() == MarkerState.CANCELLED);
+      assertThat(markers.stream().map(found -> found.marker().key()).distinct())
+          .as("none is a single marker")
+          .allMatch(key ->
+              FixtureMarkers.read(client.table().markerStore(), MarkerRange.all(key)).isEmpty());
+    }
+    String message = indexed + " --id timeout-7";
+    assertThat(cli.run(0, "find " + message)).contains("CANCELLED").doesNotContain("PARKED");
+    assertThat(cli.run(0, "find " + message + " --due " + due)).startsWith("CANCELLED");
+    assertThat(cli.run(1, "cancel " + message)).contains("ALREADY CANCELLED: ");
+    assertThat(await(pending, "kept")).doesNotContain("timeout-");
+  }
+
+  /** Returns the markers of a due second that {@code recover} reads. */
+  private static List<ScannedItem.Marker> scanMarkers(DeploymentClient client, Instant due) {
+    List<ScannedItem.Marker> markers = new ArrayList<>();
+    TableMaintenance table = client.maintenance(site.table());
+    for (int segment = 0; segment < TableMaintenance.SEGMENTS; segment++) {
+      table.scan(
+          segment,
+          item -> {
+            if (item instanceof ScannedItem.Marker found
+                && found.marker().key().second() == due.getEpochSecond()) {
+              markers.add(found);
+            }
+          });
+    }
+    return markers.stream().distinct().toList();
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.delayline.ops.backlog;
 
+import io.delayline.cancel.CancelStatusQuery;
 import io.delayline.ops.client.Deadline;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.KnownPurges;
@@ -59,12 +60,13 @@ public record PendingQuery(DeploymentClient client) {
   private PendingScan newScan(PendingFilter filter, @Nullable String cursor, int limit) {
     Optional<PendingCursor> after = Optional.ofNullable(cursor).map(PendingCursor::parse);
     SeriesQuery series = SeriesQuery.of(client);
+    CancelStatusQuery cancels = client.cancels();
     var table =
         new PendingScan.TableSources(
             client.rows(),
             client.slices(),
             client.table().backlog(),
-            message -> client.cancels().isCancelled(message) || series.isStoppedOccurrence(message),
+            message -> cancels.isCancelled(message) || series.isStoppedOccurrence(message),
             KnownPurges.read(client.table().purges()::read),
             client.progress());
     return new PendingScan(table, filter, after, Math.max(1, limit), Instant.now());

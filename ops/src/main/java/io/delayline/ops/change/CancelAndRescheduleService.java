@@ -250,7 +250,7 @@ public record CancelAndRescheduleService(DeploymentClient client, Duration timeo
             : dueAt(topic, new MessageId(id, due.truncatedTo(ChronoUnit.MILLIS)));
     List<IndexedMessage> active = new ArrayList<>();
     List<IndexedMessage> cancelled = new ArrayList<>();
-    Iterator<Boolean> isCancelled = ConcurrentReads.map(all, index()::isCancelled).iterator();
+    Iterator<Boolean> isCancelled = ConcurrentReads.map(all, index().cancelled()::test).iterator();
     all.forEach(message -> (isCancelled.next() ? cancelled : active).add(message));
     if (due != null
         && active.stream().map(CancelAndRescheduleService::due).distinct().count() > 1) {
@@ -349,7 +349,8 @@ public record CancelAndRescheduleService(DeploymentClient client, Duration timeo
                 order.isAfter(upTo, message.position()) && !before.cancelled().contains(message))
             .toList();
     long closedBefore = client.table().markerStore().readWatermark();
-    Iterator<Boolean> cancelled = ConcurrentReads.map(covered, index()::isCancelled).iterator();
+    Iterator<Boolean> cancelled =
+        ConcurrentReads.map(covered, index().cancelled()::test).iterator();
     ChangeOutcome success = movedTo == null ? ChangeOutcome.CANCELLED : ChangeOutcome.MOVED;
     List<AffectedMessage> affected = new ArrayList<>();
     for (IndexedMessage message : covered) {

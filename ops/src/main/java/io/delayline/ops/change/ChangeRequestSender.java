@@ -30,7 +30,7 @@ import org.apache.kafka.common.TopicPartition;
  * that, so the result does not depend on events, which are optional and best effort.
  */
 record ChangeRequestSender(DeploymentClient client, Duration timeout) {
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
   private static final Duration KAFKA_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration CLOCK_SKEW_MARGIN = Duration.ofMinutes(2);
   private static final String BEHIND_BACKFILL =

@@ -79,12 +79,12 @@ public final class SeriesCommand {
     requireRange("--limit", page.limit, MAX_LISTED);
     try (var _ = ProgressReporter.start("Reading series");
         DeploymentClient client = connection.createClient()) {
-      SeriesQuery query = SeriesQuery.of(client);
       List<SeriesView> found = new ArrayList<>();
       String cursor = page.after;
       do {
         SeriesPage part =
-            query.page(Optional.ofNullable(topic), onlyOverdue, cursor, page.limit - found.size());
+            SeriesQuery.of(client)
+                .page(Optional.ofNullable(topic), onlyOverdue, cursor, page.limit - found.size());
         found.addAll(part.series());
         cursor = part.next();
       } while (cursor != null && found.size() < page.limit);

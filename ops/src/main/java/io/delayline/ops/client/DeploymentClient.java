@@ -258,6 +258,7 @@ public final class DeploymentClient implements AutoCloseable {
     return config.recordDecoder().decode(record, record.timestamp());
   }
 
+  /** Returns a query that reads the cancel log once. Use it for one page or one poll. */
   public CancelStatusQuery cancels() {
     return new CancelStatusQuery(table().markerStore(), Sleeper::real);
   }

@@ -44,7 +44,7 @@ record ResendOperation(DeploymentClient client, RecordReader reader, HeaderOverr
         client.config().topics().inOrder(),
         overrides,
         client.config().recordDecoder(),
-        message -> cancellation && client.cancels().isCancelled(message));
+        () -> cancellation ? client.cancels()::isCancelled : _ -> false);
   }
 
   /**

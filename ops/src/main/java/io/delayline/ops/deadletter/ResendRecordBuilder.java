@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,13 +38,13 @@ import org.jspecify.annotations.Nullable;
  * written before its original, and gets the {@link OriginalDueTime} in place of a relative one.
  *
  * @param topics the dead-letter topic of each delay topic
- * @param isCancelled tells whether a message of a bundle was cancelled while it was stored
+ * @param cancels returns, for each bundle, a test for the messages that are cancelled by now
  */
 public record ResendRecordBuilder(
     Map<String, String> topics,
     HeaderOverrides overrides,
     RecordDecoder decoder,
-    Predicate<DelayedMessage> isCancelled) {
+    Supplier<Predicate<DelayedMessage>> cancels) {
   private static final String TABLE_ORIGIN_PREFIX = "table-";
 
   /** A dead letter cannot be resent. The message is shown to the operator. */
@@ -180,7 +181,9 @@ public record ResendRecordBuilder(
               .formatted(origin));
     }
     List<SourceRecord> records = new ArrayList<>();
-    for (DelayedMessage message : decodeBundle(origin, letter.value())) {
+    List<DelayedMessage> messages = decodeBundle(origin, letter.value());
+    Predicate<DelayedMessage> isCancelled = cancels.get();
+    for (DelayedMessage message : messages) {
       String topic = message.source().origin().topic();
       if (message.chunks().isPresent() || !topics.containsKey(topic)) {
         throw new NotResendableException(

@@ -1,5 +1,6 @@
 package io.delayline.ops.find;
 
+import io.delayline.cancel.CancelStatusQuery;
 import io.delayline.index.IndexKey;
 import io.delayline.index.IndexedMessage;
 import io.delayline.model.MessageId;
@@ -12,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Resolves a target topic and an id to messages, with two reads of the id index. */
@@ -89,8 +91,10 @@ public record IndexedMessageLookup(DeploymentClient client) {
         .toList();
   }
 
-  public boolean isCancelled(IndexedMessage message) {
-    return client.cancels().isCancelled(message.subject(), message.position());
+  /** Returns a test for a page of messages. It reads the cancel log once. */
+  public Predicate<IndexedMessage> cancelled() {
+    CancelStatusQuery cancels = client.cancels();
+    return message -> cancels.isCancelled(message.subject(), message.position());
   }
 
   public boolean isIndexed(String topic) {

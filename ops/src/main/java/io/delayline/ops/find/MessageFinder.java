@@ -30,6 +30,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -83,11 +84,12 @@ public record MessageFinder(DeploymentClient client, FindOptions options) {
     if (due != null) {
       MessageId messageId = new MessageId(id, due.truncatedTo(ChronoUnit.MILLIS));
       var index = new IndexedMessageLookup(client);
+      Predicate<IndexedMessage> cancelled = index.cancelled();
       FindResult result =
           index.inSecond(topic, messageId, MAX_MESSAGES).stream()
-              .filter(message -> !index.isCancelled(message))
+              .filter(cancelled.negate())
               .findFirst()
-              .map(this::findIndexed)
+              .map(message -> findIndexed(message, cancelled))
               .or(() -> occurrences().findInSecond(topic, messageId))
               .orElseGet(() -> search(topic, messageId, Optional.empty(), false));
       return withHistory(
@@ -180,8 +182,9 @@ public record MessageFinder(DeploymentClient client, FindOptions options) {
   private FindResult findAll(List<IndexedMessage> latest) {
     List<MessageStatus> messages = new ArrayList<>();
     Set<String> warnings = new LinkedHashSet<>();
-    for (FindResult result :
-        ConcurrentReads.map(latest.stream().limit(MAX_MESSAGES).toList(), this::findIndexed)) {
+    Predicate<IndexedMessage> cancelled = new IndexedMessageLookup(client).cancelled();
+    List<IndexedMessage> shown = latest.stream().limit(MAX_MESSAGES).toList();
+    for (FindResult result : ConcurrentReads.map(shown, each -> findIndexed(each, cancelled))) {
       messages.addAll(result.messages());
       warnings.addAll(result.warnings());
     }
@@ -193,8 +196,8 @@ public record MessageFinder(DeploymentClient client, FindOptions options) {
     return FindResult.of(messages, warnings);
   }
 
-  private FindResult findIndexed(IndexedMessage message) {
-    FindResult result = occurrences().find(message).orElseGet(() -> findSingle(message));
+  private FindResult findIndexed(IndexedMessage message, Predicate<IndexedMessage> cancelled) {
+    FindResult result = occurrences().find(message).orElseGet(() -> findSingle(message, cancelled));
     MessageView parked = result.messages().getFirst().message();
     if (!options.content() || (parked != null && parked.content() != null)) {
       return result;
@@ -212,9 +215,9 @@ public record MessageFinder(DeploymentClient client, FindOptions options) {
     }
   }
 
-  private FindResult findSingle(IndexedMessage message) {
+  private FindResult findSingle(IndexedMessage message, Predicate<IndexedMessage> isCancelled) {
     CancelKey subject = message.subject();
-    return client.cancels().isCancelled(subject, message.position())
+    return isCancelled.test(message)
         ? cancelled(subject.topic(), subject.id(), message.position().origin())
         : search(subject.topic(), subject.id(), Optional.of(message.position()), true);
   }

@@ -2,6 +2,7 @@ package io.delayline.ops.series;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.delayline.cancel.CancelStatusQuery;
 import io.delayline.cancel.OffsetOrder;
 import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.headers.SeriesHeaderParser;
@@ -58,12 +59,14 @@ public record SeriesQuery(
   private static final int FILTER_BATCH = 200;
   private static final Duration PAGE_TIME = Duration.ofSeconds(5);
 
+  /** Returns a query for one page. It reads the cancel log and the purge rules once. */
   public static SeriesQuery of(DeploymentClient client) {
+    CancelStatusQuery cancels = client.cancels();
     return new SeriesQuery(
         client.table().idIndex(),
-        message -> client.cancels().isCancelled(message.subject(), message.position()),
+        message -> cancels.isCancelled(message.subject(), message.position()),
         purgesOf(client),
-        () -> client.cancels().offsetOrder(),
+        cancels::offsetOrder,
         InstantSource.system());
   }
 

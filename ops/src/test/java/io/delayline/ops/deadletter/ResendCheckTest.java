@@ -103,7 +103,7 @@ class ResendCheckTest {
                 Map.of("delay", "delay.dlt"),
                 overrides(changes),
                 client.config().recordDecoder(),
-                _ -> false),
+                () -> _ -> false),
             new RejectionForecast(
                 client, name -> topics.getOrDefault(name, new TopicFacts(false, 2, Map.of()))));
     return check

@@ -80,7 +80,7 @@ class ResendPlannerTest {
             Map.of("delay", "delay.dlt"),
             new HeaderOverrides(overrides, Set.of()),
             DECODER,
-            _ -> false);
+            () -> _ -> false);
     var writeOrders = new WriteOrderLookup(origin -> Optional.ofNullable(delayTopic.get(origin)));
     var planner =
         new ResendPlanner(

@@ -39,7 +39,7 @@ class ResendRecordBuilderTest {
             TOPICS,
             new HeaderOverrides(overrides, Set.of()),
             OpsFixtures.decoder(),
-            message -> message.id().delayId().equals("cancelled"))
+            () -> message -> message.id().delayId().equals("cancelled"))
         .build(letter, plan, OpsFixtures.NOON);
   }
 
@@ -184,7 +184,7 @@ class ResendRecordBuilderTest {
             Map.of("other", "delay.dlt", "delay", "delay.dlt"),
             new HeaderOverrides(Map.of(), Set.of()),
             OpsFixtures.decoder(),
-            _ -> false);
+            () -> _ -> false);
 
     var plan =
         new PlannedResend(OpsFixtures.metadata(letter), Optional.empty(), Optional.empty(), false);
