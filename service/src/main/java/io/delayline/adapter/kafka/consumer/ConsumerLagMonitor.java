@@ -119,7 +119,7 @@ final class ConsumerLagMonitor implements AutoCloseable {
     }
   }
 
-  private void checkMembers(Admin admin) throws InterruptedException {
+  void checkMembers(Admin admin) throws InterruptedException {
     boolean before = allMembersPack;
     allMembersPack =
         describeGroup(admin).filter(found -> PackingMembers.allPack(found, before)).isPresent();
