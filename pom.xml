@@ -91,6 +91,8 @@
     <simulation.scenario.seeds>2</simulation.scenario.seeds>
     <!-- Runs that combine the features under bulk loads; each takes a second or two. -->
     <simulation.combined.seeds>4</simulation.combined.seeds>
+    <!-- The messages of a mostly cancelled burst; 30,000 take about ten seconds. -->
+    <simulation.burst>30000</simulation.burst>
     <!-- Whether every auto scaling scenario runs; each simulates about an hour. -->
     <simulation.scaling.all>false</simulation.scaling.all>
     <!-- Tests with random inputs try more than 100,000, times this, from this seed. -->
@@ -449,6 +451,7 @@
               <simulation.seeds>${simulation.seeds}</simulation.seeds>
               <simulation.scenario.seeds>${simulation.scenario.seeds}</simulation.scenario.seeds>
               <simulation.combined.seeds>${simulation.combined.seeds}</simulation.combined.seeds>
+              <simulation.burst>${simulation.burst}</simulation.burst>
               <simulation.scaling.all>${simulation.scaling.all}</simulation.scaling.all>
               <fuzz.factor>${fuzz.factor}</fuzz.factor>
               <fuzz.seed>${fuzz.seed}</fuzz.seed>
@@ -739,6 +742,7 @@
         <simulation.seeds>5000</simulation.seeds>
         <simulation.scenario.seeds>50</simulation.scenario.seeds>
         <simulation.combined.seeds>300</simulation.combined.seeds>
+        <simulation.burst>300000</simulation.burst>
         <simulation.scaling.all>true</simulation.scaling.all>
         <fuzz.factor>20</fuzz.factor>
       </properties>

@@ -59,7 +59,8 @@ class RecoverySimulationTest {
             .replicas(1 + random.nextInt(2))
             .with("EVENTS_TOPIC", SimRecoveryKafka.EVENTS_TOPIC);
     setup = tier ? withTier(setup) : setup;
-    setup = cancels ? setup.with("CANCEL", "on") : setup;
+    boolean packs = cancels && seed % 3 != 2;
+    setup = cancels ? setup.with("CANCEL", packs ? "packed" : "on") : setup;
     setup = index ? setup.with("ID_INDEX", "on") : setup;
     setup = random.nextInt(3) == 0 ? setup.with("CLEANUP", "ttl") : setup;
     setup = random.nextInt(4) == 0 ? setup.with("BURST_QUEUE", "burst") : setup;
@@ -79,6 +80,7 @@ class RecoverySimulationTest {
     workload.drawMessages(1_500, END, cancels, index);
     workload.drawSeries(index ? 24 : 0, END);
     drawPurges(s, incident);
+    workload.drawCancelGroups(packs ? 30 : 0, END);
 
     RecoveryPlan plan = incident.run();
     long stillMissing = incident.plan().plan().messages();

@@ -101,6 +101,21 @@ final class RecoveryWorkload {
     }
   }
 
+  /** Draws cancels that share a pack. Their markers are in every place at the time of a copy. */
+  void drawCancelGroups(int count, double end) {
+    for (int i = 0; i < count; i++) {
+      double at = i == 0 ? Math.max(2, incident.copiedAt - 1) : scenario.between(2, end - 1000);
+      var partition = new SourcePartition(SimEnvironment.DELAY_TOPIC, anywhere(at).partition());
+      double due = scenario.between(at + 150, end - 20);
+      for (int j = 0; j < 6; j++) {
+        double created = scenario.between(1, at - 0.5);
+        TrackedRecord message = message(created, due + scenario.between(0, 20) - created);
+        var intent = new CancelIntent(message, false);
+        request(message, CancelGenerator.write(env, partition, at, message.due, intent));
+      }
+    }
+  }
+
   /** A request by id would also cancel a message that its predecessor was too late for. */
   private void drawRequest(TrackedRecord message, double end, boolean index) {
     Random random = scenario.random();

@@ -3,16 +3,20 @@ package io.delayline.sim;
 import io.delayline.adapter.aws.dynamodb.DynamoStores;
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
 import io.delayline.adapter.aws.dynamodb.TableMaintenance;
+import io.delayline.cancel.MarkerPage;
 import io.delayline.ops.recovery.RecoveryTable;
 import io.delayline.park.ParkedRow;
 import io.delayline.park.ParkedStore;
 import io.delayline.park.RowKey;
 import io.delayline.purge.PurgeRules;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -56,6 +60,8 @@ record SimTableMaintenance(SimDynamoTable table, Random random) implements Table
           .markers()
           .items()
           .forEach(item -> items.add(new ScannedItem.Marker(item.marker(), item.state())));
+      var packs = new MarkerPage(Map.of(), table.markers().packs(), Optional.empty());
+      ScannedItem.Marker.forEachIn(packs, items::add);
       table
           .idIndex()
           .items()
@@ -98,7 +104,9 @@ record SimTableMaintenance(SimDynamoTable table, Random random) implements Table
               .forEach(chunk -> table.chunks().delete(chunk.key()));
       case MARKERS -> {
         var kept = table.markers().items().stream().filter(lost.negate()).toList();
+        var keptPacks = table.markers().packs().stream().filter(lost.negate()).toList();
         table.markers().clear();
+        table.markers().putPacks(keptPacks, Duration.ZERO);
         kept.forEach(table.markers()::putItem);
       }
       case INDEX -> {
@@ -126,6 +134,7 @@ record SimTableMaintenance(SimDynamoTable table, Random random) implements Table
     }
     table.chunks().all().forEach(copy.chunks()::putDirectly);
     table.markers().items().forEach(copy.markers()::putItem);
+    copy.markers().putPacks(table.markers().packs(), Duration.ZERO);
     table.idIndex().items().forEach(copy.idIndex()::putItem);
     table.checkpoints().cursors().forEach(copy.checkpoints()::put);
     table.checkpoints().frontier().ifPresent(copy.checkpoints()::put);

@@ -2,6 +2,8 @@ package io.delayline.cancel;
 
 import io.delayline.cancel.CancelMarker.MarkerState;
 import io.delayline.model.DelayedMessage;
+import io.delayline.model.MessageId;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,5 +61,19 @@ public final class FixtureMarkers {
     List<MarkerPack> packs = new ArrayList<>();
     range.readAll(store, page -> packs.addAll(page.packs()));
     return packs;
+  }
+
+  /** Returns a marker of the same size that is due in the given range of seconds. */
+  public static CancelMarker dueWithin(CancelMarker marker, Instant from, int seconds) {
+    String[] parts = marker.subject().split(" ", 3);
+    Instant due = from.plusMillis(Long.parseLong(parts[0]) % (seconds * 1_000L));
+    var id = new MessageId(parts[2].split(":", 2)[1], due);
+    return CancelMarker.of(new CancelKey(parts[1], id), marker.upTo());
+  }
+
+  /** Packs markers of one window as a move does. */
+  public static List<MarkerPack> inWindow(List<CancelMarker> markers) {
+    long second = markers.getFirst().key().second();
+    return MarkerPack.copies(MarkerPlace.Window.allOf(second).getFirst(), markers);
   }
 }

@@ -3,8 +3,11 @@ package io.delayline.sim;
 import io.delayline.intake.SourcePartition;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.function.DoubleSupplier;
 
 /** Generates cancellations and replacements, many of them close to the cancel deadline. */
 final class CancelGenerator {
@@ -82,5 +85,26 @@ final class CancelGenerator {
     }
     env.at(at, () -> env.write(record, CancelIntent.headers(record)));
     return record;
+  }
+
+  /**
+   * Schedules messages, and enough cancels and replacements at one time and on one partition to
+   * fill a pack.
+   *
+   * @param timeLeft draws the seconds from a request to the due time of its message
+   * @return each message with its request
+   */
+  static Map<SimLedger.TrackedRecord, SimLedger.TrackedRecord> writeGroup(
+      SimEnvironment env, Random random, double at, DoubleSupplier timeLeft) {
+    int partitions = env.topics().partitions().size();
+    var partition = new SourcePartition(SimEnvironment.DELAY_TOPIC, random.nextInt(partitions));
+    Map<SimLedger.TrackedRecord, SimLedger.TrackedRecord> requests = new LinkedHashMap<>();
+    for (int i = random.nextInt(5, 10); i > 0; i--) {
+      var message = env.produce(at - 1, 1 + timeLeft.getAsDouble(), "t" + random.nextInt(3));
+      boolean replaces = random.nextInt(4) == 0;
+      Instant due = replaces ? message.due.plusSeconds(3) : message.due;
+      requests.put(message, write(env, partition, at, due, new CancelIntent(message, replaces)));
+    }
+    return requests;
   }
 }

@@ -1,71 +1,110 @@
 package io.delayline.sim;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.delayline.cancel.FakeMarkerStore.Call;
 import io.delayline.events.LifecycleEvent.EventType;
+import io.delayline.sim.CallFaultSchedule.CallFault;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-/** The punctuality of bursts in which most messages are cancelled. */
+/** Simulates the races of packed cancels with moves and deliveries. Results must stay final. */
 class CancelLogSimulationTest {
-  private static final int BURST = Integer.getInteger("simulation.burst", 200_000);
+  static final List<RemoteOperation> MARKER_CALLS =
+      List.of(
+          RemoteOperation.PUT_MARKER,
+          RemoteOperation.READ_WATERMARK,
+          RemoteOperation.DECIDE_MARKER,
+          RemoteOperation.READ_MARKERS,
+          RemoteOperation.RAISE_WATERMARK);
 
-  @ParameterizedTest
-  @CsvSource({"packed", "on"})
-  void burst(String mode) {
-    var s =
-        new Scenario(
-            1,
-            ScenarioConfig.DEFAULT
-                .replicas(10)
-                .partitions(20)
-                .with("CANCEL", mode)
-                .with("EVENTS_TOPIC", "events")
-                .with("BURST_QUEUE", "bursts"));
-    double due = 300;
-    List<SimLedger.TrackedRecord> kept = new ArrayList<>();
-    for (int i = 0; i < BURST; i++) {
-      double created = 5 + 10.0 * i / BURST;
-      var message = timeout(s, created, due - created, i % 10 == 0 ? -1 : 10);
-      if (i % 10 == 0) {
-        kept.add(message);
-      }
+  private static final ScenarioConfig SETUP =
+      ScenarioConfig.SCALED.replicas(3).with("CANCEL", "packed");
+
+  /** Some markers are due soon after the margin of the log, and some pass through a window. */
+  private static void writeGroups(Scenario s) {
+    for (int i = 0; i < 40; i++) {
+      double at = 10 + 3 * i;
+      var _ =
+          CancelGenerator.writeGroup(
+              s.env(),
+              s.random(),
+              at,
+              () -> s.random().nextInt(4) > 0 ? s.between(20.5, 30) : s.between(30, 340 - at));
     }
-    List<SimLedger.TrackedRecord> unrelated = new ArrayList<>();
-    for (int i = 0; i < 300; i++) {
-      unrelated.add(s.env().produce(100, due - 100 + 1 + i / 10.0, "t1"));
-    }
-    s.run(due + 130);
-    System.out.printf(
-        "RESULT %s late %.2f unrelated %.2f packs %d singles %d rcu %.0f wcu %.0f%n",
-        mode,
-        Scenario.maxLateness(kept),
-        Scenario.maxLateness(unrelated),
-        s.env().table().markers().packs().size(),
-        s.env().table().markers().size(),
-        s.env().table().throughput().reads().consumedUnits(),
-        s.env().table().throughput().writes().consumedUnits());
-    assertThat(s.env().cancelResults().count(EventType.CANCELLED)).isEqualTo(BURST - kept.size());
-    assertThat(s.violationsExceptLateness()).isEmpty();
   }
 
-  /** Produces a message with a UUID, and cancels it after this many seconds unless negative. */
-  private static SimLedger.TrackedRecord timeout(
-      Scenario s, double created, double delay, double cancelledAfter) {
-    SimLedger.TrackedRecord message = s.env().produce(created, delay, "t0");
-    message.id = new UUID(s.random().nextLong(), s.random().nextLong()).toString();
-    s.env().catalog().registerReplacement(message.id, message.due, message.number);
-    if (cancelledAfter >= 0) {
-      CancelGenerator.write(
-          s.env(),
-          message.partition,
-          created + cancelledAfter,
-          message.due,
-          new CancelIntent(message, false));
+  private static List<String> violations(Scenario s) {
+    List<String> violations =
+        new ArrayList<>(s.recoveredAt(360).catchUpWithin(90).run().violations());
+    if (s.env().table().markers().calls(Call.DELETE_PACKS) == 0
+        || s.env().cancelResults().count(EventType.CANCELLED) == 0) {
+      violations.add("the log was not used");
     }
-    return message;
+    return violations;
+  }
+
+  @ScenarioTest
+  void toleratesCrashesAtEachStep(ScenarioRun run) {
+    Scenario s = run.scenario(SETUP);
+    for (RemoteOperation operation : MARKER_CALLS) {
+      double p = operation == RemoteOperation.READ_MARKERS ? 0.005 : 0.05;
+      s.killOn(10, operation, CallPhase.AFTER_EFFECT, 3, p);
+      s.killOn(10, operation, CallPhase.ON_RESPONSE, 3, p);
+    }
+    writeGroups(s);
+    run.assertNoViolations(violations(s));
+  }
+
+  /** Writes, decisions and deletes take effect after their timeout, or lose their response. */
+  @ScenarioTest
+  void toleratesLateAndLostWrites(ScenarioRun run) {
+    Scenario s = run.scenario(SETUP);
+    for (RemoteOperation write :
+        List.of(RemoteOperation.PUT_MARKER, RemoteOperation.DECIDE_MARKER)) {
+      s.failCalls(0, 340, write, CallFault.SLOW, 0.2);
+      s.failCalls(0, 340, write, CallFault.LOST_RESPONSE, 0.1);
+      s.failCalls(0, 340, write, CallFault.LOST_REQUEST, 0.1);
+    }
+    writeGroups(s);
+    run.assertNoViolations(violations(s));
+  }
+
+  /** No tick moves anything, so each replica that closes a second does. */
+  @ScenarioTest
+  void toleratesStalledTicks(ScenarioRun run) {
+    Scenario s = run.scenario(SETUP.with("SHORT_DELAY_MAX", "900s"));
+    s.failCalls(0, 345, RemoteOperation.RECEIVE_TICK, CallFault.THROTTLE, 1);
+    s.failCalls(0, 345, RemoteOperation.READ_MARKERS, CallFault.SLOW_WITHIN_TIMEOUT, 0.02);
+    writeGroups(s);
+    run.assertNoViolations(violations(s));
+  }
+
+  /** The pack reaches the log after the other replicas have closed its earliest seconds. */
+  @ScenarioTest
+  void toleratesAFreezeBeforeTheWrite(ScenarioRun run) {
+    run.assertNoViolations(violationsWithFreezes(run, RemoteOperation.PUT_MARKER));
+  }
+
+  /** The other replicas find the pack undecided when they close its earliest second. */
+  @ScenarioTest
+  void toleratesAFreezeBeforeTheDecision(ScenarioRun run) {
+    run.assertNoViolations(violationsWithFreezes(run, RemoteOperation.DECIDE_MARKER));
+  }
+
+  private static List<String> violationsWithFreezes(ScenarioRun run, RemoteOperation before) {
+    Scenario s = run.scenario(SETUP);
+    for (int at = 10; at < 330; at += 40) {
+      s.on(
+          at,
+          before,
+          CallPhase.BEFORE_REQUEST,
+          1,
+          process -> {
+            s.env().fleet().pause(process.name(), s.between(20, 30));
+            return true;
+          });
+      var _ = CancelGenerator.writeGroup(s.env(), s.random(), at, () -> s.between(20.5, 23));
+      var _ = CancelGenerator.writeGroup(s.env(), s.random(), at - 4, () -> s.between(25, 35));
+    }
+    return violations(s);
   }
 }

@@ -63,6 +63,7 @@ final class CombinedRun {
   private final Random random;
   private final Set<Feature> features = EnumSet.noneOf(Feature.class);
   private final List<FleetEvent> events = new ArrayList<>();
+  private final boolean packs;
   private final ScenarioConfig config;
   private final Scenario scenario;
   private final Hang hang;
@@ -89,6 +90,7 @@ final class CombinedRun {
     if (prefetch) {
       features.add(Feature.BURST_QUEUE);
     }
+    this.packs = features.contains(Feature.CANCELLATION) && seed % 3 != 2;
     this.config = prefetch ? config().with("MAX_IN_FLIGHT_RECORDS", "1500") : config();
     this.scenario = new Scenario(seed, config);
     SimEnvironment env = scenario.env();
@@ -106,6 +108,9 @@ final class CombinedRun {
     if (random.nextBoolean()) {
       scenario.at(scenario.between(15, 60), env.series()::loseSuccessors);
     }
+    if (packs) {
+      workload.writeCancelGroups(features.contains(Feature.ID_INDEX));
+    }
   }
 
   private ScenarioConfig config() {
@@ -118,7 +123,7 @@ final class CombinedRun {
     for (Feature feature : features) {
       drawn =
           switch (feature) {
-            case CANCELLATION -> drawn.with("CANCEL", "on");
+            case CANCELLATION -> drawn.with("CANCEL", packs ? "packed" : "on");
             case ID_INDEX -> drawn.with("ID_INDEX", "on");
             case HISTORY -> drawn.with("HISTORY", "on").with("EVENTS_TOPIC", "events");
             case S3_TIER -> // Cheap objects send even a few small records through S3.
@@ -236,7 +241,15 @@ final class CombinedRun {
 
   @Override
   public String toString() {
-    return "%s, %s, %s hangs from %.1f to %.1f, %s, %s"
-        .formatted(features, workload, hang.service(), hang.from(), hang.to(), events, purges);
+    return "%s%s, %s, %s hangs from %.1f to %.1f, %s, %s"
+        .formatted(
+            features,
+            packs ? " with packs" : "",
+            workload,
+            hang.service(),
+            hang.from(),
+            hang.to(),
+            events,
+            purges);
   }
 }

@@ -127,6 +127,21 @@ final class CombinedWorkload {
     }
   }
 
+  /** Adds requests that arrive together and early enough to share a pack. */
+  void writeCancelGroups(boolean byId) {
+    for (double at = TRAFFIC_START + 2; at < TRAFFIC_END; at += scenario.between(0.5, 3)) {
+      cancelRequests.putAll(
+          CancelGenerator.writeGroup(env, random, at, () -> scenario.between(21, 45)));
+      Placement request = anywhere(at);
+      for (int i = 0; byId && i < 6; i++) {
+        String id = "id" + env.ledger().entries().size();
+        cancelRequests.put(
+            ids.message(id, anywhere(at - 2), scenario.between(25, 45)),
+            i % 3 == 0 ? ids.replace(id, request, 10) : ids.cancel(id, request));
+      }
+    }
+  }
+
   private void write(RecordKind kind, double at) {
     String id = "id" + env.ledger().entries().size();
     double later = at + scenario.between(0.01, 2);

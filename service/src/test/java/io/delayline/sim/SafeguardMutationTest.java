@@ -158,6 +158,18 @@ class SafeguardMutationTest {
   }
 
   @Test
+  void detectsPacksThatIgnoreTheClosing() {
+    ScenarioAssertions.assertDetected(
+        Safeguard.CANCEL_WATERMARK,
+        new CancelLogSimulationTest()::toleratesAFreezeBeforeTheWrite,
+        "cancel result");
+    ScenarioAssertions.assertDetected(
+        Safeguard.CONDITIONAL_DECISION,
+        new CancelLogSimulationTest()::toleratesAFreezeBeforeTheDecision,
+        "cancel result");
+  }
+
+  @Test
   void detectsDroppedWrites() {
     ScenarioAssertions.assertDetected(
         Safeguard.DURABLE_WRITES,

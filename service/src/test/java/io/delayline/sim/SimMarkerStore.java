@@ -172,10 +172,16 @@ final class SimMarkerStore implements MarkerStore {
     Optional<MarkerState> state =
         calls.call(
             RemoteOperation.DECIDE_MARKER,
-            () ->
-                tryCharge(pack) ? Optional.of(store.decidePack(pack, decision)) : Optional.empty());
+            () -> tryCharge(pack) ? Optional.of(decideStored(pack, decision)) : Optional.empty());
     return state.orElseThrow(() ->
         new ThrottledException("throttled", new ServiceUnavailableException("at the key's limit")));
+  }
+
+  private MarkerState decideStored(MarkerPack pack, MarkerState decision) {
+    if (calls.env().isDisabled(Safeguard.CONDITIONAL_DECISION)) {
+      store.appendToLog(pack.withState(MarkerState.ASKED));
+    }
+    return store.decidePack(pack, decision);
   }
 
   @Override
