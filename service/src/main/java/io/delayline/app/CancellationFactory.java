@@ -48,6 +48,7 @@ final class CancellationFactory {
             context.clock(),
             context.newExecutor(Tuning.MARKER_READS),
             context.host().bulkExecutor(Tuning.MARKER_WRITES),
+            context.host().threads(),
             context.host().timer(Tuning.MARKER_LINGER),
             context.host()::newSleeper,
             context.host().random(),

@@ -37,7 +37,7 @@ public final class CancelLog {
   private final MarkerStore store;
   private final InstantSource wall;
   private final Supplier<Sleeper> sleepers;
-  private final Executor calls;
+  private final Executor threads;
   private final CancelPolicy policy;
   private final SingleFlight closing;
   private final AtomicBoolean isTicking = new AtomicBoolean();
@@ -53,12 +53,12 @@ public final class CancelLog {
       MarkerStore store,
       InstantSource wall,
       Supplier<Sleeper> sleepers,
-      Executor calls,
+      Executor threads,
       CancelPolicy policy) {
     this.store = store;
     this.wall = wall;
     this.sleepers = sleepers;
-    this.calls = calls;
+    this.threads = threads;
     this.policy = policy;
     this.closing = new SingleFlight(sleepers);
   }
@@ -95,7 +95,7 @@ public final class CancelLog {
   public void onTick() {
     if (isTicking.compareAndSet(false, true)) {
       try {
-        calls.execute(this::moveAhead);
+        threads.execute(this::moveAhead);
       } catch (RejectedExecutionException e) {
         isTicking.set(false);
       }
@@ -129,7 +129,8 @@ public final class CancelLog {
 
   private void move(List<MarkerRange> ranges, boolean isClosed, Runnable checkMayContinue) {
     try {
-      new PackMover(store, policy.markerRetention(), sleepers.get(), nearSecond(), checkMayContinue)
+      new PackMover(
+              store, policy.markerRetention(), threads, sleepers, nearSecond(), checkMayContinue)
           .move(ranges, isClosed);
     } catch (UnreadablePackException e) {
       report(e);

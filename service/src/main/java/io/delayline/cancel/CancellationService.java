@@ -23,6 +23,7 @@ public final class CancellationService {
    *
    * @param reads runs marker reads with bounded concurrency
    * @param writes runs cancel decisions with bounded concurrency
+   * @param threads runs the moves of packs, for which both of those wait
    * @param lingerTimer ends the wait of markers for a shared write
    * @param writesPacks whether markers may share items at the moment
    */
@@ -32,6 +33,7 @@ public final class CancellationService {
       ClockSkewMonitor clock,
       BoundedExecutor reads,
       BoundedExecutor writes,
+      Executor threads,
       Executor lingerTimer,
       Supplier<Sleeper> sleepers,
       RandomGenerator random,
@@ -39,7 +41,7 @@ public final class CancellationService {
       CancelPolicy policy,
       BooleanSupplier writesPacks,
       EventPublisher events) {
-    this.log = new CancelLog(store, wall, sleepers, reads, policy);
+    this.log = new CancelLog(store, wall, sleepers, threads, policy);
     var watermark = new CancelWatermark(store, wall, clock, policy, log);
     var batcher = new MarkerBatcher(store, writes, lingerTimer, wall, random, policy);
     var logWriter =

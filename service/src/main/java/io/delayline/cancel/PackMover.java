@@ -4,6 +4,7 @@ import io.delayline.cancel.CancelMarker.MarkerState;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.queue.DeadlineBatcher;
+import io.delayline.runtime.ParallelCalls;
 import io.delayline.runtime.Sleeper;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,8 +13,13 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +38,8 @@ final class PackMover {
 
   private final MarkerStore store;
   private final Duration retention;
-  private final Sleeper sleeper;
+  private final Executor threads;
+  private final Supplier<Sleeper> sleepers;
   private final long nearSecond;
   private final Runnable checkMayContinue;
   private final List<MarkerPack> sources = new ArrayList<>();
@@ -47,12 +54,14 @@ final class PackMover {
   PackMover(
       MarkerStore store,
       Duration retention,
-      Sleeper sleeper,
+      Executor threads,
+      Supplier<Sleeper> sleepers,
       long nearSecond,
       Runnable checkMayContinue) {
     this.store = store;
     this.retention = retention;
-    this.sleeper = sleeper;
+    this.threads = threads;
+    this.sleepers = sleepers;
     this.nearSecond = nearSecond;
     this.checkMayContinue = checkMayContinue;
   }
@@ -65,13 +74,45 @@ final class PackMover {
    * @throws UnreadablePackException after the other packs are moved
    */
   void move(List<MarkerRange> ranges, boolean isClosed) {
-    for (MarkerRange range : ranges) {
+    Consumer<MarkerPage> addAll = page -> page.packs().forEach(pack -> add(pack, isClosed));
+    for (var shards : ranges.stream().gather(Gatherers.windowFixed(MarkerPlace.SHARDS)).toList()) {
       checkMayContinue.run();
-      range.readAll(store, page -> page.packs().forEach(pack -> add(pack, isClosed)));
+      for (Supplier<MarkerPage> read : readFirstPages(shards)) {
+        MarkerPage first = read.get();
+        addAll.accept(first);
+        first.next().ifPresent(rest -> rest.readAll(store, addAll));
+      }
     }
     flush();
     if (unreadable != null) {
       throw unreadable;
+    }
+  }
+
+  /** Deliveries wait for these reads, so they run in parallel. A result throws if its read did. */
+  private List<Supplier<MarkerPage>> readFirstPages(List<MarkerRange> ranges) {
+    Supplier<MarkerPage> aborted =
+        () -> {
+          throw new ServiceUnavailableException("The read of cancel markers was aborted.");
+        };
+    try {
+      return ParallelCalls.map(sleepers.get(), threads, ranges, this::readFirstPage, aborted);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return List.of(aborted);
+    } catch (RejectedExecutionException _) {
+      return List.of(aborted);
+    }
+  }
+
+  private Supplier<MarkerPage> readFirstPage(MarkerRange range) {
+    try {
+      MarkerPage page = store.read(range);
+      return () -> page;
+    } catch (RuntimeException e) {
+      return () -> {
+        throw e;
+      };
     }
   }
 
@@ -131,7 +172,8 @@ final class PackMover {
     long busiestKeyBytes = 0;
     for (int from = 0; from < packs.size(); from += DeadlineBatcher.MAX_WRITES) {
       if (from > 0) {
-        SingleFlight.sleepWithinCall(sleeper, Duration.ofNanos(busiestKeyBytes * NANOS_PER_BYTE));
+        SingleFlight.sleepWithinCall(
+            sleepers.get(), Duration.ofNanos(busiestKeyBytes * NANOS_PER_BYTE));
       }
       checkMayContinue.run();
       var batch = packs.subList(from, Math.min(packs.size(), from + DeadlineBatcher.MAX_WRITES));

@@ -156,7 +156,7 @@ public final class LeaseManager implements LoopStep {
     List<List<BundleLease>> batches = batches(leases.stream().filter(BundleLease::giveUp).toList());
     try {
       ParallelCalls.map(
-          host,
+          host.newSleeper(),
           executor,
           batches,
           batch -> {

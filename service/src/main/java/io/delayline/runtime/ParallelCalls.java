@@ -28,17 +28,18 @@ public final class ParallelCalls {
   public static <T, R> List<R> map(
       Host host, int concurrency, List<T> inputs, BlockingCall<T, R> call, R aborted)
       throws InterruptedException {
-    return map(host, new BoundedExecutor(host.threads(), concurrency), inputs, call, aborted);
+    var executor = new BoundedExecutor(host.threads(), concurrency);
+    return map(host.newSleeper(), executor, inputs, call, aborted);
   }
 
   /** Like the other {@code map}, with an executor that limits the concurrency. */
   public static <T, R> List<R> map(
-      Host host, Executor executor, List<T> inputs, BlockingCall<T, R> call, R aborted)
+      Sleeper sleeper, Executor executor, List<T> inputs, BlockingCall<T, R> call, R aborted)
       throws InterruptedException {
     List<R> results =
         Collections.synchronizedList(new ArrayList<>(Collections.nCopies(inputs.size(), aborted)));
     AtomicInteger remaining = new AtomicInteger(inputs.size());
-    Sleeper sleeper = host.newSleeper();
+
     for (int i = 0; i < inputs.size(); i++) {
       int index = i;
       executor.execute(() -> {

@@ -67,6 +67,7 @@ public final class CancellationFixture {
         skewMonitor,
         new BoundedExecutor(calls, Integer.MAX_VALUE),
         new BoundedExecutor(calls, Integer.MAX_VALUE),
+        Runnable::run,
         task -> lingerTimer.execute(task),
         () -> new FakeSleeper(clock),
         random,

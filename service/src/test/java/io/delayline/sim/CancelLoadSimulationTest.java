@@ -10,6 +10,7 @@ import io.delayline.cancel.MarkerPlace;
 import io.delayline.events.LifecycleEvent;
 import io.delayline.events.LifecycleEvent.EventType;
 import io.delayline.intake.SourcePartition;
+import io.delayline.model.SourceLog;
 import io.delayline.sim.SimLedger.TrackedRecord;
 import java.time.Duration;
 import java.time.Instant;
@@ -130,6 +131,7 @@ class CancelLoadSimulationTest {
   @CsvSource({"1200, 1800", "3600, 604800"})
   void aPackedCancelTakesAFractionOfACall(double from, double to) {
     Scenario s = scenario("packed", 3);
+    s.env().topics().reportLog(new SourceLog(SimEnvironment.DELAY_TOPIC, "log", false, true));
     AtomicInteger calls = countMarkerCalls(s);
     int messages = MESSAGES_PER_SECOND * TRAFFIC_SECONDS;
     for (int i = 0; i < messages; i++) {

@@ -120,6 +120,7 @@ final class ReplicaComponents {
         new BoundedExecutor(CALLING_THREAD, Integer.MAX_VALUE),
         new BoundedExecutor(CALLING_THREAD, Integer.MAX_VALUE),
         CALLING_THREAD,
+        CALLING_THREAD,
         Sleeper::real,
         new Random(),
         registry,
