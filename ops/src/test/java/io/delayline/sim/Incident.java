@@ -15,6 +15,7 @@ import io.delayline.payload.ChunkStore;
 import io.delayline.purge.PurgeStore;
 import io.delayline.runtime.CallPurpose;
 import io.delayline.runtime.Host;
+import io.delayline.runtime.Sleeper;
 import io.delayline.series.SeriesStore;
 import io.delayline.tier.ObjectStore;
 import java.lang.reflect.Method;
@@ -215,6 +216,7 @@ final class Incident {
               case "nanos" -> (LongSupplier) env.scheduler()::now;
               case "threads" -> (Executor) Runnable::run;
               case "random" -> scenario.random();
+              case "newSleeper" -> Sleeper.real();
               default -> throw new UnsupportedOperationException(method.getName());
             });
   }

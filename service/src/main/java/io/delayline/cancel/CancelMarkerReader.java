@@ -87,6 +87,20 @@ public final class CancelMarkerReader implements CancellationCheck {
 
   @Override
   public void check(DelayedMessage message, Consumer<CancelVerdict> callback) {
+    lookUp(
+        message,
+        verdict -> {
+          suppressed.increment(verdict instanceof CancelVerdict.Cancelled ? 1 : 0);
+          callback.accept(verdict);
+        });
+  }
+
+  @Override
+  public void prepare(DelayedMessage message) {
+    lookUp(message, _ -> {});
+  }
+
+  private void lookUp(DelayedMessage message, Consumer<CancelVerdict> callback) {
     if (!mustBeChecked(message, wall.instant())) {
       callback.accept(CancelVerdict.NOT_CANCELLED);
       return;
@@ -278,10 +292,10 @@ public final class CancelMarkerReader implements CancellationCheck {
     }
   }
 
-  private void complete(PendingCheck check, List<CancelMarker> markers, OffsetOrder order) {
+  private static void complete(PendingCheck check, List<CancelMarker> markers, OffsetOrder order) {
     boolean deliver =
         !new CancelledMessages(check.subject(), markers, order).contains(check.position());
-    suppressed.increment(deliver ? 0 : 1);
+
     check.callback().accept(deliver ? CancelVerdict.NOT_CANCELLED : CancelVerdict.CANCELLED);
   }
 

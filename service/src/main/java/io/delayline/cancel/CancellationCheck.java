@@ -13,6 +13,9 @@ public interface CancellationCheck {
    */
   void check(DelayedMessage message, Consumer<CancelVerdict> callback);
 
+  /** Starts the reads of a check that follows another call, so that they overlap with it. */
+  default void prepare(DelayedMessage message) {}
+
   sealed interface CancelVerdict {
     /** The message must be delivered, and can no longer be cancelled. */
     record NotCancelled() implements CancelVerdict {}

@@ -48,6 +48,7 @@ public record LeasedRecordSender(
     Runnable send =
         () -> checkCancellation(message, () -> timerTask(lease, index, message), ifUnsent);
     if (Occurrence.is(message)) {
+      cancellation.prepare(new Occurrence(message).asSingleMessage());
       occurrences.handle(
           message,
           (single, callback) ->
