@@ -106,6 +106,15 @@ final class Scenario {
     env.at(seconds, action);
   }
 
+  /** Starts as a running installation does, without the reads of a new table's first tick. */
+  void skipFirstPromotion() {
+    long second = EventScheduler.START.getEpochSecond() + (long) setup.scale().shortDelayMax();
+    for (int shard = 0; shard < setup.shards(); shard++) {
+      env.table().checkpoints().put(shard, Cursor.at(second));
+    }
+    env.table().checkpoints().put(new Frontier(second, setup.shards()));
+  }
+
   /** Raises the shard count as the operator's command does. */
   void raiseShards(int shards) {
     if (env.isDisabled(Safeguard.CURSORS_BEFORE_SHARDS)) {

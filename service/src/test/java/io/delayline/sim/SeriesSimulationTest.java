@@ -515,8 +515,9 @@ class SeriesSimulationTest {
                 .with("MAX_IN_FLIGHT_RECORDS", "2001")
                 .with("MAX_UNCOMMITTED", "2001"));
     SeriesWorkload load = s.env().series();
+    s.skipFirstPromotion();
     s.env().faults().awsCapacity(200); // Indexing the backfill takes 30 s.
-    s.stream("t1", 3_000, 3, 0, () -> 1_000);
+    s.stream("t1", 6_000, 3, 0, () -> 1_000);
     Request stopped = load.define("stopped", "t0", on(0, 5), TENS);
     load.stop("stopped", "t0", on(0, 12));
     Request old = load.define("replaced", "t0", on(0, 5), TENS);
