@@ -13,7 +13,6 @@ import java.util.StringJoiner;
 import java.util.concurrent.ConcurrentSkipListSet;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.QueryRequest;
-import software.amazon.awssdk.services.dynamodb.model.QueryResponse;
 import software.amazon.awssdk.services.dynamodb.model.UpdateItemRequest;
 
 /**
@@ -122,17 +121,10 @@ final class DynamoBacklogStore implements BacklogStore {
   @Override
   public List<BacklogMinute> read(long from, long to) {
     List<BacklogMinute> minutes = new ArrayList<>();
-    Map<String, AttributeValue> after = Map.of();
-    QueryRequest.Builder query = queryBetween(BacklogMinute.hour(from), to);
-    do {
-      QueryResponse page =
-          DynamoCaller.retryUnlessFirstPage(after, () -> calls.page(CallPurpose.TICKS, query));
-      page.items()
-          .forEach(
-              item -> minutes.addAll(AbstractKeyedItem.read(BacklogItem.SCHEMA, item).minutes()));
-      after = page.lastEvaluatedKey();
-      query.exclusiveStartKey(after);
-    } while (!after.isEmpty());
+    calls.forEachItem(
+        CallPurpose.TICKS,
+        queryBetween(BacklogMinute.hour(from), to),
+        item -> minutes.addAll(AbstractKeyedItem.read(BacklogItem.SCHEMA, item).minutes()));
     return minutes;
   }
 

@@ -118,6 +118,22 @@ record DynamoCaller(DynamoDbClient dynamo, String table, DynamoMetrics metrics) 
   }
 
   /**
+   * Reads all pages. Only a missing last evaluated key ends a query, and an empty page does not.
+   */
+  void forEachItem(
+      CallPurpose purpose,
+      QueryRequest.Builder query,
+      Consumer<Map<String, AttributeValue>> visitor) {
+    Map<String, AttributeValue> after = Map.of();
+    do {
+      QueryResponse page = retryUnlessFirstPage(after, () -> page(purpose, query));
+      page.items().forEach(visitor);
+      after = page.lastEvaluatedKey();
+      query.exclusiveStartKey(after);
+    } while (!after.isEmpty());
+  }
+
+  /**
    * A complete response always has an item list, even an empty one. Mistaking a truncated response
    * for an empty page would skip rows.
    *

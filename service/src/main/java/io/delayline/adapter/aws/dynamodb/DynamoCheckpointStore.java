@@ -17,7 +17,6 @@ import software.amazon.awssdk.enhanced.dynamodb.DynamoDbTable;
 import software.amazon.awssdk.enhanced.dynamodb.Expression;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.GetItemResponse;
-import software.amazon.awssdk.services.dynamodb.model.QueryResponse;
 import software.amazon.awssdk.services.dynamodb.model.UpdateItemRequest;
 
 /** Stores the frontier and the cursors in DynamoDB. Thread-safe. */
@@ -72,18 +71,16 @@ final class DynamoCheckpointStore implements CheckpointStore {
     Map<Integer, Cursor> valid = new TreeMap<>();
     List<CheckpointProblem> invalid = new ArrayList<>();
     var query = DynamoCaller.prefixQuery(TableAttributes.CONTROL, TableAttributes.CURSOR);
-    QueryResponse page;
-    do {
-      page = calls.page(CallPurpose.TICKS, query);
-      for (Map<String, AttributeValue> item : page.items()) {
-        try {
-          valid.put(items.shard(item), items.cursor(item));
-        } catch (InvalidCheckpointException e) {
-          invalid.addAll(e.items());
-        }
-      }
-      query.exclusiveStartKey(page.lastEvaluatedKey());
-    } while (!page.lastEvaluatedKey().isEmpty());
+    calls.forEachItem(
+        CallPurpose.TICKS,
+        query,
+        item -> {
+          try {
+            valid.put(items.shard(item), items.cursor(item));
+          } catch (InvalidCheckpointException e) {
+            invalid.addAll(e.items());
+          }
+        });
     return new StoredCursors(valid, invalid);
   }
 

@@ -4,8 +4,12 @@ import io.delayline.adapter.aws.AwsAction;
 import io.delayline.model.SendOutcome;
 import io.delayline.payload.ChunkStore;
 import io.delayline.runtime.CallPurpose;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import software.amazon.awssdk.enhanced.dynamodb.DynamoDbTable;
+import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.ReturnConsumedCapacity;
 
 /**
@@ -40,9 +44,11 @@ final class DynamoChunkStore implements ChunkStore {
   @Override
   public Optional<byte[]> read(ChunkKey key) {
     var query = DynamoCaller.partitionQuery(ChunkItem.partitionKey(key));
-    return calls.page(CallPurpose.DRAIN, query).items().stream()
-        .map(item -> AbstractKeyedItem.read(ChunkItem.SCHEMA, item).bytes())
-        .findFirst();
+    List<Map<String, AttributeValue>> items = new ArrayList<>();
+    calls.forEachItem(CallPurpose.DRAIN, query, items::add);
+    return items.stream()
+        .findFirst()
+        .map(item -> AbstractKeyedItem.read(ChunkItem.SCHEMA, item).bytes());
   }
 
   @Override

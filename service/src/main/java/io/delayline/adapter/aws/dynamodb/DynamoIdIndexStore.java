@@ -7,6 +7,7 @@ import io.delayline.index.IndexRange;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.resilience.CallRetrier;
 import io.delayline.runtime.CallPurpose;
 import io.delayline.series.SeriesContinuation;
 import io.delayline.series.SeriesState;
@@ -177,11 +178,14 @@ final class DynamoIdIndexStore implements SeriesStore {
         .toList();
   }
 
+  /** Retries each shard, so that a throttled one does not discard those before it. */
   @Override
   public List<IndexEntry> list(Optional<String> topic, Optional<IndexEntry> after, int limit) {
     return SeriesList.PARTITION_KEYS.stream()
-        .flatMap(
-            shard -> read(listQuery(shard, topic, after), limit, IdIndexItem::toListed).stream())
+        .flatMap(shard ->
+            CallRetrier.forCommand(
+                () -> read(listQuery(shard, topic, after), limit, IdIndexItem::toListed))
+                .stream())
         .sorted(SeriesList.ORDER)
         .limit(limit)
         .toList();
@@ -328,14 +332,16 @@ final class DynamoIdIndexStore implements SeriesStore {
   private <T> List<T> read(
       QueryRequest.Builder query, int limit, Function<IdIndexItem, Optional<T>> mapper) {
     List<T> found = new ArrayList<>();
-    QueryResponse page;
+    Map<String, AttributeValue> after = Map.of();
     do {
-      page = calls.page(QUERY, query.limit(limit - found.size()));
+      query.limit(limit - found.size());
+      QueryResponse page = DynamoCaller.retryUnlessFirstPage(after, () -> calls.page(QUERY, query));
       page.items()
           .forEach(item ->
               mapper.apply(AbstractKeyedItem.read(IdIndexItem.SCHEMA, item)).ifPresent(found::add));
-      query.exclusiveStartKey(page.lastEvaluatedKey());
-    } while (!page.lastEvaluatedKey().isEmpty() && found.size() < limit);
+      after = page.lastEvaluatedKey();
+      query.exclusiveStartKey(after);
+    } while (!after.isEmpty() && found.size() < limit);
     return found;
   }
 }

@@ -4,14 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.cancel.CancelMarkerKey;
 import io.delayline.cancel.MarkerRange;
+import io.delayline.index.IndexKey;
+import io.delayline.payload.ChunkStore.ChunkKey;
 import io.delayline.resilience.ResilientMarkerStore;
 import io.delayline.resilience.ResourceCaller;
 import io.delayline.runtime.FakeHost;
 import io.delayline.runtime.ManualClock;
+import io.delayline.series.SeriesStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
@@ -45,6 +49,39 @@ class PaginationRetryTest {
   @Test
   void backlogQueryResumesAtTheThrottledPage() {
     new DynamoBacklogStore(new DynamoCaller(dynamo, "parked", metrics)).read(0, Long.MAX_VALUE);
+    assertThat(startKeys()).containsExactly(Map.of(), KEY, KEY);
+  }
+
+  @Test
+  void indexQueryResumesAtTheThrottledPage() {
+    new DynamoIdIndexStore(new DynamoCaller(dynamo, "parked", metrics))
+        .entriesOf(new IndexKey("orders", "42"), 10);
+    assertThat(startKeys()).containsExactly(Map.of(), KEY, KEY);
+  }
+
+  @Test
+  void seriesListResumesAtTheThrottledShard() {
+    dynamo.fail(StubDynamo.error(400, "ThrottlingException"));
+    new DynamoIdIndexStore(new DynamoCaller(dynamo, "parked", metrics))
+        .list(Optional.empty(), Optional.empty(), 10);
+    assertThat(dynamo.requests)
+        .extracting(query -> ((QueryRequest) query).expressionAttributeValues().get(":pk"))
+        .extracting(AttributeValue::s)
+        .startsWith("series1#0", "series1#0", "series1#0", "series1#1", "series1#1", "series1#2")
+        .hasSize(SeriesStore.LIST_SHARDS + 3);
+  }
+
+  @Test
+  void cursorQueryResumesAtTheThrottledPage() {
+    new DynamoCheckpointStore(new DynamoCaller(dynamo, "parked", metrics)).cursorItems();
+    assertThat(startKeys()).containsExactly(Map.of(), KEY, KEY);
+  }
+
+  /** A missing chunk means that its record was delivered. */
+  @Test
+  void chunkIsMissingOnlyAfterTheLastPage() {
+    var chunks = new DynamoChunkStore(new DynamoCaller(dynamo, "parked", metrics));
+    assertThat(chunks.read(new ChunkKey("id", 0))).isEmpty();
     assertThat(startKeys()).containsExactly(Map.of(), KEY, KEY);
   }
 
