@@ -122,7 +122,8 @@ public class InMemoryIdIndexStore implements SeriesStore {
         .or(() -> end(definition, endsAt, expiresAt));
   }
 
-  private Optional<SeriesState> lowerEnd(IndexEntry definition, Instant endsAt, Instant expiresAt) {
+  protected Optional<SeriesState> lowerEnd(
+      IndexEntry definition, Instant endsAt, Instant expiresAt) {
     return state(definition)
         .map(state ->
             state.endsAt().isAfter(endsAt)

@@ -38,7 +38,7 @@ public final class FakeBacklogStore implements BacklogStore {
   public synchronized List<BacklogMinute> read(long from, long to) {
     check();
     return minutes.tailMap(BacklogMinute.hour(from)).values().stream()
-        .filter(minute -> BacklogMinute.hour(minute.start()) <= to)
+        .takeWhile(minute -> BacklogMinute.hour(minute.start()) <= to)
         .toList();
   }
 

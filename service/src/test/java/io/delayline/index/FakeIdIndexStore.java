@@ -47,6 +47,18 @@ public final class FakeIdIndexStore extends InMemoryIdIndexStore {
     putItem(new Item(definition, Optional.of(state), Optional.empty(), Optional.empty()));
   }
 
+  /** The first step of {@link #end} and {@link #stop}, which keeps the stored definition. */
+  public synchronized Optional<SeriesState> lowerEndOnly(
+      IndexEntry definition, Instant endsAt, Instant expiresAt) {
+    writes++;
+    return lowerEnd(definition, endsAt, expiresAt);
+  }
+
+  /** Deletes the stored definition of a series, and leaves its entry as it is. */
+  public synchronized void deleteDefinition(IndexEntry definition) {
+    var _ = super.end(definition, SeriesState.OPEN, Instant.EPOCH);
+  }
+
   /** Deletes the entries whose TTL has passed. */
   public synchronized void expire(Instant now) {
     restore(

@@ -54,6 +54,11 @@ public final class FakeChunkStore implements ChunkStore {
     return List.copyOf(chunks.values());
   }
 
+  /** Returns a chunk directly, bypassing faults and call counts. */
+  public synchronized Optional<Chunk> find(ChunkKey key) {
+    return Optional.ofNullable(chunks.get(key));
+  }
+
   /** Stores a chunk directly, bypassing validation and faults. */
   public synchronized void putDirectly(Chunk chunk) {
     chunks.put(chunk.key(), chunk);

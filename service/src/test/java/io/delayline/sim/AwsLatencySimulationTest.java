@@ -97,6 +97,8 @@ class AwsLatencySimulationTest {
     Scenario s = saturated();
     s.env().behavior().receiveBetween(10, 10); // the 12 calls a second are sized for full batches
     s.at(8, () -> s.env().fleet().stop("a", 4));
+    // Promotion would otherwise take between one and four minutes to catch up, by chance.
+    s.at(60, () -> s.env().faults().awsCapacity(1_000));
 
     run(s, 150);
 

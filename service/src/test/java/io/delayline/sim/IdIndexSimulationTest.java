@@ -108,6 +108,7 @@ class IdIndexSimulationTest {
         new Scenario(
             0, ScenarioConfig.DEFAULT.replicas(1).with("CANCEL", "on").with("ID_INDEX", "on"));
     s.env().faults().awsLatency(20);
+    s.env().behavior().withoutShortPages();
     var load = new IdIndexWorkload(s.env());
     for (int i = 0; i < messages + 600; i++) {
       load.message("id" + i, on(i % 4, 4 + i / 200.0), 1_800);

@@ -40,7 +40,19 @@ final class PartitionThroughput {
 
     /** Charges an admitted request, which costs at least one unit. */
     void consume(String key, long bytes) {
-      double units = Math.max(1, Math.ceilDiv(bytes, unitBytes));
+      consumeUnits(key, units(bytes));
+    }
+
+    /** Like {@link #consume}, for an eventually consistent read. */
+    void consumeHalf(String key, long bytes) {
+      consumeUnits(key, units(bytes) / 2);
+    }
+
+    private double units(long bytes) {
+      return Math.max(1, Math.ceilDiv(bytes, unitBytes));
+    }
+
+    private void consumeUnits(String key, double units) {
       consumed += units;
       long oldest = scheduler.now() - SimEnvironment.nanos(1);
       long from = Math.max(oldest, usedUntil.getOrDefault(key, oldest));

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -151,12 +152,40 @@ final class RemoteCallSimulator {
 
   /** Like {@link #call}, for a query that is charged for the size of its result. */
   <T> T read(RemoteOperation operation, String key, Supplier<T> effect, ToLongFunction<T> bytes) {
-    return limited(operation, env.table().throughput().reads(), key, effect, bytes);
+    PartitionThroughput.Capacity reads = env.table().throughput().reads();
+    return limited(
+        operation, reads, key, effect, found -> reads.consume(key, bytes.applyAsLong(found)));
+  }
+
+  /** Like {@link #read}, at the price of an eventually consistent read. */
+  <T> T readAtHalfPrice(
+      RemoteOperation operation, String key, Supplier<T> effect, ToLongFunction<T> bytes) {
+    PartitionThroughput.Capacity reads = env.table().throughput().reads();
+    return limited(
+        operation, reads, key, effect, found -> reads.consumeHalf(key, bytes.applyAsLong(found)));
   }
 
   /** Like {@link #call}, for a write of one small item, which its partition can throttle. */
   <T> T write(RemoteOperation operation, String key, Supplier<T> effect) {
-    return limited(operation, env.table().throughput().writes(), key, effect, _ -> 0);
+    return write(operation, key, effect, () -> 0);
+  }
+
+  /**
+   * Like {@link #call}, for a put, an update or a delete. It is charged for the larger of the
+   * item's sizes before and after the write, even if its condition fails.
+   *
+   * @param storedBytes returns the current size of the item; 0 if there is none
+   */
+  <T> T write(RemoteOperation operation, String key, Supplier<T> effect, LongSupplier storedBytes) {
+    PartitionThroughput.Capacity writes = env.table().throughput().writes();
+    Supplier<T> charged =
+        () -> {
+          long before = storedBytes.getAsLong();
+          T result = effect.get();
+          writes.consume(key, Math.max(before, storedBytes.getAsLong()));
+          return result;
+        };
+    return limited(operation, writes, key, charged, _ -> {});
   }
 
   private <T> T limited(
@@ -164,14 +193,14 @@ final class RemoteCallSimulator {
       PartitionThroughput.Capacity capacity,
       String key,
       Supplier<T> effect,
-      ToLongFunction<T> bytes) {
+      Consumer<T> charge) {
     Optional<T> response =
         call(
             operation,
             () -> {
               Optional<T> result =
                   capacity.admits(key) ? Optional.of(effect.get()) : Optional.empty();
-              result.ifPresent(found -> capacity.consume(key, bytes.applyAsLong(found)));
+              result.ifPresent(charge);
               return result;
             });
     if (response.isEmpty()) {
@@ -187,12 +216,25 @@ final class RemoteCallSimulator {
    */
   <T> List<SendOutcome> writeAll(
       RemoteOperation operation, List<T> items, Function<T, String> key, Consumer<T> write) {
+    return writeAll(operation, items, key, write, _ -> 0);
+  }
+
+  /** Like {@link #batch}, for a BatchWriteItem that is charged for the size of each item. */
+  <T> List<SendOutcome> writeAll(
+      RemoteOperation operation,
+      List<T> items,
+      Function<T, String> key,
+      Consumer<T> write,
+      ToLongFunction<T> bytes) {
     if (items.size() > ParkedStore.MAX_BATCH) {
       throw new AssertionError("BatchWriteItem with " + items.size() + " items");
     }
     Function<T, SendOutcome> tryWrite =
         item -> {
-          if (!env.table().throughput().writes().tryConsume(key.apply(item), 0)) {
+          if (!env.table()
+              .throughput()
+              .writes()
+              .tryConsume(key.apply(item), bytes.applyAsLong(item))) {
             failed(operation);
             return SendOutcome.notApplied("left unprocessed");
           }

@@ -85,6 +85,7 @@ class SeriesSweepSimulationTest {
   }
 
   private AtomicInteger countReadsAfter(double time) {
+    s.env().behavior().withoutShortPages();
     var reads = new AtomicInteger();
     s.on(
         time,
@@ -177,7 +178,7 @@ class SeriesSweepSimulationTest {
   void continuesASeriesAgainIfTheSweepsCopyIsLostToo() {
     Request series = define(every(600, 30));
     purgeQueueAt(20);
-    s.failCalls(20, 220, RemoteOperation.SEND, CallFault.THROTTLE, 1);
+    s.failCalls(20, 120, RemoteOperation.SEND, CallFault.THROTTLE, 1); // only the first copy
 
     s.run(450);
 
@@ -267,7 +268,7 @@ class SeriesSweepSimulationTest {
 
   /**
    * The waiting occurrences cannot repeat their claims, so the sweep sends later ones. Then both
-   * kinds compete.
+   * kinds compete. Nearly all writes must fail, or the retries of the claims succeed.
    */
   @ParameterizedTest
   @EnumSource(names = {"RECEIVE", "PUT_INDEX_ENTRY"})
@@ -275,7 +276,7 @@ class SeriesSweepSimulationTest {
     List<Request> all = defineTwelve(60);
     HangingService.TARGET.hang(s, 60, 400, "t0");
     s.failCalls(
-        125, 400, failing, CallFault.THROTTLE, failing == RemoteOperation.RECEIVE ? 1 : 0.9);
+        125, 400, failing, CallFault.THROTTLE, failing == RemoteOperation.RECEIVE ? 1 : 0.97);
 
     s.run(543);
 

@@ -5,6 +5,7 @@ import io.delayline.park.ParkedStore.StoredItem;
 import io.delayline.queue.FakeDelayQueue.ReceiveOrder;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Random;
 
 /**
@@ -29,6 +30,8 @@ final class ServiceBehavior {
   private int minReceive = 1;
   private int maxReceive = 3;
   private ReceiveOrder order;
+  private boolean shortPages = true;
+  private boolean missedDeletes = true;
 
   ServiceBehavior(Random random) {
     this.random = random;
@@ -44,6 +47,16 @@ final class ServiceBehavior {
   /** Replaces the default, a random order. */
   void receiveOrder(ReceiveOrder newOrder) {
     order = newOrder;
+  }
+
+  /** Lets {@link #shortPage} end no page early, for a test that counts calls. */
+  void withoutShortPages() {
+    shortPages = false;
+  }
+
+  /** Lets no deleted SQS message return, for a test that allows no duplicate at all. */
+  void withoutMissedDeletes() {
+    missedDeletes = false;
   }
 
   ReceiveOrder receiveOrder() {
@@ -63,7 +76,7 @@ final class ServiceBehavior {
 
   /** Whether a server that missed the delete of a message returns its copy. */
   boolean returnsAfterDelete() {
-    return oneIn(1_000);
+    return oneIn(1_000) && missedDeletes;
   }
 
   /**
@@ -80,6 +93,17 @@ final class ServiceBehavior {
     }
     List<StoredItem> first = rows.subList(0, 1 + random.nextInt(rows.size()));
     return new RowPage(first, Optional.of(first.getLast().sortKey()));
+  }
+
+  /**
+   * Decides whether a page of a {@link SimQuery} ends early, with a last evaluated key.
+   *
+   * @return how many of the items the page then holds, from none to all
+   */
+  OptionalInt shortPage(int items) {
+    return shortPages && oneIn(20)
+        ? OptionalInt.of(random.nextInt(items + 1))
+        : OptionalInt.empty();
   }
 
   /** The number of records that a Kafka poll returns at most. It can be zero. */

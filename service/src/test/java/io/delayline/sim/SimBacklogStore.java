@@ -1,35 +1,106 @@
 package io.delayline.sim;
 
+import io.delayline.adapter.aws.dynamodb.ItemSizes;
 import io.delayline.backlog.BacklogMinute;
 import io.delayline.backlog.BacklogStore;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
-/** One replica process's access to the backlog counts, with simulated latency and faults. */
+/**
+ * One replica process's access to the backlog counts, with simulated latency and faults. It makes
+ * the calls of {@code DynamoBacklogStore}, which has one item for each hour.
+ */
 final class SimBacklogStore implements BacklogStore {
   private static final String PARTITION = "backlog";
+  private static final int MAX_LISTED_SECONDS = 400;
+  private static final int HOUR = 3_600;
 
-  private final RemoteCallSimulator calls;
+  private final SimQuery queries;
   private final BacklogStore store;
+  private final Set<Long> denseHours;
+  private final Set<Long> knownDenseHours = new HashSet<>();
 
-  SimBacklogStore(RemoteCallSimulator calls) {
-    this.calls = calls;
-    this.store = calls.env().table().backlog();
+  SimBacklogStore(SimQuery queries) {
+    this.queries = queries;
+    this.store = queries.calls().env().table().backlog();
+    this.denseHours = queries.calls().env().table().denseBacklogHours();
   }
 
   @Override
   public void add(List<BacklogMinute> minutes) {
+    long hour = hourOf(minutes);
+    boolean sparse =
+        !knownDenseHours.contains(hour)
+            && dueSeconds(minutes) <= MAX_LISTED_SECONDS
+            && minutes.stream().anyMatch(minute -> minute.secondMask() != BacklogMinute.ANY_SECOND);
+    if (sparse && update(hour, () -> addIfListHasRoom(minutes))) {
+      return;
+    }
     var _ =
-        calls.write(
-            RemoteOperation.ADD_BACKLOG,
-            PARTITION,
+        update(
+            hour,
             () -> {
               store.add(minutes);
-              return true;
+              return denseHours.add(hour);
             });
+    knownDenseHours.add(hour);
+  }
+
+  private boolean addIfListHasRoom(List<BacklogMinute> minutes) {
+    long hour = hourOf(minutes);
+    boolean hasRoom =
+        !denseHours.contains(hour)
+            && dueSeconds(store.read(hour, hour)) + dueSeconds(minutes) <= MAX_LISTED_SECONDS;
+    if (hasRoom) {
+      store.add(minutes);
+    }
+    return hasRoom;
+  }
+
+  private boolean update(long hour, Supplier<Boolean> effect) {
+    return queries
+        .calls()
+        .write(RemoteOperation.ADD_BACKLOG, PARTITION, effect, () -> bytes(store.read(hour, hour)));
   }
 
   @Override
   public List<BacklogMinute> read(long from, long to) {
-    return calls.read(RemoteOperation.READ_BACKLOG, PARTITION, () -> store.read(from, to));
+    var request =
+        new SimQuery.Request<List<BacklogMinute>>(
+            RemoteOperation.READ_BACKLOG,
+            PARTITION,
+            /* consistent= */ false,
+            (last, _) -> hoursAfter(last, from, to),
+            this::bytes);
+    return queries.readAll(request).stream().flatMap(List::stream).toList();
+  }
+
+  private List<List<BacklogMinute>> hoursAfter(
+      Optional<List<BacklogMinute>> last, long from, long to) {
+    return List.copyOf(
+        store.read(last.map(item -> hourOf(item) + HOUR).orElse(from), to).stream()
+            .collect(
+                Collectors.groupingBy(
+                    minute -> BacklogMinute.hour(minute.start()),
+                    TreeMap::new,
+                    Collectors.toList()))
+            .values());
+  }
+
+  private long bytes(List<BacklogMinute> item) {
+    return item.isEmpty() ? 0 : ItemSizes.backlog(item, !denseHours.contains(hourOf(item)));
+  }
+
+  private static long hourOf(List<BacklogMinute> minutes) {
+    return BacklogMinute.hour(minutes.getFirst().start());
+  }
+
+  private static int dueSeconds(List<BacklogMinute> minutes) {
+    return minutes.stream().mapToInt(minute -> Long.bitCount(minute.secondMask())).sum();
   }
 }

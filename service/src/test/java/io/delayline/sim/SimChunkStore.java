@@ -1,5 +1,6 @@
 package io.delayline.sim;
 
+import io.delayline.adapter.aws.dynamodb.ItemSizes;
 import io.delayline.model.SendOutcome;
 import io.delayline.payload.ChunkStore;
 import io.delayline.payload.FakeChunkStore;
@@ -8,11 +9,13 @@ import java.util.Optional;
 
 /** One process's chunk store, with simulated latency and faults. */
 final class SimChunkStore implements ChunkStore {
+  private final SimQuery queries;
   private final RemoteCallSimulator calls;
   private final FakeChunkStore store;
 
-  SimChunkStore(RemoteCallSimulator calls) {
-    this.calls = calls;
+  SimChunkStore(SimQuery queries) {
+    this.queries = queries;
+    this.calls = queries.calls();
     this.store = calls.env().table().chunks();
   }
 
@@ -23,26 +26,32 @@ final class SimChunkStore implements ChunkStore {
 
   @Override
   public SendOutcome put(Chunk chunk) {
-    return calls.batch(RemoteOperation.PUT_CHUNK, List.of(chunk), this::applyPut).getFirst();
+    return calls
+        .writeAll(
+            RemoteOperation.PUT_CHUNK,
+            List.of(chunk),
+            each -> each.key().toString(),
+            this::applyPut,
+            ItemSizes::chunk)
+        .getFirst();
   }
 
-  /** The list is empty if a partial batch failure rejected the chunk. */
-  private List<SendOutcome> applyPut(List<Chunk> chunks) {
-    return chunks.stream()
-        .map(chunk ->
-            calls.env().dropsWrite(Safeguard.DURABLE_WRITES)
-                ? SendOutcome.ACKNOWLEDGED
-                : store.put(chunk))
-        .toList();
+  private void applyPut(Chunk chunk) {
+    if (!calls.env().dropsWrite(Safeguard.DURABLE_WRITES)) {
+      var _ = store.put(chunk);
+    }
   }
 
   @Override
   public Optional<byte[]> read(ChunkKey key) {
-    return calls.call(RemoteOperation.READ_CHUNK, () -> applyRead(key));
-  }
-
-  private Optional<byte[]> applyRead(ChunkKey key) {
-    Optional<byte[]> bytes = store.read(key);
+    var request =
+        new SimQuery.Request<Chunk>(
+            RemoteOperation.READ_CHUNK,
+            key.toString(),
+            /* consistent= */ true,
+            (last, _) -> last.isPresent() ? List.of() : store.find(key).stream().toList(),
+            ItemSizes::chunk);
+    Optional<byte[]> bytes = queries.readAll(request).stream().findFirst().map(Chunk::bytes);
     if (calls.env().isDisabled(Safeguard.CHUNKS_RETAINED)) {
       store.delete(key);
     }
@@ -52,10 +61,12 @@ final class SimChunkStore implements ChunkStore {
   @Override
   public SendOutcome delete(ChunkKey key) {
     return calls
-        .batch(
+        .writeAll(
             RemoteOperation.DELETE_CHUNK,
             List.of(key),
-            keys -> keys.stream().map(store::delete).toList())
+            ChunkKey::toString,
+            store::delete,
+            each -> store.find(each).map(ItemSizes::chunk).orElse(0))
         .getFirst();
   }
 }

@@ -1,13 +1,14 @@
 package io.delayline.sim;
 
+import io.delayline.adapter.aws.dynamodb.ItemSizes;
 import io.delayline.backlog.FakeBacklogStore;
 import io.delayline.cancel.FakeMarkerStore;
 import io.delayline.checkpoint.Cursor;
 import io.delayline.checkpoint.FakeCheckpointStore;
 import io.delayline.index.FakeIdIndexStore;
+import io.delayline.index.IndexEntry;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.model.SendOutcome;
-import io.delayline.park.DynamoLimitAssertions;
 import io.delayline.park.FakeParkedStore;
 import io.delayline.park.ParkedRow;
 import io.delayline.park.ParkedStore.RowPage;
@@ -19,9 +20,11 @@ import io.delayline.queue.FaultScript;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -42,6 +45,8 @@ final class SimDynamoTable {
   private final Map<RowKey, Integer> records = new HashMap<>();
   private final Map<RowKey, Long> writtenAt = new HashMap<>();
   private final Map<RowKey, Integer> itemBytes = new HashMap<>();
+  private final Map<String, IndexEntry> strayListings = new HashMap<>();
+  private final Set<Long> denseBacklogHours = new HashSet<>();
   private final PartitionThroughput throughput;
   private double rate = Double.MAX_VALUE;
   private double tokens;
@@ -79,6 +84,19 @@ final class SimDynamoTable {
     return idIndex;
   }
 
+  /**
+   * The items in the list of series that {@link #idIndex} may not show, because their entries are
+   * missing or have ended. A failure between two calls of the adapter leaves them behind.
+   */
+  Map<String, IndexEntry> strayListings() {
+    return strayListings;
+  }
+
+  /** The hours whose backlog items have dropped their lists of due seconds. */
+  Set<Long> denseBacklogHours() {
+    return denseBacklogHours;
+  }
+
   FakeMarkerStore markers() {
     return markers;
   }
@@ -102,11 +120,12 @@ final class SimDynamoTable {
   List<SendOutcome> put(List<ParkedRow> batch, SimEnvironment env) {
     List<SendOutcome> outcomes = new ArrayList<>();
     for (ParkedRow row : batch) {
-      int bytes = DynamoLimitAssertions.itemBytes(row);
+      int bytes = ItemSizes.row(row);
+      int charged = Math.max(bytes, itemBytes.getOrDefault(row.rowKey(), 0));
       if (rejectsRows) {
         outcomes.add(FaultScript.permanentFailure("ValidationException"));
       } else if (!tryAcquireWrite()
-          || !throughput.writes().tryConsume(row.key().toString(), bytes)) {
+          || !throughput.writes().tryConsume(row.key().toString(), charged)) {
         outcomes.add(SendOutcome.notApplied("throttled"));
       } else {
         records.put(row.rowKey(), row.count());

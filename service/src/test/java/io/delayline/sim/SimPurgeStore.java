@@ -1,5 +1,6 @@
 package io.delayline.sim;
 
+import io.delayline.adapter.aws.dynamodb.ItemSizes;
 import io.delayline.purge.PurgeMonitor;
 import io.delayline.purge.PurgeRules;
 import io.delayline.purge.PurgeStore;
@@ -8,7 +9,8 @@ import io.delayline.purge.PurgeStore;
 record SimPurgeStore(RemoteCallSimulator calls) implements PurgeStore {
   @Override
   public PurgeRules read() {
-    return calls.read(RemoteOperation.READ_PURGES, PARTITION_KEY, this::visibleRules);
+    return calls.read(
+        RemoteOperation.READ_PURGES, PARTITION_KEY, this::visibleRules, ItemSizes::purges);
   }
 
   private PurgeRules visibleRules() {

@@ -35,7 +35,8 @@ final class SimReplica {
     SimKafkaProducer kafka =
         new SimKafkaProducer(calls, host, config.kafka().deliveryTimeout(), observed);
     var reader = new FakeRecordReader(env.topics());
-    SimTableClient table = new SimTableClient(calls, inFlight);
+    var queries = new SimQuery(calls, host);
+    SimTableClient table = new SimTableClient(queries, inFlight);
     var services =
         new ReplicaFixture.FixturePorts(
             source,
@@ -46,13 +47,13 @@ final class SimReplica {
             kafka,
             kafka,
             table,
-            new SimChunkStore(calls),
+            new SimChunkStore(queries),
             new SimObjectStore(calls),
             new SimMarkerStore(calls),
-            new SimIdIndexStore(calls, env.table().idIndex()),
+            new SimIdIndexStore(queries),
             kafka::publishEvent,
             table,
-            new SimBacklogStore(calls),
+            new SimBacklogStore(queries),
             new SimPurgeStore(calls),
             new SimTickQueue(calls),
             monitor,

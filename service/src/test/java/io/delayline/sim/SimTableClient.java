@@ -2,6 +2,8 @@ package io.delayline.sim;
 
 import static io.delayline.sim.PartitionThroughput.CONTROL;
 
+import io.delayline.adapter.aws.dynamodb.ItemSizes;
+import io.delayline.checkpoint.CheckpointProblem;
 import io.delayline.checkpoint.CheckpointStore;
 import io.delayline.checkpoint.Cursor;
 import io.delayline.checkpoint.Frontier;
@@ -16,7 +18,10 @@ import io.delayline.park.ParkedStore;
 import io.delayline.park.RowKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /** One process's row and checkpoint stores, with simulated latency and faults. */
@@ -25,13 +30,15 @@ final class SimTableClient implements ParkedStore, CheckpointStore {
   private static final long STALE_FRONTIER_SECONDS = 90 * 86_400;
 
   private final RemoteCallSimulator calls;
+  private final SimQuery queries;
   private final SimEnvironment env;
   private final CrashExposureTracker inFlight;
   private final FakeParkedStore store;
   private final CheckpointStore checkpoints;
 
-  SimTableClient(RemoteCallSimulator calls, CrashExposureTracker inFlight) {
-    this.calls = calls;
+  SimTableClient(SimQuery queries, CrashExposureTracker inFlight) {
+    this.queries = queries;
+    this.calls = queries.calls();
     this.env = calls.env();
     this.inFlight = inFlight;
     this.store = env.table().rows();
@@ -199,6 +206,26 @@ final class SimTableClient implements ParkedStore, CheckpointStore {
 
   @Override
   public StoredCursors cursorItems() {
-    return calls.read(RemoteOperation.READ_CURSOR, CONTROL, checkpoints::cursorItems);
+    AtomicReference<List<CheckpointProblem>> invalid = new AtomicReference<>(List.of());
+    SimQuery.ItemSource<Map.Entry<Integer, Cursor>> items =
+        (last, _) -> {
+          StoredCursors stored = checkpoints.cursorItems();
+          invalid.set(stored.invalid());
+          return List.copyOf(
+              new TreeMap<>(stored.valid())
+                  .tailMap(last.map(Map.Entry::getKey).orElse(-1), false)
+                  .entrySet());
+        };
+    Map<Integer, Cursor> valid = new TreeMap<>();
+    queries
+        .readAll(
+            new SimQuery.Request<>(
+                RemoteOperation.READ_CURSOR,
+                CONTROL,
+                /* consistent= */ true,
+                items,
+                item -> ItemSizes.cursor(item.getKey(), item.getValue())))
+        .forEach(item -> valid.put(item.getKey(), item.getValue()));
+    return new StoredCursors(valid, invalid.get());
   }
 }

@@ -204,6 +204,7 @@ class TierSimulationTest {
   @Test
   void retriesADeniedObjectWithoutDelayingOthers() {
     Scenario s = twoObjects();
+    s.env().behavior().withoutMissedDeletes();
     s.env().bucket().deny(firstKey(s)::equals);
     assertThat(s.run(61).env().ledger().entries())
         .allMatch(entry -> entry.delivered() == (entry.number >= 10));
