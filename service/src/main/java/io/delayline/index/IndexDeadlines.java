@@ -4,8 +4,10 @@ import io.delayline.model.MessageId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
+import java.util.Set;
 
 /**
  * Estimates by when a record must be indexed. A request by id does not say when its messages are
@@ -40,6 +42,7 @@ final class IndexDeadlines {
   private final SequencedMap<Integer, Instant> dueSoon = new LinkedHashMap<>();
 
   private final SequencedMap<RequestGroup, Integer> requests = new LinkedHashMap<>();
+  private Set<Integer> hurriedIds = new HashSet<>();
 
   IndexDeadlines(InstantSource wall) {
     this.wall = wall;
@@ -56,6 +59,9 @@ final class IndexDeadlines {
       deadline = earlier(deadline, isOccasional(entry) ? now.plus(OCCASIONAL_WAIT) : NONE);
     }
     if (!due.equals(NONE)) {
+      if (due.isBefore(nextDue(entry.key(), now))) {
+        hurriedIds.add(entry.key().hashCode());
+      }
       dueSoon.putLast(entry.key().hashCode(), earlier(due, nextDue(entry.key(), now)));
       while (dueSoon.size() > MAX_IDS
           || (!dueSoon.isEmpty() && dueSoon.firstEntry().getValue().isBefore(now))) {
@@ -69,6 +75,13 @@ final class IndexDeadlines {
   synchronized Instant forKnownMessage(IndexKey key, Instant now) {
     Instant due = nextDue(key, now);
     return due.equals(NONE) ? NONE : due.minus(CANCEL_MARGIN);
+  }
+
+  /** Returns the hashes of the ids whose next due time has become earlier since the last call. */
+  synchronized Set<Integer> takeHurriedIds() {
+    Set<Integer> taken = hurriedIds;
+    hurriedIds = new HashSet<>();
+    return taken;
   }
 
   private Instant nextDue(IndexKey key, Instant now) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.cancel.CancellationFixture;
 import io.delayline.cancel.RecordWriteOrder;
+import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SendOutcome;
 import io.delayline.runtime.BoundedExecutor;
@@ -15,10 +16,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class EarlyRequestsTest {
   private static final Instant NOW = Instant.parse("2027-03-01T10:00:00Z");
@@ -56,6 +62,71 @@ class EarlyRequestsTest {
     runCalls();
 
     assertThat(List.of(first, second)).containsOnly(List.of(SendOutcome.ACKNOWLEDGED));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4})
+  void startsAndHoldsTheSameRequestsAsAScanOfAll(int seed) {
+    var random = new Random(seed);
+    var deadlines = new IndexDeadlines(clock);
+    var queue = new EarlyRequests(indexer, deadlines, clock);
+    var model = new ScanningEarlyRequests(clock);
+    List<IndexEntry> read = new ArrayList<>();
+    List<EarlyRequests.Request> running = new ArrayList<>();
+    for (int turn = 0; turn < 60; turn++) {
+      clock.advance(Duration.ofMillis(100L * random.nextInt(8)));
+      for (int left = 1 + random.nextInt(150); left > 0; left--) {
+        boolean again = !read.isEmpty() && random.nextInt(10) == 0; // as after a rebalance
+        read.add(again ? read.get(random.nextInt(read.size())) : randomEntry(random, read.size()));
+        if (read.getLast().kind() == IndexEntry.EntryKind.REQUEST) {
+          queue.offer(read.getLast());
+          model.offer(read.getLast());
+        } else {
+          deadlines.register(read.getLast());
+          model.deadlines.register(read.getLast());
+        }
+      }
+      for (int left = random.nextInt(30); left > 0; left--) {
+        IndexEntry polled = read.get(random.nextInt(read.size()));
+        List<Boolean> answers = new ArrayList<>();
+        queue.claim(polled, answers::add);
+        assertThat(answers).isEqualTo(model.claim(polled));
+      }
+      for (int left = random.nextInt(20 * seed); left > 0 && !running.isEmpty(); left--) {
+        int index = random.nextInt(running.size());
+        boolean succeeded = random.nextBoolean();
+        queue.end(running.remove(index), succeeded);
+        model.end(index, succeeded);
+      }
+      running.addAll(advanceBoth(queue, model, random.nextInt(10) > 0, random.nextBoolean()));
+    }
+  }
+
+  private List<EarlyRequests.Request> advanceBoth(
+      EarlyRequests queue, ScanningEarlyRequests model, boolean lagging, boolean includeBulk) {
+    Instant now = clock.instant();
+    List<EarlyRequests.Request> started = queue.takeNext(now, lagging, includeBulk);
+    assertThat(started.stream().map(each -> Map.entry(each.entry, each.deadline)).toList())
+        .isEqualTo(model.takeNext(lagging, includeBulk));
+    assertThat(queue.unfinished()).isEqualTo(model.unfinishedSince(Instant.MIN));
+    Map<Integer, RecordOrigin> first = new HashMap<>();
+    for (RecordOrigin origin : model.unfinishedSince(now.minusSeconds(2))) {
+      first.merge(origin.partition(), origin, (a, b) -> a.offset() < b.offset() ? a : b);
+    }
+    assertThat(queue.firstUnfinished(now)).containsExactlyInAnyOrderElementsOf(first.values());
+    return started;
+  }
+
+  /** Returns a cancel, a replacement or a message. Some messages are due within the test. */
+  private IndexEntry randomEntry(Random random, int offset) {
+    String id = "id-" + random.nextInt(2_000);
+    int kind = random.nextInt(10);
+    Instant due = clock.instant().plusSeconds(random.nextInt(random.nextBoolean() ? 20 : 1_800));
+    return new IndexEntry(
+        new IndexKey("orders", id),
+        kind < 2 ? IndexEntry.EntryKind.MESSAGE : IndexEntry.EntryKind.REQUEST,
+        new RecordWriteOrder(NOW, new RecordOrigin("delay", random.nextInt(3), offset)),
+        kind < 3 ? Optional.of(new MessageId(id, due)) : Optional.empty());
   }
 
   private List<SendOutcome> submit(IndexEntry entry) {
