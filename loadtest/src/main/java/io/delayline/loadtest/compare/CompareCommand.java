@@ -1,6 +1,7 @@
 package io.delayline.loadtest.compare;
 
 import io.delayline.loadtest.compare.ComparedSystem.SystemName;
+import io.delayline.loadtest.deployment.ImageJvmOptions;
 import io.delayline.loadtest.deployment.LocalTestbed;
 import io.delayline.loadtest.deployment.TestDeployment;
 import io.delayline.loadtest.drill.ReleasedJar;

@@ -13,7 +13,11 @@ public record ReplicaCpu(ProcessHandle process) {
   /** The CPU time so far without the JIT compilers, whose work would end in a longer run. */
   public Duration withoutCompilers() {
     Duration compilers = ofThreads("C1 Compiler").plus(ofThreads("C2 Compiler"));
-    return process.info().totalCpuDuration().orElseThrow().minus(compilers);
+    return total().minus(compilers);
+  }
+
+  public Duration total() {
+    return process.info().totalCpuDuration().orElseThrow();
   }
 
   /** The CPU time of the living threads whose names start like this. */
@@ -40,7 +44,19 @@ public record ReplicaCpu(ProcessHandle process) {
 
   /** Confines all present and future threads to the first CPU. */
   public void pinToOneCpu() {
-    List<String> command = List.of("taskset", "-a", "-p", "1", String.valueOf(process.pid()));
+    pin(process, "0");
+  }
+
+  /** Like {@link #pinToOneCpu}, and moves this JVM and its other children to the other CPUs. */
+  public void reserveOneCpu() {
+    String others = "1-" + Math.max(1, Runtime.getRuntime().availableProcessors() - 1);
+    ProcessHandle self = ProcessHandle.current();
+    Stream.concat(Stream.of(self), self.descendants())
+        .forEach(each -> pin(each, each.equals(process) ? "0" : others));
+  }
+
+  private static void pin(ProcessHandle pinned, String cpus) {
+    List<String> command = List.of("taskset", "-a", "-c", "-p", cpus, String.valueOf(pinned.pid()));
     try {
       Process taskset =
           new ProcessBuilder(command)

@@ -6,6 +6,7 @@ import io.delayline.loadtest.deployment.SystemUnderTest;
 import io.delayline.loadtest.deployment.TestDeployment;
 import io.delayline.loadtest.workload.Workload;
 import io.delayline.local.RelayProcess;
+import io.delayline.local.drill.Site;
 import io.delayline.ops.terminal.CommandRunner;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -28,11 +31,11 @@ import picocli.CommandLine.Option;
             + " minutes.%n",
     footer = {
       "",
-      "Exit codes: 0 measured, 1 a record was lost, early or altered, or the poll loop stalled,"
-          + " 2 invalid usage."
+      "Exit codes: 0 measured, 1 a record was lost, early or altered, a cancel failed, or the poll"
+          + " loop stalled, 2 invalid usage."
     })
 public final class TaskSizeBenchmark implements Callable<Integer> {
-  private static final Map<String, String> BURST_QUEUE = Map.of("DELAYLINE_BURST_QUEUE", "burst");
+  static final Map<String, String> BURST_QUEUE = Map.of("DELAYLINE_BURST_QUEUE", "burst");
 
   @Option(names = "--vcpu", paramLabel = "N", description = "The CPU quota (${DEFAULT-VALUE}).")
   private double vcpu = 1;
@@ -71,6 +74,13 @@ public final class TaskSizeBenchmark implements Callable<Integer> {
   @Option(names = "--first-records-only", description = "Omits the steps and the burst.")
   private boolean firstRecordsOnly;
 
+  @ArgGroup(
+      exclusive = false,
+      heading =
+          "%nInstead, a steady load with 90 %% cancelled by due time. It needs no Docker: the"
+              + " replica%nis a process on the first CPU, and only --memory applies.%n")
+  private @Nullable CancelOptions cancelled;
+
   public static void main(String[] arguments) {
     CommandRunner.runAndExit(new TaskSizeBenchmark(), arguments);
   }
@@ -81,6 +91,12 @@ public final class TaskSizeBenchmark implements Callable<Integer> {
       throw new IllegalArgumentException("--vcpu, --memory and --seconds must be positive.");
     }
     int memory = memoryMib > 0 ? memoryMib : (int) (2_048 * vcpu);
+    if (cancelled != null) {
+      if (vcpu != 1) {
+        throw new IllegalArgumentException("--cancelled measures one vCPU. Omit --vcpu.");
+      }
+      return new CancelBenchmark(cancelled, memory).run() ? 0 : 1;
+    }
     try (LocalTestbed testbed = LocalTestbed.forLoadTests(AwsLatencyProxies.TYPICAL);
         TestDeployment deployment =
             new TestDeployment(testbed, "size", BURST_QUEUE, List.of("out"));
@@ -102,18 +118,22 @@ public final class TaskSizeBenchmark implements Callable<Integer> {
 
   /**
    * The first tick of a new table reads 15 minutes of empty partitions, which a new replica of a
-   * running installation never does. Another replica therefore makes that tick.
+   * running installation never does. Another replica therefore makes that tick, and then stops.
    */
-  private RelayContainer startAfterFirstTick(
-      LocalTestbed testbed, TestDeployment deployment, int memory) {
-    try (RelayProcess first = deployment.site().start(Map.of())) {
-      deployment.site().awaitServing(List.of(first));
+  static void makeFirstTick(Site site, RelayProcess first) {
+    try (first) {
+      site.awaitServing(List.of(first));
       long promoted = Instant.now().plus(Duration.ofMinutes(10)).getEpochSecond();
       Awaitility.await("the first tick")
           .atMost(Duration.ofMinutes(3))
           .until(() -> first.status().findPath("lowest").asLong() > promoted);
       first.stop();
     }
+  }
+
+  private RelayContainer startAfterFirstTick(
+      LocalTestbed testbed, TestDeployment deployment, int memory) {
+    makeFirstTick(deployment.site(), deployment.site().start(Map.of()));
     return RelayContainer.start(
         image, vcpu, memory, settings(testbed, deployment), testbed.directory());
   }

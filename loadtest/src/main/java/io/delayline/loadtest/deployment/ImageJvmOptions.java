@@ -1,4 +1,4 @@
-package io.delayline.loadtest.compare;
+package io.delayline.loadtest.deployment;
 
 import io.delayline.local.process.RelayJar;
 import java.io.IOException;
@@ -8,13 +8,13 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** The memory and collector options of the container image, for a relay outside a container. */
-final class ImageJvmOptions {
+public final class ImageJvmOptions {
   private static final String HEAP_PERCENTAGE = "-XX:MaxRAMPercentage=";
 
   private ImageJvmOptions() {}
 
   /** Returns the options, separated by spaces, for a task with this much memory. */
-  static String forTask(int memoryMib) {
+  public static String forTask(int memoryMib) {
     Path file = RelayJar.find().resolveSibling("../image/java.options").normalize();
     try {
       List<String> options =

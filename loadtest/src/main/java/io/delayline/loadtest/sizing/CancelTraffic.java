@@ -1,0 +1,149 @@
+package io.delayline.loadtest.sizing;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.delayline.loadtest.deployment.SystemUnderTest;
+import io.delayline.loadtest.run.PeriodicSampler;
+import io.delayline.loadtest.workload.SendSchedule;
+import io.delayline.loadtest.workload.Workload;
+import io.delayline.model.HeaderNames;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.random.RandomGenerator;
+import org.HdrHistogram.Histogram;
+import org.HdrHistogram.SynchronizedHistogram;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+
+/**
+ * Sends messages with their cancels by due time, and times the results on the events topic. Each
+ * cancel picks a random pending message, and the ids are UUIDs, so that markers neither arrive in
+ * order nor compress better than those of an application.
+ */
+final class CancelTraffic implements AutoCloseable {
+  private static final Duration READ_INTERVAL = Duration.ofMillis(200);
+
+  private record Message(String id, long dueMillis) {}
+
+  private final SystemUnderTest.KafkaResources topics;
+  private final KafkaProducer<byte[], byte[]> producer;
+  private final KafkaConsumer<byte[], byte[]> events;
+  private final PeriodicSampler reader;
+  private final RandomGenerator random = new SplittableRandom();
+  private final AtomicLong sent = new AtomicLong();
+  private final Histogram latencyMillis = new SynchronizedHistogram(3);
+
+  /** The planned send time of each cancel that has no result {@code cancelled} yet, by id. */
+  private final Map<String, Long> unanswered = new ConcurrentHashMap<>();
+
+  /**
+   * @param eventsTopic must have {@code LogAppendTime}
+   */
+  CancelTraffic(SystemUnderTest system, String eventsTopic) {
+    this.topics = system.topics();
+    this.producer = system.cluster().producer();
+    this.events = system.cluster().reader(List.of(eventsTopic));
+    producer.partitionsFor(topics.delay()); // fetches metadata before timing starts
+    this.reader = PeriodicSampler.every(READ_INTERVAL, this::readResults);
+  }
+
+  /** Blocks until all records are sent. Returns the furthest that sending fell behind its plan. */
+  Duration send(Workload workload) {
+    long startNanos = System.nanoTime();
+    long startMillis = System.currentTimeMillis();
+    var schedule = new SendSchedule(workload, startMillis, random);
+    List<Message> pending = new ArrayList<>();
+    long behindNanos = 0;
+    for (int n = 0; n < workload.records(); n++) {
+      long at = startNanos + schedule.sendAfterNanos(n);
+      while (at - System.nanoTime() > 0) {
+        LockSupport.parkNanos(at - System.nanoTime());
+      }
+      behindNanos = Math.max(behindNanos, System.nanoTime() - at);
+      String id = new UUID(random.nextLong(), random.nextLong()).toString();
+      pending.add(new Message(id, schedule.due(n, startMillis).dueMillis()));
+      send(record(pending.getLast(), workload.generator().value(random)));
+      if (workload.isCancelled(n)) {
+        Collections.swap(pending, random.nextInt(pending.size()), pending.size() - 1);
+        cancel(pending.removeLast(), startMillis + TimeUnit.NANOSECONDS.toMillis(at - startNanos));
+      }
+    }
+    producer.flush();
+    return Duration.ofNanos(behindNanos);
+  }
+
+  private void cancel(Message message, long plannedMillis) {
+    unanswered.put(message.id(), plannedMillis);
+    ProducerRecord<byte[], byte[]> cancel = record(message, new byte[0]);
+    cancel.headers().add(HeaderNames.CANCEL, "true".getBytes(UTF_8));
+    send(cancel);
+  }
+
+  private ProducerRecord<byte[], byte[]> record(Message message, byte[] value) {
+    byte[] id = message.id().getBytes(UTF_8);
+    var record = new ProducerRecord<>(topics.delay(), id, value);
+    record
+        .headers()
+        .add(HeaderNames.TOPIC, topics.targets().getFirst().getBytes(UTF_8))
+        .add(HeaderNames.UNTIL, String.valueOf(message.dueMillis()).getBytes(UTF_8))
+        .add(HeaderNames.ID, id);
+    return record;
+  }
+
+  /** A record that Kafka refuses is never committed, which fails the run. */
+  private void send(ProducerRecord<byte[], byte[]> record) {
+    sent.incrementAndGet();
+    var _ = producer.send(record);
+  }
+
+  private void readResults() {
+    for (var batch = events.poll(READ_INTERVAL);
+        !batch.isEmpty();
+        batch = events.poll(Duration.ZERO)) {
+      batch.forEach(this::onEvent);
+    }
+  }
+
+  private void onEvent(ConsumerRecord<byte[], byte[]> event) {
+    if (new String(event.value(), UTF_8).contains("\"event\":\"cancelled\"")) {
+      Long plannedMillis = unanswered.remove(new String(event.key(), UTF_8));
+      if (plannedMillis != null) {
+        latencyMillis.recordValue(Math.max(0, event.timestamp() - plannedMillis));
+      }
+    }
+  }
+
+  /** The number of messages and cancels so far. */
+  long sent() {
+    return sent.get();
+  }
+
+  /** The number of cancels without the result {@code cancelled}. */
+  int unanswered() {
+    return unanswered.size();
+  }
+
+  /** The time from a cancel's planned send until the broker appended its result. */
+  long latencyMillis(double percentile) {
+    return latencyMillis.getValueAtPercentile(percentile);
+  }
+
+  @Override
+  public void close() {
+    try (producer;
+        events) {
+      reader.close();
+    }
+  }
+}
