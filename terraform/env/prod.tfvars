@@ -22,7 +22,7 @@ tasks              = { min = 2, max = 20 } # 29 USD per task and month; needs a 
 log_retention_days = 90
 
 settings = {
-  # Cancel and reschedule: up to 1.40 USD per million cancelled messages, and about 2 USD per task and month while messages have ids.
+  # Cancel and reschedule: up to 1.50 USD per million cancelled messages, and about 4 USD per task and month while messages have ids.
   # "packed" costs less than "on" at high rates. Before you roll back to 0.4.0 or earlier, see docs/deployment.md.
   DELAYLINE_CANCEL = "packed"
 

@@ -2,57 +2,99 @@ package io.delayline.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.intake.SourcePartition;
+import io.delayline.model.SourceLog;
 import io.delayline.sim.IdIndexWorkload.Placement;
+import java.util.Random;
+import java.util.UUID;
 
 /**
- * The table units per second that one simulated replica consumes for a steady load with ids, beyond
- * those of an idle replica. The tests of the capacity model compare it with their own figures.
+ * The table units that simulated replicas consume for each second of a load with ids, beyond those
+ * for the same messages with cancellation off. The tests of the capacity model compare them with
+ * their own figures.
+ *
+ * @param seconds how long the replicas ran
  */
-public record SimulatedIdLoad(double writeUnits, double readUnits) {
-  private static final int SECONDS = 5;
-  private static final int START = 5;
-  private static final int DELAY = 20;
+public record SimulatedIdLoad(double writeUnits, double readUnits, double seconds) {
+  /** Stands for the names of real topics, which are longer than the simulated ones. */
+  private static final String ID_PREFIX = "orders.payment-timeouts-";
+
+  private static final int CANCELLED_AFTER = 2;
+
+  /** The cancels begin with a tick period. */
+  private static final int START = 60 - CANCELLED_AFTER;
+
+  private static final int PARTITIONS_PER_REPLICA = 4;
 
   /**
-   * Runs the load.
+   * Messages that arrive at random.
    *
+   * @param minDelay in seconds; the delays are spread evenly up to {@code maxDelay}
+   */
+  public record Messages(int perSecond, int seconds, double minDelay, double maxDelay) {}
+
+  /**
+   * The cancels of the messages.
+   *
+   * @param mode the value of DELAYLINE_CANCEL
    * @param indexed whether the id index is on, so that cancels are by id and not by due time
    */
-  public static SimulatedIdLoad run(int perSecond, boolean indexed, int cancelledPercent) {
-    PartitionThroughput idle = simulate(0, indexed, 0);
-    PartitionThroughput busy = simulate(perSecond, indexed, cancelledPercent);
-    return new SimulatedIdLoad(
-        (busy.writes().consumedUnits() - idle.writes().consumedUnits()) / SECONDS,
-        (busy.reads().consumedUnits() - idle.reads().consumedUnits()) / SECONDS);
+  public record Cancels(String mode, boolean indexed, int percent) {}
+
+  /** Runs until every message is delivered or suppressed. */
+  public static SimulatedIdLoad untilDue(int replicas, Messages messages, Cancels cancels) {
+    return run(replicas, messages, cancels, messages.maxDelay() + 2);
   }
 
-  private static PartitionThroughput simulate(int perSecond, boolean indexed, int percent) {
-    ScenarioConfig setup = ScenarioConfig.DEFAULT.replicas(1).with("CANCEL", "on");
-    Scenario s = new Scenario(0, indexed ? setup.with("ID_INDEX", "on") : setup);
+  /** Runs until a tick has moved the last marker from the log. */
+  public static SimulatedIdLoad untilNextTick(int replicas, Messages messages, Cancels cancels) {
+    return run(replicas, messages, cancels, SimTimeScale.DEFAULT.tickPeriod() + 30);
+  }
+
+  private static SimulatedIdLoad run(
+      int replicas, Messages messages, Cancels cancels, double afterLast) {
+    double end = START + messages.seconds() + afterLast;
+    PartitionThroughput plain = simulate(replicas, messages, new Cancels("off", false, 0), end);
+    PartitionThroughput busy = simulate(replicas, messages, cancels, end);
+    return new SimulatedIdLoad(
+        (busy.writes().consumedUnits() - plain.writes().consumedUnits()) / messages.seconds(),
+        (busy.reads().consumedUnits() - plain.reads().consumedUnits()) / messages.seconds(),
+        end);
+  }
+
+  private static PartitionThroughput simulate(
+      int replicas, Messages messages, Cancels cancels, double end) {
+    int partitions = replicas * PARTITIONS_PER_REPLICA;
+    ScenarioConfig setup =
+        ScenarioConfig.DEFAULT
+            .replicas(replicas)
+            .partitions(partitions)
+            .with("CANCEL", cancels.mode());
+    Scenario s = new Scenario(0, cancels.indexed() ? setup.with("ID_INDEX", "on") : setup);
     s.env().faults().awsLatency(20);
+    s.env().topics().reportLog(new SourceLog(SimEnvironment.DELAY_TOPIC, "log", false, false));
     var load = new IdIndexWorkload(s.env());
-    var partition = new SourcePartition(SimEnvironment.DELAY_TOPIC, 0);
-    int messages = perSecond * SECONDS;
-    for (int i = 0; i < messages; i++) {
-      double created = START + (double) i / perSecond;
-      String id =
-          "r" + s.env().ledger().entries().size(); // The ledger reads its number from the id.
-      var message = load.message(id, Placement.on(0, created), DELAY);
+    Random random = s.random();
+    int percent = cancels.percent();
+    int expected = 0;
+    for (int i = 0; i < messages.perSecond() * messages.seconds(); i++) {
+      double created = s.between(START, START + messages.seconds());
+      double due = created + s.between(messages.minDelay(), messages.maxDelay());
+      String id = ID_PREFIX + new UUID(random.nextLong(), random.nextLong());
+      int partition = random.nextInt(partitions);
+      load.messageUntil(id, Placement.on(partition, created), due);
+      var cancelAt = Placement.on(partition, created + CANCELLED_AFTER);
       if (i * percent % 100 >= percent) {
-        continue;
-      }
-      if (indexed) {
-        load.cancel(message.id, Placement.on(0, created + 2));
+        expected += due < end ? 1 : 0;
+      } else if (cancels.indexed()) {
+        load.cancel(id, cancelAt);
       } else {
-        var intent = new CancelIntent(message, false);
-        CancelGenerator.write(s.env(), partition, created + 2, message.due, intent);
+        load.cancelByDueTime(id, cancelAt, due);
       }
     }
-    SimulationRunner.withoutLogs(() -> s.run(START + SECONDS + DELAY + 2));
+    SimulationRunner.withoutLogs(() -> s.run(end));
     assertThat(s.env().ledger().entries())
         .filteredOn(SimLedger.TrackedRecord::delivered)
-        .hasSize(messages * (100 - percent) / 100);
+        .hasSize(expected);
     return s.env().table().throughput();
   }
 }

@@ -14,6 +14,8 @@ final class AssumptionsText {
             %s.
             Ids and cancels add their measured CPU time. Occurrences need more CPU too, which is not included.
           - Each cancel finds one record and is in time. A cancelled record is still stored until it is due.
+          - Ids are UUIDs. With --cancel-mode packed, cancels arrive at random, each soon after its record. A cancel in
+            the last two minutes, or with fewer than three others within 200 ms on its task, is not packed.
           - Kafka accepts %,.0f MB/s (--ingress), a task's network %,.0f MB/s in each direction (--network),
             and a queue %,.0f calls/s per action (--sqs-calls). AWS does not guarantee the last two.
           - DynamoDB allows %,.0f write and %,.0f read units/s per key, and %,.0f and %,.0f per warm table
@@ -26,8 +28,9 @@ final class AssumptionsText {
           - Series are spread evenly over the day. Their successors are parked in rows, also with --s3.
           - With --s3, a task has 64 MiB for slices.
           - With --provisioned, auto scaling holds 70 %% utilization. Bursts are priced on demand.
-          - By default, EventBridge creates 5,000 and invokes 1,000 schedules per second, each within a minute
-            of its time and with at most 256 KB. A queue and the same tasks forward them to Kafka.
+          - EventBridge invokes a schedule within a minute of its time, with at most 256 KB. Its default quotas are
+            10 million schedules, and 5,000 creations, 1,000 deletions and 1,000 invocations per second. Its bill
+            assumes higher ones where needed. It has its own queue and tasks, which forward the records to Kafka.
           - Private subnets have one NAT gateway. Tasks and brokers are spread over three zones.
           - Prices are for us-east-1 unless set with --prices (--help lists the sources). Excluded: the brokers, your own
             Kafka clients, events, logs, HTTP and TLS overhead, Spot discounts, KMS, the one-time cost of warming a table,

@@ -4,6 +4,12 @@ import picocli.CommandLine.Option;
 
 /** Command-line options for the {@link AwsBillingChoices}. */
 final class AwsBillingOptions {
+  /** The values of {@code DELAYLINE_CANCEL} that accept cancels. */
+  enum CancelMode {
+    ON,
+    PACKED
+  }
+
   @Option(names = "--s3", description = "Uses the S3 tier wherever the relay would.")
   private boolean s3;
 
@@ -28,7 +34,14 @@ final class AwsBillingOptions {
               + " (${DEFAULT-VALUE}).")
   private int queueMessageBytes = AwsBillingChoices.DEFAULT.queueMessageBytes();
 
+  @Option(
+      names = "--cancel-mode",
+      paramLabel = "MODE",
+      description = "The value of DELAYLINE_CANCEL: on (the default) or packed.")
+  private CancelMode cancelMode = CancelMode.ON;
+
   AwsBillingChoices setup() {
-    return new AwsBillingChoices(s3, provisioned, route, queueMessageBytes);
+    return new AwsBillingChoices(
+        s3, provisioned, route, queueMessageBytes, cancelMode == CancelMode.PACKED);
   }
 }

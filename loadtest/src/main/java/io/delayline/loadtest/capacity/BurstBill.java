@@ -33,11 +33,15 @@ record BurstBill(
     if (records() == 0) {
       return List.of();
     }
-    List<BillItem> lines = new ArrayList<>(tasks());
+    List<BillItem> lines = new ArrayList<>();
+    // EventBridge's quota of invocations is less than what one task forwards, so it needs no more.
     if (design == DesignAlternative.SCHEDULER) {
       lines.add(millions(UnitPrice.SCHEDULE, "schedules", records(), "one per record"));
-    } else if (model.burst().isParked()) {
-      lines.addAll(model.slices(design).map(this::objects).orElseGet(this::table));
+    } else {
+      lines.addAll(tasks());
+      if (model.burst().isParked()) {
+        lines.addAll(model.slices(design).map(this::objects).orElseGet(this::table));
+      }
     }
     lines.addAll(model.payload().lines(records(), delay(), design, prices));
     lines.add(prices.recovery(lines));
@@ -79,7 +83,9 @@ record BurstBill(
   private List<BillItem> traffic() {
     double queue = bundles() * size().base64Bytes(recordsPerBundle());
     double storage = records() * model.payload().traffic();
-    if (design != DesignAlternative.SCHEDULER) {
+    if (design == DesignAlternative.SCHEDULER) {
+      queue += records() * SchedulerCostModel.creationBytes(size());
+    } else {
       queue *= 2 * queuePasses();
       double encoding = model.slices(design).isPresent() ? 1 : NetworkRoute.BASE64_RATIO;
       storage += model.burst().isParked() ? 2 * storedBytes() * encoding : 0;

@@ -95,9 +95,18 @@ record CapacityEstimate(
         MonthlyBill.of(load, fleet, DesignAlternative.BUNDLES, burst.setup(), prices);
     List<BillItem> each =
         new BurstBill(burst, plan, fleet, DesignAlternative.BUNDLES, prices).lines();
+    int forwarders =
+        new SchedulerCostModel(load).tasks(peak, burst.limits().rates(), taskSize.replicas());
+    FleetSize schedulerFleet = taskSize.withCounts(forwarders, plan.shards());
     List<DesignEstimate> designs =
         Arrays.stream(DesignAlternative.values())
-            .map(design -> estimateDesign(load, burst, plan, fleet, design))
+            .map(design ->
+                estimateDesign(
+                    load,
+                    burst,
+                    plan,
+                    design == DesignAlternative.SCHEDULER ? schedulerFleet : fleet,
+                    design))
             .toList();
     return new CapacityEstimate(
         load,

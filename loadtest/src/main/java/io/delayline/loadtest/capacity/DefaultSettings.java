@@ -15,6 +15,7 @@ final class DefaultSettings {
   static final int BUNDLE_BYTES = CONFIG.shortDelay().bundleBytes();
   static final int IN_FLIGHT_RECORDS = CONFIG.inFlight().recordsPerSide();
   static final double TICK_SECONDS = (double) CONFIG.parking().tickPeriod().toSeconds();
+  static final double CANCEL_WINDOW_SECONDS = (double) CONFIG.cancellation().window().toSeconds();
   static final int TTL_GRACE_DAYS = (int) CONFIG.parking().ttlGrace().toDays();
 
   /** How long chunks and objects are needed after their due time. */

@@ -16,6 +16,20 @@ record DelayRange(double from, double to, int distinct) {
     return (from + to) / 2 / SteadyLoad.DAY_SECONDS;
   }
 
+  /** The fraction of the delays that are at least this long. */
+  double shareFrom(double seconds) {
+    return seconds <= from ? 1 : Math.max(0, to - seconds) / Math.max(1, to - from);
+  }
+
+  /** The part of this range between two delays. */
+  DelayRange within(double shortest, double longest) {
+    double share = shareFrom(shortest) - shareFrom(longest);
+    return new DelayRange(
+        Math.clamp(shortest, from, to),
+        Math.clamp(longest, from, to),
+        (int) Math.ceil(distinct * share));
+  }
+
   /** The windows in which the records that arrive within the given time can be due. */
   double windows(double arrivalSeconds, double windowSeconds) {
     double all = 1 + (to - from + arrivalSeconds) / windowSeconds;

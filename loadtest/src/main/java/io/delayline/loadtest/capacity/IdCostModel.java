@@ -3,6 +3,7 @@ package io.delayline.loadtest.capacity;
 import static io.delayline.loadtest.capacity.CapacityNumberFormat.count;
 import static io.delayline.loadtest.capacity.CapacityNumberFormat.number;
 
+import io.delayline.cancel.MarkerPlace;
 import io.delayline.queue.DeadlineBatcher;
 import io.delayline.runtime.Tuning;
 import java.util.ArrayList;
@@ -11,30 +12,48 @@ import java.util.List;
 /**
  * Models the table units and the storage for the id index and the cancel markers. Each cancel finds
  * one message and is in time. {@code IdCostModelTest} compares the units with a simulated replica.
+ *
+ * @param packed whether {@code DELAYLINE_CANCEL} is {@code packed}
  */
-record IdCostModel(SteadyLoad load, int replicas) {
+record IdCostModel(SteadyLoad load, int replicas, boolean packed, CancelLogModel log) {
   private static final String INDEX = "index";
   private static final String MARKERS = "markers";
 
-  /** An index entry or a marker for a UUID, including DynamoDB's 100 bytes per item. */
-  private static final double ITEM_BYTES = 280;
+  /** An index entry for a UUID, including {@link #OVERHEAD_BYTES}. */
+  private static final double ENTRY_BYTES = 280;
 
-  /** The tag of a marker for a cancel by id, which is stored twice. */
+  /** A single marker for a UUID, without {@link #OVERHEAD_BYTES}. */
+  private static final double MARKER_BYTES = 290;
+
+  /** The tag of a marker that is written in a batch, which is stored twice. */
   private static final double TAG_BYTES = 34;
 
   private static final double WRITES_PER_MARKER = 2;
-  private static final double MARKER_SHARDS = 4;
 
-  /** A query is charged for a marker without these bytes. */
+  /** DynamoDB adds these bytes to an item's storage, but not to its reads and writes. */
   private static final double OVERHEAD_BYTES = 100;
 
-  private static final double READ_UNIT_BYTES = 4_096;
+  /** A delivering replica closes three seconds at a time. */
+  private static final double CLOSINGS_PER_SECOND = 1 / 3.0;
 
-  /** A delivering replica raises the cancel watermark this often. */
-  private static final double WATERMARK_WRITES_PER_SECOND = 0.5;
+  /** The reads of several shards may raise the cancel watermark at once. */
+  private static final double WRITES_PER_CLOSING = 1.5;
 
-  /** A replica's concurrent cancels share their reads of the watermark. */
-  private static final double MAX_WATERMARK_READS_PER_SECOND = 100;
+  /** After a closing, a replica looks for packs in the log and in one window, in every mode. */
+  private static final double QUERIES_PER_CLOSING = 2 * MarkerPlace.SHARDS;
+
+  /** A tick looks in the log and in three windows. */
+  static final double TICK_QUERIES_PER_SECOND =
+      4 * MarkerPlace.SHARDS / DefaultSettings.TICK_SECONDS;
+
+  /**
+   * A replica's concurrent cancels share their reads of the watermark, which start this far apart.
+   */
+  private static final double SHARED_READ_SECONDS = 0.01;
+
+  IdCostModel(SteadyLoad load, int replicas, boolean packed) {
+    this(load, replicas, packed, packed ? CancelLogModel.of(load, replicas) : CancelLogModel.NONE);
+  }
 
   List<BillItem> lines(PriceList prices) {
     List<BillItem> lines = new ArrayList<>();
@@ -42,14 +61,17 @@ record IdCostModel(SteadyLoad load, int replicas) {
       lines.addAll(index(prices));
     }
     if (load.withIdPerSecond() > 0) {
-      lines.addAll(markers(prices));
+      lines.addAll(List.of(markerWrites(prices), markerReads(prices), markerStorage(prices)));
     }
     return lines;
   }
 
   /** The bytes per second to and from the table. */
   double traffic() {
-    return ITEM_BYTES * (entries() + load.cancelsPerSecond() * (WRITES_PER_MARKER + replicas));
+    double packs = 2 * log.movedBytes() + log.seconds().bytes() * (1 + replicas);
+    return ENTRY_BYTES * entries()
+        + MARKER_BYTES * singles() * (WRITES_PER_MARKER + replicas)
+        + NetworkRoute.BASE64_RATIO * packs;
   }
 
   private double entries() {
@@ -66,49 +88,101 @@ record IdCostModel(SteadyLoad load, int replicas) {
         prices.stored(
             UnitPrice.STORAGE,
             INDEX,
-            entries() * ITEM_BYTES,
+            entries() * ENTRY_BYTES,
             DefaultSettings.TTL_GRACE_DAYS + delayDays() * records / entries(),
             "entries"));
   }
 
-  /** Every replica that delivers a message with an id reads that second's markers in its shard. */
-  private List<BillItem> markers(PriceList prices) {
-    double cancels = load.cancelsPerSecond();
-    double each = load.withIdPerSecond() / replicas;
-    double queries = replicas * new PoissonBuckets(each, MARKER_SHARDS, 1).nonEmptyBuckets();
-    double bytes = cancels * ITEM_BYTES + load.cancelsByIdPerSecond() * TAG_BYTES;
-    double shardBytes = (bytes - cancels * OVERHEAD_BYTES) / MARKER_SHARDS;
-    double units = Math.max(1, Math.ceil(shardBytes / READ_UNIT_BYTES));
-    double checks = watermarkReads();
-    return List.of(
-        prices.monthly(
-            UnitPrice.WRITE,
-            MARKERS,
-            cancels * WRITES_PER_MARKER + replicas * Math.min(each, WATERMARK_WRITES_PER_SECOND),
-            "%s cancels/s × %s, and the watermark"
-                .formatted(number(cancels), count(WRITES_PER_MARKER, "unit"))),
-        prices.monthly(
-            UnitPrice.READ,
-            MARKERS,
-            queries * units + checks,
-            "%s queries/s × %s + %s watermark reads/s"
-                .formatted(number(queries), count(units, "unit"), number(checks))),
-        prices.stored(
-            UnitPrice.STORAGE,
-            MARKERS,
-            bytes,
-            DefaultSettings.KEPT_AFTER_DUE_DAYS + delayDays(),
-            "markers"));
+  private BillItem markerWrites(PriceList prices) {
+    double singles = singles();
+    return prices.monthly(
+        UnitPrice.WRITE,
+        MARKERS,
+        singles * WRITES_PER_MARKER + log.writeUnits() + closings() * WRITES_PER_CLOSING,
+        "%s single markers/s × %s%s, and the watermark"
+            .formatted(number(singles), count(WRITES_PER_MARKER, "unit"), packWritesFormula()));
   }
 
-  /** A cancel by due time reads the watermark, and so does each batch of cancels by id. */
+  private String packWritesFormula() {
+    return log.log().items() == 0
+        ? ""
+        : " + packs of %s units/s × 3 in the log, %s × 2 in windows and %s in seconds"
+            .formatted(
+                number(log.log().writeUnits()),
+                number(log.windows().writeUnits()),
+                number(log.seconds().writeUnits()));
+  }
+
+  /**
+   * Every replica that delivers a message with an id reads that second's markers in its shard. If
+   * there are any, it also reads the delay topics' logs, which order them.
+   */
+  private BillItem markerReads(PriceList prices) {
+    double queries = replicas * nonEmptyShards(load.withIdPerSecond() / replicas);
+    double shardBytes = secondBytes() / MarkerPlace.SHARDS;
+    double units = Math.max(1, Math.ceil(shardBytes / RecordSizeModel.READ_UNIT_BYTES));
+    double withMarkers = nonEmptyShards(load.cancelsPerSecond());
+    double orders = Math.min(queries, replicas * withMarkers);
+    double moves =
+        closings() * QUERIES_PER_CLOSING
+            + TICK_QUERIES_PER_SECOND
+            + log.movedBytes() / RecordSizeModel.READ_UNIT_BYTES;
+    double checks = watermarkReads();
+    return prices.monthly(
+        UnitPrice.READ,
+        MARKERS,
+        queries * units + orders + checks + moves,
+        "%s queries/s × %s + %s order and %s watermark reads/s + %s units/s of log and windows"
+            .formatted(
+                number(queries),
+                count(units, "unit"),
+                number(orders),
+                number(checks),
+                number(moves)));
+  }
+
+  private static double nonEmptyShards(double perSecond) {
+    return new PoissonBuckets(perSecond, MarkerPlace.SHARDS, 1).nonEmptyBuckets();
+  }
+
+  /** Until it is due, a packed marker takes about as much space in its window as later. */
+  private BillItem markerStorage(PriceList prices) {
+    return prices.stored(
+        UnitPrice.STORAGE,
+        MARKERS,
+        secondBytes() + (singles() + log.seconds().items()) * OVERHEAD_BYTES,
+        DefaultSettings.KEPT_AFTER_DUE_DAYS + delayDays(),
+        "markers");
+  }
+
+  /** The markers per second that have an item of their own. */
+  private double singles() {
+    return Math.max(0, load.cancelsPerSecond() - log.log().markers());
+  }
+
+  /** The single markers per second that share their write. With the log, none does. */
+  private double batched() {
+    double offered = packed ? CancelLogModel.offeredShare(load) : 0;
+    return load.cancelsByIdPerSecond() * (1 - offered);
+  }
+
+  /** The size of the items under the keys of one due second. */
+  private double secondBytes() {
+    return singles() * MARKER_BYTES + batched() * TAG_BYTES + log.seconds().bytes();
+  }
+
+  private double closings() {
+    return Math.min(load.withIdPerSecond(), replicas * CLOSINGS_PER_SECOND);
+  }
+
+  /** The watermark is read after each pack, each batch of markers, and each other marker. */
   private double watermarkReads() {
-    double byId = load.cancelsByIdPerSecond();
+    double batched = batched();
     double lingerSeconds = Tuning.MARKER_LINGER.toMillis() / 1e3;
-    double batchSize = Math.min(1 + byId / replicas * lingerSeconds, DeadlineBatcher.MAX_WRITES);
-    return Math.min(
-        load.cancelsByDueTimePerSecond() + byId / batchSize,
-        replicas * MAX_WATERMARK_READS_PER_SECOND);
+    double batchSize = Math.min(1 + batched / replicas * lingerSeconds, DeadlineBatcher.MAX_WRITES);
+    double callers = Math.max(0, singles() - batched) + batched / batchSize + log.log().items();
+    double perInterval = callers / replicas * SHARED_READ_SECONDS;
+    return callers / (perInterval + Math.exp(-perInterval));
   }
 
   private double delayDays() {

@@ -17,11 +17,6 @@ import java.util.stream.Stream;
  * they can be compared with measurements.
  */
 final class MonthlyBill {
-  private static final double MILLION = 1e6;
-
-  /** The monthly free tier of EventBridge Scheduler, in millions of invocations. */
-  private static final double FREE_SCHEDULES = 14;
-
   /** The key and the headers of a cancel in the delay topic. */
   private static final double CANCEL_RECORD_BYTES = 150;
 
@@ -29,6 +24,7 @@ final class MonthlyBill {
   private final FleetSize fleet;
   private final DesignAlternative design;
   private final NetworkRoute route;
+  private final boolean packed;
   private final PriceList prices;
   private final LargeRecordCostModel payload;
 
@@ -49,6 +45,7 @@ final class MonthlyBill {
     this.fleet = fleet;
     this.design = design;
     this.route = setup.route();
+    this.packed = setup.packed();
     this.prices = setup.provisioned() ? onDemand.provisioned() : onDemand;
     this.flow = SteadyStateModel.of(this.load, fleet, design);
     this.slices =
@@ -88,7 +85,8 @@ final class MonthlyBill {
   private List<BillItem> lines() {
     List<BillItem> lines = new ArrayList<>();
     if (design == DesignAlternative.SCHEDULER) {
-      lines.addAll(schedules());
+      lines.addAll(new SchedulerCostModel(load).lines(fleet.replicas(), prices));
+      lines.addAll(route.furtherEndpoint(prices));
     } else {
       lines.addAll(queue());
       lines.addAll(
@@ -135,7 +133,7 @@ final class MonthlyBill {
   }
 
   private IdCostModel ids() {
-    return new IdCostModel(load, fleet.replicas());
+    return new IdCostModel(load, fleet.replicas(), packed);
   }
 
   private BillItem purgeRules() {
@@ -147,10 +145,10 @@ final class MonthlyBill {
         "the purge rules, once per task every %d s".formatted(seconds));
   }
 
-  /** Tasks write and read everything once, but only read what EventBridge sends. */
+  /** Tasks write and read everything once. EventBridge's API takes the same route as SQS. */
   private List<BillItem> traffic() {
     double records = load.queuedPerSecond() + load.parkedPerSecond();
-    double queue = records * load.size().base64Bytes(1);
+    double queue = new SchedulerCostModel(load).traffic();
     double storage = records * payload.traffic();
     if (design != DesignAlternative.SCHEDULER) {
       double roundTrip = 2 * NetworkRoute.BASE64_RATIO;
@@ -308,24 +306,5 @@ final class MonthlyBill {
         prices.line(UnitPrice.DASHBOARD, "watching", fleet.dashboards(), ""),
         prices.monthly(
             UnitPrice.PUBLISH, "watching", fleet.replicas() / 60.0, "one per task and minute"));
-  }
-
-  /** Schedules write to a queue that is drained like the delay queue. Deleted ones are free. */
-  private List<BillItem> schedules() {
-    double scheduled = load.queuedPerSecond() + load.parkedPerSecond() + load.series().perSecond();
-    double records = Math.max(0, scheduled - load.cancelsPerSecond());
-    double millions = records * SteadyLoad.MONTH_SECONDS / MILLION;
-    double units = WriteCallRates.billedRequests(1, load.size().bundleBytes(1));
-    return List.of(
-        prices.line(
-            UnitPrice.SCHEDULE,
-            "schedules",
-            Math.max(0, millions - FREE_SCHEDULES),
-            "%s million records, 14 million are free".formatted(number(millions))),
-        prices.monthly(
-            UnitPrice.SQS,
-            "drain",
-            records * (2 * units + 1),
-            "each is sent, received (%s each) and deleted".formatted(count(units, "unit"))));
   }
 }

@@ -62,6 +62,13 @@ enum NetworkRoute {
     };
   }
 
+  /** The monthly charge for reaching one more service in the same way as SQS. */
+  List<BillItem> furtherEndpoint(PriceList prices) {
+    return this == ENDPOINTS
+        ? List.of(hourly(UnitPrice.ENDPOINT, ZONES, "zone", prices))
+        : List.of();
+  }
+
   private static BillItem hourly(UnitPrice price, int amount, String what, PriceList prices) {
     return prices.line(
         price, PURPOSE, amount * SteadyLoad.MONTH_HOURS, count(amount, what) + " × 730 h");

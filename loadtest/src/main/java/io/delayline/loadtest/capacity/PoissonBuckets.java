@@ -35,7 +35,7 @@ record PoissonBuckets(double records, double buckets, double maxPerBundle) {
   }
 
   /** The expected sum over all buckets of a function of their Poisson-distributed record counts. */
-  private double sum(DoubleUnaryOperator function) {
+  double sum(DoubleUnaryOperator function) {
     double mean = records / buckets;
     if (mean > LARGE_MEAN) {
       return buckets * function.applyAsDouble(Math.rint(mean));

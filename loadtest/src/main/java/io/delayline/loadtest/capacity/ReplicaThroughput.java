@@ -38,6 +38,12 @@ record ReplicaThroughput(double in, double out, double steady, String source) {
 
   private static final double CANCEL_BY_DUE_TIME_CPU = 1_400e-6;
 
+  /** Records per second on one vCPU, if 90 % are cancelled by due time with packed markers. */
+  private static final double PACKED_STEADY_PER_VCPU = 1_300;
+
+  private static final double PACKED_CANCEL_CPU =
+      (1 / PACKED_STEADY_PER_VCPU - 1 / STEADY_PER_VCPU) / 0.9;
+
   /** For rates that the user has supplied, of which the lower one limits a steady load. */
   ReplicaThroughput(double in, double out, String source) {
     this(in, out, Math.min(in, out), source);
@@ -60,12 +66,19 @@ record ReplicaThroughput(double in, double out, double steady, String source) {
         "measured on a new replica; use --measured for your own");
   }
 
-  /** The tasks that the average rate of a load keeps busy. */
-  double tasksFor(SteadyLoad load, double vcpu) {
+  /**
+   * The tasks that the average rate of a load keeps busy.
+   *
+   * @param packed whether cancels use the log. A task that they keep busy has enough for its packs.
+   */
+  double tasksFor(SteadyLoad load, double vcpu, boolean packed) {
+    double byId = load.cancelsByIdPerSecond();
+    double singleCpu =
+        byId * CANCEL_BY_ID_CPU + load.cancelsByDueTimePerSecond() * CANCEL_BY_DUE_TIME_CPU;
+    double packedCpu = byId * INDEX_CPU + load.cancelsPerSecond() * PACKED_CANCEL_CPU;
+    double inLog = packed ? CancelLogModel.offeredShare(load) : 0;
     double idCpu =
-        load.indexedPerSecond() * INDEX_CPU
-            + load.cancelsByIdPerSecond() * CANCEL_BY_ID_CPU
-            + load.cancelsByDueTimePerSecond() * CANCEL_BY_DUE_TIME_CPU;
+        load.indexedPerSecond() * INDEX_CPU + inLog * packedCpu + (1 - inLog) * singleCpu;
     return (load.perSecond() + load.series().perSecond()) / steady + idCpu / Math.min(vcpu, 1);
   }
 

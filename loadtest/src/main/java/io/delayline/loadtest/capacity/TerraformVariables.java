@@ -56,6 +56,7 @@ final class TerraformVariables {
     options.put("--s3", s3);
     options.put("--burst-queue", is("burst_queue", "on"));
     options.put("--provisioned", is("table_provisioned", "{"));
+    options.put("--cancel-mode", is("\"?DELAYLINE_CANCEL\"?", "packed") ? "packed" : "on");
     options.put("--route", route());
     options.put("--metrics", alarmsOnly ? ALARM_ONLY_METRICS : ALL_METRICS);
     options.put("--alarms", s3 ? ALARM_METRICS : ALARM_METRICS - 1);

@@ -81,7 +81,7 @@ class CapacityEstimateTest {
     "410000, 1, 1048576, true"
   })
   void chunksByCompressedSizeAndQueueLimit(int bytes, double left, int limit, boolean isLarge) {
-    var setup = new AwsBillingChoices(false, false, NetworkRoute.NAT, limit);
+    var setup = new AwsBillingChoices(false, false, NetworkRoute.NAT, limit, false);
     assertThat(new LargeRecordCostModel(new RecordSizeModel(bytes, left), setup).isLarge())
         .isEqualTo(isLarge);
   }
@@ -147,6 +147,27 @@ class CapacityEstimateTest {
   }
 
   @Test
+  void eventBridgeHasTasksForWhatItDeliversAndTrafficForWhatItSchedules() throws IOException {
+    JsonNode estimate = estimate(WEEK + " --indexed 100 --cancelled 90");
+    JsonNode services = estimate.at("/designs/3/services");
+    double gbPerByte = MILLIONS_PER_MONTH / 1_000;
+    double message = new RecordSizeModel(1_000, 1).base64Bytes(1);
+
+    assertThat(estimate.at("/plan/replicas").asInt()).isGreaterThan(2);
+    assertThat(services.get("Fargate").asDouble())
+        .isCloseTo(2 * 730 * (0.03238 + 2 * 0.00356), within(0.01));
+    assertThat(services.get("VPC").asDouble())
+        .as("all are created through NAT, and a tenth is received and produced")
+        .isCloseTo(
+            0.045 * (730 + gbPerByte * (message + 400 + 0.1 * message))
+                + 0.02 * gbPerByte * 0.1 * 1_150 * 2 / 3,
+            withinPercentage(0.1));
+    assertThat(estimate("").at("/designs/3/services/Fargate"))
+        .as("a burst is invoked too slowly to need more tasks")
+        .isEqualTo(services.get("Fargate"));
+  }
+
+  @Test
   void omitsAnAbsentBurst() {
     assertThat(run("--burst 0"))
         .contains("USD per month")
@@ -162,6 +183,9 @@ class CapacityEstimateTest {
         "--size 16777216",
         "--held 100 --queued 0 --indexed 100 --cancelled 100",
         "--indexed 50 --cancelled 100",
+        "--indexed 50 --cancelled 100 --cancel-mode packed --delays 1",
+        "--per-day 1 --cancelled 100 --cancel-mode packed",
+        "--per-day 10000000000 --cancelled 100 --cancel-mode packed --parked-for 1s",
         "--parked-for 400d"
       })
   void extremeLoadsGiveFiniteNumbers(String load) {

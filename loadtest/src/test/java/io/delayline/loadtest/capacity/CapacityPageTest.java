@@ -1,6 +1,7 @@
 package io.delayline.loadtest.capacity;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -17,13 +18,19 @@ import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The bills in docs/capacity.md and in the README are those that the model prints. */
 class CapacityPageTest {
   private static final String PAGE = "docs/capacity.md";
   private static final String EXAMPLE =
       "(?s)\nloadtest/capacity --tfvars (\\S+) (.*?)\\\\\n(.*?)\n";
-  private static final String ROW = "\\| `(\\w+)` \\| `(--.*)` \\| (\\d+) \\| ([\\d,]+) \\|";
+  private static final String ROW =
+      "\\| `(\\w+)` \\| `(--.*)` \\| (\\d+) \\| ([\\d,]+) \\| ([\\d,]+) \\| ([\\d,]+) \\|";
+  private static final String PROD = "terraform/env/prod.tfvars";
+  private static final String WEEK = "--parked-for 84h";
+  private static final String HALF_HOUR = "--parked-for 30m --delays 1";
 
   @Test
   void theExampleCostsWhatThePageSays() throws IOException {
@@ -41,18 +48,60 @@ class CapacityPageTest {
     assertThat(find(PAGE, ROW))
         .isNotEmpty()
         .allSatisfy(row -> {
-          JsonNode estimate =
-              estimate("terraform/env/" + row.group(1) + ".tfvars", commonOptions + row.group(2));
-          assertThat(List.of(row.group(3), row.group(4)))
+          String template = "terraform/env/" + row.group(1) + ".tfvars";
+          String options =
+              (row.group(2).contains(HALF_HOUR) ? commonOptions.replace(WEEK, "") : commonOptions)
+                  + row.group(2);
+          JsonNode estimate = estimate(template, options);
+          assertThat(List.of(row.group(3), row.group(4), row.group(5), row.group(6)))
               .as(row.group())
-              .containsExactly(estimate.at("/plan/replicas").asText(), bill(estimate));
+              .containsExactly(
+                  estimate.at("/plan/replicas").asText(),
+                  bill(estimate),
+                  bill(estimate(template, options + " --provisioned")),
+                  dollars(estimate.at("/designs/3/month")));
         });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 0, 0.01", "3, 0.05, 0.2", "10, 0.33, 0.55"})
+  void packsSaveWhatThePageSays(int millionsPerDay, double from, double to) throws IOException {
+    for (String delays : List.of(WEEK, HALF_HOUR)) {
+      String load =
+          "--queued 0 --burst 0 --cancelled 90 %s --per-day %d000000 --cancel-mode "
+              .formatted(delays, millionsPerDay);
+      double on = estimate(PROD, load + "on").at("/usd/month").asDouble();
+      double packed = estimate(PROD, load + "packed").at("/usd/month").asDouble();
+
+      assertThat(1 - packed / on).as(delays).isBetween(from, to);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "without ids | --indexed 0",
+        "with ids | --indexed 100",
+        "with ids, 90 % cancelled by id | --indexed 100 --cancelled 90",
+        "with ids, 90 % cancelled by id, `packed` | --indexed 100 --cancelled 90 --cancel-mode"
+            + " packed",
+        "with ids, 90 % cancelled by due time, `packed` | --cancelled 90 --cancel-mode packed"
+      })
+  void theSteadyRatesAreThoseOfTheModel(String work, String options) throws IOException {
+    var estimate = CapacityCommand.estimate(("--queued 0 " + HALF_HOUR + " " + options).split(" "));
+    SteadyLoad load = estimate.load();
+    double tasks = estimate.limits().rates().tasksFor(load, 1, estimate.setup().packed());
+    String rate = find(PAGE, "Steady load " + work + " \\| ([\\d,]+)").getFirst().group(1);
+
+    assertThat(Double.parseDouble(rate.replace(",", "")))
+        .isCloseTo(load.perSecond() / tasks, withinPercentage(2));
   }
 
   @Test
   void theReadmeRepeatsOnlyBillsFromThePage() throws IOException {
     List<String> bills = new ArrayList<>(List.of(exampleBill()));
-    find(PAGE, ROW).forEach(row -> bills.add(row.group(4)));
+    find(PAGE, ROW).forEach(row -> bills.addAll(List.of(row.group(4), row.group(6))));
 
     assertThat(find("README.md", "([\\d,]+) USD").stream().map(bill -> bill.group(1)))
         .isNotEmpty()
@@ -75,9 +124,13 @@ class CapacityPageTest {
     return new JsonMapper().readTree(out.toString());
   }
 
-  /** Returns whole dollars, with at most three significant digits. */
   private static String bill(JsonNode estimate) {
-    long dollars = Math.round(estimate.at("/usd/month").asDouble());
+    return dollars(estimate.at("/usd/month"));
+  }
+
+  /** Returns whole dollars, with at most three significant digits. */
+  private static String dollars(JsonNode usd) {
+    long dollars = Math.round(usd.asDouble());
     return String.format(
         Locale.ROOT, "%,d", new BigDecimal(dollars, new MathContext(3)).longValue());
   }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.delayline.sim.SimulatedIdLoad;
+import io.delayline.sim.SimulatedIdLoad.Cancels;
+import io.delayline.sim.SimulatedIdLoad.Messages;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,15 +15,79 @@ class IdCostModelTest {
   @ParameterizedTest
   @CsvSource({"100, 0", "100, 90", "0, 90"})
   void predictsTheUnitsOfASimulatedReplica(int indexed, int cancelled) {
-    SimulatedIdLoad counted = SimulatedIdLoad.run(200, indexed > 0, cancelled);
+    SimulatedIdLoad counted =
+        SimulatedIdLoad.untilDue(
+            1, new Messages(200, 5, 20, 20), new Cancels("on", indexed > 0, cancelled));
     SteadyLoad load =
         estimate(200, "--indexed %d --cancelled %d".formatted(indexed, cancelled)).load();
-    List<BillItem> lines = new IdCostModel(load, 1).lines(PriceList.US_EAST_1);
+    List<BillItem> lines = new IdCostModel(load, 1, false).lines(PriceList.US_EAST_1);
 
     assertThat(perSecond(lines, UnitPrice.WRITE))
         .isCloseTo(counted.writeUnits(), withinPercentage(2));
     assertThat(perSecond(lines, UnitPrice.READ))
         .isCloseTo(counted.readUnits(), withinPercentage(10));
+  }
+
+  /**
+   * Nearly a third of the batches are too small for a pack. The others pass the log and a window.
+   */
+  @Test
+  void predictsTheUnitsOfPackedCancelsWithAFixedDelay() {
+    var messages = new Messages(20, 300, 1_800, 1_800);
+    var counted = SimulatedIdLoad.untilDue(1, messages, new Cancels("packed", false, 90));
+    SteadyLoad load = estimate(20, "--queued 0 --parked-for 30m --delays 1 --cancelled 90").load();
+    List<BillItem> lines = new IdCostModel(load, 1, true).lines(PriceList.US_EAST_1);
+    double idleTicks =
+        IdCostModel.TICK_QUERIES_PER_SECOND * (counted.seconds() / messages.seconds() - 1);
+
+    assertThat(perSecond(lines, UnitPrice.WRITE))
+        .isCloseTo(counted.writeUnits(), withinPercentage(5));
+    assertThat(perSecond(lines, UnitPrice.READ) + idleTicks)
+        .isCloseTo(counted.readUnits(), withinPercentage(10));
+  }
+
+  /** With a day, most markers wait in windows. With a week, most windows get too few. */
+  @ParameterizedTest
+  @CsvSource({"1, 150, 24, 0", "2, 40, 168, 100"})
+  void predictsTheWritesOfPackedCancelsWithScatteredDelaysUntilTheirFirstMove(
+      int replicas, int perSecond, int maxHours, int indexed) {
+    var counted =
+        SimulatedIdLoad.untilNextTick(
+            replicas,
+            new Messages(perSecond, 60, 15, maxHours * 3_600),
+            new Cancels("packed", indexed > 0, 90));
+    String options = "--queued 0 --parked-for %dh --indexed %d --cancelled 90";
+    SteadyLoad load = estimate(perSecond, options.formatted(maxHours / 2, indexed)).load();
+    var model = new IdCostModel(load, replicas, true);
+    double laterMove = model.log().windows().writeUnits() + model.log().fromWindows().writeUnits();
+
+    assertThat(perSecond(model.lines(PriceList.US_EAST_1), UnitPrice.WRITE) - laterMove)
+        .isCloseTo(counted.writeUnits(), withinPercentage(8));
+  }
+
+  @Test
+  void packsNoCancelThatIsDueWithinTwoMinutes() {
+    String load = "--queued 0 --parked-for 2m --delays 1 --indexed 50 --cancelled 90";
+    CapacityEstimate packed = estimate(1_000, load + " --cancel-mode packed");
+
+    assertThat(packed.month()).isEqualTo(estimate(1_000, load).month());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--parked-for 30m --delays 1", "--parked-for 84h", "--parked-for 400d --delays 18"})
+  void everyMarkerOfTheLogReachesItsSecond(String delays) {
+    var log = CancelLogModel.of(estimate(1_000, "--cancelled 90 " + delays).load(), 3);
+
+    assertThat(log.log().markers())
+        .as("half the delays are up to 900 s, and those below 130 s are not packed")
+        .isCloseTo(900 * (1 - 0.5 * 130 / 900), withinPercentage(0.1));
+    assertThat(log.seconds().markers()).isCloseTo(log.log().markers(), withinPercentage(0.1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, false", "100, true"})
+  void recommendsPacksWhereTheySaveMoney(int perSecond, boolean packed) {
+    assertThat(estimate(perSecond, "--cancelled 90").cheapest().setup().packed()).isEqualTo(packed);
   }
 
   @ParameterizedTest

@@ -70,6 +70,16 @@ class MonthlyBillTest {
   }
 
   @Test
+  void schedulesAreSentOneByOneButReceivedAndDeletedInBatches() {
+    List<BillItem> lines = bill(load(1_000, 1), DesignAlternative.SCHEDULER);
+
+    assertThat(quantity(lines, UnitPrice.SQS, "intake")).isCloseTo(1_000 * 2.628, within(0.1));
+    assertThat(quantity(lines, UnitPrice.SQS, "drain"))
+        .as("two per receive, and ten per delete")
+        .isCloseTo((500 + 100) * 2.628, within(0.1));
+  }
+
+  @Test
   void costRisesWithLoadAndNeverWithBundling() {
     double before = 0;
     for (int perSecond = 1; perSecond < 20_000; perSecond *= 2) {

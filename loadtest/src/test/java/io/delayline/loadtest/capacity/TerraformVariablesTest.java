@@ -107,6 +107,16 @@ class TerraformVariablesTest {
   }
 
   @Test
+  void takesTheCancelModeFromTheSettings() throws IOException {
+    Path file = write("settings = {\n  DELAYLINE_CANCEL = \"packed\"\n}");
+
+    assertThat(estimate(file, IDLE).at("/setup/packed").asBoolean()).isTrue();
+    out.getBuffer().setLength(0);
+    assertThat(estimate(file, IDLE + " --cancel-mode on").at("/setup/packed").asBoolean(true))
+        .isFalse();
+  }
+
+  @Test
   void unusableFileIsAUsageError() throws IOException {
     assertThat(run(directory.resolve("missing"), IDLE)).isEqualTo(CommandLine.ExitCode.USAGE);
     assertThat(out.toString()).contains("Cannot read --tfvars");
