@@ -20,6 +20,10 @@ import java.util.function.ToDoubleFunction;
  * records behind an unfinished index call at a handover, so replacing one of its replicas counts as
  * a fault, and the duplicates must be among the records that were in flight.
  *
+ * <p>The current replicas start with {@code DELAYLINE_CANCEL=packed}, and may write packs only once
+ * the released ones have left. Before a rollback, they return to {@code on}, and the drill waits
+ * until the packed cancels are due.
+ *
  * <p>From 0.1.0, the drill follows the S3 tier's documented rollout and way back: replicas write to
  * S3 only while no released replica runs. From 0.2.0, both versions use the tier and the id index.
  * From 0.3.0 on, series and a purge are also in effect throughout.
@@ -51,6 +55,9 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
           "drop a cancelled record",
           counters -> counters.sum("delayline_records_cancelled_total"));
 
+  /** A jar with its values of {@code DELAYLINE_CANCEL} and {@code DELAYLINE_S3_WRITES}. */
+  private record Version(Path jar, String cancel, String tierWrites) {}
+
   @Override
   public String name() {
     return "upgrade-" + release.version();
@@ -68,15 +75,15 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
 
   @Override
   public int run(DrillContext context) {
-    Path released = release.find();
+    Version released = new Version(release.find(), "on", tierWrites());
     boolean rollsOutTier = context.hasTier() && isFirstRelease();
-    start(context, released, tierWrites());
-    start(context, released, tierWrites());
+    start(context, released);
+    start(context, released);
     Optional<SeriesAndPurge> features =
         hasSeries() ? Optional.of(new SeriesAndPurge(context)) : Optional.empty();
     context.awaitServing();
     boolean rollsBack = rollsBack(context.scale());
-    deploy(context, RelayJar.find(), features, rollsBack);
+    upgrade(context, features, rollsBack);
     if (rollsOutTier) {
       setTierWrites(context, "on");
     }
@@ -85,7 +92,7 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
         setTierWrites(context, "off");
         DrillContext.await("the S3 tier is drained", TIMEOUT, context::isDrained);
       }
-      deploy(context, released, features, context.scale() == DrillScale.FULL);
+      rollBack(context, features, released);
     }
     features.ifPresent(SeriesAndPurge::stopAndCheck);
     return release == ReleasedJar.V0_2_0 ? REPLICAS : 0;
@@ -109,67 +116,131 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
     return isFirstRelease() ? "off" : "on";
   }
 
-  /**
-   * Replaces both replicas.
-   *
-   * @param untilDue whether the load goes on until the outgoing version's records are due
-   */
-  private void deploy(
-      DrillContext context, Path jar, Optional<SeriesAndPurge> features, boolean untilDue) {
-    features.ifPresent(SeriesAndPurge::defineSeries);
-    Runnable purged = () -> features.ifPresent(SeriesAndPurge::sendPurged);
-    try (UpgradeTraffic traffic = new UpgradeTraffic(context, !isFirstRelease(), purged)) {
-      // The outgoing version stores these records, and only the incoming one can deliver them.
-      Instant afterDeployment = Instant.now().plus(context.scale().seconds(100, 120));
-      traffic.sendOneOfEachKind(afterDeployment);
-      Sleep.forDuration(context.scale().seconds(5, 20));
-
-      replaceOldest(context, jar, tierWrites());
-      if (!isFirstRelease()) {
-        context.fillTier();
-      }
-      features.ifPresent(SeriesAndPurge::defineSeries);
-      runSideBySide(context);
-      features.ifPresent(SeriesAndPurge::stopEveryOtherSeries);
-      replaceOldest(context, jar, tierWrites());
-      if (Instant.now().isAfter(afterDeployment)) {
-        context.reportProblem(
-            "the deployment outlasted the records stored before it; rerun on a less busy machine");
-      }
-      Sleep.forDuration(Duration.ofSeconds(5));
-      if (untilDue) {
-        DrillContext.await(
-            "the stored records are due", TIMEOUT, () -> Instant.now().isAfter(afterDeployment));
+  /** Turns on packs in the same step as the upgrade, and turns them off before a rollback. */
+  private void upgrade(DrillContext context, Optional<SeriesAndPurge> features, boolean rollsBack) {
+    PackWrites packs = new PackWrites();
+    Version packed = new Version(RelayJar.find(), "packed", tierWrites());
+    try (UpgradeTraffic traffic = startTraffic(context, features)) {
+      traffic.cancelTogether(true);
+      Instant stored =
+          deploy(
+              context,
+              traffic,
+              features,
+              () -> {
+                start(context, packed).dynamo().fault(packs);
+                context.awaitServing();
+                if (packs.last().isPresent()) {
+                  context.reportProblem(
+                      "a pack was written while a released replica was in the group");
+                }
+              });
+      DrillContext.await("a pack is written", TIMEOUT, () -> packs.last().isPresent());
+      traffic.cancelTogether(false);
+      if (rollsBack) {
+        replaceBoth(context, new Version(RelayJar.find(), "on", tierWrites()));
+        Instant written = packs.last().orElseThrow();
+        awaitDue("the packed cancels", written.plusMillis(UpgradeTraffic.CANCELLED_DELAY_MILLIS));
+        awaitDue("the stored records", stored);
       }
     }
+  }
+
+  private void rollBack(DrillContext context, Optional<SeriesAndPurge> features, Version released) {
+    try (UpgradeTraffic traffic = startTraffic(context, features)) {
+      Instant stored =
+          deploy(
+              context,
+              traffic,
+              features,
+              () -> {
+                start(context, released);
+                context.awaitServing();
+              });
+      Sleep.forDuration(Duration.ofSeconds(5));
+      if (context.scale() == DrillScale.FULL) {
+        awaitDue("the stored records", stored);
+      }
+    }
+  }
+
+  private UpgradeTraffic startTraffic(DrillContext context, Optional<SeriesAndPurge> features) {
+    features.ifPresent(SeriesAndPurge::defineSeries);
+    return new UpgradeTraffic(
+        context, !isFirstRelease(), () -> features.ifPresent(SeriesAndPurge::sendPurged));
+  }
+
+  /**
+   * Replaces both replicas, and runs both versions side by side in between.
+   *
+   * @param addReplica starts a replica of the incoming version, and waits until it serves
+   * @return the due time of the records that only the outgoing version stored
+   */
+  private Instant deploy(
+      DrillContext context,
+      UpgradeTraffic traffic,
+      Optional<SeriesAndPurge> features,
+      Runnable addReplica) {
+    // The outgoing version stores these records, and only the incoming one can deliver them.
+    Instant afterDeployment = Instant.now().plus(context.scale().seconds(100, 120));
+    traffic.sendOneOfEachKind(afterDeployment);
+    Sleep.forDuration(context.scale().seconds(5, 20));
+
+    addReplica.run();
+    context.stopOldest();
+    if (!isFirstRelease()) {
+      context.fillTier();
+    }
+    features.ifPresent(SeriesAndPurge::defineSeries);
+    runSideBySide(context);
+    features.ifPresent(SeriesAndPurge::stopEveryOtherSeries);
+    addReplica.run();
+    context.stopOldest();
+    if (Instant.now().isAfter(afterDeployment)) {
+      context.reportProblem(
+          "the deployment outlasted the records stored before it; rerun on a less busy machine");
+    }
+    return afterDeployment;
+  }
+
+  private static void awaitDue(String what, Instant due) {
+    DrillContext.await(what + " are due", TIMEOUT, () -> Instant.now().isAfter(due));
   }
 
   /** Replaces both replicas under load, and fills the tier while only one of them writes to it. */
   private void setTierWrites(DrillContext context, String mode) {
     try (var _ = new UpgradeTraffic(context, !isFirstRelease(), () -> {})) {
-      replaceOldest(context, RelayJar.find(), mode);
+      Version version = new Version(RelayJar.find(), "on", mode);
+      replaceOldest(context, version);
       context.fillTier();
-      replaceOldest(context, RelayJar.find(), mode);
+      replaceOldest(context, version);
     }
   }
 
-  private void replaceOldest(DrillContext context, Path jar, String tierWrites) {
-    start(context, jar, tierWrites);
+  private void replaceBoth(DrillContext context, Version version) {
+    start(context, version);
+    replaceOldest(context, version);
+    context.stopOldest();
+  }
+
+  private void replaceOldest(DrillContext context, Version version) {
+    start(context, version);
     context.awaitServing();
     context.stopOldest();
   }
 
-  private void start(DrillContext context, Path jar, String tierWrites) {
+  private ProxiedReplica start(DrillContext context, Version version) {
     Map<String, String> settings = new HashMap<>(ScaledTimes.EIGHT_SECONDS);
     settings.putAll(context.enableCancellation());
+    settings.put("DELAYLINE_CANCEL", version.cancel());
     if (!isFirstRelease()) {
       settings.put("DELAYLINE_ID_INDEX", "on");
     }
-    if (context.hasTier() && (jar.equals(RelayJar.find()) || !isFirstRelease())) {
+    if (context.hasTier() && (version.jar().equals(RelayJar.find()) || !isFirstRelease())) {
       settings.putAll(context.tierSettings());
-      settings.put("DELAYLINE_S3_WRITES", tierWrites);
+      settings.put("DELAYLINE_S3_WRITES", version.tierWrites());
     }
-    context.start(jar, settings);
+    return context.start(version.jar(), settings);
   }
 
   private void runSideBySide(DrillContext context) {

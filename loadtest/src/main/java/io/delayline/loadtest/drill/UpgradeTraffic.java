@@ -29,7 +29,12 @@ final class UpgradeTraffic implements AutoCloseable {
   private static final int MAX_DELAY_MILLIS = 16_000;
 
   /** Leaves a replica 15 s to read a cancel before the default cancel window begins. */
-  private static final int CANCELLED_DELAY_MILLIS = 25_000;
+  static final int CANCELLED_DELAY_MILLIS = 25_000;
+
+  /** A pack needs four cancels that reach one replica within 200 ms. */
+  private static final int CANCELS_PER_PACK = 5;
+
+  private static final int PERIODS_PER_PACK = 4;
 
   private final DrillContext context;
   private final boolean cancelsById;
@@ -39,6 +44,7 @@ final class UpgradeTraffic implements AutoCloseable {
   private final AtomicLong ids = new AtomicLong();
   private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor();
   private final Future<?> sending;
+  private volatile boolean cancelsTogether;
   private int periods;
 
   /** Calls {@code further} in each period, to send more kinds of record. */
@@ -59,7 +65,27 @@ final class UpgradeTraffic implements AutoCloseable {
       context.sender().sendSpread(context.target(), 1, CHUNKED_BYTES, 0, MAX_DELAY_MILLIS, random);
     }
     sendCancelledAndReplaced(System.currentTimeMillis() + CANCELLED_DELAY_MILLIS);
+    if (cancelsTogether && periods % PERIODS_PER_PACK == 0) {
+      sendCancelledTogether(System.currentTimeMillis() + CANCELLED_DELAY_MILLIS);
+    }
     further.run();
+  }
+
+  /** Sets whether the load includes cancels that are close enough together for a pack. */
+  void cancelTogether(boolean enabled) {
+    cancelsTogether = enabled;
+  }
+
+  /** The records share their id, and so their partition. Their due times differ. */
+  private void sendCancelledTogether(long lastDue) {
+    String id = "together-" + ids.incrementAndGet();
+    for (int i = 0; i < CANCELS_PER_PACK; i++) {
+      unanswered.add(id + "@" + (lastDue - i));
+      send(id, lastDue - i, Map.of());
+    }
+    for (int i = 0; i < CANCELS_PER_PACK; i++) {
+      send(id, lastDue - i, Map.of(HeaderNames.CANCEL, "true"));
+    }
   }
 
   /** Sends a small, a chunked, a cancelled and a replaced record, and waits for the broker. */
