@@ -1,5 +1,6 @@
 package io.delayline.cancel;
 
+import io.delayline.model.ThrottledException;
 import io.delayline.runtime.Sleeper;
 import java.util.Collection;
 import java.util.List;
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 final class MarkerCache {
   /** Holds at least 100,000 markers with ids like UUIDs. */
   static final long MAX_BYTES = 12 << 20;
+
+  /** Each call has about a second of retries. */
+  private static final int MAX_THROTTLED_CALLS = 4;
 
   private final MarkerStore store;
   private final MarkerRange range;
@@ -51,12 +55,28 @@ final class MarkerCache {
   }
 
   private void loadPage() {
-    MarkerPage page = store.read(unread.orElseThrow());
+    MarkerPage page = readPage(unread.orElseThrow());
     forEachMarker(page, this::add);
     if (index == null) {
       lacksSingleMarkers = page.packs().isEmpty();
     }
     unread = index == null ? Optional.empty() : page.next();
+  }
+
+  /**
+   * All replicas compete for the key of a range with many pages. A failure would return the waiting
+   * messages to the queue, whose backoff can outlast the rest of the read.
+   */
+  private MarkerPage readPage(MarkerRange rest) {
+    for (int call = 1; ; call++) {
+      try {
+        return store.read(rest);
+      } catch (ThrottledException e) {
+        if (call == MAX_THROTTLED_CALLS || rest.after().isEmpty()) {
+          throw e;
+        }
+      }
+    }
   }
 
   private void add(CancelMarker marker) {

@@ -13,6 +13,7 @@ import io.delayline.events.LifecycleEvent.EventType;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SendOutcome;
+import io.delayline.model.ThrottledException;
 import io.delayline.queue.FakeDelayQueue.CallFault;
 import io.delayline.runtime.ManualClock;
 import io.delayline.runtime.Sleeper;
@@ -285,6 +286,29 @@ class CancelLogTest {
 
     assertThat(places()).containsExactly(MarkerPlace.Log.class, MarkerPlace.Window.class);
     assertThat(fixture.service.log().problem().orElseThrow()).contains("format version 1");
+  }
+
+  @Test
+  void aThrottledReadOutlastsAFewFailuresAndKeepsItsPages() {
+    DelayedMessage message = messages.getFirst();
+    CancelMarkerKey key = CancelKey.of(message).markerKey();
+    store.cancel(message);
+    for (int i = 0; i < 5_000; i++) {
+      var marker = new CancelMarker(key, DUE.toEpochMilli() + " other" + i, REQUEST);
+      store.putItem(new InMemoryMarkerStore.Item(marker, MarkerState.CANCELLED, DUE));
+    }
+    store.during(
+        Call.READ,
+        () -> {
+          if (store.calls(Call.READ) > 1 && store.calls(Call.READ) <= 8) {
+            throw new ThrottledException("throttled", new IllegalStateException());
+          }
+        });
+    advanceTo(DUE.minusSeconds(2));
+
+    assertThat(verdict(fixture.service, message)).isInstanceOf(CancelVerdict.CheckFailed.class);
+    assertThat(verdict(fixture.service, message)).isEqualTo(CancelVerdict.CANCELLED);
+    assertThat(store.calls(Call.READ)).isEqualTo(9);
   }
 
   /** Markers of 800 bytes fill the cache of a shard with 16,000. */
