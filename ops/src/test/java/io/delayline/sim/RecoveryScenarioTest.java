@@ -296,7 +296,7 @@ class RecoveryScenarioTest {
 
     assertThat(plan.commitsOffsets()).isTrue();
     assertThat(Stream.concat(old.stream(), Stream.of(parked, unread)))
-        .allMatch(record -> record.appends.size() == 1);
+        .allMatch(record -> record.appends.size() == 1 + record.sqsDuplicates);
   }
 
   @Test
