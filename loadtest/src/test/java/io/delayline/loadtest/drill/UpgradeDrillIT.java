@@ -15,12 +15,11 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Needs the git history or {@code DELAYLINE_RELEASED_JAR}, unless the jars are in the cache. */
 @Tag("drill")
-@Isolated("Up to eight replicas run at once, and the jars may have to be built")
+@Isolated("Several replicas run at once, and the jars may have to be built")
 class UpgradeDrillIT {
   /**
-   * The drill that also rolls back takes as long as the others together, and runs beside them in
-   * its own environment. Two loads would overload one DynamoDB emulator, so each of the others
-   * starts when the previous one only waits for its last records.
+   * Two loads at once overload two cores, so each drill starts when the previous one only waits for
+   * its last records.
    */
   @Test
   void upgradesFromEveryReleaseAndRollsBackToTheNewest() throws InterruptedException {
@@ -30,26 +29,17 @@ class UpgradeDrillIT {
         .forEach(ReleasedJar::find);
     assertThat(Drills.upgrades()).isNotEmpty();
     Semaphore turn = new Semaphore(1);
-    try (LocalTestbed shared = DrillTestSupport.startTestbed();
-        LocalTestbed own = DrillTestSupport.startTestbed();
+    try (LocalTestbed testbed = DrillTestSupport.startTestbed();
         var threads = Executors.newCachedThreadPool()) {
       List<Callable<DrillResult>> drills =
           Drills.upgrades().stream()
               .<Callable<DrillResult>>map(drill ->
-                  () -> rollsBack(drill) ? run(drill, own) : run(new InTurn(drill, turn), shared))
+                  () -> DrillResult.of(new InTurn(drill, turn), testbed, DrillScale.SHORT, false))
               .toList();
       assertThat(threads.invokeAll(drills))
           .map(Future::get)
           .allSatisfy(DrillTestSupport::assertPassed);
     }
-  }
-
-  private static DrillResult run(Drill drill, LocalTestbed testbed) {
-    return DrillResult.of(drill, testbed, DrillScale.SHORT, false);
-  }
-
-  private static boolean rollsBack(Drill drill) {
-    return drill instanceof UpgradeDrill upgrade && upgrade.rollsBack(DrillScale.SHORT);
   }
 
   private record InTurn(Drill drill, Semaphore turn) implements Drill {
