@@ -32,7 +32,7 @@ final class SeriesAndPurge {
   /** Sends one record through the queue and one through the table. */
   void sendPurged() {
     purged.send(beforePurge, Instant.now().plusSeconds(5));
-    purged.send(beforePurge, Instant.now().plusSeconds(13));
+    purged.send(beforePurge, Instant.now().plusSeconds(18));
   }
 
   void stopEveryOtherSeries() {

@@ -218,9 +218,8 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
   }
 
   private void replaceBoth(DrillContext context, Version version) {
-    start(context, version);
     replaceOldest(context, version);
-    context.stopOldest();
+    replaceOldest(context, version);
   }
 
   private void replaceOldest(DrillContext context, Version version) {
@@ -230,7 +229,7 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
   }
 
   private ProxiedReplica start(DrillContext context, Version version) {
-    Map<String, String> settings = new HashMap<>(ScaledTimes.EIGHT_SECONDS);
+    Map<String, String> settings = new HashMap<>(ScaledTimes.THIRTEEN_SECONDS);
     settings.putAll(context.enableCancellation());
     settings.put("DELAYLINE_CANCEL", version.cancel());
     if (!isFirstRelease()) {

@@ -26,7 +26,7 @@ final class UpgradeTraffic implements AutoCloseable {
   private static final int CHUNKED_BYTES = 450_000;
 
   /** With the drill's scaled times, delays up to this are held, queued or parked. */
-  private static final int MAX_DELAY_MILLIS = 16_000;
+  private static final int MAX_DELAY_MILLIS = 22_000;
 
   /** Leaves a replica 15 s to read a cancel before the default cancel window begins. */
   static final int CANCELLED_DELAY_MILLIS = 25_000;
