@@ -76,7 +76,7 @@ class ArchitectureTest {
           List.of("cancel"),
           List.of("delivery"),
           List.of("purge"),
-          List.of("queue", "payload", "checkpoint", "backlog", "events"),
+          List.of("queue", "payload", "checkpoint", "backlog", "events", "journal"),
           List.of("codec"),
           List.of("model", "runtime"),
           List.of("cron", "text"));
