@@ -44,6 +44,9 @@ public record Config(
     ScalingSettings scaling,
     KafkaProperties kafka) {
 
+  /** At most 4 hours, which is well within the shortest TTL grace period of one day. */
+  private static final int ROW_RETENTION_IN_SHORT_DELAYS = 16;
+
   /** The dead-letter topics of all delay topics and retry policies. */
   public Set<String> deadLetterTopics() {
     Set<String> all = new HashSet<>(topics.deadLetterTopics());
@@ -83,6 +86,17 @@ public record Config(
     Duration retention = parking.ttlGrace().plus(PayloadWriter.EXTRA_RETENTION);
     return new CancelPolicy(
         cancellation.window(), service.maxClockSkew(), retention, parking.tickPeriod());
+  }
+
+  /**
+   * How long a promoted row stays in the table at least, counted from its promotion. A recovery
+   * finds in these rows what a lost queue held. The TTL counts from the due time, so a row that was
+   * promoted late can expire sooner.
+   */
+  public Duration promotedRowRetention() {
+    return parking.deletesItems()
+        ? shortDelay.shortDelayMax().multipliedBy(ROW_RETENTION_IN_SHORT_DELAYS)
+        : parking.ttlGrace();
   }
 
   /** Creates the decoder that a replica with these settings uses. */

@@ -42,6 +42,13 @@ class ConfigParkingTest {
   }
 
   @Test
+  void keepsPromotedRowsForSixteenShortDelaysOrUntilTheyExpire() {
+    assertThat(read("").promotedRowRetention()).hasHours(4);
+    assertThat(read(ConfigHelp.DEMO_SETTINGS).promotedRowRetention()).hasSeconds(320);
+    assertThat(read("DELAYLINE_CLEANUP=ttl").promotedRowRetention()).hasDays(7);
+  }
+
+  @Test
   void acceptsTheDemoSettingsFromTheHelp() {
     Config config = read(ConfigHelp.DEMO_SETTINGS);
     assertThat(config.shortDelay().shortDelayMax()).isEqualTo(Duration.ofSeconds(20));
