@@ -239,6 +239,7 @@ final class Incident {
             interruptible(CheckpointStore.class, stores.checkpoints(), 1),
             interruptible(BacklogStore.class, stores.backlog(), 1),
             interruptible(PurgeStore.class, stores.purges(), 1),
+            stores.journal(),
             List.of());
     try {
       recovery.run(new RecoveryTable(interruptible, table));

@@ -46,6 +46,7 @@ record SimTableMaintenance(SimDynamoTable table, Random random) implements Table
             table.checkpoints(),
             table.backlog(),
             table.purges(),
+            table.journal(),
             List.of()),
         this);
   }

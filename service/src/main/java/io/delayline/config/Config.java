@@ -29,7 +29,11 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The validated configuration. {@link ConfigReader} builds it from {@link ConfigKeys}. */
+/**
+ * The validated configuration. {@link ConfigReader} builds it from {@link ConfigKeys}.
+ *
+ * @param recordedValues the unparsed values of the {@link RecordedSettings} that are set
+ */
 public record Config(
     TopicSettings topics,
     RecordRules rules,
@@ -42,7 +46,8 @@ public record Config(
     ProcessSettings service,
     MetricSettings metrics,
     ScalingSettings scaling,
-    KafkaProperties kafka) {
+    KafkaProperties kafka,
+    Map<String, String> recordedValues) {
 
   /** At most 4 hours, which is well within the shortest TTL grace period of one day. */
   private static final int ROW_RETENTION_IN_SHORT_DELAYS = 16;

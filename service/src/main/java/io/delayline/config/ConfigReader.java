@@ -44,7 +44,8 @@ public record ConfigReader(long heapBytes, Function<String, Optional<String>> lo
             metrics(settings),
             new Config.ScalingSettings(
                 settings.optional(ConfigKeys.MAX_REPLICAS), settings.get(ConfigKeys.REPLICA_RATE)),
-            kafka(settings));
+            kafka(settings),
+            RecordedSettings.select(values));
     new ConfigValidator(settings, config, heapBytes).check();
     settings.throwIfInvalid();
     return config;

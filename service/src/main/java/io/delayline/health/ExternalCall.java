@@ -53,6 +53,8 @@ public enum ExternalCall {
   READ_BACKLOG("Query", "read backlog counts", "dynamodb:Query"),
   READ_PURGES("GetItem", "read the purge rules", "dynamodb:GetItem"),
   WRITE_PURGES("UpdateItem", "change the purge rules", "dynamodb:UpdateItem"),
+  WRITE_JOURNAL("PutItem", "write to the journal", "dynamodb:PutItem"),
+  READ_JOURNAL("Query", "read the journal", "dynamodb:Query"),
   WRITE_OBJECT("PutObject", "write an object", "s3:PutObject"),
   READ_SLICE("GetObject", "read a slice", "s3:GetObject and s3:ListBucket"),
 
@@ -114,6 +116,8 @@ public enum ExternalCall {
           false;
       // The replica keeps its last copy of the rules.
       case READ_PURGES, WRITE_PURGES -> false;
+      // Only a recovery needs the journal.
+      case WRITE_JOURNAL, READ_JOURNAL -> false;
       // Only the producer can end its transaction, and other partitions are unaffected.
       case READ_COMMITTED -> false;
       // ClockSkewMonitor and ClusterHealthProbe already make the replica unready.

@@ -7,6 +7,7 @@ import io.delayline.checkpoint.Cursor;
 import io.delayline.checkpoint.FakeCheckpointStore;
 import io.delayline.index.FakeIdIndexStore;
 import io.delayline.index.IndexEntry;
+import io.delayline.journal.FakeJournalStore;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.model.SendOutcome;
 import io.delayline.park.FakeParkedStore;
@@ -37,6 +38,7 @@ final class SimDynamoTable {
   private final EventScheduler scheduler;
   private final FakeBacklogStore backlog = new FakeBacklogStore();
   private final FakePurgeStore purges = new FakePurgeStore();
+  private final FakeJournalStore journal = new FakeJournalStore();
   private final FakeParkedStore rows;
   private final FakeCheckpointStore checkpoints = new FakeCheckpointStore();
   private final FakeChunkStore chunks = new FakeChunkStore();
@@ -78,6 +80,10 @@ final class SimDynamoTable {
 
   FakePurgeStore purges() {
     return purges;
+  }
+
+  FakeJournalStore journal() {
+    return journal;
   }
 
   FakeIdIndexStore idIndex() {

@@ -20,7 +20,7 @@ public final class AwsCliItemParser {
    * One parsed item.
    *
    * @param partitionKey empty if the item has none
-   * @param isRow false for checkpoint, backlog, purge, chunk and marker items, which have no bundle
+   * @param isRow false for checkpoint, backlog, purge, journal, chunk and marker items
    */
   public record ParsedItem(String partitionKey, boolean isRow, StoredItem stored) {}
 
@@ -51,6 +51,7 @@ public final class AwsCliItemParser {
             || key.equals(TableAttributes.BACKLOG)
             || key.equals(PurgeStore.PARTITION_KEY)
             || key.startsWith(TableAttributes.CHUNK + "#")
+            || key.startsWith(TableAttributes.JOURNAL)
             || MarkerPlace.parse(key).isPresent();
     return new ParsedItem(key, !reserved, ParkedRowItemMapper.parse(item));
   }

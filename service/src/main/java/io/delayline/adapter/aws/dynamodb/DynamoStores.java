@@ -3,6 +3,7 @@ package io.delayline.adapter.aws.dynamodb;
 import io.delayline.backlog.BacklogStore;
 import io.delayline.cancel.MarkerStore;
 import io.delayline.checkpoint.CheckpointStore;
+import io.delayline.journal.JournalStore;
 import io.delayline.park.ParkedStore;
 import io.delayline.payload.ChunkStore;
 import io.delayline.purge.PurgeStore;
@@ -10,6 +11,7 @@ import io.delayline.resilience.ResilientBacklogStore;
 import io.delayline.resilience.ResilientCheckpointStore;
 import io.delayline.resilience.ResilientChunkStore;
 import io.delayline.resilience.ResilientIdIndexStore;
+import io.delayline.resilience.ResilientJournalStore;
 import io.delayline.resilience.ResilientMarkerStore;
 import io.delayline.resilience.ResilientParkedStore;
 import io.delayline.resilience.ResilientPurgeStore;
@@ -21,7 +23,7 @@ import java.util.List;
 
 /**
  * The stores that share the DynamoDB table: rows, payload chunks, cancel markers, the id index, the
- * checkpoint, backlog counts and purge rules.
+ * checkpoint, backlog counts, purge rules and the journal.
  *
  * <p>Every item but the purge rules has a {@code TableSchema}, and the enhanced client makes the
  * single-item puts and deletes. The other calls use the low-level client: reads need the raw
@@ -39,6 +41,7 @@ public record DynamoStores(
     CheckpointStore checkpoints,
     BacklogStore backlog,
     PurgeStore purges,
+    JournalStore journal,
     List<String> warnings) {
   public DynamoStores {
     warnings = List.copyOf(warnings);
@@ -66,6 +69,7 @@ public record DynamoStores(
         new DynamoCheckpointStore(calls),
         new DynamoBacklogStore(calls),
         new DynamoPurgeStore(calls),
+        new DynamoJournalStore(calls),
         warnings);
   }
 
@@ -81,6 +85,7 @@ public record DynamoStores(
         new ResilientCheckpointStore(checkpoints, ResourceCaller.unmonitored(host)),
         new ResilientBacklogStore(backlog, ResourceCaller.unmonitored(host)),
         new ResilientPurgeStore(purges, ResourceCaller.unmonitored(host)),
+        new ResilientJournalStore(journal, ResourceCaller.unmonitored(host)),
         warnings);
   }
 }

@@ -125,6 +125,9 @@ final class TableAttributes {
   /** The partition key prefix of the list of series, which ends with the format version. */
   static final String SERIES_LIST = "series1";
 
+  /** The partition key prefix of the journal, with the format version. The kind follows. */
+  static final String JOURNAL = "journal1#";
+
   private TableAttributes() {}
 
   /** Backlog attribute (N): the number of records due in this minute of the hour. */

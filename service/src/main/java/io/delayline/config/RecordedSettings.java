@@ -1,0 +1,58 @@
+package io.delayline.config;
+
+import io.delayline.model.PrintableText;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The settings that replicas record in the journal: those that describe the installation, or decide
+ * how records are decoded or stored. They are valid without any other setting, and hold no secret.
+ */
+public final class RecordedSettings {
+  private static final List<ConfigKey<?>> KEYS =
+      List.of(
+          ConfigKeys.TOPIC,
+          ConfigKeys.DEAD_LETTER_TOPIC,
+          ConfigKeys.GROUP_ID,
+          ConfigKeys.TARGETS_ALLOWED,
+          ConfigKeys.TOPIC_TARGETS,
+          ConfigKeys.LEVELS,
+          ConfigKeys.HORIZON,
+          ConfigKeys.DELAY_QUEUE,
+          ConfigKeys.BURST_QUEUE,
+          ConfigKeys.LEAD,
+          ConfigKeys.SHORT_DELAY_MAX,
+          ConfigKeys.BUNDLE_BYTES,
+          ConfigKeys.TICK_QUEUE,
+          ConfigKeys.TICK_PERIOD,
+          ConfigKeys.TICK_VISIBILITY,
+          ConfigKeys.TTL_GRACE,
+          ConfigKeys.CLEANUP,
+          ConfigKeys.S3_BUCKET,
+          ConfigKeys.S3_WRITES,
+          ConfigKeys.MAX_CLOCK_SKEW,
+          ConfigKeys.CANCEL,
+          ConfigKeys.CANCEL_WINDOW,
+          ConfigKeys.ID_INDEX,
+          ConfigKeys.EVENTS_TOPIC,
+          ConfigKeys.HISTORY);
+
+  private RecordedSettings() {}
+
+  /** Whether a variable such as {@code DELAYLINE_TOPIC} is recorded. */
+  public static boolean includes(String variable) {
+    return RetryPolicyKeys.covers(variable)
+        || KEYS.stream().anyMatch(key -> key.variable().equals(variable));
+  }
+
+  /** Returns the recorded values as they were written, but for credentials in a queue's URL. */
+  static Map<String, String> select(Map<String, String> values) {
+    Map<String, String> recorded = new TreeMap<>(values);
+    recorded.keySet().removeIf(variable -> !includes(variable));
+    recorded.replaceAll((variable, value) ->
+        variable.endsWith("_QUEUE") ? PrintableText.withoutCredentials(value) : value);
+    return Collections.unmodifiableMap(recorded);
+  }
+}

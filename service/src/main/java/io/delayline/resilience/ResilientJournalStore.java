@@ -1,0 +1,21 @@
+package io.delayline.resilience;
+
+import io.delayline.health.ExternalCall;
+import io.delayline.journal.JournalEntry;
+import io.delayline.journal.JournalStore;
+import java.time.Instant;
+import java.util.List;
+
+/** Retries and monitors the calls for the journal. */
+public record ResilientJournalStore(JournalStore delegate, ResourceCaller table)
+    implements JournalStore {
+  @Override
+  public void put(JournalEntry entry) {
+    table.run(ExternalCall.WRITE_JOURNAL, () -> delegate.put(entry));
+  }
+
+  @Override
+  public <T extends JournalEntry> List<T> read(Class<T> kind, Instant since) {
+    return table.get(ExternalCall.READ_JOURNAL, () -> delegate.read(kind, since));
+  }
+}
