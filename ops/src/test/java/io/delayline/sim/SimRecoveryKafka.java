@@ -135,6 +135,16 @@ final class SimRecoveryKafka implements RecoveryKafka, SimLedger.OutputListener 
   }
 
   @Override
+  public Optional<Instant> completeSince(String topic) {
+    return Optional.empty();
+  }
+
+  @Override
+  public long delayTopicRecords() {
+    return env.topics().partitions().stream().flatMap(this::records).count();
+  }
+
+  @Override
   public int runningReplicas() {
     return env.topics().memberCount();
   }

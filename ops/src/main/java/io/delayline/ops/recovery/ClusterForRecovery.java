@@ -2,9 +2,11 @@ package io.delayline.ops.recovery;
 
 import io.delayline.adapter.kafka.ClusterAdmin;
 import io.delayline.adapter.kafka.KafkaClientFactory;
+import io.delayline.adapter.kafka.KafkaProblems;
 import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.adapter.kafka.OperatorClients;
 import io.delayline.adapter.kafka.admin.ConsumerGroupLag;
+import io.delayline.adapter.kafka.admin.ConsumerGroupLag.PartitionLag;
 import io.delayline.adapter.kafka.admin.ConsumerGroupMembers;
 import io.delayline.adapter.kafka.consumer.ReadAheadMetadata;
 import io.delayline.headers.DeferrableRecords;
@@ -12,6 +14,7 @@ import io.delayline.intake.PartitionOffsets;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.TopicScanner;
+import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -20,12 +23,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.TopicConfig;
 
 /** The installation's Kafka cluster. It keeps the offsets that it reads when it is created. */
 public final class ClusterForRecovery implements RecoveryKafka {
@@ -34,7 +40,7 @@ public final class ClusterForRecovery implements RecoveryKafka {
 
   private final KafkaSettings kafka;
   private final String group;
-  private final List<ConsumerGroupLag.PartitionLag> partitions;
+  private final List<PartitionLag> partitions;
   private final Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
   private final Map<TopicPartition, ReadAheadMetadata> readAhead = new HashMap<>();
   private final boolean expired;
@@ -62,11 +68,7 @@ public final class ClusterForRecovery implements RecoveryKafka {
   /** The end offsets were read first, so a record that is written meanwhile is not skipped. */
   private Map<TopicPartition, OffsetAndMetadata> offsetsAt(ClusterAdmin admin, Instant time) {
     Map<TopicPartition, Long> ends =
-        partitions.stream()
-            .collect(
-                Collectors.toMap(
-                    each -> new TopicPartition(each.topic(), each.partition()),
-                    ConsumerGroupLag.PartitionLag::end));
+        partitions.stream().collect(Collectors.toMap(ClusterForRecovery::key, PartitionLag::end));
     admin
         .listOffsets(ends.keySet(), OffsetSpec.forTimestamp(time.toEpochMilli()))
         .forEach((partition, offset) ->
@@ -104,23 +106,84 @@ public final class ClusterForRecovery implements RecoveryKafka {
                 || ahead.settled().contains(record)));
   }
 
-  /**
-   * Kafka does not say when a deleted record was written, so this takes the oldest that remains.
-   */
   @Override
   public Optional<Instant> completeSince() {
+    return completeSince(partitions, (_, oldest) -> oldest);
+  }
+
+  /**
+   * A partition that was idle is complete for its whole retention, although its oldest record is
+   * younger. A delivery's timestamp is the time at which the relay wrote it.
+   */
+  @Override
+  public Optional<Instant> completeSince(String topic) {
+    try (ClusterAdmin admin = admin()) {
+      Map<String, String> configs = admin.topicConfigs(topic);
+      String policy = configs.get(TopicConfig.CLEANUP_POLICY_CONFIG);
+      if (policy == null) {
+        throw new ConfigurationException(
+            KafkaProblems.denied(
+                "DescribeConfigs", "DescribeTopicDynamicConfiguration", "topic " + topic));
+      }
+      if (policy.contains(TopicConfig.CLEANUP_POLICY_COMPACT)) {
+        return Optional.of(Instant.MAX);
+      }
+      long millis = Long.parseLong(configs.getOrDefault(TopicConfig.RETENTION_MS_CONFIG, "-1"));
+      long bytes = Long.parseLong(configs.getOrDefault(TopicConfig.RETENTION_BYTES_CONFIG, "-1"));
+      Instant retained = Instant.now().minusMillis(millis);
+      boolean onlyByAge = millis >= 0 && bytes < 0;
+      return completeSince(
+          ConsumerGroupLag.of(kafka, group, List.of(topic), TIMEOUT),
+          (partition, oldest) ->
+              onlyByAge && retained.isBefore(oldest) && !mayHaveDeletedEarly(admin, partition)
+                  ? retained
+                  : oldest);
+    }
+  }
+
+  /**
+   * Kafka does not say when a deleted record was written, so this starts from the oldest that
+   * remains.
+   *
+   * @param since maps a partition and the time of its oldest record to the partition's result
+   */
+  private Optional<Instant> completeSince(
+      List<PartitionLag> all, BiFunction<PartitionLag, Instant, Instant> since) {
     try (var consumer = OperatorClients.consumer(kafka)) {
-      return partitions.stream()
+      return all.stream()
           .filter(partition -> partition.begin() > 0)
           .map(partition -> {
-            var key = new TopicPartition(partition.topic(), partition.partition());
+            TopicPartition key = key(partition);
             OffsetAndTimestamp oldest = consumer.offsetsForTimes(Map.of(key, 0L)).get(key);
-            return oldest == null
-                ? Instant.now().truncatedTo(ChronoUnit.SECONDS)
-                : Instant.ofEpochMilli(oldest.timestamp());
+            return since.apply(
+                partition,
+                oldest == null
+                    ? Instant.now().truncatedTo(ChronoUnit.SECONDS)
+                    : Instant.ofEpochMilli(oldest.timestamp()));
           })
           .max(Comparator.naturalOrder());
     }
+  }
+
+  /**
+   * The configs show neither a {@code deleteRecords} call nor a retention that was shorter. Both
+   * leave a partition with fewer records than its recent producers have written.
+   */
+  private static boolean mayHaveDeletedEarly(ClusterAdmin admin, PartitionLag partition) {
+    try {
+      return admin.recordsOfActiveProducers(key(partition)) > partition.end() - partition.begin();
+    } catch (KafkaException _) {
+      return true; // Not every cluster describes its producers.
+    }
+  }
+
+  private static TopicPartition key(PartitionLag partition) {
+    return new TopicPartition(partition.topic(), partition.partition());
+  }
+
+  @Override
+  public long delayTopicRecords() {
+    return partitions.stream().mapToLong(partition -> partition.end() - partition.begin()).sum();
   }
 
   @Override

@@ -24,6 +24,18 @@ public interface RecoveryKafka {
    */
   Optional<Instant> completeSince();
 
+  /**
+   * Returns the time since which a target or dead-letter topic has every record that the relay
+   * wrote to it; empty if it has never deleted one, and {@link Instant#MAX} if it is compacted.
+   *
+   * <p>Throws a {@code KafkaException}, {@code ConfigurationException} or {@code
+   * ServiceUnavailableException} if that is unknown, for example without {@code DescribeConfigs}.
+   */
+  Optional<Instant> completeSince(String topic);
+
+  /** The number of offsets that the delay topics hold. */
+  long delayTopicRecords();
+
   /** The number of members of the relay's consumer group. */
   int runningReplicas();
 

@@ -22,6 +22,7 @@ import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.DescribeConsumerGroupsOptions;
+import org.apache.kafka.clients.admin.DescribeProducersOptions;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
@@ -182,6 +183,20 @@ public final class ClusterAdmin implements AutoCloseable {
     var options = new ListOffsetsOptions().timeoutMs(timeoutMs);
     return await(() -> admin.listOffsets(specs, options).all()).entrySet().stream()
         .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().offset()));
+  }
+
+  /**
+   * Returns the number of records that the idempotent producers which a partition remembers have
+   * written to it. By default, it remembers a producer for a day after its last write.
+   */
+  public long recordsOfActiveProducers(TopicPartition partition) {
+    var options = new DescribeProducersOptions().timeoutMs(timeoutMs);
+    return await(
+            () -> admin.describeProducers(List.of(partition), options).partitionResult(partition))
+        .activeProducers()
+        .stream()
+        .mapToLong(producer -> producer.lastSequence() + 1L)
+        .sum();
   }
 
   public void createTopic(NewTopic topic) {

@@ -86,6 +86,12 @@ public final class KafkaProblems {
         .formatted(shortenLoginError(KafkaErrorClassifier.describe(error)));
   }
 
+  /** Names a missing ACL and its action in MSK IAM; {@code resource} is like "group g". */
+  public static String denied(String operation, String action, String resource) {
+    return "The Kafka operation %s (for IAM: kafka-cluster:%s) on the %s is not allowed."
+        .formatted(operation, action, resource);
+  }
+
   public static String missingTopic(String topic) {
     return "Topic %s does not exist. Correct the name, or create it: 'delayline setup' creates the relay's own topics."
         .formatted(PrintableText.sanitize(topic, 300));

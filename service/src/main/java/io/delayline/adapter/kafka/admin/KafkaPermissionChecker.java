@@ -59,7 +59,7 @@ public record KafkaPermissionChecker(
   }
 
   private static String deniedMessage(String operation, String action, String resource) {
-    return "The Kafka operation %s (for IAM: kafka-cluster:%s) on the %s is not allowed. Grant it to the relay's principal."
-        .formatted(operation, action, resource);
+    return KafkaProblems.denied(operation, action, resource)
+        + " Grant it to the relay's principal.";
   }
 }
