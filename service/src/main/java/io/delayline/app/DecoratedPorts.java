@@ -14,6 +14,7 @@ import io.delayline.resilience.ResilientCheckpointStore;
 import io.delayline.resilience.ResilientChunkStore;
 import io.delayline.resilience.ResilientDelayQueue;
 import io.delayline.resilience.ResilientIdIndexStore;
+import io.delayline.resilience.ResilientJournalStore;
 import io.delayline.resilience.ResilientMarkerStore;
 import io.delayline.resilience.ResilientObjectStore;
 import io.delayline.resilience.ResilientParkedStore;
@@ -63,6 +64,7 @@ final class DecoratedPorts {
         new ResilientCheckpointStore(ports.checkpoints(), ResourceCaller.monitored(host, table)),
         new ResilientBacklogStore(ports.backlog(), ResourceCaller.monitored(host, table)),
         new ResilientPurgeStore(ports.purges(), ResourceCaller.monitored(host, table)),
+        new ResilientJournalStore(ports.journal(), ResourceCaller.monitored(host, table)),
         new ResilientTickQueue(ports.ticks(), ResourceCaller.monitored(host, tickQueue)),
         ports.clock(),
         ports.closeProducers(),

@@ -33,6 +33,7 @@ final class IntakeFactory {
         storage.packer(),
         context.config().inFlight().uncommittedPerPartition(),
         AwsClientLimits.SEND_TIMEOUT,
+        storage.journal()::recordRead,
         message -> {
           storage.backlog().accepted(message);
           delivery.history().accepted(message);

@@ -1,6 +1,5 @@
 package io.delayline.app;
 
-import io.delayline.backlog.BacklogCounter;
 import io.delayline.backlog.ScalingForecast;
 import io.delayline.cancel.CancelLog;
 import io.delayline.config.Config;
@@ -97,20 +96,21 @@ final class ReplicaFactory {
                 intake::close,
                 () -> drain.leaseCount() + storage.parking().pendingRollbacks().getAsInt(),
                 drain::releaseLeases),
-            closeActions(context, storage.backlog()),
+            closeActions(context, storage),
             context.lifecycle(),
             context.host());
     return new Result(replica, delivery.timer());
   }
 
   private static List<Replica.CloseAction> closeActions(
-      ReplicaContext context, BacklogCounter backlog) {
+      ReplicaContext context, StorageFactory.Storage storage) {
     return List.of(
         context.ports().closeProducers(),
         timeout -> {
           Duration flushTimeout = timeout.dividedBy(4);
-          backlog.close(flushTimeout);
-          context.host().close(timeout.minus(flushTimeout));
+          storage.journal().close(flushTimeout);
+          storage.backlog().close(flushTimeout);
+          context.host().close(timeout.dividedBy(2));
         },
         context.ports().closeClients());
   }

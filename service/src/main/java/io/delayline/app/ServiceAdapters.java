@@ -113,6 +113,7 @@ record ServiceAdapters(
         table.checkpoints(),
         table.backlog(),
         table.purges(),
+        table.journal(),
         ticks,
         clock,
         kafka::closeSenders,

@@ -9,6 +9,7 @@ import io.delayline.delivery.TopicMetadataLookup;
 import io.delayline.events.EventSink;
 import io.delayline.intake.MessageSource;
 import io.delayline.intake.RecordReader;
+import io.delayline.journal.JournalStore;
 import io.delayline.park.ParkedStore;
 import io.delayline.payload.ChunkStore;
 import io.delayline.promote.TickQueue;
@@ -43,6 +44,7 @@ record ServicePorts(
     CheckpointStore checkpoints,
     BacklogStore backlog,
     PurgeStore purges,
+    JournalStore journal,
     TickQueue ticks,
     ClockSkewMonitor clock,
     Replica.CloseAction closeProducers,

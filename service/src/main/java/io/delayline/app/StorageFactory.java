@@ -10,6 +10,7 @@ import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
 import io.delayline.config.Config;
 import io.delayline.events.LifecycleEventRecorder;
+import io.delayline.journal.JournalWriter;
 import io.delayline.park.AdaptiveRateLimiter;
 import io.delayline.park.ParkMetrics;
 import io.delayline.park.ParkedRowFactory;
@@ -61,6 +62,7 @@ final class StorageFactory {
       Optional<TierFactory> tier,
       InFlightBudget drainBudget,
       BacklogCounter backlog,
+      JournalWriter journal,
       List<WorkerLoop> workers) {}
 
   /**
@@ -92,7 +94,10 @@ final class StorageFactory {
     var shards = new ShardCountCache();
     CheckpointStore checkpoints =
         config.validating(context.ports().checkpoints(), context.wall(), context.clock());
-    Parking parking = createParking(context, queue, checkpoints, shards, history);
+    var journal =
+        new JournalWriter(
+            context.ports().journal(), config.recordedValues(), shards::isKnown, context.host());
+    Parking parking = createParking(context, queue, checkpoints, shards, history, journal);
     Optional<TierFactory> tier =
         config.tier().bucket().map(_ -> TierFactory.of(context, shards, history));
     InFlightBudget drainBudget = context.newBudget("drain");
@@ -102,8 +107,8 @@ final class StorageFactory {
             .withGauges(context.registry());
     List<WorkerLoop> workers =
         List.of(
-            checkpointLoop(context, checkpoints, shards),
-            backlogLoop(context.host(), backlog),
+            checkpointLoop(context, checkpoints, shards, journal),
+            backlogLoop(context.host(), backlog, journal),
             parking.rollback());
     return new Storage(
         packer,
@@ -116,6 +121,7 @@ final class StorageFactory {
         tier,
         drainBudget,
         backlog,
+        journal,
         workers);
   }
 
@@ -138,7 +144,8 @@ final class StorageFactory {
       QueueWriter queue,
       CheckpointStore checkpoints,
       ShardCountCache shards,
-      LifecycleEventRecorder history) {
+      LifecycleEventRecorder history,
+      JournalWriter journal) {
     Config config = context.config();
     MeterRegistry registry = context.registry();
     ParkedStore store = context.ports().store();
@@ -150,7 +157,7 @@ final class StorageFactory {
     var rate = new AdaptiveRateLimiter(context.nanos());
     registry.gauge(MeterNames.PARKING_RATE, rate, AdaptiveRateLimiter::rate);
 
-    var metrics = new ParkMetrics(registry, history);
+    var metrics = new ParkMetrics(registry, history, journal::overflowed);
     Sleeper sleeper = context.host().newSleeper();
     var rollback = new RowRollback(store, checkpoints, budget, sleeper, metrics);
     Function<ParkMetrics, RowParker> newParker =
@@ -172,7 +179,7 @@ final class StorageFactory {
             bundleBytes, shards, config.parking().ttlGrace(), context.host().random());
     return new Parking(
         newParker.apply(metrics),
-        () -> newParker.apply(ParkMetrics.forRegrouping(registry)),
+        () -> newParker.apply(ParkMetrics.forRegrouping(registry, journal::overflowed)),
         rows,
         budget,
         new WorkerLoop("rollback", rollback, sleeper, context.host()),
@@ -214,7 +221,10 @@ final class StorageFactory {
   }
 
   private static WorkerLoop checkpointLoop(
-      ReplicaContext context, CheckpointStore checkpoints, ShardCountCache shards) {
+      ReplicaContext context,
+      CheckpointStore checkpoints,
+      ShardCountCache shards,
+      JournalWriter journal) {
     Config config = context.config();
     Sleeper sleeper = context.host().newSleeper();
     var monitor =
@@ -226,15 +236,17 @@ final class StorageFactory {
             config.parking().tickPeriod(),
             config.shortDelay().shortDelayMax(),
             config.service().maxClockSkew(),
+            journal::foundEmptyTable,
             sleeper);
     context.lifecycle().addProblemCheck(monitor::problem);
     monitor.withGauges(context.registry());
     return new WorkerLoop("control", monitor, sleeper, context.host());
   }
 
-  private static WorkerLoop backlogLoop(Host host, BacklogCounter backlog) {
+  private static WorkerLoop backlogLoop(Host host, BacklogCounter backlog, JournalWriter journal) {
     LoopStep step =
         () -> {
+          journal.flush();
           backlog.flushAndRefresh();
           return false;
         };

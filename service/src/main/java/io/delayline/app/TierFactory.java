@@ -111,7 +111,14 @@ public final class TierFactory {
             host,
             metrics);
     return new SliceWorkQueue(
-        new SliceResolver(reader, forwarder, storage.queueLag(), maxFootprint, host, metrics),
+        new SliceResolver(
+            reader,
+            forwarder,
+            storage.queueLag(),
+            maxFootprint,
+            storage.journal()::regrouped,
+            host,
+            metrics),
         maxFootprint,
         host.threads());
   }

@@ -13,6 +13,7 @@ import io.delayline.events.LifecycleEventRecorder;
 import io.delayline.health.CallFailureMonitor;
 import io.delayline.intake.MessageSource;
 import io.delayline.intake.RecordReader;
+import io.delayline.journal.JournalStore;
 import io.delayline.park.ParkedStore;
 import io.delayline.payload.ChunkStore;
 import io.delayline.promote.TickQueue;
@@ -153,6 +154,7 @@ final class WarmUp {
             unavailable(CheckpointStore.class),
             unavailable(BacklogStore.class),
             new InMemoryPurgeStore(LifecycleEventRecorder.NONE),
+            unavailable(JournalStore.class),
             unavailable(TickQueue.class),
             config.newSkewMonitor(),
             _ -> {},

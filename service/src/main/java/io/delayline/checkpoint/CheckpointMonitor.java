@@ -42,6 +42,7 @@ public final class CheckpointMonitor implements LoopStep {
   private final Duration tickPeriod;
   private final Duration shortDelayMax;
   private final Duration maxClockSkew;
+  private final Runnable onEmptyTable;
   private final Sleeper sleeper;
   private Duration untilNextCheck = Duration.ZERO;
   private Duration lastInterval = Duration.ZERO;
@@ -64,6 +65,7 @@ public final class CheckpointMonitor implements LoopStep {
       Duration tickPeriod,
       Duration shortDelayMax,
       Duration maxClockSkew,
+      Runnable onEmptyTable,
       Sleeper sleeper) {
     this.checkpoints = checkpoints;
     this.shards = shards;
@@ -72,6 +74,7 @@ public final class CheckpointMonitor implements LoopStep {
     this.tickPeriod = tickPeriod;
     this.shortDelayMax = shortDelayMax;
     this.maxClockSkew = maxClockSkew;
+    this.onEmptyTable = onEmptyTable;
     this.sleeper = sleeper;
     this.startedAt = wallClock.instant();
   }
@@ -180,6 +183,7 @@ public final class CheckpointMonitor implements LoopStep {
     boolean localIsBehind = now.isBefore(awsNow.get());
     Map<Integer, Cursor> cursors = checkpoints.cursors();
     if (cursors.isEmpty()) {
+      onEmptyTable.run();
       initialize((localIsBehind ? now : awsNow.get()).getEpochSecond());
     } else if (outlastsGrace(Optional.of("no frontier, cursors of " + cursors.keySet()))) {
       recreateFrontier(cursors, localIsBehind ? awsNow.get() : now);

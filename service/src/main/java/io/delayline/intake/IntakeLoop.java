@@ -21,6 +21,7 @@ import io.delayline.runtime.RateLimitedLogger;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +59,7 @@ public final class IntakeLoop implements LoopStep {
   private final MessageSource source;
   private final RecordDecoder decoder;
   private final BundlePacker packer;
+  private final Consumer<Instant> onRead;
   private final Consumer<DelayedMessage> onAccepted;
   private final RecordDispatcher dispatcher;
   private final IdIndexer indexer;
@@ -83,6 +85,7 @@ public final class IntakeLoop implements LoopStep {
    * @param maxUncommitted the number of uncommitted records at which a partition is paused; the
    *     last poll can exceed it
    * @param sendTimeout the longest that a send to the delay queue can take
+   * @param onRead receives the timestamp of every record
    */
   public IntakeLoop(
       MessageSource source,
@@ -90,6 +93,7 @@ public final class IntakeLoop implements LoopStep {
       BundlePacker packer,
       int maxUncommitted,
       Duration sendTimeout,
+      Consumer<Instant> onRead,
       Consumer<DelayedMessage> onAccepted,
       RecordDispatcher dispatcher,
       IdIndexer indexer,
@@ -100,6 +104,7 @@ public final class IntakeLoop implements LoopStep {
     this.source = source;
     this.decoder = decoder;
     this.packer = packer;
+    this.onRead = onRead;
     this.onAccepted = onAccepted;
     this.dispatcher = dispatcher;
     this.indexer = indexer;
@@ -242,6 +247,7 @@ public final class IntakeLoop implements LoopStep {
       List<SourceRecord> records, Function<SourceRecord, AssignedPartitions.PartitionState> track) {
     List<InFlightRecord> inFlight = new ArrayList<>(records.size());
     for (SourceRecord record : records) {
+      onRead.accept(record.timestamp());
       inFlight.add(new InFlightRecord(record, track.apply(record), decodeOrReject(record)));
       backPressure.admit(inFlight.getLast());
     }

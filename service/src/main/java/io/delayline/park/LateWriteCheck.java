@@ -89,8 +89,10 @@ record LateWriteCheck(
   }
 
   private SendOutcome enqueued(ParkedRow row, SendOutcome sent, boolean frontierRead) {
-    if (sent instanceof SendOutcome.Acknowledged) {
-      (frontierRead ? metrics.lateWrites : metrics.overflowed).increment();
+    if (!frontierRead) {
+      metrics.overflowed(sent);
+    } else if (sent instanceof SendOutcome.Acknowledged) {
+      metrics.lateWrites.increment();
     }
     return rollBackAfterSend(row, sent);
   }

@@ -1,14 +1,16 @@
 package io.delayline.park;
 
 import io.delayline.events.LifecycleEventRecorder;
+import io.delayline.model.SendOutcome;
 import io.delayline.runtime.MeterNames;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 
 /** Records the metrics and lifecycle events of parking. */
 public final class ParkMetrics {
-  final Counter overflowed;
   final Counter lateWrites;
+  private final Counter overflowed;
+  private final Runnable onOverflow;
   private final Counter rows;
   private final Counter records;
   private final Counter possibleDuplicates;
@@ -16,17 +18,21 @@ public final class ParkMetrics {
 
   private final boolean countsRecords;
 
-  public ParkMetrics(MeterRegistry registry, LifecycleEventRecorder history) {
-    this(registry, history, true);
+  public ParkMetrics(MeterRegistry registry, LifecycleEventRecorder history, Runnable onOverflow) {
+    this(registry, history, onOverflow, true);
   }
 
   /** Returns metrics for the new rows of records that were already counted as parked. */
-  public static ParkMetrics forRegrouping(MeterRegistry registry) {
-    return new ParkMetrics(registry, LifecycleEventRecorder.NONE, false);
+  public static ParkMetrics forRegrouping(MeterRegistry registry, Runnable onOverflow) {
+    return new ParkMetrics(registry, LifecycleEventRecorder.NONE, onOverflow, false);
   }
 
   private ParkMetrics(
-      MeterRegistry registry, LifecycleEventRecorder history, boolean countsRecords) {
+      MeterRegistry registry,
+      LifecycleEventRecorder history,
+      Runnable onOverflow,
+      boolean countsRecords) {
+    this.onOverflow = onOverflow;
     this.countsRecords = countsRecords;
     this.history = history;
     this.overflowed = registry.counter(MeterNames.OVERFLOW);
@@ -44,6 +50,12 @@ public final class ParkMetrics {
   /** Counts rows whose write DynamoDB acknowledged, whether or not they stay in the table. */
   void written(int count) {
     rows.increment(count);
+  }
+
+  /** Notes the send of a row that belongs in the table. After a failure, it may be in SQS too. */
+  void overflowed(SendOutcome sent) {
+    onOverflow.run();
+    overflowed.increment(sent instanceof SendOutcome.Acknowledged ? 1 : 0);
   }
 
   void parked(ParkedRow row) {

@@ -191,8 +191,8 @@ public final class RowParker {
           attempt.state == WriteState.UNKNOWN
               ? lateWriteCheck.rollBackAfterSend(attempt.row, sent)
               : sent;
-      if (sent instanceof SendOutcome.Acknowledged && needsParking(attempt.row)) {
-        metrics.overflowed.increment();
+      if (needsParking(attempt.row)) {
+        metrics.overflowed(sent);
       }
     }
   }

@@ -15,9 +15,12 @@ import io.delayline.runtime.Host;
 import io.delayline.runtime.ParallelCalls;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /**
  * Replaces one SQS message of references by the records that they refer to. The message is deleted
@@ -31,12 +34,14 @@ import java.util.concurrent.atomic.AtomicLong;
  *
  * @param maxFootprint the memory for decoded slices; a replica with a larger heap may have joined
  *     more
+ * @param onRegrouped receives the checksums of the mixed slices whose records have new owners
  */
 public record SliceResolver(
     SliceReader reader,
     SliceForwarder forwarder,
     QueueLagTracker lag,
     long maxFootprint,
+    Consumer<Set<String>> onRegrouped,
     Host host,
     TierMetrics metrics) {
   private static final int CONCURRENT_READS = 16;
@@ -87,14 +92,22 @@ public record SliceResolver(
             Optional.empty());
     List<DelayedMessage> messages = new ArrayList<>();
     List<SliceReference> unread = new ArrayList<>(slices.subList(fitting.size(), slices.size()));
+    Set<String> mixed = new HashSet<>();
     for (int i = 0; i < fitting.size(); i++) {
       SliceReference slice = fitting.get(i);
       results.get(i).ifPresentOrElse(messages::addAll, () -> unread.add(slice));
+      if (results.get(i).isPresent() && forwarder.referenceRows().schedule().isMixed(slice)) {
+        mixed.add(slice.checksum());
+      }
     }
     if (unread.size() == slices.size()) {
       return SendOutcome.notApplied("no slice could be read");
     }
-    return forwarder.forward(messages, lease) && forwarder.requeue(unread, lease)
+    boolean forwarded = forwarder.forward(messages, lease);
+    if (forwarded) {
+      onRegrouped.accept(mixed);
+    }
+    return forwarded && forwarder.requeue(unread, lease)
         ? SendOutcome.ACKNOWLEDGED
         : SendOutcome.unknownOutcome("the lease ended before all records were forwarded");
   }

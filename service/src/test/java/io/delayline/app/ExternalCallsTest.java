@@ -116,6 +116,8 @@ class ExternalCallsTest {
       backlog.read                   | Query                        | parked         | dynamodb:Query              | ready
       purges.read                | GetItem                      | parked         | dynamodb:GetItem            | ready
       purges.replace             | UpdateItem                   | parked         | dynamodb:UpdateItem         | ready
+      journal.put                | PutItem                      | parked         | dynamodb:PutItem            | ready
+      journal.read               | Query                        | parked         | dynamodb:Query              | ready
       source.poll                | Fetch                        | delay          | Read                        | unready
       source.keepAlive                | Fetch                        | delay          | Read                        | unready
       source.readAhead           | Fetch                        | delay          | Read                        | ready

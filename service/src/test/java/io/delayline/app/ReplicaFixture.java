@@ -12,6 +12,7 @@ import io.delayline.events.EventSink;
 import io.delayline.health.CallFailureMonitor;
 import io.delayline.intake.MessageSource;
 import io.delayline.intake.RecordReader;
+import io.delayline.journal.JournalStore;
 import io.delayline.park.ParkedStore;
 import io.delayline.payload.ChunkStore;
 import io.delayline.promote.TickQueue;
@@ -57,6 +58,7 @@ public final class ReplicaFixture {
       CheckpointStore control,
       BacklogStore backlog,
       PurgeStore purges,
+      JournalStore journal,
       TickQueue ticks,
       ClockSkewMonitor clock,
       ProducerFlush flush) {}
@@ -83,6 +85,7 @@ public final class ReplicaFixture {
             services.control(),
             services.backlog(),
             services.purges(),
+            services.journal(),
             services.ticks(),
             services.clock(),
             services.flush()::flush,

@@ -25,7 +25,15 @@ final class CheckpointMonitorFixture {
 
   CheckpointMonitor monitorFor(CheckpointStore other) {
     return new CheckpointMonitor(
-            other, shards, clock, skewMonitor, PERIOD, SHORT_DELAY_MAX, MAX_CLOCK_SKEW, sleeper)
+            other,
+            shards,
+            clock,
+            skewMonitor,
+            PERIOD,
+            SHORT_DELAY_MAX,
+            MAX_CLOCK_SKEW,
+            () -> {},
+            sleeper)
         .withGauges(registry);
   }
 

@@ -202,7 +202,7 @@ final class IntakeLoopFixture {
   private RowParker parker(QueueWriter writer, Route.Limits limits) {
     checkpoints.createFrontier(new Frontier(NOON.getEpochSecond(), 4));
     shards.update(checkpoints.frontier().orElseThrow());
-    var metrics = new ParkMetrics(registry, LifecycleEventRecorder.NONE);
+    var metrics = new ParkMetrics(registry, LifecycleEventRecorder.NONE, () -> {});
     var rollback = new RowRollback(store, checkpoints, slots, new FakeSleeper(clock), metrics);
     return new RowParker(
         store,
@@ -227,6 +227,7 @@ final class IntakeLoopFixture {
         packer,
         MAX_UNCOMMITTED,
         SEND_TIMEOUT,
+        _ -> {},
         accepted::add,
         dispatcher,
         indexer,

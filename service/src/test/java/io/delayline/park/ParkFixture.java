@@ -68,7 +68,7 @@ final class ParkFixture {
     this.queue = queues.create(clock);
     this.writer =
         new QueueWriter(queue, Optional.empty(), clock, skewMonitor, limits, new Random(1));
-    var metrics = new ParkMetrics(registry, LifecycleEventRecorder.NONE);
+    var metrics = new ParkMetrics(registry, LifecycleEventRecorder.NONE, () -> {});
     this.rollback = rollbackFor(store);
     this.lateWriteCheck = new LateWriteCheck(checkpoints, rollback, writer, shards, metrics);
     this.parker = parkerFor(store, rollback);
@@ -86,7 +86,7 @@ final class ParkFixture {
         writer,
         clock,
         limits,
-        new ParkMetrics(registry, LifecycleEventRecorder.NONE));
+        new ParkMetrics(registry, LifecycleEventRecorder.NONE, () -> {}));
   }
 
   RowRollback rollbackFor(ParkedStore other) {
@@ -95,7 +95,7 @@ final class ParkFixture {
         checkpoints,
         writeBudget,
         new FakeSleeper(clock),
-        new ParkMetrics(registry, LifecycleEventRecorder.NONE));
+        new ParkMetrics(registry, LifecycleEventRecorder.NONE, () -> {}));
   }
 
   /** Runs all pending rollbacks. */

@@ -122,10 +122,22 @@ final class CallFaultSchedule {
   }
 
   private boolean applies(CallFaultWindow window, RemoteOperation operation) {
+    return isOpen(window, operation) && scheduler.random().nextDouble() < window.p();
+  }
+
+  private boolean isOpen(CallFaultWindow window, RemoteOperation operation) {
     return window.from() <= scheduler.now()
         && scheduler.now() < window.to()
-        && window.operations().contains(operation)
-        && scheduler.random().nextDouble() < window.p();
+        && window.operations().contains(operation);
+  }
+
+  /** Whether the next call is certain to fail. Draws no random number. */
+  boolean failsNextCall(RemoteOperation operation) {
+    return throttleNext.remove(operation)
+        || calls.stream()
+            .filter(window -> isOpen(window, operation) && window.p() >= 1)
+            .map(CallFaultWindow::mode)
+            .anyMatch(mode -> mode != CallFault.SLOW && mode != CallFault.SLOW_WITHIN_TIMEOUT);
   }
 
   /** Sets the usual latency of SQS and DynamoDB calls, in place of each service's default. */

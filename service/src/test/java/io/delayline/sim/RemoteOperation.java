@@ -35,6 +35,7 @@ enum RemoteOperation {
   ADD_BACKLOG(RemoteService.TABLE, 3),
   READ_BACKLOG(RemoteService.TABLE, 3),
   READ_PURGES(RemoteService.TABLE, 3),
+  USE_JOURNAL(RemoteService.TABLE, 3),
   PUT_OBJECT(RemoteService.BUCKET, 3),
   READ_OBJECT(RemoteService.BUCKET, 3),
   POST_TICK(RemoteService.TICKS, 3),

@@ -55,6 +55,7 @@ final class SimReplica {
             table,
             new SimBacklogStore(queries),
             new SimPurgeStore(calls),
+            new SimJournalStore(env),
             new SimTickQueue(calls),
             monitor,
             kafka::flush);

@@ -115,7 +115,7 @@ class SliceResolverTest {
             metrics);
     var lag = new QueueLagTracker(clock, clock::nanos, limits.lead());
     return new SliceResolver(
-        new SliceReader(bucket, codec), forwarder, lag, 50_000_000, host, metrics);
+        new SliceReader(bucket, codec), forwarder, lag, 50_000_000, _ -> {}, host, metrics);
   }
 
   private static final class HeldLease implements SliceReferenceLease {

@@ -151,6 +151,7 @@ public final class InMemoryTable implements Fault {
       case "begins_with" -> stored.path("S").asText().startsWith(given.path("S").asText());
       case "=" -> stored.equals(given);
       case "<" -> !stored.isMissingNode() && compare(stored, given) < 0;
+      case ">=" -> !stored.isMissingNode() && compare(stored, given) >= 0;
       case "BETWEEN" ->
           compare(stored, value(words[2], request)) >= 0 && compare(stored, given) <= 0;
       default -> throw new UnsupportedOperationException(term);

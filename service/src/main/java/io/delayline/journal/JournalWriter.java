@@ -1,0 +1,191 @@
+package io.delayline.journal;
+
+import io.delayline.journal.JournalEntry.Lag;
+import io.delayline.journal.JournalEntry.Overflow;
+import io.delayline.journal.JournalEntry.Regrouped;
+import io.delayline.journal.JournalEntry.Settings;
+import io.delayline.model.ServiceUnavailableException;
+import io.delayline.runtime.Host;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BinaryOperator;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Collects a replica's journal entries in memory, and writes them when it is flushed. Noting an
+ * event never waits for the table. Thread-safe.
+ */
+public final class JournalWriter {
+  private static final Logger log = LoggerFactory.getLogger(JournalWriter.class);
+
+  /** An older record is lag. Also the time between two entries for lag, or for overflow. */
+  private static final Duration INTERVAL = Duration.ofMinutes(1);
+
+  /** Bounds one flush, so that the calling loop is not reported as stalled. */
+  private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(5);
+
+  /** About 5 MB. A recovery duplicates the records of a slice whose checksum was dropped. */
+  private static final int MAX_CHECKSUMS = 50_000;
+
+  private final JournalStore store;
+  private final Map<String, String> settings;
+  private final BooleanSupplier hasFrontier;
+  private final Host host;
+  private final Instant startedAt;
+  private final MergedEntry<Lag> lag;
+  private final MergedEntry<Overflow> overflow;
+  private final Deque<Regrouped> regrouped = new ArrayDeque<>();
+  private int checksums;
+  private volatile boolean foundEmptyTable;
+  private volatile boolean settingsRecorded;
+
+  /**
+   * @param hasFrontier whether this replica has read the frontier; until then, it may still find
+   *     the table empty
+   */
+  public JournalWriter(
+      JournalStore store, Map<String, String> settings, BooleanSupplier hasFrontier, Host host) {
+    this.store = store;
+    this.settings = settings;
+    this.hasFrontier = hasFrontier;
+    this.host = host;
+    startedAt = Instant.ofEpochMilli(host.wall().millis());
+    lag =
+        new MergedEntry<>((a, b) ->
+            new Lag(
+                later(a.at(), b.at()), a.oldest().isBefore(b.oldest()) ? a.oldest() : b.oldest()));
+    overflow = new MergedEntry<>((a, b) -> new Overflow(later(a.at(), b.at())));
+  }
+
+  /** Notes that the table has neither a frontier nor cursors. */
+  public void foundEmptyTable() {
+    foundEmptyTable = true;
+  }
+
+  /** Notes the timestamp of a record that intake has read. Allocates only if that is old. */
+  public void recordRead(Instant timestamp) {
+    if (timestamp.toEpochMilli() < host.wall().millis() - INTERVAL.toMillis()) {
+      lag.add(new Lag(nowRoundedUp(), timestamp));
+    }
+  }
+
+  public void overflowed() {
+    overflow.add(new Overflow(nowRoundedUp()));
+  }
+
+  /** Notes the mixed slices of one SQS message, whose 1,000 checksums at most fit an item. */
+  public synchronized void regrouped(Set<String> slices) {
+    if (!slices.isEmpty() && checksums + slices.size() <= MAX_CHECKSUMS) {
+      regrouped.add(new Regrouped(nowRoundedUp(), slices));
+      checksums += slices.size();
+    }
+  }
+
+  /** Writes the entries that are ready. A failure is left to the next call. */
+  public void flush() {
+    flush(INTERVAL, FLUSH_TIMEOUT);
+  }
+
+  /** Writes as many of the remaining entries as the timeout allows. */
+  public void close(Duration timeout) {
+    flush(Duration.ZERO, timeout);
+  }
+
+  private void flush(Duration interval, Duration timeout) {
+    long end = nanos() + timeout.toNanos();
+    try {
+      overflow.write(interval);
+      lag.write(interval);
+      Optional<Regrouped> next = firstRegrouped();
+      while (next.isPresent() && nanos() - end < 0) {
+        store.put(next.get());
+        remove(next.get());
+        next = firstRegrouped();
+      }
+      if (!settingsRecorded && hasFrontier.getAsBoolean()) {
+        recordSettings();
+        settingsRecorded = true;
+      }
+    } catch (ServiceUnavailableException e) { // CallFailureMonitor reports a persistent failure.
+      log.debug("Writing the journal failed", e);
+    }
+  }
+
+  private synchronized Optional<Regrouped> firstRegrouped() {
+    return Optional.ofNullable(regrouped.peek());
+  }
+
+  private synchronized void remove(Regrouped written) {
+    if (regrouped.remove(written)) {
+      checksums -= written.checksums().size();
+    }
+  }
+
+  /**
+   * The entry of a new table must be the first, even if it is written after that of a replica that
+   * found the frontier. It has a time before the frontier existed, and the other a time after.
+   */
+  private void recordSettings() {
+    List<Settings> history = store.read(Settings.class, Instant.EPOCH);
+    if (foundEmptyTable && history.stream().noneMatch(entry -> entry.at().isBefore(startedAt))) {
+      store.put(new Settings(startedAt, settings, true));
+    } else if (history.isEmpty()) {
+      store.put(new Settings(nowRoundedUp(), settings, false));
+    } else if (!history.getLast().values().equals(settings)) {
+      Instant at = later(startedAt, history.getLast().at().plusMillis(1));
+      store.put(new Settings(at, settings, false));
+    }
+  }
+
+  /** The table stores milliseconds, and an entry must not be older than its event. */
+  private Instant nowRoundedUp() {
+    return Instant.ofEpochMilli(host.wall().millis() + 1);
+  }
+
+  private long nanos() {
+    return host.nanos().getAsLong();
+  }
+
+  private static Instant later(Instant a, Instant b) {
+    return a.isAfter(b) ? a : b;
+  }
+
+  /** One entry that covers all events of its kind since the last write. */
+  private final class MergedEntry<T extends JournalEntry> {
+    private final BinaryOperator<T> merge;
+    private final AtomicReference<@Nullable T> pending = new AtomicReference<>();
+    private volatile long writtenNanos = nanos() - INTERVAL.toNanos();
+
+    MergedEntry(BinaryOperator<T> merge) {
+      this.merge = merge;
+    }
+
+    void add(T entry) {
+      pending.updateAndGet(earlier -> earlier == null ? entry : merge.apply(earlier, entry));
+    }
+
+    void write(Duration interval) {
+      T entry = nanos() - writtenNanos < interval.toNanos() ? null : pending.getAndSet(null);
+      if (entry == null) {
+        return;
+      }
+      try {
+        store.put(entry);
+        writtenNanos = nanos();
+      } catch (ServiceUnavailableException e) {
+        add(entry);
+        throw e;
+      }
+    }
+  }
+}

@@ -1,0 +1,30 @@
+package io.delayline.sim;
+
+import io.delayline.journal.JournalEntry;
+import io.delayline.journal.JournalStore;
+import io.delayline.model.ServiceUnavailableException;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * The replicas' access to the journal. No delivery depends on these calls, so they take no time and
+ * draw no random numbers. They fail only by a fault that is certain, such as an outage.
+ */
+record SimJournalStore(SimEnvironment env) implements JournalStore {
+  @Override
+  public void put(JournalEntry entry) {
+    reachJournal().put(entry);
+  }
+
+  @Override
+  public <T extends JournalEntry> List<T> read(Class<T> kind, Instant since) {
+    return reachJournal().read(kind, since);
+  }
+
+  private JournalStore reachJournal() {
+    if (env.faults().failsNextCall(RemoteOperation.USE_JOURNAL)) {
+      throw new ServiceUnavailableException(RemoteOperation.USE_JOURNAL + ": outage");
+    }
+    return env.table().journal();
+  }
+}
