@@ -40,7 +40,7 @@ locals {
       flatten([for msk in local.msk[*] : [
         { Resource = [msk.cluster], Action = ["kafka-cluster:Connect", "kafka-cluster:DescribeCluster"] },
         {
-          # `find` and `watch` read the targets.
+          # `find`, `watch` and `recover` read the targets.
           Resource = [for topic in distinct(concat(local.setup_topics, var.targets_allowed)) : "${msk.topic}/${topic}"]
           Action   = ["kafka-cluster:DescribeTopic", "kafka-cluster:DescribeTopicDynamicConfiguration", "kafka-cluster:ReadData"]
         },
@@ -72,6 +72,7 @@ locals {
         { Resource = [msk.cluster], Action = ["kafka-cluster:WriteDataIdempotently"] },
         # `dead-letters resend` writes its markers to the dead-letter topics, and `smoke` creates its target.
         { Resource = [for topic in local.setup_topics : "${msk.topic}/${topic}"], Action = ["kafka-cluster:CreateTopic", "kafka-cluster:WriteData"] },
+        # `recover` sets expired offsets.
         { Resource = ["${msk.group}/${local.group_id}"], Action = ["kafka-cluster:AlterGroup"] },
         {
           Resource = ["${msk.transactional_id}/delayline-dead-letters-${local.group_id}"]
@@ -100,6 +101,11 @@ locals {
       },
     ],
     [for arn in aws_s3_bucket.tier[*].arn : { Resource = [arn, "${arn}/*"], Action = ["s3:CreateBucket", "s3:PutBucketPolicy", "s3:PutLifecycleConfiguration"] }],
+    [for msk in local.msk[*] : {
+      # The operator raises retention.ms, so that no record expires during the recovery.
+      Resource = [for topic in distinct(var.delay_topics) : "${msk.topic}/${topic}"]
+      Action   = ["kafka-cluster:AlterTopicDynamicConfiguration"]
+    }],
     [for key in var.kms_key_arn[*] : {
       # The copy is encrypted with the table's key.
       Resource  = [key]

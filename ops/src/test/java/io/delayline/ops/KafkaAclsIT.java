@@ -1,5 +1,6 @@
 package io.delayline.ops;
 
+import io.delayline.local.RelayProcess;
 import io.delayline.local.World;
 import io.delayline.local.WorldOptions;
 import io.delayline.local.drill.ScaledTimes;
@@ -7,9 +8,12 @@ import io.delayline.local.drill.Site;
 import io.delayline.ops.AuthorizingBroker.Access;
 import io.delayline.ops.BashRunner.ScriptResult;
 import io.delayline.ops.SecurityPage.Grant;
+import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.recovery.ClusterForRecovery;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,10 +21,14 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -39,6 +47,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SoftAssertionsExtension.class)
 class KafkaAclsIT {
   private static final String GROUP = "acls";
+  private static final String RECOVER = "recover --damaged-at 1s";
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   /** The principals in the manual whose rows each user has. The first is the one under test. */
@@ -83,7 +92,8 @@ class KafkaAclsIT {
 
       run("setup", "setup --partitions 2 --replication 1");
       softly.assertAll(); // No relay starts without its topics.
-      site.start(environment("relay")).awaitReady(Site.START_LIMIT);
+      RelayProcess relay = site.start(environment("relay"));
+      relay.awaitReady(Site.START_LIMIT);
       var smoke =
           CompletableFuture.supplyAsync(
               () -> run("operator", "smoke --max-lateness 1m --timeout 1m"));
@@ -93,6 +103,10 @@ class KafkaAclsIT {
       softly.assertAll(); // The next steps would only time out.
       changeMessages(site);
       readMessages();
+      relay.stop();
+      raiseRetention();
+      recoverExpiredOffsets(admin);
+      readHowCompleteTopicsAre();
 
       // To warn of rejections, send and resend describe the topics. They work without that.
       softly
@@ -102,6 +116,7 @@ class KafkaAclsIT {
       softly.assertThat(page.grants()).isNotEmpty().filteredOn(grant -> !wasUsed(grant)).isEmpty();
       assertRefused("billing", "send orders --for 0s --value x --delay-topic delay.shop");
       assertRefused("reader", "cancel orders --id kept");
+      refuseToRecoverWithoutPermissions(admin);
     }
   }
 
@@ -145,6 +160,66 @@ class KafkaAclsIT {
         .doesNotContain("authorized");
   }
 
+  private void raiseRetention() throws Exception {
+    var topic = new ConfigResource(ConfigResource.Type.TOPIC, "delay.shop");
+    try (DeploymentClient client = client("operator");
+        Admin admin = Admin.create(new HashMap<String, Object>(client.kafka().common()))) {
+      admin.describeConfigs(List.of(topic)).all().get(); // as kafka-configs.sh does
+      var change =
+          new AlterConfigOp(new ConfigEntry("retention.ms", "-1"), AlterConfigOp.OpType.SET);
+      admin.incrementalAlterConfigs(Map.of(topic, List.of(change))).all().get();
+    }
+  }
+
+  private void recoverExpiredOffsets(Admin admin) throws Exception {
+    softly.assertThat(run("reader", RECOVER + " --dry-run")).doesNotContain("is not allowed");
+    expireOffsets(admin);
+    run("operator", RECOVER + " --yes");
+    softly.assertThat(offsets(admin)).hasSize(4);
+  }
+
+  private void readHowCompleteTopicsAre() {
+    try (DeploymentClient client = client("reader")) {
+      var kafka = new ClusterForRecovery(client, Instant.now());
+      softly.assertThat(kafka.completeSince("delay.billing.dlt")).isEmpty();
+      softly.assertThat(kafka.completeSince("delay.events")).isEmpty();
+      softly.assertThat(kafka.completeSince("invoices")).isEmpty();
+    }
+  }
+
+  private void refuseToRecoverWithoutPermissions(Admin admin) throws Exception {
+    expireOffsets(admin);
+    String group = "Read (for IAM: kafka-cluster:AlterGroup) on the group acls is not allowed";
+    ScriptResult refused = command("reader", RECOVER + " --yes");
+    softly.assertThat(refused.exitCode()).isOne();
+    softly.assertThat(refused.output()).contains(group).hasLineCount(1);
+    softly.assertThat(run("reader", RECOVER + " --dry-run")).contains(group);
+    softly.assertThat(offsets(admin)).isEmpty();
+
+    try (DeploymentClient client = client("relay")) {
+      var kafka = new ClusterForRecovery(client, Instant.now());
+      softly
+          .assertThatThrownBy(() -> kafka.completeSince("invoices"))
+          .hasMessageContainingAll("DescribeConfigs", "topic invoices");
+    }
+
+    // A producer may describe its own delay topic, but not the other one.
+    softly
+        .assertThat(command("billing", RECOVER + " --dry-run").output())
+        .contains(
+            "Read (for IAM: kafka-cluster:ReadData) on the topic delay.shop is not allowed",
+            "Read (for IAM: kafka-cluster:ReadData) on the topic delay.billing is not allowed",
+            "Describe (for IAM: kafka-cluster:DescribeGroup) on the group acls is not allowed");
+  }
+
+  private static void expireOffsets(Admin admin) throws Exception {
+    admin.deleteConsumerGroups(List.of(GROUP)).all().get();
+  }
+
+  private static Set<TopicPartition> offsets(Admin admin) throws Exception {
+    return admin.listConsumerGroupOffsets(GROUP).partitionsToOffsetAndMetadata().get().keySet();
+  }
+
   private static void awaitRecords(Site site, String topic, int count) {
     Awaitility.await(count + " records in " + topic)
         .atMost(TIMEOUT)
@@ -168,6 +243,13 @@ class KafkaAclsIT {
 
   private ScriptResult command(String user, String arguments) {
     return new InProcessCli(environment(user)).run(arguments);
+  }
+
+  /** Omits the AWS variables, which a client would keep as properties of this JVM. */
+  private DeploymentClient client(String user) {
+    Map<String, String> environment = environment(user);
+    environment.keySet().removeIf(name -> name.startsWith("AWS_"));
+    return DeploymentClient.create(null, environment);
   }
 
   private Map<String, String> environment(String user) {

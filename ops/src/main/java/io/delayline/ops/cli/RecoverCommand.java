@@ -94,6 +94,7 @@ final class RecoverCommand implements Callable<Integer> {
     }
     try (DeploymentClient client = connection.createClient()) {
       var kafka = new ClusterForRecovery(client, damage);
+      kafka.checkOffsetPermission(dryRun);
       if (!dryRun) {
         Recovery.requireNoReplicas(kafka);
       }

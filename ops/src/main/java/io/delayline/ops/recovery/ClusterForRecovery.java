@@ -18,6 +18,7 @@ import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -47,18 +48,38 @@ public final class ClusterForRecovery implements RecoveryKafka {
 
   /**
    * @param damagedAt where expired offsets are set
+   * @throws ConfigurationException if the delay topics or the group's offsets may not be read
    */
   public ClusterForRecovery(DeploymentClient client, Instant damagedAt) {
     this.kafka = client.kafka();
     this.group = client.groupId();
-    this.partitions =
-        ConsumerGroupLag.of(kafka, group, client.config().topics().delayTopics(), TIMEOUT);
+    Collection<String> topics = client.config().topics().delayTopics();
+    RecoveryPermissions.requireReads(kafka, topics, group, TIMEOUT);
+    this.partitions = ConsumerGroupLag.of(kafka, group, topics, TIMEOUT);
     this.expired = partitions.stream().allMatch(partition -> partition.committed().isEmpty());
     try (ClusterAdmin admin = admin()) {
       offsets.putAll(expired ? offsetsAt(admin, damagedAt) : admin.committedOffsets(group));
     }
     offsets.forEach((partition, commit) ->
         ReadAheadMetadata.of(commit).ifPresent(ahead -> readAhead.put(partition, ahead)));
+  }
+
+  /**
+   * Checks that expired offsets may be set, which is the last step of a recovery. A dry run only
+   * warns, because a read-only operator may make it.
+   *
+   * @throws ConfigurationException if the permission is missing
+   */
+  public void checkOffsetPermission(boolean dryRun) {
+    if (expired && !RecoveryPermissions.mayCommit(kafka, group, TIMEOUT)) {
+      String problem =
+          KafkaProblems.denied("Read", "AlterGroup", "group " + group)
+              + " The recovery needs it to set the expired offsets. Grant it to your principal.";
+      if (!dryRun) {
+        throw new ConfigurationException(problem);
+      }
+      System.err.println("warning  " + problem);
+    }
   }
 
   private ClusterAdmin admin() {
