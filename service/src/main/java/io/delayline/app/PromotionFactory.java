@@ -63,6 +63,8 @@ final class PromotionFactory {
             context.ports().store(),
             new AdaptiveRateLimiter(host.nanos()),
             metrics,
+            host.nanos(),
+            config.promotedRowRetention(),
             config.parking().deletesItems());
     ShardPromoter promoter = createPromoter(context, storage, delivery, deleter, metrics);
     var ticks =

@@ -18,11 +18,11 @@ public record CheckpointProblem(String name, String problem, String advice) {
   public static final String REPAIR_CURSOR =
       "Set the 'second' of each invalid cursor to its last valid value, or lower if unsure: use"
           + " delayline_cursor_lowest, unless 0, or an epoch second when promotion was healthy."
-          + " Remove its 'after'; do not delete the cursor. A lower value promotes remaining rows"
-          + " again; a higher one skips rows. The shard is not promoted until then.";
+          + " Remove its 'after'; do not delete the cursor. A lower value delivers the rows since"
+          + " then again; a higher one skips rows. The shard is not promoted until then.";
 
   /** The missing cursor may have lagged behind the others. */
   static final String CREATE_CURSOR =
       "Create each missing cursor in the format of the others, at its last position, or lower if"
-          + " unsure. A lower value promotes remaining rows again; a higher one skips rows.";
+          + " unsure. A lower value delivers the rows since then again; a higher one skips rows.";
 }

@@ -186,8 +186,9 @@ final class ConfigKeys {
           "CLEANUP",
           "delete",
           ConfigValueType.oneOf(Config.CleanupMode.class),
-          "How promoted rows and delivered payloads are removed: the relay deletes them promptly,"
-              + " or DynamoDB TTL deletes them free of charge after TTL_GRACE.");
+          "With delete, a replica deletes payloads at delivery, and rows 16 * SHORT_DELAY_MAX (4"
+              + " hours) after their promotion. If it stops earlier, or with ttl, DynamoDB deletes"
+              + " them free of charge after TTL_GRACE.");
 
   static final ConfigKey<String> S3_BUCKET =
       PARKING.define(

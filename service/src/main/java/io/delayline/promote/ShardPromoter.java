@@ -191,7 +191,7 @@ public record ShardPromoter(
       }
       boolean passed = moveCursor(shard, position, to, lease);
       if (passed) {
-        deleter.schedule(pendingRows, deadLettered);
+        deleter.schedule(position, pendingRows, deadLettered);
         pendingRows.clear();
         pendingSlices.clear();
         position = to;

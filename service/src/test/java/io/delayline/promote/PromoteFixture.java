@@ -53,6 +53,7 @@ final class PromoteFixture {
   static final Duration VISIBILITY = Duration.ofMinutes(5);
   static final Duration PERIOD = Duration.ofMinutes(1);
   static final Duration LEAD = Duration.ofSeconds(2);
+  static final Duration RETENTION = Duration.ofHours(4);
   static final int BUNDLE_BYTES = 61_440;
 
   final ManualClock clock = new ManualClock(SampleMessages.NOON);
@@ -73,7 +74,8 @@ final class PromoteFixture {
   final ShardCountCache shards = new ShardCountCache();
   final QueueLagTracker lag = new QueueLagTracker(clock, clock::nanos, LEAD);
   final AdaptiveRateLimiter rateLimiter = new AdaptiveRateLimiter(clock::nanos);
-  final PromotedRowDeleter deleter = new PromotedRowDeleter(store, rateLimiter, metrics, true);
+  final PromotedRowDeleter deleter =
+      new PromotedRowDeleter(store, rateLimiter, metrics, clock::nanos, RETENTION, true);
   final BundleCodec codec = new BundleCodec();
   final ParkedRowFactory rows =
       new ParkedRowFactory(
@@ -199,6 +201,18 @@ final class PromoteFixture {
       lease.release(Duration.ZERO);
     }
     return done;
+  }
+
+  /** Lets the retention pass, and runs the deleter until it has nothing to do. */
+  void deleteAfterRetention() {
+    advance(RETENTION);
+    deleteDueRows();
+  }
+
+  void deleteDueRows() {
+    while (deleter.runOnce()) {
+      // Runs until no deletes are pending.
+    }
   }
 
   Cursor cursor() {

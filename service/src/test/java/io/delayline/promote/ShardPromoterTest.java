@@ -174,6 +174,7 @@ class ShardPromoterTest {
     fixture.queue.afterSend(this::moveCursorElsewhere);
     assertThat(fixture.promote()).isFalse();
     assertThat(fixture.cursor()).isEqualTo(Cursor.at(NOON + 500));
+    fixture.advance(PromoteFixture.RETENTION);
     assertThat(fixture.deleter.runOnce()).as("no row is deleted").isFalse();
   }
 
@@ -189,7 +190,8 @@ class ShardPromoterTest {
     assertThat(fixture.promote()).isTrue();
     assertThat(fixture.queued()).as("sent once").containsExactly(1L);
     assertThat(fixture.cursor()).isEqualTo(Cursor.at(NOON + 61));
-    assertThat(fixture.deleter.runOnce()).isTrue();
+    fixture.deleteAfterRetention();
+    assertThat(fixture.store.size()).isZero();
   }
 
   @Test
@@ -202,6 +204,7 @@ class ShardPromoterTest {
     });
     assertThat(fixture.promote()).isFalse();
     assertThat(fixture.cursor()).isEqualTo(Cursor.at(NOON + 500));
+    fixture.advance(PromoteFixture.RETENTION);
     assertThat(fixture.deleter.runOnce()).as("no row is deleted").isFalse();
   }
 
@@ -252,7 +255,7 @@ class ShardPromoterTest {
     fixture.frontier(900);
     fixture.promote();
     assertThat(fixture.store.size()).isEqualTo(2);
-    assertThat(fixture.deleter.runOnce()).isTrue();
+    fixture.deleteAfterRetention();
     assertThat(fixture.store.keys()).containsExactly(fixture.key(900));
   }
 
@@ -262,7 +265,8 @@ class ShardPromoterTest {
     fixture.frontier(900);
     fixture.promote();
     fixture.store.fail(FakeParkedStore.ParkedStoreCall.DELETE, CallFault.THROTTLED);
-    fixture.deleter.runOnce();
+    fixture.deleteAfterRetention();
+    assertThat(fixture.store.size()).isEqualTo(1);
     fixture.advance(Duration.ofDays(9));
     fixture.frontier(9 * 86_400);
     assertThat(fixture.promote()).isTrue();

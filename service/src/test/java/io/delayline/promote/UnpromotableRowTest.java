@@ -66,9 +66,7 @@ class UnpromotableRowTest {
         .doesNotContainPattern("\\p{Cntrl}")
         .hasSizeLessThan(500);
     assertThat(fixture.cursor()).isEqualTo(Cursor.at(NOON + 900));
-    while (fixture.deleter.runOnce()) {
-      // Runs until no deletes are pending.
-    }
+    fixture.deleteAfterRetention();
     assertThat(fixture.store.size()).isZero();
   }
 
@@ -94,9 +92,7 @@ class UnpromotableRowTest {
         .containsExactlyInAnyOrder(1L, 2L, -1L);
     assertThat(fixture.bundles()).as("the newer bundle is sent alone").contains(List.of(-1L));
     assertThat(fixture.deadLetters.letters()).isEmpty();
-    while (fixture.deleter.runOnce()) {
-      // Runs until no deletes are pending.
-    }
+    fixture.deleteAfterRetention();
     assertThat(fixture.store.size()).as("the newer row is kept").isEqualTo(1);
     assertThat(fixture.warnings)
         .singleElement()

@@ -38,7 +38,6 @@ class CallFailureSimulationTest {
     "RECEIVE, receive bundles",
     "DELETE, delete settled bundles",
     "PUT_ROWS, park rows",
-    "DELETE_ROWS, delete promoted rows",
     "READ_ROWS, parked rows",
     "READ_FRONTIER, read the frontier",
     "RAISE_FRONTIER, update the frontier",
@@ -53,6 +52,22 @@ class CallFailureSimulationTest {
     assertThat(replicaAt(29).problems()).isEmpty();
     assertThat(replicaAt(60).problems()).anyMatch(problem -> problem.contains(purpose));
     assertThat(replicaAt(160).problems()).isEmpty();
+  }
+
+  @Test
+  void reportsTimeoutsOfRowDeletesWithinThirtySecondsAndClearsThem() {
+    double retention = SimTimeScale.SCALED.rowRetention();
+    scenario.failCalls(
+        retention + 30,
+        retention + 60,
+        RemoteOperation.DELETE_ROWS,
+        CallFaultSchedule.CallFault.LOST_REQUEST,
+        1);
+
+    assertThat(replicaAt(retention + 29).problems()).isEmpty();
+    assertThat(replicaAt(retention + 60).problems())
+        .anyMatch(problem -> problem.contains("delete promoted rows"));
+    assertThat(replicaAt(retention + 160).problems()).isEmpty();
   }
 
   @Test

@@ -85,6 +85,10 @@ class LivenessSimulationTest {
     if (operation == RemoteOperation.CHANGE_VISIBILITY) { // only undeliverable bundles are released
       s.stream("missing", 10, 5, 3, () -> 5);
     }
+    if (operation == RemoteOperation.DELETE_ROWS) { // a second load meets the first one's deletes
+      SimTimeScale scale = times.setup().scale();
+      s.stream(100, scale.rowRetention() + 10, 0.6, () -> scale.shortDelayMax() + s.between(0, 80));
+    }
     List<String> violations = onTimeWithoutDuplicates(s);
     if (s.env().faults().isThrottlePending()) {
       violations.add("the load never called " + operation);

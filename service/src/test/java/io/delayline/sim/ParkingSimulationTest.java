@@ -1,5 +1,7 @@
 package io.delayline.sim;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.delayline.runtime.MeterNames;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import java.util.ArrayList;
@@ -192,13 +194,43 @@ class ParkingSimulationTest {
     run.assertNoViolations(s.recoveredAt(170).run().violations());
   }
 
+  /**
+   * Each row is in the table until just before its retention ends, and is gone soon afterwards. The
+   * replicas take turns, and a partition needs several queries.
+   */
+  @ScenarioTest
+  void deletesPromotedRowsAfterTheirRetention(ScenarioRun run) {
+    Scenario s = run.scenario(ScenarioConfig.SCALED.pageRows(2));
+    s.stream(300, 1, 0.1, () -> s.between(30, 45));
+    SimDynamoTable table = s.env().table();
+    int retention = (int) SimTimeScale.SCALED.rowRetention();
+    List<Integer> promotedBySecond = new ArrayList<>();
+    for (int second = 0; second <= 80; second++) {
+      s.run(second);
+      promotedBySecond.add(table.written() - table.unpromotedRows());
+    }
+    assertThat(promotedBySecond.getLast()).isEqualTo(table.written()).isGreaterThan(200);
+
+    for (int second = 2; second <= 80; second++) {
+      s.run(retention + second);
+      assertThat(table.written() - table.rows().size())
+          .as("rows deleted after %d s", retention + second)
+          .isBetween(promotedBySecond.get(second - 2), promotedBySecond.get(second));
+    }
+    assertThat(table.rows().size()).isZero();
+    assertThat(s.counterSum(MeterNames.ROWS_REMOVED)).isEqualTo(table.written());
+    run.assertNoViolations(s.violations());
+  }
+
   /** The background deletes always fail: no row is promoted twice, promotion never waits. */
   @ScenarioTest
   void promotesOnceAlthoughRowDeletesFail(ScenarioRun run) {
     Scenario s = run.scenario(ScenarioConfig.SCALED);
     s.stream(40, 1, 1, () -> s.between(22, 80));
+    s.stream(40, SimTimeScale.SCALED.rowRetention(), 1, () -> s.between(22, 80));
     s.failCalls(0, 1e6, RemoteOperation.DELETE_ROWS, CallFault.THROTTLE, 1);
     List<String> violations = new ArrayList<>(s.run().violations());
+    assertThat(s.counterSum(MeterNames.ROWS_LEFT)).as("failed deletes").isPositive();
     if (s.counterSum(MeterNames.RECORDS_PROMOTED) > s.env().table().parked()
         || s.duplicateCount() > 0) {
       violations.add("promoted twice");

@@ -34,7 +34,8 @@ class PrefetchSimulationTest {
   @ParameterizedTest
   @ValueSource(ints = {QUEUED, PARKED})
   void receivesTheBurstBeforeItIsDueAndRenewsItsLeases(int due) {
-    Scenario s = burst(CONFIG, due).run(due - 3);
+    // The low record limit makes this burst take 1.4 to 2.1 s, depending on the seed.
+    Scenario s = burst(1, CONFIG, due).run(due - 3);
 
     assertThat(s.env().burstQueue().size()).isPositive();
     assertThat(s.counterSum(MeterNames.BUNDLES, "kind", "received"))
@@ -223,7 +224,11 @@ class PrefetchSimulationTest {
   }
 
   private static Scenario burst(ScenarioConfig config, int due) {
-    Scenario s = new Scenario(0, config);
+    return burst(0, config, due);
+  }
+
+  private static Scenario burst(long seed, ScenarioConfig config, int due) {
+    Scenario s = new Scenario(seed, config);
     s.stream(RECORDS, 3, 0, () -> due - 3);
     return s;
   }

@@ -82,6 +82,7 @@ final class SimHost implements Host {
   @Override
   public ThreadHandle start(String name, Runnable body) {
     SimThread thread = thread(body);
+    thread.name(name);
     return new ThreadHandle() {
       @Override
       public boolean await(Duration timeout) throws InterruptedException {

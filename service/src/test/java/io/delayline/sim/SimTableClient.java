@@ -29,6 +29,8 @@ final class SimTableClient implements ParkedStore, CheckpointStore {
   /** In seconds; within the age up to which a frontier is accepted as plausible. */
   private static final long STALE_FRONTIER_SECONDS = 90 * 86_400;
 
+  private static final String ROW_DELETER_THREADS = "sweep";
+
   private final RemoteCallSimulator calls;
   private final SimQuery queries;
   private final SimEnvironment env;
@@ -122,6 +124,9 @@ final class SimTableClient implements ParkedStore, CheckpointStore {
             key.toString(),
             read,
             found -> env.table().bytes(key, found));
+    if (env.scheduler().running().name().startsWith(ROW_DELETER_THREADS)) {
+      return page; // it sends nothing, so its reads explain no duplicate
+    }
     for (StoredItem stored : page.rows()) {
       if (stored instanceof StoredRow(String sortKey, Bundle bundle)) {
         inFlight.read(key.shard(), new Cursor(key.second(), sortKey), bundle);

@@ -15,6 +15,7 @@ final class SimThread {
   private final StepListener steps;
   private final Thread thread;
   private final List<Runnable> whenEnded = new ArrayList<>();
+  private String name = "";
   private volatile boolean go;
   private boolean started;
   private boolean ended;
@@ -137,6 +138,15 @@ final class SimThread {
     if (waiting && interruptible) {
       scheduler.at(scheduler.soon(), wakeOf(waits));
     }
+  }
+
+  /** The name of the thread's loop; empty for a task. */
+  String name() {
+    return name;
+  }
+
+  void name(String loop) {
+    name = loop;
   }
 
   boolean ended() {

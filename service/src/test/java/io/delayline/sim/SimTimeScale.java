@@ -15,6 +15,11 @@ record SimTimeScale(double shortDelayMax, double tickPeriod, double tickVisibili
    */
   static final double LEAD = 2;
 
+  /** How long promoted rows are kept. */
+  double rowRetention() {
+    return 16 * shortDelayMax;
+  }
+
   /** The configuration of a replica, with further variables. */
   Config config(Map<String, String> more) {
     Map<String, String> variables = new HashMap<>();

@@ -18,21 +18,26 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
-/** Removal of promoted rows, by deletion or by TTL. */
+/**
+ * Removal of promoted rows, by deletion or by TTL. The last test waits for the rows of the first,
+ * and the test of TTL runs during their retention.
+ */
 @Order(5)
 @Tag("drill")
 @ExtendWith(SharedWorldExtension.class)
-@Execution(ExecutionMode.CONCURRENT)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ResourceLock(value = TestLocks.CPU, mode = ResourceAccessMode.READ)
 class RowCleanupIT {
   private static final int RECORDS = 200;
@@ -42,28 +47,60 @@ class RowCleanupIT {
 
   private static final long TTL_GRACE_SECONDS = Duration.ofDays(7).toSeconds();
 
+  /** The shortest retention that the ticks of {@link ScaledTimes#EIGHT_SECONDS} allow. */
+  private static final Duration RETENTION = Duration.ofSeconds(16 * 7);
+
+  private static Site deleting;
+  private static RelayProcess deletingRelay;
+
   private final Ledger ledger = new Ledger();
   private int rows;
 
-  @Test
-  void deletesPromotedRowsAndKeepsTheCheckpoint(World world) {
-    try (Site site = Site.in(world, "cleanup-delete")) {
-      RelayProcess relay = site.start(settings("delete"));
-      try (TargetTopicReader verifier = parkRecords(site, relay)) {
-        verifier.readUntilComplete(Duration.ofSeconds(45));
-      }
-      Awaitility.await("the table is empty")
-          .atMost(15, TimeUnit.SECONDS)
-          .until(() -> site.rows().rows().isEmpty());
-      assertThat(site.rows().control()).hasSize(CHECKPOINT_ITEMS);
-      Counters counted = Counters.of(List.of(relay));
-      assertThat(counted.rows("removed")).isEqualTo(counted.rows("written"));
-      assertBilledToParkedPath(counted);
-      assertDeliveredOnce();
-    }
+  @BeforeAll
+  static void start(World world) {
+    deleting = Site.in(world, "cleanup-delete");
+    Map<String, String> settings = settings("delete");
+    settings.put("DELAYLINE_SHORT_DELAY_MAX", "7s");
+    settings.put("DELAYLINE_LEAD", "1500ms");
+    deletingRelay = deleting.start(settings);
+  }
+
+  @AfterAll
+  static void stop() {
+    deleting.close();
   }
 
   @Test
+  @Order(1)
+  void keepsPromotedRowsAfterTheirDelivery() {
+    try (TargetTopicReader verifier = parkRecords(deleting, deletingRelay)) {
+      verifier.readUntilComplete(Duration.ofSeconds(45));
+      verifier.readFor(Duration.ofSeconds(2));
+    }
+    assertThat(deleting.rows().waiting()).isEmpty();
+    assertThat(deleting.rows().rows()).as("promoted rows").hasSize(rows);
+    assertDeliveredOnce();
+  }
+
+  @Test
+  @Order(3)
+  void deletesPromotedRowsAfterTheRetentionAndKeepsTheCheckpoint() {
+    Awaitility.await("the table is empty")
+        .pollInterval(1, TimeUnit.SECONDS)
+        .atMost(RETENTION.plusSeconds(15))
+        .until(() -> deleting.rows().rows().isEmpty());
+    assertThat(deleting.rows().control()).hasSize(CHECKPOINT_ITEMS);
+    Awaitility.await("the deletes are counted")
+        .atMost(5, TimeUnit.SECONDS)
+        .untilAsserted(() -> {
+          Counters counted = Counters.of(List.of(deletingRelay));
+          assertThat(counted.rows("removed")).isPositive().isEqualTo(counted.rows("written"));
+          assertBilledToParkedPath(counted);
+        });
+  }
+
+  @Test
+  @Order(2)
   void rowsLeftToExpireAreNeverSentAgain(World world) {
     try (Site site = Site.in(world, "cleanup-ttl")) {
       RelayProcess relay = site.start(settings("ttl"));

@@ -164,12 +164,10 @@ class UnexpectedRowsAndTicksIT {
   /** A newer-version bundle is enqueued for a newer replica, and its row is kept. */
   private static void assertNewerIsKept() {
     await("the newer bundles are received", () -> counters().bundles("newer") >= SHARDS);
-    await(
-        "all other rows are removed",
-        () ->
-            site.rows().rows().stream()
-                .allMatch(row -> TableProbe.text(row, "sk").equals("a-newer")));
-    assertThat(site.rows().rows()).hasSize(SHARDS);
+    await("the cursors have passed all rows", () -> site.rows().waiting().isEmpty());
+    assertThat(site.rows().rows())
+        .filteredOn(row -> TableProbe.text(row, "sk").equals("a-newer"))
+        .hasSize(SHARDS);
     assertThat(site.queue().messages()).as("newer bundles in the queue").isEqualTo(SHARDS);
     assertThat(relay.status().path("problems").toString())
         .as("reported problems")

@@ -306,20 +306,13 @@ final class DrillContext implements AutoCloseable {
   }
 
   /**
-   * Whether no records are waiting. Two kinds of rows may remain until they expire: late writes
-   * that a killed replica could not roll back, and rows whose deletion failed.
+   * Whether no records are waiting. Promoted rows are kept, so only those ahead of the cursors
+   * count. They are read before the queue, to which they move.
    */
   boolean isDrained() {
-    Counters counters = counters();
-    return site.queue().messages() == 0
-        && rowsAwaitingDeletion() <= counters.rows("left")
-        && counters.sum("delayline_uncommitted") <= accounting.leftUncommitted();
-  }
-
-  /** Promoted reference rows are always left to TTL. */
-  private int rowsAwaitingDeletion() {
-    return (accounting.anyKilled() || hasTier() ? site.rows().waiting() : site.rows().rows())
-        .size();
+    return site.rows().waiting().isEmpty()
+        && site.queue().messages() == 0
+        && counters().sum("delayline_uncommitted") <= accounting.leftUncommitted();
   }
 
   /** Waits until every sent record is accepted and its offset committed. */

@@ -68,10 +68,10 @@ record DrillResult(String drill, Verdict verdict, long inSlices, List<String> pr
       DrillContext.await("the backlog is drained", DRAIN_TIMEOUT, context::isDrained);
     } catch (ConditionTimeoutException e) {
       problems.add(
-          "backlog not drained: %d messages in the queue, %d rows in the table, %.0f uncommitted:%s"
+          "backlog not drained: %d messages in the queue, %d waiting rows, %.0f uncommitted:%s"
               .formatted(
                   context.site().queue().messages(),
-                  context.site().rows().rows().size(),
+                  context.site().rows().waiting().size(),
                   context.counters().sum("delayline_uncommitted"),
                   context.counters().report()));
     }

@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
  */
 final class DuplicateAccounting {
   private Counters stopped = new Counters(Map.of());
-  private boolean anyKilled;
   private double uncommitted;
   private double held;
   private double writtenAfterScrape;
@@ -49,7 +48,6 @@ final class DuplicateAccounting {
    */
   void recordKill(Counters last, int after) {
     recordStop(last);
-    anyKilled = true;
     uncommitted += last.sum("delayline_uncommitted");
     writtenAfterScrape += after;
   }
@@ -58,10 +56,6 @@ final class DuplicateAccounting {
   void allowDuplicates(Counters now) {
     uncommitted += now.sum("delayline_uncommitted");
     held += now.sum("delayline_held");
-  }
-
-  boolean anyKilled() {
-    return anyKilled;
   }
 
   /** Adds the stopped replicas' counters to those of the running ones. */
