@@ -87,8 +87,11 @@ record BurstBill(
       queue += records() * SchedulerCostModel.creationBytes(size());
     } else {
       queue *= 2 * queuePasses();
-      double encoding = model.slices(design).isPresent() ? 1 : NetworkRoute.BASE64_RATIO;
-      storage += model.burst().isParked() ? 2 * storedBytes() * encoding : 0;
+      double transfers =
+          model.slices(design).isPresent()
+              ? 2
+              : design.transfersPerRow() * NetworkRoute.BASE64_RATIO;
+      storage += model.burst().isParked() ? transfers * storedBytes() : 0;
     }
     return model.setup().route().traffic(queue, storage, prices);
   }
@@ -138,7 +141,9 @@ record BurstBill(
     boolean deletes = design != DesignAlternative.TTL;
     double reads =
         rows()
-            * (size().rowBytes(recordsPerRow()) / RecordSizeModel.READ_UNIT_BYTES
+            * (design.readsPerRow()
+                    * size().rowBytes(recordsPerRow())
+                    / RecordSizeModel.READ_UNIT_BYTES
                 + 1.0 / ParkedStore.MAX_BATCH);
     return List.of(
         millions(
@@ -149,9 +154,7 @@ record BurstBill(
                 .formatted(
                     number(rows()), count(units, "unit"), deletes ? ", written and deleted" : "")),
         millions(UnitPrice.READ, "table", reads, "the same rows, and the frontier"),
-        storage(
-            UnitPrice.STORAGE,
-            delay().meanDays() + (deletes ? 0 : DefaultSettings.TTL_GRACE_DAYS)));
+        storage(UnitPrice.STORAGE, delay().meanDays() + design.rowRetentionDays()));
   }
 
   private RecordSizeModel size() {

@@ -18,6 +18,9 @@ final class DefaultSettings {
   static final double CANCEL_WINDOW_SECONDS = (double) CONFIG.cancellation().window().toSeconds();
   static final int TTL_GRACE_DAYS = (int) CONFIG.parking().ttlGrace().toDays();
 
+  static final double ROW_RETENTION_DAYS =
+      (double) CONFIG.promotedRowRetention().toSeconds() / SteadyLoad.DAY_SECONDS;
+
   /** How long chunks and objects are needed after their due time. */
   static final long KEPT_AFTER_DUE_DAYS = TTL_GRACE_DAYS + PayloadWriter.EXTRA_RETENTION.toDays();
 

@@ -153,10 +153,11 @@ final class MonthlyBill {
     if (design != DesignAlternative.SCHEDULER) {
       double roundTrip = 2 * NetworkRoute.BASE64_RATIO;
       queue = roundTrip * drain().bundles() * drain().bytes() + series().queueTraffic();
+      double rows = design.transfersPerRow() * NetworkRoute.BASE64_RATIO * rowBytes();
       storage +=
-          slices.map(S3TierMonthlyCost::traffic).orElse(roundTrip * rowBytes())
+          slices.map(S3TierMonthlyCost::traffic).orElse(rows)
               + ids().traffic()
-              + series().tableTraffic();
+              + series().tableTraffic(design);
     }
     return route.traffic(
         queue * SteadyLoad.MONTH_SECONDS, storage * SteadyLoad.MONTH_SECONDS, prices);
@@ -258,7 +259,7 @@ final class MonthlyBill {
             UnitPrice.STORAGE,
             "storage",
             rowBytes(),
-            load.parkedDelays().meanDays() + (deletes ? 0 : DefaultSettings.TTL_GRACE_DAYS),
+            load.parkedDelays().meanDays() + design.rowRetentionDays(),
             "rows"));
   }
 
@@ -273,13 +274,14 @@ final class MonthlyBill {
     double hit = new PoissonBuckets(parked.bundles(), fleet.shards(), 1).nonEmptyBuckets();
     double bytes = hit == 0 ? 0 : rowBytes() / hit;
     double units = Math.max(1, Math.ceil(bytes / RecordSizeModel.READ_UNIT_BYTES));
+    double queries = hit * design.readsPerRow();
     double idle = fleet.shards() - hit;
     return List.of(
         prices.monthly(
             UnitPrice.READ,
             "promotion",
-            hit * units,
-            "%s queries/s × %s".formatted(number(hit), count(units, "unit"))),
+            queries * units,
+            "%s queries/s × %s".formatted(number(queries), count(units, "unit"))),
         prices.monthly(
             UnitPrice.READ,
             "idle",

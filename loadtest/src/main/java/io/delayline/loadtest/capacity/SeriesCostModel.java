@@ -46,10 +46,12 @@ record SeriesCostModel(SeriesLoad load, RecordSizeModel size, FleetSize fleet) {
 
   private List<BillItem> rows(WriteCallRates rows, DesignAlternative design, PriceList prices) {
     double units = size.writeUnits(rows.recordsPerBundle()) * design.writesPerItem();
-    double reads = rows.bundles() + rowBytes() / RecordSizeModel.READ_UNIT_BYTES;
-    double days =
-        load.intervalSeconds() / SteadyLoad.DAY_SECONDS
-            + (design == DesignAlternative.TTL ? DefaultSettings.TTL_GRACE_DAYS : 0);
+    // Promotion queries every partition anyway, but a query for a delete costs at least one unit.
+    double reads =
+        rows.bundles()
+            + design.readsPerRow() * rowBytes() / RecordSizeModel.READ_UNIT_BYTES
+            + (design.readsPerRow() - 1) * Math.min(rows.bundles(), fleet.shards());
+    double days = load.intervalSeconds() / SteadyLoad.DAY_SECONDS + design.rowRetentionDays();
     return List.of(
         prices.monthly(
             UnitPrice.WRITE,
@@ -66,8 +68,8 @@ record SeriesCostModel(SeriesLoad load, RecordSizeModel size, FleetSize fleet) {
   }
 
   /** The bytes per second to and from the table. */
-  double tableTraffic() {
-    return 2 * NetworkRoute.BASE64_RATIO * rowBytes();
+  double tableTraffic(DesignAlternative design) {
+    return design.transfersPerRow() * NetworkRoute.BASE64_RATIO * rowBytes();
   }
 
   private double rowBytes() {

@@ -62,6 +62,11 @@ public final class ResultFormatter {
 
   private static String cost(RunResult.CostByPath cost) {
     String lines = path("short path", cost.shortPath()) + path("long path", cost.longPath());
+    if (cost.longPath().records() > 0) {
+      lines +=
+          "Not counted: deletes after the run. Deleting a row costs as much as writing it.%n"
+              .formatted();
+    }
     return lines.isEmpty()
         ? ""
         : "%n%-14s %10s %10s %10s %12s %12s %12s %15s%n%s"

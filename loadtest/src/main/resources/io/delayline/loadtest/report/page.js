@@ -87,7 +87,7 @@ function limit({runs}) {
 
 /** What a path of a run cost; nothing where no record took it or nobody counted. */
 const costOf = (run, path) => run?.cost?.[path]?.sqsCalls > 0 ? run.cost[path] : undefined;
-const WAYS = [['shortPath', 'Short delays (SQS only)'], ['longPath', 'Long delays (DynamoDB and SQS)']];
+const WAYS = [['shortPath', 'Short delays (SQS only)'], ['longPath', 'Long delays (DynamoDB and SQS, without later deletes)']];
 
 function bill({runs}) {
   const ways = WAYS.map(([path, name]) => {

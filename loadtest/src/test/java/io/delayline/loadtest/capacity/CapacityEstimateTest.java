@@ -98,9 +98,11 @@ class CapacityEstimateTest {
     JsonNode nat = estimate(WEEK);
     double gbPerByte = 2 * 4 / 3.0 * MILLIONS_PER_MONTH / 1_000;
     assertThat(quantity(nat, "pitr"))
-        .as("132 GB a day for 3.5 days")
-        .isCloseTo(461, withinPercentage(1));
-    assertThat(quantity(nat, "nat")).isCloseTo((1_318 + 1_117) * gbPerByte, withinPercentage(1));
+        .as("132 GB a day for 3.5 days and 4 hours")
+        .isCloseTo(483, withinPercentage(1));
+    assertThat(quantity(nat, "nat"))
+        .as("a row is written and read twice; a bundle is sent and received")
+        .isCloseTo((1.5 * 1_318 + 1_117) * gbPerByte, withinPercentage(1));
     assertThat(quantity(estimate(WEEK + " --route gateway"), "nat"))
         .isCloseTo(1_117 * gbPerByte, withinPercentage(1));
     assertThat(PriceList.US_EAST_1.provisioned().usd(UnitPrice.WRITE))

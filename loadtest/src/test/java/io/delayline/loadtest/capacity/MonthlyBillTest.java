@@ -14,9 +14,9 @@ class MonthlyBillTest {
   private static final SteadyLoad REFERENCE_LOAD = load(11, 0);
 
   @Test
-  void elevenParkedRecordsASecondCost218UsdWithTheNatGateway() {
+  void elevenParkedRecordsASecondCost222UsdWithTheNatGateway() {
     List<BillItem> lines = bill(REFERENCE_LOAD, DesignAlternative.BUNDLES);
-    assertThat(BillItem.usd(lines)).isCloseTo(218, within(0.5));
+    assertThat(BillItem.usd(lines)).isCloseTo(222, within(0.5));
     assertThat(BillItem.usd(lines, NetworkRoute.PURPOSE, UnitPrice.NATHOUR))
         .as("730 hours at 0.045 USD")
         .isCloseTo(32.85, within(0.01));
@@ -32,9 +32,17 @@ class MonthlyBillTest {
   void ttlCleanupTradesDeletesForAWeekOfStorage() {
     List<BillItem> lines = bill(REFERENCE_LOAD, DesignAlternative.TTL);
     assertThat(quantity(lines, UnitPrice.WRITE, "promotion")).isZero();
+    assertThat(quantity(lines, UnitPrice.READ, "promotion"))
+        .as("no second query for the deletes")
+        .isPositive()
+        .isEqualTo(
+            quantity(bill(REFERENCE_LOAD, DesignAlternative.BUNDLES), UnitPrice.READ, "promotion")
+                / 2);
     assertThat(quantity(lines, UnitPrice.STORAGE, "storage"))
+        .as("a day and a week, instead of a day and 4 hours")
         .isCloseTo(
             8
+                / (1 + 4 / 24.0)
                 * quantity(
                     bill(REFERENCE_LOAD, DesignAlternative.BUNDLES), UnitPrice.STORAGE, "storage"),
             withinPercentage(1));
