@@ -65,6 +65,7 @@ class StoredDataInspectorTest {
     assertThat(read(row).lines().getFirst()).isEqualTo("row 1780315200#2, k");
     assertThat(read("{\"Item\": {\"pk\": {\"S\": \"control\"}}}").lines().getFirst())
         .contains("'control'", "--control");
+    assertThat(read("{\"pk\": {\"S\": \"journal1#lag\"}}").hasErrors()).isFalse();
   }
 
   @Test
