@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.delayline.app.ReplicaFixture;
+import io.delayline.config.Config;
 import io.delayline.events.LifecycleEvent;
 import io.delayline.model.RejectReason;
 import io.delayline.telemetry.DeclaredMeters;
@@ -34,11 +35,29 @@ class ReleasedInterfaceTest {
     return Released.rows("tables/scripts.txt");
   }
 
+  /** Leaves out the unparsed values, which differ even if a setting has no effect. */
+  private static Config parsed(Map<String, String> settings) {
+    Config all = ReplicaFixture.config(settings);
+    return new Config(
+        all.topics(),
+        all.rules(),
+        all.shortDelay(),
+        all.burst(),
+        all.parking(),
+        all.tier(),
+        all.cancellation(),
+        all.inFlight(),
+        all.service(),
+        all.metrics(),
+        all.scaling(),
+        all.kafka(),
+        Map.of());
+  }
+
   @ParameterizedTest
   @MethodSource("settingsWithDefault")
   void settingKeepsItsDefault(List<String> row) {
-    assertThat(ReplicaFixture.config(Map.of()))
-        .isEqualTo(ReplicaFixture.config(Map.of(row.get(0), row.get(1))));
+    assertThat(parsed(Map.of())).isEqualTo(parsed(Map.of(row.get(0), row.get(1))));
   }
 
   @ParameterizedTest
@@ -49,11 +68,11 @@ class ReleasedInterfaceTest {
         .skip(3)
         .map(cell -> cell.split("=", 2))
         .forEach(pair -> settings.put(pair[0], pair[1]));
-    var without = ReplicaFixture.config(settings);
+    var without = parsed(settings);
 
     settings.put(row.get(0), row.get(2));
 
-    assertThat(ReplicaFixture.config(settings)).isNotEqualTo(without);
+    assertThat(parsed(settings)).isNotEqualTo(without);
   }
 
   @ParameterizedTest
