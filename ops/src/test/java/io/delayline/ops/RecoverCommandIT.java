@@ -3,6 +3,8 @@ package io.delayline.ops;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.delayline.local.Queues;
+import io.delayline.local.World;
 import io.delayline.local.drill.Site;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,6 +12,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -19,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
+import software.amazon.awssdk.services.sqs.SqsClient;
 
 /**
  * The command's refusals, its plan, and what it does with Kafka. The drill {@code recover} covers
@@ -34,11 +38,13 @@ class RecoverCommandIT {
   private final String target;
   private final InProcessCli cli;
   private final String bootstrap;
+  private final World world;
 
   RecoverCommandIT(OpsTestDeployment deployment) {
     site = deployment.newSite("recover");
     target = site.target("orders", 1);
     bootstrap = deployment.bootstrap();
+    world = deployment.world();
     cli = new InProcessCli(site.environment());
   }
 
@@ -74,6 +80,7 @@ class RecoverCommandIT {
       assertThat(cli.run(0, "backlog --partitions")).contains("no committed offset");
       assertThat(cli.run(2, recover)).contains("Add --yes or --dry-run");
       assertThat(cli.run(2, "recover --damaged-at 2999-01-01T00:00:00Z")).contains("in the future");
+      assertThat(cli.run(2, "recover --damaged-at 1m..2m")).contains("earlier time first");
       assertThat(cli.run(1, recover + " --dry-run --restored-table absent"))
           .contains("absent", "Check --restored-table");
       assertThat(cli.run(0, recover + " --dry-run"))
@@ -96,6 +103,56 @@ class RecoverCommandIT {
               assertThat(TestRelayFixture.read(site.kafka(), target))
                   .extracting(record -> TestRelayFixture.text(record.key()))
                   .containsExactlyInAnyOrder("just-delivered", "pending", "unread"));
+    }
+  }
+
+  @Test
+  void recoversAPurgedQueueWhileTheReplicasRunWithTheirSettings() throws Exception {
+    String compacted = site.delayTopic() + "-compacted";
+    try (site;
+        var producer = site.kafka().producer(Map.of());
+        var admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
+      var topic =
+          new NewTopic(compacted, 1, (short) 1).configs(Map.of("cleanup.policy", "compact"));
+      admin.createTopics(List.of(topic)).all().get();
+      var replica =
+          site.start(
+              Map.of(
+                  "DELAYLINE_SHORT_DELAY_MAX", "40s",
+                  "DELAYLINE_TICK_PERIOD", "5s",
+                  "DELAYLINE_TICK_VISIBILITY", "5s",
+                  "DELAYLINE_LEVELS", "30s"));
+      site.awaitServing(List.of(replica));
+      for (String each : List.of(target, compacted)) {
+        producer
+            .send(
+                TestRelayFixture.record(
+                    site.delayTopic(), "lost", "delay-topic=" + each, "delay-level=1"))
+            .get();
+      }
+      Instant due = Instant.now().plusSeconds(30);
+      Awaitility.await()
+          .atMost(TIMEOUT)
+          .until(() -> cli.json("backlog").path("lag").toString().equals("[]"));
+      String recover = "recover --yes --damaged-at " + Instant.now();
+      try (SqsClient sqs = Queues.client(world.sqs())) {
+        String url =
+            sqs.getQueueUrl(
+                    request -> request.queueName(site.environment().get("DELAYLINE_DELAY_QUEUE")))
+                .queueUrl();
+        sqs.purgeQueue(request -> request.queueUrl(url));
+      }
+      Awaitility.await().atMost(TIMEOUT).until(() -> Instant.now().isAfter(due.plusSeconds(1)));
+
+      assertThat(cli.run(1, recover)).contains(compacted, "--unverified");
+      JsonNode plan = cli.json(recover + " --unverified skip").path("plan");
+
+      assertThat(plan.path("queueOnly").asBoolean()).isTrue();
+      assertThat(plan.path("messages").asInt()).isOne();
+      Awaitility.await()
+          .atMost(TIMEOUT)
+          .untilAsserted(() -> assertThat(TestRelayFixture.read(site.kafka(), target)).hasSize(1));
+      assertThat(TestRelayFixture.read(site.kafka(), compacted)).isEmpty();
     }
   }
 

@@ -1,15 +1,18 @@
 package io.delayline.sim;
 
 import io.delayline.adapter.aws.dynamodb.DynamoStores;
+import io.delayline.adapter.aws.dynamodb.TableMaintenance;
 import io.delayline.backlog.BacklogStore;
 import io.delayline.cancel.MarkerStore;
 import io.delayline.checkpoint.CheckpointStore;
-import io.delayline.config.Config;
+import io.delayline.journal.JournalStore;
 import io.delayline.model.ObjectRange;
 import io.delayline.ops.recovery.Recovery;
 import io.delayline.ops.recovery.RecoveryContext;
+import io.delayline.ops.recovery.RecoveryOptions;
 import io.delayline.ops.recovery.RecoveryPlan;
 import io.delayline.ops.recovery.RecoveryTable;
+import io.delayline.ops.recovery.ReplicaSettings;
 import io.delayline.park.ParkedStore;
 import io.delayline.payload.ChunkStore;
 import io.delayline.purge.PurgeStore;
@@ -18,20 +21,27 @@ import io.delayline.runtime.Host;
 import io.delayline.runtime.Sleeper;
 import io.delayline.series.SeriesStore;
 import io.delayline.tier.ObjectStore;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /**
  * Damages a simulated installation, and then follows the manual: stops the replicas, recovers, and
- * starts them again. All times are in seconds.
+ * starts them again. For a lost queue, they can go on running. All times are in seconds.
  */
 final class Incident {
 
@@ -66,22 +76,36 @@ final class Incident {
   double overflowFrom = Double.MAX_VALUE;
   boolean killsReplicas;
   int interruptions;
+  boolean stopsReplicas = true;
+  double damagedUntil = Double.MAX_VALUE;
+  Optional<RecoveryOptions.Unverified> unverified = Optional.empty();
+  long heapBytes = Long.MAX_VALUE;
+
+  /** The settings of the operator's shell, without their prefix. */
+  Map<String, String> shell;
+
+  /** What happens between the restored requests and the messages, such as the replicas' start. */
+  Runnable beforeMessages = () -> {};
+
+  /** Sees the name of each call that a recovery makes to a table, before it takes effect. */
+  Consumer<String> onCall = _ -> {};
 
   /** What happens after the replicas have stopped, such as the deletion of old records. */
   Runnable beforeRecovery = () -> {};
 
   private final Scenario scenario;
   private final SimEnvironment env;
-  private final Config config;
+  private final SimTimeScale scale;
   private final SimTableMaintenance table;
   private final SimTableMaintenance restored;
   private boolean tableExists = true;
-  private int callsUntilInterruption;
+  private boolean repeatsPurges;
 
   Incident(Scenario scenario, ScenarioConfig setup, double damagedAt, Set<Damage> damages) {
     this.scenario = scenario;
     this.env = scenario.env();
-    this.config = setup.scale().config(setup.variables());
+    this.scale = setup.scale();
+    this.shell = setup.variables();
     this.kafka = new SimRecoveryKafka(env);
     this.damages = damages;
     this.damagedAt = damagedAt;
@@ -98,18 +122,38 @@ final class Incident {
     return this;
   }
 
+  /** Recovers at this time, while the replicas run. */
+  Incident whileRunning(double at) {
+    stopsReplicas = false;
+    stoppedAt = at;
+    recoveredAt = at;
+    restartedAt = at;
+    return this;
+  }
+
+  /** Replaces the replicas with ones that have these settings, and gives them to the shell. */
+  void deploy(double at, ScenarioConfig setup) {
+    shell = setup.variables();
+    env.at(
+        at,
+        () ->
+            env.fleet()
+                .names()
+                .forEach(name -> {
+                  env.fleet().configure(name, scale.config(setup.variables()));
+                  env.fleet().stop(name, 1);
+                }));
+  }
+
   /** Runs the simulation until the recovery is complete, and returns its first plan. */
   RecoveryPlan run() {
     runUntilRecovery();
+    repeatsPurges = true;
     RecoveryPlan plan = plan().plan();
     for (int i = 0; i < interruptions; i++) {
       recoverUntilInterrupted(scenario.random().nextInt(1 << scenario.random().nextInt(12)));
     }
     recoverUntilInterrupted(-1);
-    if (plan.unrecoverable().stream()
-        .anyMatch(limit -> limit.contains("repeat those purges and undos"))) {
-      env.table().purges().set(env.purges().rulesAt(env.scheduler().instant()));
-    }
     return plan;
   }
 
@@ -127,8 +171,10 @@ final class Incident {
               1);
     }
     env.at(damagedAt, () -> damages.forEach(this::damage));
-    env.at(stoppedAt, this::stopReplicas);
-    env.at(restartedAt, env.fleet()::startAll);
+    if (stopsReplicas) {
+      env.at(stoppedAt, this::stopReplicas);
+      env.at(restartedAt, env.fleet()::startAll);
+    }
     scenario.run(recoveredAt);
     if (copy == Copy.IN_PLACE) {
       table.deleteAll();
@@ -175,14 +221,35 @@ final class Incident {
   }
 
   Recovery plan() {
+    kafka.readOffsets();
+    Optional<RecoveryTable> own = Optional.of(table()).filter(_ -> tableExists);
+    Optional<RecoveryTable> other =
+        Optional.of(observed("copy", restored.open("restored")))
+            .filter(_ -> copy == Copy.UNDER_ANOTHER_NAME);
+    Instant damage = SimEnvironment.instant(damagedAt);
+    var settings =
+        new ReplicaSettings(
+            own.filter(_ -> copy != Copy.IN_PLACE).map(each -> each.stores().journal()),
+            (copy == Copy.IN_PLACE ? own : other).map(each -> each.stores().journal()),
+            damage,
+            scale.config(shell).recordedValues(),
+            values ->
+                scale.config(
+                    values.entrySet().stream()
+                        .collect(
+                            Collectors.toMap(
+                                each -> each.getKey().substring("DELAYLINE_".length()),
+                                Map.Entry::getValue))));
     var context =
         new RecoveryContext(
-            config,
-            SimEnvironment.instant(damagedAt),
+            settings,
+            new RecoveryOptions(
+                damage,
+                SimEnvironment.instant(Math.min(damagedUntil, env.now())),
+                unverified,
+                heapBytes),
             env.scheduler().instant(),
-            copy == Copy.UNDER_ANOTHER_NAME
-                ? Optional.of(restored.open("restored"))
-                : Optional.empty(),
+            other,
             copy == Copy.IN_PLACE,
             kafka,
             new ObjectStore() {
@@ -198,12 +265,41 @@ final class Incident {
               }
             },
             host());
-    return new Recovery(
-        context, tableExists ? Optional.of(table.open("delayline")) : Optional.empty());
+    return new Recovery(context, own, false);
   }
 
   RecoveryTable table() {
-    return table.open("delayline");
+    return observed("table", table.open("delayline"));
+  }
+
+  private RecoveryTable observed(String name, RecoveryTable real) {
+    DynamoStores stores = real.stores();
+    return new RecoveryTable(
+        new DynamoStores(
+            stores.name(),
+            observed(name + " rows", ParkedStore.class, stores.parkedStore()),
+            observed(name + " chunks", ChunkStore.class, stores.chunkStore()),
+            observed(name + " markers", MarkerStore.class, stores.markerStore()),
+            observed(name + " index", SeriesStore.class, stores.idIndex()),
+            observed(name + " checkpoint", CheckpointStore.class, stores.checkpoints()),
+            observed(name + " backlog", BacklogStore.class, stores.backlog()),
+            observed(name + " purges", PurgeStore.class, stores.purges()),
+            observed(name + " journal", JournalStore.class, stores.journal()),
+            List.of()),
+        observed(name, TableMaintenance.class, real.maintenance()));
+  }
+
+  private <T> T observed(String name, Class<T> port, T store) {
+    return proxy(
+        port,
+        (method, arguments) -> {
+          onCall.accept(name + " " + method.getName());
+          try {
+            return method.invoke(store, arguments);
+          } catch (InvocationTargetException e) {
+            throw e.getCause();
+          }
+        });
   }
 
   /** Runs every task at once on the calling thread, so that a seed replays. */
@@ -216,7 +312,11 @@ final class Incident {
               case "nanos" -> (LongSupplier) env.scheduler()::now;
               case "threads" -> (Executor) Runnable::run;
               case "random" -> scenario.random();
-              case "newSleeper" -> Sleeper.real();
+              case "newSleeper" ->
+                  proxy(
+                      Sleeper.class,
+                      (_, duration) ->
+                          scenario.run(env.now() + ((Duration) duration[0]).toMillis() / 1e3));
               default -> throw new UnsupportedOperationException(method.getName());
             });
   }
@@ -227,49 +327,43 @@ final class Incident {
   void recoverUntilInterrupted(int calls) {
     Recovery recovery = plan();
     tableExists = true;
-    callsUntilInterruption = calls;
-    DynamoStores stores = table().stores();
-    var interruptible =
-        new DynamoStores(
-            stores.name(),
-            interruptible(ParkedStore.class, stores.parkedStore(), 50),
-            interruptible(ChunkStore.class, stores.chunkStore(), 1),
-            interruptible(MarkerStore.class, stores.markerStore(), 1),
-            interruptible(SeriesStore.class, stores.idIndex(), 1),
-            interruptible(CheckpointStore.class, stores.checkpoints(), 1),
-            interruptible(BacklogStore.class, stores.backlog(), 1),
-            interruptible(PurgeStore.class, stores.purges(), 1),
-            stores.journal(),
-            List.of());
+    var remaining = new AtomicInteger(calls);
+    Consumer<String> observer = onCall;
+    onCall =
+        observer.andThen(call -> {
+          // The weight makes an interruption at the few calls for rows more likely.
+          if (calls >= 0 && remaining.getAndAdd(call.endsWith("rows put") ? -50 : -1) <= 0) {
+            throw new Interruption();
+          }
+        });
     try {
-      recovery.run(new RecoveryTable(interruptible, table));
+      recovery.restoreRequests(table());
+      if (calls < 0) {
+        repeatPurgesIfAsked(recovery.plan());
+        beforeMessages.run();
+      }
+      recovery.restoreMessages(table());
     } catch (Interruption _) {
       // The next run continues.
     } catch (IllegalStateException e) {
       if (!(e.getCause() instanceof Interruption)) {
         throw e;
       }
+    } finally {
+      onCall = observer;
     }
   }
 
-  /**
-   * @param weight makes an interruption at the port's few calls more likely
-   */
-  private <T> T interruptible(Class<T> port, T store, int weight) {
-    return proxy(
-        port,
-        (method, arguments) -> {
-          if (callsUntilInterruption == 0) {
-            throw new Interruption();
-          }
-          callsUntilInterruption =
-              callsUntilInterruption < 0 ? -1 : Math.max(0, callsUntilInterruption - weight);
-          return method.invoke(store, arguments);
-        });
+  private void repeatPurgesIfAsked(RecoveryPlan plan) {
+    if (repeatsPurges
+        && plan.unrecoverable().stream()
+            .anyMatch(limit -> limit.contains("repeat those purges and undos"))) {
+      env.table().purges().set(env.purges().rulesAt(env.scheduler().instant()));
+    }
   }
 
   private interface Handler {
-    Object call(Method method, Object[] arguments) throws ReflectiveOperationException;
+    Object call(Method method, Object[] arguments) throws Throwable;
   }
 
   private static <T> T proxy(Class<T> type, Handler handler) {
@@ -289,7 +383,7 @@ final class Incident {
             damagedAt,
             copy,
             copiedAt,
-            killsReplicas ? "killed" : "stopped",
+            stopsReplicas ? (killsReplicas ? "killed" : "stopped") : "running",
             stoppedAt,
             recoveredAt,
             interruptions,

@@ -3,6 +3,7 @@ package io.delayline.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.delayline.adapter.aws.dynamodb.TableMaintenance;
 import io.delayline.backlog.BacklogMinute;
 import io.delayline.events.LifecycleEvent;
 import io.delayline.intake.SourcePartition;
@@ -20,59 +21,18 @@ import io.delayline.sim.SeriesWorkload.Timetable;
 import io.delayline.sim.SimLedger.TrackedRecord;
 import java.time.Instant;
 import java.util.Collections;
-import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Single incidents with real periods. The damage is at second 600 unless a test says otherwise. */
-@SuppressWarnings("NullAway.Init") // Each test first calls prepare.
-class RecoveryScenarioTest {
-
-  private static final ScenarioConfig SETUP =
-      ScenarioConfig.DEFAULT
-          .replicas(1)
-          .with("CANCEL", "on")
-          .with("ID_INDEX", "on")
-          .with("EVENTS_TOPIC", SimRecoveryKafka.EVENTS_TOPIC);
-
-  private Scenario s;
-  private Incident incident;
-  private RecoveryWorkload workload;
-
-  @BeforeAll
-  static void muteLogs() {
-    SimulationRunner.muteLogs();
-  }
-
-  @AfterAll
-  static void restoreLogs() {
-    SimulationRunner.restoreLogs();
-  }
-
-  private void prepare(ScenarioConfig setup, double damagedAt, Damage damage) {
-    s = new Scenario(1, setup);
-    incident = new Incident(s, setup, damagedAt, EnumSet.of(damage));
-    workload = new RecoveryWorkload(s, incident);
-  }
-
-  private RecoveryPlan recoverAndCheck(double until) {
-    RecoveryPlan plan = incident.run();
-    s.run(until);
-    assertThat(workload.violations(plan, true)).isEmpty();
-    return plan;
-  }
-
-  private void retainFrom(double seconds) {
-    incident.beforeRecovery = () -> incident.kafka.retainFrom(SimEnvironment.instant(seconds));
-  }
-
+class RecoveryScenarioTest extends IncidentTestBase {
   @ParameterizedTest
   @EnumSource(names = {"UNDER_ANOTHER_NAME", "IN_PLACE"})
   void restoresRowsAroundTheFrontierThatOnlyTheCopyHas(Copy copy) {
@@ -403,13 +363,68 @@ class RecoveryScenarioTest {
     Recovery recovery = incident.plan();
     s.run(1_000);
 
-    assertThatThrownBy(() -> recovery.run(incident.table()))
+    assertThatThrownBy(() -> recovery.restoreRequests(incident.table()))
         .hasMessageContaining("needs all replicas stopped");
 
     s.at(1_001, () -> s.env().fleet().stop("a", 1e6));
     s.run(1_100);
 
-    assertThatThrownBy(() -> recovery.run(incident.table()))
+    assertThatThrownBy(() -> recovery.restoreRequests(incident.table()))
         .hasMessageContaining("A replica has run");
+  }
+
+  @Test
+  void readsTheTableAndTheCopyOnceBeforeTheReplicasStart() {
+    prepare(NEW_TABLE, 600, Damage.TABLE_EMPTIED);
+    incident.withCopy(Copy.UNDER_ANOTHER_NAME, 100);
+    retainFrom(90);
+    TrackedRecord kept = workload.message(10, 1_500);
+    TrackedRecord cancelledBefore = workload.message(10, 1_500);
+    TrackedRecord cancelledMeanwhile = workload.message(10, 1_500);
+    workload.cancelById(cancelledBefore, 300);
+    workload.cancelById(cancelledMeanwhile, 900);
+    Map<String, Integer> calls = new HashMap<>();
+    incident.beforeMessages =
+        () -> {
+          assertThat(calls)
+              .containsEntry("table scan", TableMaintenance.SEGMENTS)
+              .containsEntry("copy scan", TableMaintenance.SEGMENTS);
+          s.run(1_000);
+        };
+    incident.runUntilRecovery();
+    incident.onCall = call -> calls.merge(call, 1, Integer::sum);
+
+    incident.recoverUntilInterrupted(-1);
+    s.run(1_600);
+
+    assertThat(List.of(kept, cancelledBefore, cancelledMeanwhile))
+        .filteredOn(TrackedRecord::delivered)
+        .containsExactly(kept);
+  }
+
+  @Test
+  void keepsAMessageCancelledWhoseRequestOnlyTheIndexHas() {
+    prepare(SETUP, 600, Damage.QUEUES_PURGED);
+    TrackedRecord cancelled = workload.message(10, 2_000);
+    workload.cancelById(cancelled, 20);
+    incident.beforeRecovery =
+        () -> {
+          incident.kafka.retainFrom(SimEnvironment.instant(90));
+          s.env().table().markers().clear();
+        };
+
+    recoverAndCheck(2_100);
+
+    assertThat(cancelled.delivered()).isFalse();
+  }
+
+  @Test
+  void refusesAHeapThatIsTooSmallBeforeItScans() {
+    prepare(SETUP, 100, Damage.QUEUES_PURGED);
+    IntStream.range(0, 100).forEach(i -> workload.message(10, 5_000));
+    incident.heapBytes = (128 << 20) + 1_000;
+    incident.onCall = call -> assertThat(call).doesNotEndWith("scan");
+
+    assertThatThrownBy(incident::run).hasMessageContaining("about 200 records needs a heap of");
   }
 }

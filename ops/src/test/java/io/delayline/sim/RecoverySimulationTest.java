@@ -3,11 +3,14 @@ package io.delayline.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.intake.SourcePartition;
+import io.delayline.ops.recovery.RecoveryOptions;
 import io.delayline.ops.recovery.RecoveryPlan;
 import io.delayline.sim.Incident.Copy;
 import io.delayline.sim.Incident.Damage;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -27,6 +30,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RecoverySimulationTest {
 
   private static final double END = 5_400;
+
+  /** The first delay level, in seconds, until the settings change. */
+  private static final int LEVEL = 800;
 
   @BeforeAll
   static void muteLogs() {
@@ -49,6 +55,21 @@ class RecoverySimulationTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void keepsItsPromisesWhateverIsLost(long seed) {
+    run(seed, true);
+  }
+
+  static LongStream queueSeeds() {
+    long first = Long.getLong("simulation.first", 0);
+    return LongStream.range(first, first + Integer.getInteger("simulation.recovery.seeds", 3));
+  }
+
+  @ParameterizedTest
+  @MethodSource("queueSeeds")
+  void recoversALostQueueWhileTheReplicasRun(long seed) {
+    run(seed, false);
+  }
+
+  private static void run(long seed, boolean stopsReplicas) {
     var random = new Random(new SplittableRandom(seed).nextLong());
     boolean tier = random.nextBoolean();
     boolean cancels = random.nextInt(5) > 0;
@@ -64,11 +85,12 @@ class RecoverySimulationTest {
     setup = index ? setup.with("ID_INDEX", "on") : setup;
     setup = random.nextInt(3) == 0 ? setup.with("CLEANUP", "ttl") : setup;
     setup = random.nextInt(4) == 0 ? setup.with("BURST_QUEUE", "burst") : setup;
+    setup = setup.shards(0).with("TARGETS_ALLOWED", "t0").with("LEVELS", LEVEL + "s");
     var s = new Scenario(seed, setup);
     if (random.nextBoolean()) {
       s.env().catalog().useLargeRecords(25, s.env().table());
     }
-    Incident incident = drawIncident(s, setup, tier);
+    Incident incident = stopsReplicas ? drawIncident(s, setup, tier) : drawLostQueue(s, setup);
     String lag = drawLagAndRetention(s, incident);
     if (!events) {
       incident.kafka.deny(SimRecoveryKafka.EVENTS_TOPIC);
@@ -82,13 +104,22 @@ class RecoverySimulationTest {
     drawPurges(s, incident);
     workload.drawCancelGroups(packs ? 30 : 0, END);
 
+    drawHistory(s, setup, incident, workload);
+
     RecoveryPlan plan = incident.run();
-    long stillMissing = incident.plan().plan().messages();
+    long stillMissing = stillMissing(s, incident);
     s.run(END + 300);
 
     String description = "seed %d: %s; %s; %s".formatted(seed, incident, lag, setup.variables());
     assertThat(workload.violations(plan, events).stream().limit(5)).as(description).isEmpty();
     assertThat(stillMissing).as("missing after the recovery of " + description).isZero();
+  }
+
+  /**
+   * Running replicas promote the restored rows, which a further plan cannot tell from lost ones.
+   */
+  private static long stillMissing(Scenario s, Incident incident) {
+    return s.env().topics().memberCount() == 0 ? incident.plan().plan().messages() : 0;
   }
 
   /** These prices make S3 the cheaper store even for a few records. */
@@ -121,7 +152,42 @@ class RecoverySimulationTest {
     incident.restartedAt = incident.recoveredAt + s.between(1, 600);
     incident.killsReplicas = random.nextInt(3) == 0;
     incident.interruptions = random.nextInt(3);
+    if (random.nextBoolean()) {
+      incident.beforeMessages = () -> s.run(incident.restartedAt + s.between(1, 50));
+    }
     return incident;
+  }
+
+  private static Incident drawLostQueue(Scenario s, ScenarioConfig setup) {
+    double damagedAt = s.between(2_100, 3_000);
+    var incident = new Incident(s, setup, damagedAt, EnumSet.of(Damage.QUEUES_PURGED));
+    incident.copiedAt = damagedAt - s.between(1, 2_000); // Only the lag depends on it.
+    incident.damagedUntil = s.random().nextBoolean() ? damagedAt : Double.MAX_VALUE;
+    incident.interruptions = s.random().nextInt(2);
+    return incident.whileRunning(damagedAt + s.between(1, 1_200));
+  }
+
+  /** Draws dead letters, a later change of the settings, and a compacted target. */
+  private static void drawHistory(
+      Scenario s, ScenarioConfig setup, Incident incident, RecoveryWorkload workload) {
+    double changedAt = incident.damagedAt - s.between(30, 700);
+    boolean losesJournal =
+        !Collections.disjoint(
+            incident.damages,
+            EnumSet.of(Damage.TABLE_DELETED, Damage.TABLE_EMPTIED, Damage.ITEMS_DELETED));
+    // Without any journal, the plan can only say that it does not know the levels.
+    boolean changesLevel = !losesJournal || incident.copy != Copy.NONE;
+    for (int i = 0; i < 20; i++) {
+      workload.forbiddenMessage(s.between(1, changedAt - 20), s.between(1, 2_000));
+      workload.messageWithLevel(s.between(1, changedAt - 20), LEVEL);
+    }
+    incident.deploy(
+        changedAt,
+        setup.with("TARGETS_ALLOWED", "t0,t1").with("LEVELS", (changesLevel ? 5 : LEVEL) + "s"));
+    if (s.random().nextInt(3) == 0) {
+      s.at(incident.recoveredAt - 0.5, () -> incident.kafka.compact("t0"));
+      incident.unverified = Optional.of(RecoveryOptions.Unverified.RESTORE);
+    }
   }
 
   /**

@@ -2,6 +2,7 @@ package io.delayline.sim;
 
 import io.delayline.events.LifecycleEvent;
 import io.delayline.intake.SourcePartition;
+import io.delayline.model.Header;
 import io.delayline.model.MessageId;
 import io.delayline.ops.recovery.RecoveryPlan;
 import io.delayline.sim.IdIndexWorkload.Placement;
@@ -12,10 +13,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -36,6 +39,8 @@ final class RecoveryWorkload {
   /** Each message has at most one request. */
   private final Map<TrackedRecord, TrackedRecord> requests = new HashMap<>();
 
+  private final Set<TrackedRecord> forbidden = new HashSet<>();
+
   RecoveryWorkload(Scenario scenario, Incident incident) {
     this.scenario = scenario;
     this.env = scenario.env();
@@ -53,6 +58,34 @@ final class RecoveryWorkload {
 
   TrackedRecord message(double created, double delay) {
     return env.produce(created, delay, "t0");
+  }
+
+  /** The replicas must reject the message, because its target t1 is not allowed at that time. */
+  TrackedRecord forbiddenMessage(double created, double delay) {
+    TrackedRecord message = write(created, delay, "t1", "delay-for", Math.round(delay) + "s");
+    forbidden.add(message);
+    return message;
+  }
+
+  /**
+   * @param delay what the replicas' first level is at that time
+   */
+  TrackedRecord messageWithLevel(double created, double delay) {
+    return write(created, delay, "t0", "delay-level", "1");
+  }
+
+  /** Avoids the partition 0, whose lag could make other settings apply. */
+  TrackedRecord write(double created, double delay, String target, String header, String value) {
+    return env.produce(
+        new SourcePartition(SimEnvironment.DELAY_TOPIC, 1),
+        created,
+        delay,
+        target,
+        record ->
+            List.of(
+                Header.of("delay-topic", target),
+                Header.of("delay-id", record.id),
+                Header.of(header, value)));
   }
 
   void cancelByDue(TrackedRecord message, double at) {
@@ -221,30 +254,21 @@ final class RecoveryWorkload {
     return violations;
   }
 
-  /**
-   * A plan cannot see old overflow in the queue, or that the replicas went on reading after the
-   * time to which expired offsets are set.
-   */
+  /** A plan cannot see old overflow in the queue. */
   private long unforeseeableDuplicates() {
-    double from =
-        Math.min(
-            incident.overflowFrom,
-            incident.damages.contains(Incident.Damage.OFFSETS_EXPIRED)
-                ? incident.damagedAt
-                : Double.MAX_VALUE);
-    double to =
-        incident.damages.contains(Incident.Damage.OFFSETS_EXPIRED)
-            ? incident.stoppedAt + 1
-            : incident.damagedAt - MARGIN;
     return env.ledger().entries().stream()
         .map(record -> seconds(record.created))
-        .filter(created -> created >= from && created < to)
+        .filter(
+            created -> created >= incident.overflowFrom && created < incident.damagedAt - MARGIN)
         .count();
   }
 
   private Optional<String> violation(
       TrackedRecord record, Optional<Boolean> reportedInTime, boolean knowsResults) {
 
+    if (forbidden.contains(record)) {
+      return Optional.of("delivered although rejected").filter(_ -> record.delivered());
+    }
     TrackedRecord request = requests.get(record);
     boolean writtenInTime =
         request != null && seconds(record.due) - seconds(request.created) > CancelGenerator.WINDOW;
@@ -306,9 +330,13 @@ final class RecoveryWorkload {
         return Optional.of("repeated the occurrence of " + each.getKey());
       }
     }
-    if (history.stream().anyMatch(request -> env.purges().covers(request.tracked))) {
-      return Optional.empty();
-    }
+    return history.stream().anyMatch(request -> env.purges().covers(request.tracked))
+        ? Optional.empty()
+        : missingOccurrences(history, deliveries, end);
+  }
+
+  private Optional<String> missingOccurrences(
+      List<SeriesWorkload.Request> history, Map<Double, List<Double>> deliveries, double end) {
     List<Double> due =
         history.getFirst().dueBefore(SimEnvironment.instant(end)).stream()
             .map(RecoveryWorkload::seconds)
@@ -317,7 +345,12 @@ final class RecoveryWorkload {
         due.stream()
             .filter(time -> time >= incident.damagedAt && time <= incident.restartedAt + 120)
             .toList();
-    if (!missed.isEmpty() && missed.stream().noneMatch(deliveries::containsKey)) {
+    // A definition that is read only after the damage delivers its first occurrence instead.
+    boolean startedLate =
+        !due.isEmpty()
+            && deliveries.getOrDefault(due.getFirst(), List.of(0.0)).getFirst()
+                > incident.recoveredAt;
+    if (!missed.isEmpty() && !startedLate && missed.stream().noneMatch(deliveries::containsKey)) {
       return Optional.of("delivered none of the occurrences " + missed);
     }
     List<Double> later = due.stream().filter(time -> time > incident.restartedAt + 120).toList();

@@ -20,10 +20,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The simulated cluster as a recovery sees it. */
 final class SimRecoveryKafka implements RecoveryKafka, SimLedger.OutputListener {
@@ -33,30 +35,60 @@ final class SimRecoveryKafka implements RecoveryKafka, SimLedger.OutputListener 
   private final SimEnvironment env;
   private final Map<String, List<SourceRecord>> outputs = new HashMap<>();
   private final Map<SourcePartition, Long> expiredOffsets = new HashMap<>();
+  private final Map<SourcePartition, PartitionOffsets> offsets = new HashMap<>();
   private final Set<String> denied = new HashSet<>();
+  private final Map<String, Instant> outputsSince = new HashMap<>();
   private Optional<Instant> completeSince = Optional.empty();
+  private int recordsRead;
 
   SimRecoveryKafka(SimEnvironment env) {
     this.env = env;
     env.ledger().listener(this);
+    env.onDeadLetter(letter ->
+        append("delay.dlt", letter.key(), letter.value(), OutgoingHeaders.rejected(letter)));
   }
 
   @Override
   public void delivered(DelayedMessage message) {
-    append(message.target().topic(), OutgoingHeaders.delivered(message));
+    append(message.target().topic(), null, null, OutgoingHeaders.delivered(message));
   }
 
   @Override
-  public void rejected(DeadLetter letter, int number) {
-    append("delay.dlt", OutgoingHeaders.rejected(letter));
-  }
+  public void rejected(DeadLetter letter, int number) {}
 
-  private void append(String topic, List<Header> headers) {
+  private void append(
+      String topic, byte @Nullable [] key, byte @Nullable [] value, List<Header> headers) {
     outputs
         .computeIfAbsent(topic, _ -> new ArrayList<>())
         .add(
             new SourceRecord(
-                new RecordOrigin(topic, 0, 0), env.scheduler().instant(), null, null, headers));
+                new RecordOrigin(topic, 0, 0), env.scheduler().instant(), key, value, headers));
+  }
+
+  /** Removes every record of an output topic, as compaction does if each key has a newer one. */
+  void compact(String topic) {
+    outputs.remove(topic);
+    outputsSince.put(topic, Instant.MAX);
+  }
+
+  /** Deletes the earlier records of an output topic, as retention does. */
+  void retainFrom(String topic, Instant time) {
+    outputs
+        .getOrDefault(topic, new ArrayList<>())
+        .removeIf(record -> record.timestamp().isBefore(time));
+    outputsSince.put(topic, time);
+  }
+
+  /** The number of records that were read from the delay topic. */
+  int recordsRead() {
+    return recordsRead;
+  }
+
+  /** The command reads the group's offsets once, when it starts. */
+  void readOffsets() {
+    env.topics()
+        .partitions()
+        .forEach(each -> offsets.put(each, env.topics().committedOffsets(each)));
   }
 
   void deny(String topic) {
@@ -107,7 +139,8 @@ final class SimRecoveryKafka implements RecoveryKafka, SimLedger.OutputListener 
         };
     records
         .filter(record -> since.stream().noneMatch(record.timestamp()::isBefore))
-        .forEach(visitor);
+        .forEach(
+            visitor.andThen(_ -> recordsRead += topic.equals(SimEnvironment.DELAY_TOPIC) ? 1 : 0));
   }
 
   private static SourceRecord toRecord(LifecycleEvent event) {
@@ -123,7 +156,7 @@ final class SimRecoveryKafka implements RecoveryKafka, SimLedger.OutputListener 
   @Override
   public boolean isSettled(SourceRecord record) {
     var partition = new SourcePartition(record.origin().topic(), record.origin().partition());
-    PartitionOffsets committed = env.topics().committedOffsets(partition);
+    PartitionOffsets committed = Objects.requireNonNull(offsets.get(partition));
     return record.origin().offset() < expiredOffsets.getOrDefault(partition, committed.next())
         || PartitionOffsets.wasReadAhead(record, committed.readAhead())
         || committed.settled().contains(record);
@@ -136,7 +169,7 @@ final class SimRecoveryKafka implements RecoveryKafka, SimLedger.OutputListener 
 
   @Override
   public Optional<Instant> completeSince(String topic) {
-    return Optional.empty();
+    return Optional.ofNullable(outputsSince.get(topic));
   }
 
   @Override
@@ -157,6 +190,7 @@ final class SimRecoveryKafka implements RecoveryKafka, SimLedger.OutputListener 
   @Override
   public void commitExpiredOffsets() {
     expiredOffsets.forEach(env.topics()::resetOffset);
+    readOffsets();
     expiredOffsets.clear();
   }
 }

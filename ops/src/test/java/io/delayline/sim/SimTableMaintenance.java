@@ -4,6 +4,7 @@ import io.delayline.adapter.aws.dynamodb.DynamoStores;
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
 import io.delayline.adapter.aws.dynamodb.TableMaintenance;
 import io.delayline.cancel.MarkerPage;
+import io.delayline.journal.JournalEntry;
 import io.delayline.ops.recovery.RecoveryTable;
 import io.delayline.park.ParkedRow;
 import io.delayline.park.ParkedStore;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Scans, copies and damages a simulated table. */
 record SimTableMaintenance(SimDynamoTable table, Random random) implements TableMaintenance {
@@ -32,7 +34,8 @@ record SimTableMaintenance(SimDynamoTable table, Random random) implements Table
     INDEX,
     CHECKPOINT,
     PURGES,
-    BACKLOG
+    BACKLOG,
+    JOURNAL
   }
 
   RecoveryTable open(String name) {
@@ -118,6 +121,7 @@ record SimTableMaintenance(SimDynamoTable table, Random random) implements Table
       case CHECKPOINT -> deleteCheckpoint();
       case PURGES -> deletePurgeRules();
       case BACKLOG -> table.backlog().clear();
+      case JOURNAL -> table.journal().clear();
     }
   }
 
@@ -140,5 +144,8 @@ record SimTableMaintenance(SimDynamoTable table, Random random) implements Table
     table.checkpoints().cursors().forEach(copy.checkpoints()::put);
     table.checkpoints().frontier().ifPresent(copy.checkpoints()::put);
     copy.purges().put(table.purges().read());
+    Stream.of(JournalEntry.Settings.class, JournalEntry.Lag.class)
+        .flatMap(kind -> table.journal().read(kind, Instant.EPOCH).stream())
+        .forEach(copy.journal()::put);
   }
 }

@@ -25,6 +25,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -62,6 +63,7 @@ final class SimEnvironment {
   private final Set<Integer> refused = new HashSet<>();
   private double redeliveryProbability;
   private boolean burstQueueHangs;
+  private Consumer<DeadLetter> deadLetterListener = _ -> {};
 
   SimEnvironment(long seed, int partitions, Set<Integer> traced) {
     this(seed, partitions, traced, DELAY_TOPIC);
@@ -313,9 +315,15 @@ final class SimEnvironment {
   }
 
   void appendDeadLetter(DeadLetter letter, SimProcess by) {
+    deadLetterListener.accept(letter);
     if (!series.onDeadLetter(letter)) {
       ledger.rejected(letter, by);
     }
+  }
+
+  /** Unlike the ledger's listener, this one also gets the dead letters of series. */
+  void onDeadLetter(Consumer<DeadLetter> listener) {
+    deadLetterListener = listener;
   }
 
   /** Allows duplicates of the records that were uncommitted when their partition was revoked. */

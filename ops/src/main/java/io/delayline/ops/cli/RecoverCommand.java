@@ -1,6 +1,5 @@
 package io.delayline.ops.cli;
 
-import io.delayline.config.Config;
 import io.delayline.model.MessageId;
 import io.delayline.model.PrintableText;
 import io.delayline.model.ServiceUnavailableException;
@@ -10,9 +9,10 @@ import io.delayline.ops.recovery.ClusterForRecovery;
 import io.delayline.ops.recovery.Recovery;
 import io.delayline.ops.recovery.RecoveryBucket;
 import io.delayline.ops.recovery.RecoveryContext;
-import io.delayline.ops.recovery.RecoveryKafka;
+import io.delayline.ops.recovery.RecoveryOptions;
 import io.delayline.ops.recovery.RecoveryPlan;
 import io.delayline.ops.recovery.RecoveryTable;
+import io.delayline.ops.recovery.ReplicaSettings;
 import io.delayline.ops.setup.AwsSetup;
 import io.delayline.ops.text.RecoveryText;
 import io.delayline.runtime.ConfigurationException;
@@ -34,9 +34,10 @@ import picocli.CommandLine.Option;
     description = {
       "Restores the messages, cancels, series and purges that a damaged or deleted table, a purged"
           + " or deleted queue, or deleted S3 objects have lost. It also sets expired offsets.%n",
-      "It compares the table with the delay topic and a restored copy of the table, prints its"
-          + " plan, and asks for confirmation. All replicas must be stopped, except for --dry-run."
-          + " You can interrupt it and run it again.%n"
+      "It prints its plan, and asks for confirmation. While the replicas run, it recovers only a"
+          + " lost queue. While they are stopped, it compares the table with the delay topic and a"
+          + " restored copy of the table, and says when to start them. You can interrupt it and"
+          + " run it again.%n"
     },
     footer = {
       "",
@@ -55,7 +56,8 @@ final class RecoverCommand implements Callable<Integer> {
       paramLabel = "TIME",
       description =
           "The last time at which deliveries were complete and punctual: 2026-01-01T00:00:00Z, or"
-              + " 2h for two hours ago. If in doubt, choose an earlier time.")
+              + " 2h for two hours ago. If in doubt, choose an earlier time. For a lost queue,"
+              + " FROM..TO also gives the latest time of the loss, which saves duplicates.")
   private String damagedAt = "";
 
   @Option(
@@ -65,6 +67,14 @@ final class RecoverCommand implements Callable<Integer> {
           "A copy of the table from before the damage; --dry-run says which time to restore. The"
               + " copy is only read, unless it has the name of the installation's table.")
   private @Nullable String restoredTable;
+
+  @Option(
+      names = "--unverified",
+      paramLabel = "restore|skip",
+      description =
+          "What to do with overdue messages that a compacted or expired target may have received."
+              + " The plan says if you must choose.")
+  private RecoveryOptions.@Nullable Unverified unverified;
 
   @Option(names = "--dry-run", description = "Only print the plan.")
   private boolean dryRun;
@@ -86,74 +96,111 @@ final class RecoverCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-    Instant damage = TimeArguments.past(damagedAt, now);
-    if (damage.isAfter(now.plusSeconds(1)) || damage.isBefore(MessageId.EARLIEST_DUE)) {
-      throw new IllegalArgumentException(
-          "--damaged-at is %s, which is in the future or before 2001. Check the time zone, and use epoch milliseconds rather than seconds."
-              .formatted(damage));
+    RecoveryOptions options = options(now);
+    if (!dryRun && !confirmed) {
+      Confirmation.requireTerminal("Add --yes or --dry-run.");
     }
-    try (DeploymentClient client = connection.createClient()) {
-      var kafka = new ClusterForRecovery(client, damage);
-      kafka.checkOffsetPermission(dryRun);
-      if (!dryRun) {
-        Recovery.requireNoReplicas(kafka);
-      }
-      if (!dryRun && !confirmed) {
-        Confirmation.requireTerminal("Add --yes or --dry-run.");
-      }
-      List<String> missing = AwsSetup.missing(client.config());
-      Recovery recovery = plan(client, kafka, damage, missing);
-      output.printText(RecoveryText.plan(recovery.plan(), missing));
-      if (!TimeArguments.past(damagedAt, now.plusSeconds(1)).equals(damage)) {
-        output.printText(
-            List.of(
-                "A duration counts from now. In every further run, use --damaged-at %s."
-                    .formatted(damage)));
-      }
-      if (dryRun || !(confirmed || Confirmation.ask("Recover?", "Add --yes or --dry-run."))) {
-        output.print(
-            new RecoveryReport(recovery.plan(), missing, false), List.of("Nothing was changed."));
-        return dryRun ? 0 : 1;
-      }
-      try {
-        if (!missing.isEmpty()) {
-          AwsSetup.run(client.config(), line -> output.printText(List.of(line)));
+    try (DeploymentClient shell = connection.createClient()) {
+      String name = shell.config().parking().table();
+      boolean tableIsCopy = name.equals(restoredTable);
+      Optional<RecoveryTable> copy =
+          Optional.ofNullable(restoredTable).map(restored -> openCopy(shell, restored));
+      Optional<RecoveryTable> table =
+          AwsSetup.missing(shell.config()).contains("table " + name)
+              ? Optional.empty()
+              : Optional.of(open(shell, name));
+      var settings =
+          new ReplicaSettings(
+              table.filter(_ -> !tableIsCopy).map(own -> own.stores().journal()),
+              copy.map(restored -> restored.stores().journal()),
+              options.damagedAt(),
+              shell.settings(),
+              DeploymentClient::readConfig);
+      try (DeploymentClient client = DeploymentClient.create(null, settings.values())) {
+        List<String> missing = AwsSetup.missing(client.config());
+        Optional<String> deletedBucket =
+            client.config().tier().bucket().filter(bucket -> missing.contains("bucket " + bucket));
+        var kafka = new ClusterForRecovery(client, options.damagedAt());
+        kafka.checkOffsetPermission(dryRun);
+        var context =
+            new RecoveryContext(
+                settings,
+                options,
+                Instant.now(),
+                copy.filter(_ -> !tableIsCopy),
+                tableIsCopy,
+                kafka,
+                new RecoveryBucket(client.objects(), deletedBucket),
+                Host.real());
+        var recovery = new Recovery(context, table, dryRun);
+        if (!options(now.plusSeconds(1)).damagedAt().equals(options.damagedAt())) {
+          output.printText(
+              List.of(
+                  "A duration counts from now. In every further run, use --damaged-at %s%s."
+                      .formatted(
+                          options.damagedAt(),
+                          damagedAt.contains("..") ? ".." + options.damagedUntil() : "")));
         }
-        recovery.run(open(client, client.config().parking().table()));
-      } catch (RuntimeException e) {
-        System.err.println(
-            "The recovery is incomplete. Fix the error below, and run the command again before you"
-                + " start the replicas.");
-        throw e;
+        return recover(recovery, client, missing, context.copy().isPresent());
       }
-      output.print(
-          new RecoveryReport(recovery.plan(), missing, true),
-          List.of("The recovery is complete. Start the replicas."));
-      return 0;
     }
   }
 
-  private Recovery plan(
-      DeploymentClient client, RecoveryKafka kafka, Instant damage, List<String> missing) {
-    Config config = client.config();
-    String table = config.parking().table();
-    boolean tableIsCopy = table.equals(restoredTable);
-    Optional<RecoveryTable> copy =
-        Optional.ofNullable(restoredTable).map(name -> openCopy(client, name));
-    Optional<String> deletedBucket =
-        config.tier().bucket().filter(name -> missing.contains("bucket " + name));
-    var context =
-        new RecoveryContext(
-            config,
-            damage,
-            Instant.now(),
-            copy.filter(_ -> !tableIsCopy),
-            tableIsCopy,
-            kafka,
-            new RecoveryBucket(client.objects(), deletedBucket),
-            Host.real());
-    boolean hasTable = !missing.contains("table " + table);
-    return new Recovery(context, hasTable ? Optional.of(open(client, table)) : Optional.empty());
+  private RecoveryOptions options(Instant now) {
+    String[] range = damagedAt.split("\\.\\.", 2);
+    Instant from = TimeArguments.past(range[0], now);
+    Instant until = range.length > 1 ? TimeArguments.past(range[1], now) : now.plusSeconds(1);
+    if (from.isAfter(now.plusSeconds(1)) || from.isBefore(MessageId.EARLIEST_DUE)) {
+      throw new IllegalArgumentException(
+          "--damaged-at is %s, which is in the future or before 2001. Check the time zone, and use epoch milliseconds rather than seconds."
+              .formatted(from));
+    }
+    if (until.isBefore(from)) {
+      throw new IllegalArgumentException(
+          "--damaged-at ends at %s, before it begins at %s. Write the earlier time first."
+              .formatted(until, from));
+    }
+    return new RecoveryOptions(
+        from, until, Optional.ofNullable(unverified), Runtime.getRuntime().maxMemory());
+  }
+
+  /** With --yes, the plan waits for the restored requests, which saves a reading of the copy. */
+  private int recover(
+      Recovery recovery, DeploymentClient client, List<String> missing, boolean hasCopy) {
+    boolean plansFirst = dryRun || !confirmed || !hasCopy;
+    if (plansFirst) {
+      output.printText(RecoveryText.plan(recovery.plan(), missing));
+    }
+    if (!dryRun) {
+      recovery.requireChoice();
+    }
+    if (dryRun || !(confirmed || Confirmation.ask("Recover?", "Add --yes or --dry-run."))) {
+      output.print(
+          new RecoveryReport(recovery.plan(), missing, false), List.of("Nothing was changed."));
+      return dryRun ? 0 : 1;
+    }
+    try {
+      if (!missing.isEmpty()) {
+        AwsSetup.run(client.config(), line -> output.printText(List.of(line)));
+      }
+      RecoveryTable table = open(client, client.config().parking().table());
+      recovery.restoreRequests(table);
+      RecoveryPlan plan = recovery.plan();
+      if (!plansFirst) {
+        output.printText(RecoveryText.plan(plan, missing));
+      }
+      output.printText(RecoveryText.requestsRestored(plan));
+      recovery.restoreMessages(table);
+      output.print(new RecoveryReport(plan, missing, true), List.of(RecoveryText.complete(plan)));
+      return 0;
+    } catch (RuntimeException e) {
+      System.err.println(
+          recovery.isQueueOnly()
+              ? "The recovery is incomplete. Fix the error below, and run the command again."
+              : "The recovery is incomplete. Fix the error below, and run the command again while"
+                  + " all replicas are stopped.");
+      throw e;
+    }
   }
 
   private static RecoveryTable open(DeploymentClient client, String name) {

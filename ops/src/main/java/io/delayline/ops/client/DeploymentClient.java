@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
@@ -62,19 +63,17 @@ public final class DeploymentClient implements AutoCloseable {
   private static final Pattern RELAY_SETTING =
       Pattern.compile("DELAYLINE_(?!TOPIC$|KAFKA_|PRODUCER_|CONSUMER_|ADMIN_).*");
 
+  private final Map<String, String> settings;
   private final Config config;
-  private final boolean hasKafka;
-  private final boolean hasRelaySettings;
   private final ClockSkewMonitor clock;
   private final MeterRegistry metrics = new SimpleMeterRegistry();
   private @Nullable DynamoClients clients;
   private @Nullable DynamoStores table;
   private @Nullable S3ObjectStore objects;
 
-  private DeploymentClient(Config config, boolean hasKafka, boolean hasRelaySettings) {
-    this.config = config;
-    this.hasKafka = hasKafka;
-    this.hasRelaySettings = hasRelaySettings;
+  private DeploymentClient(Map<String, String> settings) {
+    this.settings = Map.copyOf(settings);
+    this.config = readConfig(settings);
     this.clock = config.newSkewMonitor();
   }
 
@@ -90,15 +89,20 @@ public final class DeploymentClient implements AutoCloseable {
 
   /** Like {@link #create(Path, Map)}, for sources that are already loaded. */
   public static DeploymentClient create(ConfigSources sources) {
-    ConfigReader reader = new ConfigReader(UNLIMITED_HEAP, KafkaSettings::lockReason);
     sources.configureAwsSdk();
-    Map<String, String> settings = sources.settings();
-    boolean hasKafka = settings.containsKey(BOOTSTRAP_SERVERS);
-    settings.putIfAbsent(BOOTSTRAP_SERVERS, "unknown:9092");
-    return new DeploymentClient(
-        reader.read(settings),
-        hasKafka,
-        settings.keySet().stream().anyMatch(RELAY_SETTING.asMatchPredicate()));
+    return new DeploymentClient(sources.settings());
+  }
+
+  /** Validates settings as a command does. Throws as {@link #create(Path, Map)} does. */
+  public static Config readConfig(Map<String, String> settings) {
+    Map<String, String> values = new TreeMap<>(settings);
+    values.putIfAbsent(BOOTSTRAP_SERVERS, "unknown:9092");
+    return new ConfigReader(UNLIMITED_HEAP, KafkaSettings::lockReason).read(values);
+  }
+
+  /** The values that {@link #config} was read from, by variable name. */
+  public Map<String, String> settings() {
+    return settings;
   }
 
   public Config config() {
@@ -107,7 +111,7 @@ public final class DeploymentClient implements AutoCloseable {
 
   /** Whether any setting was given beyond those that a mere Kafka client needs. */
   public boolean hasRelaySettings() {
-    return hasRelaySettings;
+    return settings.keySet().stream().anyMatch(RELAY_SETTING.asMatchPredicate());
   }
 
   /** Returns the replicas' consumer group, which keeps a quoted name if it has offsets under it. */
@@ -121,7 +125,7 @@ public final class DeploymentClient implements AutoCloseable {
    * @throws ConfigurationException if no bootstrap servers are configured
    */
   public KafkaSettings kafka() {
-    if (!hasKafka) {
+    if (!settings.containsKey(BOOTSTRAP_SERVERS)) {
       throw new ConfigurationException(
           BOOTSTRAP_SERVERS
               + " is not set, and no local environment is in use. Start the command with"

@@ -5,6 +5,7 @@ import io.delayline.backlog.BacklogStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.resilience.CallRetrier;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -16,6 +17,7 @@ import java.util.stream.Collectors;
 final class BacklogTotals {
 
   private final Map<Long, BacklogMinute> minutes = new TreeMap<>();
+  private final Map<Long, BacklogMinute> stored = new HashMap<>();
 
   synchronized void add(DelayedMessage message) {
     long bytes =
@@ -24,11 +26,14 @@ final class BacklogTotals {
     minutes.merge(count.start(), count, BacklogMinute::plus);
   }
 
-  /** Adds what the stored counts of future minutes lack, so repeating it changes nothing. */
+  /** Reads the stored counts. Call it before the replicas start to add their own. */
+  synchronized void readStored(BacklogStore store, Instant now) {
+    CallRetrier.forBulkCommand(() -> store.read(now.getEpochSecond(), Long.MAX_VALUE))
+        .forEach(minute -> stored.put(minute.start(), minute));
+  }
+
+  /** Adds what the stored counts of future minutes lack, so a further recovery changes nothing. */
   synchronized void raise(BacklogStore store, Instant now) {
-    Map<Long, BacklogMinute> stored =
-        CallRetrier.forBulkCommand(() -> store.read(now.getEpochSecond(), Long.MAX_VALUE)).stream()
-            .collect(Collectors.toMap(BacklogMinute::start, minute -> minute));
     minutes.values().stream()
         .filter(minute -> minute.start() > now.getEpochSecond())
         .map(minute ->

@@ -2,90 +2,55 @@ package io.delayline.ops.recovery;
 
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
 import io.delayline.cancel.RecordWriteOrder;
-import io.delayline.index.IndexEntry;
 import io.delayline.model.DelayedMessage;
-import io.delayline.resilience.CallRetrier;
+import io.delayline.model.SliceReference;
 import io.delayline.series.Occurrence;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.Optional;
 
 /**
- * Finds the messages that must still be delivered but are not waiting in the table. The delay queue
- * cannot be searched, so those that wait there are included. Each single message is reported once.
- * Thread-safe.
+ * Decides which messages must still be delivered but are not waiting in the table. The delay queue
+ * cannot be searched, so those that wait there are included. Thread-safe.
+ *
+ * @param loss present if only a lost queue is searched for
  */
-final class MissingMessages {
+record MissingMessages(
+    RecoveryContext context,
+    Optional<LostQueue> loss,
+    TableInventory inventory,
+    RowContents contents,
+    PastResults results) {
 
-  private final RecoveryContext context;
-  private final TableInventory inventory;
-  private final RowContents contents;
-  private final PastResults results;
-  private final Consumer<DelayedMessage> onMessage;
-  private final Consumer<DelayedMessage> onSeries;
-  private final PositionSet reported = new PositionSet();
-
-  /**
-   * @param onSeries receives one occurrence of every series, including those that have ended
-   */
-  MissingMessages(
-      RecoveryContext context,
-      TableInventory inventory,
-      RowContents contents,
-      PastResults results,
-      Consumer<DelayedMessage> onMessage,
-      Consumer<DelayedMessage> onSeries) {
-    this.context = context;
-    this.inventory = inventory;
-    this.contents = contents;
-    this.results = results;
-    this.onMessage = onMessage;
-    this.onSeries = onSeries;
-  }
-
-  /** Examines an item of the copy, or one of the table that promotion will not read. */
-  void onItem(ScannedItem item, RecoveryTable table) {
-    switch (item) {
-      case ScannedItem.Row row ->
-          contents.messages(row, context.cutoff()).orElse(List.of()).forEach(this::examine);
-      case ScannedItem.Entry(IndexEntry entry, var series)
-          when series.filter(state -> state.endsAt().isAfter(context.cutoff())).isPresent()
-              && !hasReported(entry) ->
-          CallRetrier.forBulkCommand(() -> table.stores().idIndex().definition(entry))
-              .ifPresent(this::examine);
-      default -> {}
-    }
+  /** Returns the messages of a row of the copy, or of one that the inventory does not hold. */
+  List<DelayedMessage> in(ScannedItem.Row row) {
+    Optional<SliceReference> slice = RowContents.sliceOf(row);
+    boolean isLost =
+        slice.filter(each -> loss.stream().anyMatch(queue -> queue.isLost(each))).isPresent();
+    Instant dueUntil = isLost ? Instant.MAX : inventory.dueUntil();
+    return contents.messages(row, context.cutoff(), dueUntil).orElse(List.of()).stream()
+        .filter(message -> !message.due().isAfter(dueUntil))
+        .toList();
   }
 
   /** An unsettled definition counts, because its first occurrence may be long past. */
-  void onRecord(SourceReader.TopicRecord record) {
-    record
+  Optional<DelayedMessage> in(SourceReader.TopicRecord record) {
+    return record
         .decoded()
         .messageToDeliver()
         .filter(message -> record.settled() || Occurrence.is(message))
-        .filter(_ -> !results.wasRejected(record.source()))
-        .ifPresent(this::examine);
+        .filter(message -> !message.due().isAfter(inventory.dueUntil()))
+        .filter(_ -> loss.stream().noneMatch(queue -> queue.wasWrittenAfterLoss(record.source())))
+        .filter(_ -> !results.wasRejected(record.source()));
   }
 
-  /** Whether this definition has been found with its content. */
-  boolean hasReported(IndexEntry definition) {
-    return reported.contains(definition.position());
-  }
-
-  private void examine(DelayedMessage message) {
-    RecordWriteOrder position = RecordWriteOrder.of(message.source());
-    if (Occurrence.is(message)) {
-      if (reported.add(position)) {
-        onSeries.accept(message);
-      }
-    } else if (isRecent(message)
-        && !inventory.messages.contains(position)
-        && !reported.contains(position)
+  /** Whether a single message is missing, as far as the inventory is complete. */
+  boolean isMissing(DelayedMessage message) {
+    return !Occurrence.is(message)
+        && isRecent(message)
+        && !inventory.messages.contains(RecordWriteOrder.of(message.source()))
         && !results.wasDelivered(message)
-        && contents.hasPayload(message)
-        && reported.add(position)) {
-      onMessage.accept(message);
-    }
+        && contents.withPayload(message).filter(whole -> !results.isDeadLetter(whole)).isPresent();
   }
 
   /** A message can be written after its due time. A timestamp in the future says nothing. */

@@ -1,11 +1,12 @@
 package io.delayline.ops.recovery;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.delayline.cancel.CancelKey;
 import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.config.Config;
 import io.delayline.events.LifecycleEvent;
-import io.delayline.headers.QuotedId;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
@@ -13,13 +14,17 @@ import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.RejectReason;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.model.Sha256;
 import io.delayline.model.SourceRecord;
 import io.delayline.model.WholeNumberParser;
 import io.delayline.ops.client.QueryJson;
 import io.delayline.ops.terminal.ProgressReporter;
 import io.delayline.runtime.ConfigurationException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,12 +40,11 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 
 /**
- * What the replicas have already told users: deliveries, results of cancels, and dead letters of
- * requests. A recovery does not contradict them. It also works without them, so a topic that cannot
- * be read is only reported. Thread-safe.
+ * What the replicas have already told users: deliveries, results of cancels, and dead letters. A
+ * recovery does not contradict them. It also works without them, so a topic that cannot be read is
+ * only reported. Thread-safe.
  */
 final class PastResults {
-
   /**
    * The codes with which only intake rejects a request, and which depend on the time or the
    * settings of that moment. A replacement with another code may have cancelled its message first.
@@ -50,30 +54,54 @@ final class PastResults {
               RejectReason.BAD_TIME,
               RejectReason.TOO_FAR,
               RejectReason.MISSING_TIME,
-              RejectReason.BAD_HEADER)
+              RejectReason.BAD_HEADER,
+              RejectReason.BAD_ID,
+              RejectReason.RETRY_UNKNOWN,
+              RejectReason.RETRIES_EXHAUSTED)
           .map(RejectReason::name)
           .collect(Collectors.toSet());
 
-  private final RecoveryContext context;
-  private final Map<String, PositionSet> deliveredByTarget = new ConcurrentHashMap<>();
-  private final PositionSet rejectedRequests = new PositionSet();
+  /**
+   * What a target has received since the cutoff.
+   *
+   * @param completeSince the target may have deleted the records that it received earlier
+   */
+  private record Target(PositionSet delivered, Instant completeSince) {}
 
-  /** The origins of dead letters with the code BAD_ID, which may not state their timestamps. */
-  private final PositionSet badIds = new PositionSet();
+  private final RecoveryContext context;
+  private final Map<String, Target> targets = new ConcurrentHashMap<>();
+
+  /** Saves hashing the other records. A dead letter does not state its record's timestamp. */
+  private final PositionSet deadOrigins = new PositionSet();
+
+  /** For each dead letter's {@link #hash}, whether the record has had no effect as a request. */
+  private final Map<Long, Boolean> deadLetters = new HashMap<>();
 
   private final Map<String, Boolean> cancelsInTime = new HashMap<>();
   private final Set<String> unreadTopics = new ConcurrentSkipListSet<>();
+  private Instant deadLettersSince = Instant.MIN;
 
   private PastResults(RecoveryContext context) {
     this.context = context;
   }
 
-  /** Reads the dead-letter and events topics. Targets are read when they are first asked about. */
-  static PastResults read(RecoveryContext context) {
+  /**
+   * Reads the dead-letter and events topics. Targets are read when they are first asked about.
+   *
+   * @param deadLettersFrom empty for all dead letters
+   */
+  static PastResults read(RecoveryContext context, Optional<Instant> deadLettersFrom) {
     var results = new PastResults(context);
     Config config = context.config();
-    Set.copyOf(config.topics().deadLetterTopics())
-        .forEach(topic -> results.read(topic, Optional.empty(), results::onDeadLetter));
+    for (String topic : config.deadLetterTopics()) {
+      results.read(topic, deadLettersFrom, results::onDeadLetter);
+      results.deadLettersSince =
+          Collections.max(
+              List.of(
+                  results.deadLettersSince,
+                  results.completeSince(topic),
+                  results.unreadTopics.contains(topic) ? Instant.MAX : Instant.MIN));
+    }
     Instant since = context.cutoff().minus(config.cancellation().window());
     config
         .cancellation()
@@ -90,17 +118,60 @@ final class PastResults {
     }
   }
 
-  private void onDeadLetter(SourceRecord letter) {
-    boolean isCancel = HeaderNormalizer.contains(letter.headers(), HeaderNames.CANCEL);
-    boolean isReplacement = HeaderNormalizer.contains(letter.headers(), HeaderNames.REPLACES);
-    if (isCancel
-        || (isReplacement
-            && REJECTED_BY_INTAKE.contains(header(letter, HeaderNames.DELAYED_ERROR)))) {
-      position(letter).ifPresent(rejectedRequests::add);
+  private Instant completeSince(String topic) {
+    try {
+      return context.kafka().completeSince(topic).orElse(Instant.MIN);
+    } catch (KafkaException | ConfigurationException | ServiceUnavailableException _) {
+      unreadTopics.add(topic);
+      return Instant.MIN;
     }
+  }
+
+  /** The dead letter of unreadable data matches no record, so its messages are restored. */
+  private void onDeadLetter(SourceRecord letter) {
+    boolean hadNoEffect =
+        !HeaderNormalizer.contains(letter.headers(), HeaderNames.REPLACES)
+            || REJECTED_BY_INTAKE.contains(header(letter, HeaderNames.DELAYED_ERROR));
     RecordOrigin.parse(header(letter, HeaderNames.DELAYED_ORIGIN))
-        .filter(_ -> header(letter, HeaderNames.DELAYED_ERROR).equals(RejectReason.BAD_ID.name()))
-        .ifPresent(origin -> badIds.add(new RecordWriteOrder(Instant.EPOCH, origin)));
+        .ifPresent(origin -> {
+          deadOrigins.add(new RecordWriteOrder(Instant.EPOCH, origin));
+          deadLetters.put(hash(origin, letter), hadNoEffect);
+        });
+  }
+
+  /** The origin alone is not enough, because a recreated or truncated topic reuses offsets. */
+  private static long hash(RecordOrigin origin, SourceRecord content) {
+    MessageDigest hash = Sha256.newDigest();
+    hash.update(origin.toString().getBytes(UTF_8));
+    Stream.concat(
+            Stream.of(content.key(), content.value()),
+            content.headers().stream()
+                .filter(header -> header.name().startsWith(HeaderNames.CONTROL_PREFIX))
+                .map(Header::value))
+        .filter(Objects::nonNull)
+        .forEach(hash::update);
+    return ByteBuffer.wrap(hash.digest()).getLong();
+  }
+
+  private Optional<Boolean> deadLetterOf(SourceRecord record) {
+    return deadOrigins.contains(new RecordWriteOrder(Instant.EPOCH, record.origin()))
+        ? Optional.ofNullable(deadLetters.get(hash(record.origin(), record)))
+        : Optional.empty();
+  }
+
+  /** Whether the record is a dead letter, and has cancelled nothing. */
+  boolean wasRejected(SourceRecord record) {
+    return deadLetterOf(record).orElse(false);
+  }
+
+  boolean isDeadLetter(DelayedMessage message) {
+    return deadLetterOf(message.source()).isPresent();
+  }
+
+  /** Whether the dead-letter topics would still have the record, but do not. */
+  boolean wasNeverDeadLetter(SourceRecord record) {
+    return record.timestamp().isAfter(deadLettersSince)
+        && !deadOrigins.contains(new RecordWriteOrder(Instant.EPOCH, record.origin()));
   }
 
   /** Keeps only the results that the request's timestamp does not imply. */
@@ -138,27 +209,42 @@ final class PastResults {
         .findFirst();
   }
 
-  boolean wasRejected(SourceRecord record) {
-    return rejectedRequests.contains(RecordWriteOrder.of(record))
-        || (badIds.contains(new RecordWriteOrder(Instant.EPOCH, record.origin()))
-            && QuotedId.isIn(record));
-  }
-
   /**
    * Whether the target has received the message since the cutoff. Not for occurrences of series.
    */
   boolean wasDelivered(DelayedMessage message) {
-    return message.due().isBefore(context.startedAt())
-        && deliveredByTarget
-            .computeIfAbsent(message.target().topic(), this::readTarget)
-            .contains(RecordWriteOrder.of(message.source()));
+    return (message.due().isBefore(context.startedAt())
+            || SourceReader.takesDelayFromSettings(message.source()))
+        && target(message).delivered().contains(RecordWriteOrder.of(message.source()));
   }
 
-  private PositionSet readTarget(String topic) {
-    var delivered = new PositionSet();
-    read(
-        topic, Optional.of(context.cutoff()), record -> position(record).ifPresent(delivered::add));
-    return delivered;
+  /** Whether compaction or retention may have removed the message from its target. */
+  boolean isUnverifiable(DelayedMessage message) {
+    Instant sent = Collections.max(List.of(message.due(), message.source().timestamp()));
+    return message.due().isBefore(context.startedAt())
+        && sent.isBefore(target(message).completeSince());
+  }
+
+  private Target target(DelayedMessage message) {
+    return targets.computeIfAbsent(
+        message.target().topic(),
+        topic -> {
+          var delivered = new PositionSet();
+          read(
+              topic,
+              Optional.of(context.cutoff()),
+              record -> position(record).ifPresent(delivered::add));
+          return new Target(delivered, completeSince(topic));
+        });
+  }
+
+  /** The targets that may have deleted deliveries since the cutoff. */
+  List<String> incompleteTargets() {
+    return targets.entrySet().stream()
+        .filter(target -> target.getValue().completeSince().isAfter(context.cutoff()))
+        .map(Map.Entry::getKey)
+        .sorted()
+        .toList();
   }
 
   List<String> unreadTopics() {

@@ -7,18 +7,18 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A set of delay topic records, at about one bit each under heavy load. A record is identified by
- * its origin and its approximate timestamp, because a recreated or truncated topic reuses offsets.
- * Thread-safe.
+ * A set of delay topic records, at less than one byte each under heavy load. A record is identified
+ * by its origin and its approximate timestamp, because a recreated or truncated topic reuses
+ * offsets. Thread-safe.
  */
 final class PositionSet {
 
-  private static final int PAGE_OFFSETS = 4_096;
+  private static final int PAGE_OFFSETS = 1_024;
 
   /** About the time that Kafka needs to replace a leader, which can truncate a log. */
   private static final int PAGE_SECONDS = 10;
 
-  private record Page(String topic, int partition, long offsets, long seconds) {}
+  record Page(String topic, int partition, long offsets, long seconds) {}
 
   private final Map<Page, BitSet> pages = new HashMap<>();
 
@@ -30,12 +30,24 @@ final class PositionSet {
     return absent;
   }
 
-  synchronized boolean contains(RecordWriteOrder position) {
-    BitSet page = pages.get(page(position));
-    return page != null && page.get(bit(position));
+  boolean contains(RecordWriteOrder position) {
+    return contains(page(position), bit(position));
   }
 
-  private static Page page(RecordWriteOrder position) {
+  synchronized boolean contains(Page page, int bit) {
+    BitSet bits = pages.get(page);
+    return bits != null && bits.get(bit);
+  }
+
+  /** Counts the positions that the other set lacks. */
+  synchronized long countWithout(PositionSet other) {
+    return pages.entrySet().stream()
+        .mapToLong(page ->
+            page.getValue().stream().filter(bit -> !other.contains(page.getKey(), bit)).count())
+        .sum();
+  }
+
+  static Page page(RecordWriteOrder position) {
     RecordOrigin origin = position.origin();
     return new Page(
         origin.topic().intern(),
@@ -44,7 +56,7 @@ final class PositionSet {
         position.timestamp().getEpochSecond() / PAGE_SECONDS);
   }
 
-  private static int bit(RecordWriteOrder position) {
+  static int bit(RecordWriteOrder position) {
     return (int) (position.origin().offset() % PAGE_OFFSETS);
   }
 }

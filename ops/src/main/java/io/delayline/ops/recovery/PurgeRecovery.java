@@ -1,10 +1,13 @@
 package io.delayline.ops.recovery;
 
+import io.delayline.journal.JournalEntry;
 import io.delayline.purge.InvalidPurgeRulesException;
 import io.delayline.purge.PurgeRule;
 import io.delayline.purge.PurgeRules;
 import io.delayline.purge.PurgeStore;
+import io.delayline.resilience.CallRetrier;
 import io.delayline.runtime.ConfigurationException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -32,8 +35,18 @@ record PurgeRecovery(Optional<PurgeRules> stored, List<PurgeRule> added, boolean
     long changes = absent.size() + without(current, copied).count();
     boolean followsCopy =
         current.revision() > 0 && current.revision() - copied.revision() >= changes;
+    // An earlier run has raised the revision too, when it added the copy's rules.
+    boolean wasRestored =
+        table.stream()
+            .map(own -> own.stores().journal())
+            .anyMatch(journal ->
+                !CallRetrier.forBulkCommand(
+                        () -> journal.read(JournalEntry.PurgesRestored.class, context.damagedAt()))
+                    .isEmpty());
     return new PurgeRecovery(
-        stored, followsCopy ? List.of() : absent, followsCopy && !context.tableIsCopy());
+        stored,
+        followsCopy ? List.of() : absent,
+        followsCopy && !wasRestored && !context.tableIsCopy());
   }
 
   private static Optional<PurgeRules> read(RecoveryTable table) {
@@ -52,7 +65,11 @@ record PurgeRecovery(Optional<PurgeRules> stored, List<PurgeRule> added, boolean
     return Stream.concat(stored.orElse(PurgeRules.NONE).rules().stream(), added.stream()).toList();
   }
 
-  void store(RecoveryTable table) {
+  void store(RecoveryTable table, Instant now) {
+    if (!added.isEmpty()) {
+      CallRetrier.runForBulkCommand(
+          () -> table.stores().journal().put(new JournalEntry.PurgesRestored(now)));
+    }
     if (stored.isEmpty()) {
       table.maintenance().deletePurgeRules();
     }

@@ -1,19 +1,19 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
-import io.delayline.cancel.DelayTopicLog;
-import io.delayline.cancel.MarkerStore;
+import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.checkpoint.CheckpointSnapshot;
 import io.delayline.checkpoint.ShardExpander;
+import io.delayline.headers.DecodedRecord;
+import io.delayline.index.IndexEntry;
+import io.delayline.model.DelayedMessage;
 import io.delayline.purge.PurgeRule;
-import io.delayline.resilience.CallRetrier;
 import io.delayline.runtime.ConfigurationException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -21,195 +21,277 @@ import java.util.stream.Stream;
  * Compares the table with its sources, and stores what it lacks. The sources are the delay topics,
  * a restored copy of the table, and the rows behind the table's own cursors.
  *
- * <p>The comparison does not depend on what was damaged or on when the copy was taken, and it keeps
- * no state of its own. A repeated recovery therefore finds what an interrupted one has stored, and
- * adds the rest. Purges and requests are restored before any message, so an interrupted recovery
- * has added no message that should stay cancelled.
+ * <p>With stopped replicas, the comparison does not depend on what was damaged or on when the copy
+ * was taken. A repeated recovery therefore finds what an interrupted one has stored, and adds the
+ * rest. Purges and requests are restored before any message, so an interrupted recovery has added
+ * no message that should stay cancelled. Replicas must not run meanwhile, because they would cache
+ * seconds without the new markers. Until then, the table and the copy are each read once.
  *
- * <p>Replicas must not run: they would promote past the new rows, and cache seconds without the new
- * markers. The consumer group's offsets stay as they are, unless they have expired.
+ * <p>With running replicas, only a {@link LostQueue} is recovered, which needs no requests.
  */
 public final class Recovery {
-
   private final RecoveryContext context;
-  private final SourceReader reader;
+  private final Optional<RecoveryTable> plannedTable;
+  private final Optional<CheckpointSnapshot> plannedCheckpoint;
   private final PromotionStart start;
+  private final boolean isQueueOnly;
+  private final Optional<LostQueue> loss;
+  private final SourceReader reader;
   private final PurgeRecovery purges;
   private final PastResults results;
   private final RowContents contents;
   private final TableInventory inventory;
-  private final CancellableIds cancellable;
-  private final Optional<CheckpointSnapshot> plannedCheckpoint;
-  private final RecoveryPlan plan;
+  private final MissingMessages missing;
+  private final RecoverySurvey survey;
+  private final SeriesSurvey series;
+  private final RequestSurvey requests;
+  private final SettingsCheck settings;
+  private final boolean tableHasMessages;
+  private boolean hasSurveyedCopy;
+  private Duration readingTime;
 
   /**
-   * Reads all sources and makes the plan. Changes nothing.
+   * Reads the table and the delay topics. Changes nothing.
    *
    * @param table empty if the installation's table does not exist
+   * @throws ConfigurationException if the settings are not the replicas', the heap is too small, or
+   *     replicas run that must be stopped and this is no dry run
    */
-  public Recovery(RecoveryContext context, Optional<RecoveryTable> table) {
+  public Recovery(RecoveryContext context, Optional<RecoveryTable> table, boolean isDryRun) {
     this.context = context;
-    this.reader = new SourceReader(context);
+    this.plannedTable = table;
     this.plannedCheckpoint = table.flatMap(each -> PromotionStart.read(context, each));
     this.start = PromotionStart.of(context, plannedCheckpoint);
+    Optional<String> obstacle = LostQueue.obstacle(context, start);
+    if (!isDryRun) {
+      obstacle.ifPresent(this::requireNoReplicas);
+    }
+    this.isQueueOnly = obstacle.isEmpty() && context.kafka().runningReplicas() > 0;
+    this.loss =
+        table
+            .filter(_ -> isQueueOnly)
+            .map(own -> new LostQueue(context, own.stores()))
+            .filter(queue -> !queue.hadOverflow());
+    if (loss.isEmpty()) {
+      RecoveryEstimate.requireHeap(context, table);
+    }
+    Optional<Instant> writtenFrom = loss.map(LostQueue::writtenFrom);
+    this.reader = new SourceReader(context);
     this.purges = PurgeRecovery.of(context, table);
-    this.results = PastResults.read(context);
+    this.results = PastResults.read(context, writtenFrom);
     this.contents = new RowContents(context, table);
-    this.inventory = new TableInventory(context, start, contents);
-    this.cancellable =
-        new CancellableIds(
-            inventory, Collections.min(List.of(context.cutoff(), start.lowestCursor())));
-    table.ifPresent(each -> reader.scan("Listing the messages", each, inventory::add));
-    this.plan = survey(table);
+    this.inventory = new TableInventory(context, start, loss, contents);
+    this.missing = new MissingMessages(context, loss, inventory, contents, results);
+    this.survey = new RecoverySurvey(context, missing);
+    this.series = new SeriesSurvey(context);
+    this.requests = new RequestSurvey(context, inventory, start);
+    this.settings = new SettingsCheck(context, inventory, results);
+    table.ifPresent(
+        own -> readTable("Listing the messages", own, item -> survey(item, own, false)));
+    requests.cancellable.endScan();
+    this.tableHasMessages = survey.messages() > 0;
+    reader.readTopics("Looking for missing messages", writtenFrom, this::survey);
+    this.readingTime = Duration.between(context.startedAt(), context.host().wall().instant());
   }
 
+  private void readTable(String task, RecoveryTable table, Consumer<ScannedItem> visitor) {
+    loss.ifPresentOrElse(
+        queue -> reader.query(task, table, queue.partitions(start.frontier()), visitor),
+        () -> reader.scan(task, table, visitor));
+  }
+
+  private void survey(ScannedItem item, RecoveryTable source, boolean isCopy) {
+    if (!isCopy) {
+      inventory.add(item);
+    }
+    if (item instanceof ScannedItem.Row row && (isCopy || !inventory.holds(row.key()))) {
+      for (DelayedMessage message : missing.in(row)) {
+        survey.onStored(message, isCopy);
+        series.onMessage(message);
+        loss.ifPresent(queue -> queue.onFound(message));
+      }
+    } else if (!isQueueOnly) {
+      requests.onItem(item);
+      series.onItem(item, source);
+    }
+  }
+
+  private void survey(SourceReader.TopicRecord record) {
+    settings.onRecord(record);
+    survey.onRecord(record);
+    loss.ifPresent(queue -> record.decoded().messageToDeliver().ifPresent(queue::onFound));
+    if (!isQueueOnly && !results.wasRejected(record.source())) {
+      requests.onRecord(record);
+      missing.in(record).ifPresent(series::onMessage);
+      if (record.decoded() instanceof DecodedRecord.Indexed(IndexEntry entry, _)
+          && entry.isSeries()) {
+        series.onDefinition(entry);
+      }
+    }
+  }
+
+  /** The first reading of the copy also completes the survey. */
+  private void readCopy(String task, Consumer<ScannedItem> visitor) {
+    Instant began = context.host().wall().instant();
+    for (RecoveryTable copy : context.copy().stream().toList()) {
+      reader.scan(
+          task,
+          copy,
+          hasSurveyedCopy ? visitor : visitor.andThen(item -> survey(item, copy, true)));
+    }
+    if (!hasSurveyedCopy) {
+      requests.cancellable.endScan();
+      readingTime = readingTime.plus(Duration.between(began, context.host().wall().instant()));
+      hasSurveyedCopy = true;
+    }
+  }
+
+  /** Returns the plan. Reads the copy, unless {@link #restoreRequests} has read it. */
   public RecoveryPlan plan() {
-    return plan;
-  }
-
-  private RecoveryPlan survey(Optional<RecoveryTable> table) {
-    var survey = new RecoverySurvey(context);
-    var missing =
-        new MissingMessages(context, inventory, contents, results, survey::onMissing, _ -> {});
-    readSources(
-        "Looking for missing messages",
-        table,
-        (item, source) -> {
-          cancellable.onItem(item);
-          survey.onItem(item);
-          missing.onItem(item, source);
-        },
-        record -> {
-          cancellable.onRecord(record);
-          survey.onRecord(record);
-          missing.onRecord(record);
-        });
-    List<String> unrecoverable =
-        new ArrayList<>(
-            new RecoveryLimits(context, table, start)
-                .describe(purges, contents.lostSlices(), results.unreadTopics()));
-    survey
-        .seriesWithoutContent(entry ->
-            missing.hasReported(entry) || inventory.occurrences.containsKey(entry.position()))
-        .ifPresent(unrecoverable::add);
-    survey.invalidRecords().ifPresent(unrecoverable::add);
+    if (!hasSurveyedCopy) {
+      readCopy("Looking for missing messages", _ -> {});
+    }
+    var limits = new RecoveryLimits(context, plannedTable, start);
+    List<String> unrecoverable = new ArrayList<>(limits.ofTimes());
+    if (isQueueOnly) {
+      loss.flatMap(LostQueue::shortfall).ifPresent(unrecoverable::add);
+    } else {
+      unrecoverable.addAll(limits.ofTable(purges));
+      series.withoutContent(inventory).ifPresent(unrecoverable::add);
+    }
+    unrecoverable.addAll(limits.ofSources(contents.lostSlices(), results, survey.unverified()));
+    unrecoverable.addAll(settings.describe());
+    long messages = survey.messages() - (skipsUnverified() ? survey.unverified() : 0);
     return new RecoveryPlan(
         context.damagedAt(),
         context.restoreTo(),
+        !isQueueOnly && limits.needsCopy(),
+        isQueueOnly,
         Stream.concat(
-                Stream.concat(table.stream(), context.copy().stream())
+                Stream.concat(plannedTable.stream(), context.copy().stream())
                     .map(each -> "table " + each.stores().name()),
                 context.config().topics().delayTopics().stream().map(topic -> "topic " + topic))
             .toList(),
-        survey.messages(),
-        survey.possibleDuplicates() + inventory.possiblyPromoted.get(),
-        survey.runningSeries().size(),
+        messages,
+        isQueueOnly ? messages : survey.possibleDuplicates() + inventory.possiblyPromoted.get(),
+        survey.unverified(),
+        series.running().size(),
         purges.rules().stream().map(PurgeRule::id).toList(),
         start.isNew(),
         context.kafka().haveOffsetsExpired(),
+        RecoveryEstimate.seconds(readingTime, messages, requests.lacking()),
         unrecoverable);
   }
 
+  /** Whether only a lost queue is recovered, because the replicas run. */
+  public boolean isQueueOnly() {
+    return isQueueOnly;
+  }
+
+  private boolean skipsUnverified() {
+    return context.options().unverified().equals(Optional.of(RecoveryOptions.Unverified.SKIP));
+  }
+
+  /** Throws a {@link ConfigurationException} if the operator has yet to choose. */
+  public void requireChoice() {
+    if (context.options().unverified().isEmpty() && survey.unverified() > 0) {
+      throw new ConfigurationException(RecoveryLimits.unverified(results, survey.unverified()));
+    }
+  }
+
   /**
-   * Carries out the plan. Call it once.
+   * Restores everything that the replicas need before they start: the checkpoint, the purges, the
+   * cancels, the series and the offsets. Call it once.
    *
    * @param table the installation's table, which must exist now
    * @throws ConfigurationException if a replica runs, or has run since the plan was made
    */
-  public void run(RecoveryTable table) {
-    requireNoReplicas(context.kafka());
+  public void restoreRequests(RecoveryTable table) {
+    if (isQueueOnly) {
+      return;
+    }
+    requireNoReplicas("they have started since the plan was made");
     requireCheckpoint(table, plannedCheckpoint);
-    purges.store(table);
+    purges.store(table, context.startedAt());
     start.storeIfNew(table);
-    Optional<CheckpointSnapshot> checkpoint = PromotionStart.read(context, table);
-    restoreRequests(table);
-    requireNoReplicas(context.kafka());
-    restoreMessages(table);
-    requireNoReplicas(context.kafka());
-    requireCheckpoint(table, checkpoint);
     context
         .copy()
         .flatMap(copy -> PromotionStart.read(context, copy))
         .ifPresent(copied ->
             new ShardExpander(table.stores().checkpoints()).raise(copied.frontier().shards()));
+    Optional<CheckpointSnapshot> checkpoint = PromotionStart.read(context, table);
+    var replay = new RequestReplay(context, table, inventory, requests, results);
+    replay.restoreLogs();
+    // The copy's markers come first, because they hold the results that replicas have reported.
+    readCopy("Restoring requests and chunks", replay::restore);
+    replay.restoreFromTopicsAndReplay(reader);
+    var rows = new RowWriter(context, table, inventory);
+    rows.deleteLostRows();
+    var restorer = new SeriesRestorer(context, table.stores().idIndex(), inventory, rows);
+    reader.forEach("Continuing the series", series.occurrences().stream(), restorer::restore);
+    rows.flush();
+    inventory.backlog.readStored(table.stores().backlog(), context.startedAt());
+    requireNoReplicas("they have started too early");
+    requireCheckpoint(table, checkpoint);
+    requireChoice();
     if (context.kafka().haveOffsetsExpired()) {
       context.kafka().commitExpiredOffsets();
     }
   }
 
-  /** The logs order the requests. Without a copy, every record comes from the current log. */
-  private void restoreLogs(MarkerStore markers) {
-    List<DelayTopicLog> logs =
-        context
-            .copy()
-            .map(copy -> CallRetrier.forBulkCommand(copy.stores().markerStore()::readLogs))
-            .orElseGet(() ->
-                context.config().topics().delayTopics().stream()
-                    .map(topic -> new DelayTopicLog(topic, DelayTopicLog.UNKNOWN_ID, Instant.EPOCH))
-                    .toList());
-    List<String> stored =
-        CallRetrier.forBulkCommand(markers::readLogs).stream().map(DelayTopicLog::topic).toList();
-    logs.stream()
-        .filter(log -> !stored.contains(log.topic()))
-        .forEach(log -> CallRetrier.runForBulkCommand(() -> markers.putLog(log)));
-  }
-
-  /** The copy's markers come first, because they hold the results that replicas have reported. */
-  private void restoreRequests(RecoveryTable table) {
-    restoreLogs(table.stores().markerStore());
-    var requests = new RequestReplay(context, table, inventory, cancellable, results);
-    Consumer<ScannedItem> restore =
-        item -> {
-          if (item instanceof ScannedItem.Chunk(var chunk)) {
-            CallRetrier.forBulkCommand(
-                () -> RowWriter.requireSuccess(table.stores().chunkStore().put(chunk)));
-          } else {
-            requests.restore(item);
+  /**
+   * Stores the missing messages. Replicas may run. Call it once, after {@link #restoreRequests}.
+   * Rows come before the topics, because they have the due time that a replica has computed.
+   */
+  public void restoreMessages(RecoveryTable table) {
+    requireChoice();
+    String task = "Restoring the missing messages";
+    var rows = new RowWriter(context, table, inventory);
+    var stored = new PositionSet();
+    Consumer<DelayedMessage> restore =
+        message -> {
+          if (missing.isMissing(message)
+              && !(skipsUnverified() && results.isUnverifiable(message))
+              && stored.add(RecordWriteOrder.of(message.source()))) {
+            rows.add(message);
           }
         };
-    context.copy().ifPresent(copy -> reader.scan("Restoring requests and chunks", copy, restore));
-    reader.readTopics("Restoring requests", requests::restore);
-    reader.scan("Applying the requests", table, requests::replay);
-  }
-
-  private void restoreMessages(RecoveryTable table) {
-    var rows = new RowWriter(context, table, start.frontier(), inventory);
-    var series = new SeriesRestorer(context, table.stores().idIndex(), inventory, rows);
-    var missing =
-        new MissingMessages(context, inventory, contents, results, rows::add, series::restore);
-    readSources(
-        "Restoring the missing messages", Optional.of(table), missing::onItem, missing::onRecord);
+    Consumer<ScannedItem> restoreRow =
+        item -> {
+          if (item instanceof ScannedItem.Row row) {
+            missing.in(row).forEach(restore);
+          }
+        };
+    if (tableHasMessages) {
+      readTable(
+          task,
+          table,
+          item -> {
+            if (item instanceof ScannedItem.Row row && !inventory.holds(row.key())) {
+              restoreRow.accept(row);
+            }
+          });
+    }
+    if (survey.copyHasMessages()) {
+      readCopy(task, restoreRow);
+    }
+    if (survey.firstInTopic().isPresent()) {
+      reader.readTopics(
+          task, survey.firstInTopic(), record -> missing.in(record).ifPresent(restore));
+    }
     rows.flush();
-    rows.deleteLostRows();
-    inventory.backlog.raise(table.stores().backlog(), context.startedAt());
+    loss.ifPresent(LostQueue::noteRestoredSlices);
+    if (!isQueueOnly) {
+      inventory.backlog.raise(table.stores().backlog(), context.startedAt());
+    }
   }
 
-  /** Omits the table's rows that promotion will read, which the inventory has. */
-  private void readSources(
-      String task,
-      Optional<RecoveryTable> table,
-      BiConsumer<ScannedItem, RecoveryTable> items,
-      Consumer<SourceReader.TopicRecord> records) {
-    table.ifPresent(own ->
-        reader.scan(
-            task,
-            own,
-            item -> {
-              if (!(item instanceof ScannedItem.Row row && start.willPromote(row.key()))) {
-                items.accept(item, own);
-              }
-            }));
-    context.copy().ifPresent(copy -> reader.scan(task, copy, item -> items.accept(item, copy)));
-    reader.readTopics(task, records);
-  }
-
-  /** Throws a {@link ConfigurationException} if a replica runs. */
-  public static void requireNoReplicas(RecoveryKafka kafka) {
-    int replicas = kafka.runningReplicas();
+  private void requireNoReplicas(String reason) {
+    int replicas = context.kafka().runningReplicas();
     if (replicas > 0) {
       throw new ConfigurationException(
-          "A recovery needs all replicas stopped, but the consumer group has %d members. Stop them, and keep auto scaling from starting new ones. A killed replica leaves the group after 10 s."
-              .formatted(replicas));
+          "This recovery needs all replicas stopped, but the consumer group has %d members, and %s. Stop them, and keep auto scaling from starting new ones. A killed replica leaves the group after 10 s."
+              .formatted(replicas, reason));
     }
   }
 

@@ -10,6 +10,7 @@ import io.delayline.runtime.Host;
 import io.delayline.runtime.RateLimitedLogger;
 import io.delayline.runtime.Tuning;
 import io.delayline.tier.ObjectStore;
+import io.delayline.tier.SliceSchedule;
 import io.delayline.tier.TierMetrics;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
@@ -24,25 +25,32 @@ import java.util.Optional;
  * @param tableIsCopy whether the installation's table is itself a restored copy
  */
 public record RecoveryContext(
-    Config config,
-    Instant damagedAt,
+    ReplicaSettings settings,
+    RecoveryOptions options,
     Instant startedAt,
     Optional<RecoveryTable> copy,
     boolean tableIsCopy,
     RecoveryKafka kafka,
     ObjectStore objects,
     Host host) {
-
   /** Covers deliveries that were a little late, and a time of the damage that is a little off. */
   static final Duration MARGIN = Duration.ofMinutes(5);
 
+  Config config() {
+    return settings.current();
+  }
+
+  Instant damagedAt() {
+    return options.damagedAt();
+  }
+
   /** Messages that were due and written before this time count as delivered. */
   Instant cutoff() {
-    return damagedAt.minus(MARGIN);
+    return damagedAt().minus(MARGIN);
   }
 
   ClockSkewMonitor clock() {
-    return new ClockSkewMonitor(host.wall(), host.nanos(), config.service().maxClockSkew());
+    return new ClockSkewMonitor(host.wall(), host.nanos(), config().service().maxClockSkew());
   }
 
   TierFactory tier(ShardCountCache shards) {
@@ -50,13 +58,22 @@ public record RecoveryContext(
     var unread =
         new TierMetrics(
             new SimpleMeterRegistry(), LifecycleEventRecorder.NONE, silent, host.nanos());
-    return new TierFactory(config, objects, host, clock(), shards, unread, Tuning.MAX_SLICE_MEMORY);
+    return new TierFactory(
+        config(), objects, host, clock(), shards, unread, Tuning.MAX_SLICE_MEMORY);
+  }
+
+  SliceSchedule sliceSchedule() {
+    return new SliceSchedule(config().shortDelay().limits(), host.wall());
+  }
+
+  /** How long before its due time a message can enter the delay queue, unless it overflows. */
+  Duration queueRange() {
+    return config().shortDelay().shortDelayMax().plus(config().shortDelay().lead());
   }
 
   /** Whether a surviving delay queue can have the message, if its row was promoted. */
   boolean isDueSoon(DelayedMessage message) {
-    Duration queueRange = config.shortDelay().shortDelayMax().plus(config.shortDelay().lead());
-    return message.due().isBefore(startedAt.plus(queueRange));
+    return message.due().isBefore(startedAt.plus(queueRange()));
   }
 
   /**
@@ -64,7 +81,6 @@ public record RecoveryContext(
    * default, it is 30 minutes before the damage.
    */
   Instant restoreTo() {
-    Duration queueRange = config.shortDelay().shortDelayMax();
-    return cutoff().minus(queueRange).minus(MARGIN.multipliedBy(2));
+    return cutoff().minus(config().shortDelay().shortDelayMax()).minus(MARGIN.multipliedBy(2));
   }
 }

@@ -1,125 +1,90 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.adapter.aws.dynamodb.ScannedItem;
-import io.delayline.headers.DecodedRecord;
-import io.delayline.index.IndexEntry;
-import io.delayline.index.IndexKey;
+import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.model.DelayedMessage;
-import io.delayline.model.PrintableText;
-import io.delayline.model.RejectReason;
-import io.delayline.model.Rejection;
-import java.util.List;
-import java.util.Map;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BinaryOperator;
 
-/** Counts what the sources have, and describes what they lack, for the plan. Thread-safe. */
+/**
+ * Counts the missing messages for the plan, and notes which sources have them. It sees the table's
+ * rows while the inventory is incomplete, so it subtracts the inventory last. Thread-safe.
+ */
 final class RecoverySurvey {
-
-  private static final int MAX_NAMED_SERIES = 10;
-
   private final RecoveryContext context;
-  private final AtomicLong messages = new AtomicLong();
-  private final AtomicLong possibleDuplicates = new AtomicLong();
-  private final Map<RejectReason, Long> invalid = new ConcurrentSkipListMap<>();
+  private final MissingMessages missing;
+  private final PositionSet messages = new PositionSet();
+  private final PositionSet possibleDuplicates = new PositionSet();
+  private final PositionSet unverified = new PositionSet();
+  private final AtomicLong reread = new AtomicLong();
+  private final AtomicReference<Instant> firstInTopic = new AtomicReference<>(Instant.MAX);
+  private volatile boolean copyHasMessages;
 
-  /** The latest request of each id that has had a series. */
-  private final Map<IndexKey, IndexEntry> definitions = new ConcurrentHashMap<>();
-
-  private final PositionSet ended = new PositionSet();
-
-  RecoverySurvey(RecoveryContext context) {
+  RecoverySurvey(RecoveryContext context, MissingMessages missing) {
     this.context = context;
+    this.missing = missing;
+  }
+
+  void onStored(DelayedMessage message, boolean isInCopy) {
+    if (add(message) && isInCopy) {
+      copyHasMessages = true;
+    }
+  }
+
+  void onRecord(SourceReader.TopicRecord record) {
+    if (missing.in(record).filter(this::add).isPresent()) {
+      firstInTopic.accumulateAndGet(
+          record.source().timestamp(), BinaryOperator.minBy(Comparator.naturalOrder()));
+    }
+    // The replicas may have read far beyond the time to which expired offsets are set.
+    if (context.kafka().haveOffsetsExpired()
+        && !record.settled()
+        && record.decoded().messageToDeliver().isPresent()) {
+      reread.incrementAndGet();
+    }
   }
 
   /**
    * A surviving delay queue has the messages that are due soon, and those that overflowed to it
    * since the damage.
    */
-  void onMissing(DelayedMessage message) {
-    messages.incrementAndGet();
+  private boolean add(DelayedMessage message) {
+    if (!missing.isMissing(message)) {
+      return false;
+    }
+    RecordWriteOrder position = RecordWriteOrder.of(message.source());
+    messages.add(position);
+    if (missing.results().isUnverifiable(message)) {
+      unverified.add(position);
+    }
     if (context.isDueSoon(message) || message.source().timestamp().isAfter(context.cutoff())) {
-      possibleDuplicates.incrementAndGet();
+      possibleDuplicates.add(position);
     }
-  }
-
-  void onItem(ScannedItem item) {
-    if (item instanceof ScannedItem.Entry(IndexEntry entry, var series) && series.isPresent()) {
-      onDefinition(entry);
-      if (series.get().hasEnded()) {
-        ended.add(entry.position());
-      }
-    }
-  }
-
-  void onRecord(SourceReader.TopicRecord record) {
-    switch (record.decoded()) {
-      case DecodedRecord.Rejected(Rejection rejection) when record.settled() ->
-          invalid.merge(rejection.reason(), 1L, Long::sum);
-      case DecodedRecord.Indexed(IndexEntry entry, _) when entry.isSeries() -> onDefinition(entry);
-      default -> {}
-    }
-  }
-
-  private void onDefinition(IndexEntry entry) {
-    definitions.merge(
-        entry.key(),
-        entry,
-        (last, next) ->
-            // A partition is read in the order of its offsets.
-            next.position().sharesPartition(last.position())
-                    || next.position().isAfter(last.position())
-                ? next
-                : last);
+    return true;
   }
 
   long messages() {
-    return messages.get();
+    return messages.countWithout(missing.inventory().messages);
   }
 
   long possibleDuplicates() {
-    return possibleDuplicates.get();
+    return possibleDuplicates.countWithout(missing.inventory().messages) + reread.get();
   }
 
-  /** The latest definition of each id, unless a table shows that its series has ended. */
-  List<IndexEntry> runningSeries() {
-    return definitions.values().stream()
-        .filter(entry -> !ended.contains(entry.position()))
-        .toList();
+  /** The missing messages that their targets may have received and deleted again. */
+  long unverified() {
+    return unverified.countWithout(missing.inventory().messages);
   }
 
-  Optional<String> invalidRecords() {
-    return invalid.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "Records that are invalid under these settings are skipped: %s. That is correct if they are dead letters. Otherwise use the replicas' settings."
-                .formatted(
-                    invalid.entrySet().stream()
-                        .map(each -> each.getValue() + " " + each.getKey())
-                        .collect(Collectors.joining(", "))));
+  boolean copyHasMessages() {
+    return copyHasMessages;
   }
 
-  /**
-   * @param hasContent whether a source has the whole definition, and not only its index entry
-   */
-  Optional<String> seriesWithoutContent(Predicate<IndexEntry> hasContent) {
-    List<String> names =
-        runningSeries().stream()
-            .filter(hasContent.negate())
-            .map(entry ->
-                PrintableText.quoted(entry.key().delayId()) + " for " + entry.key().topic())
-            .sorted()
-            .toList();
-    return names.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "No source has the content of %d series, such as %s. Send their definitions again, unless you have stopped them."
-                .formatted(
-                    names.size(),
-                    String.join(", ", names.subList(0, Math.min(MAX_NAMED_SERIES, names.size())))));
+  /** The earliest timestamp of the delay topics' missing messages. */
+  Optional<Instant> firstInTopic() {
+    return Optional.of(firstInTopic.get()).filter(time -> !time.equals(Instant.MAX));
   }
 }

@@ -5,6 +5,7 @@ import io.delayline.cancel.CancelHandler;
 import io.delayline.cancel.CancelMarker;
 import io.delayline.cancel.CancelRequest;
 import io.delayline.cancel.CancelStatusQuery;
+import io.delayline.cancel.DelayTopicLog;
 import io.delayline.cancel.MarkerStore;
 import io.delayline.cancel.ReplayedMarkerWriter;
 import io.delayline.config.Config;
@@ -30,9 +31,14 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BinaryOperator;
 
 /**
  * Restores the id index and the cancel markers, and then applies the requests by id again with the
@@ -42,7 +48,8 @@ final class RequestReplay {
 
   private final RecoveryContext context;
   private final TableInventory inventory;
-  private final CancellableIds cancellable;
+  private final RecoveryTable table;
+  private final RequestSurvey requests;
   private final PastResults results;
   private final SeriesStore index;
   private final SeriesStopper stopper;
@@ -50,12 +57,13 @@ final class RequestReplay {
   private final CancelHandler cancels;
   private final IdIndexer indexer;
   private final PositionSet unsettledDefinitions = new PositionSet();
+  private final AtomicReference<Instant> firstToReplay = new AtomicReference<>(Instant.MAX);
 
   RequestReplay(
       RecoveryContext context,
       RecoveryTable table,
       TableInventory inventory,
-      CancellableIds cancellable,
+      RequestSurvey requests,
       PastResults results) {
     Config config = context.config();
     InstantSource wall = context.host().wall();
@@ -69,7 +77,8 @@ final class RequestReplay {
             new RateLimitedLogger(context.host().nanos(), _ -> {}));
     this.context = context;
     this.inventory = inventory;
-    this.cancellable = cancellable;
+    this.table = table;
+    this.requests = requests;
     this.results = results;
     this.index = table.stores().idIndex();
     this.stopper = SeriesStopper.of(index, wall, ttlGrace);
@@ -94,9 +103,46 @@ final class RequestReplay {
             registry);
   }
 
+  /** The logs order the requests. Without a copy, every record comes from the current log. */
+  void restoreLogs() {
+    MarkerStore store = table.stores().markerStore();
+    List<DelayTopicLog> logs =
+        context
+            .copy()
+            .map(copy -> CallRetrier.forBulkCommand(copy.stores().markerStore()::readLogs))
+            .orElseGet(() ->
+                context.config().topics().delayTopics().stream()
+                    .map(topic -> new DelayTopicLog(topic, DelayTopicLog.UNKNOWN_ID, Instant.EPOCH))
+                    .toList());
+    List<String> stored =
+        CallRetrier.forBulkCommand(store::readLogs).stream().map(DelayTopicLog::topic).toList();
+    logs.stream()
+        .filter(log -> !stored.contains(log.topic()))
+        .forEach(log -> CallRetrier.runForBulkCommand(() -> store.putLog(log)));
+  }
+
+  /**
+   * Applies the requests only after everything is restored, because a definition cancels messages
+   * unless it finds the same definition before it.
+   */
+  void restoreFromTopicsAndReplay(SourceReader reader) {
+    if (requests.topicsHaveRequests()) {
+      reader.readTopics("Restoring requests", Optional.empty(), this::restore);
+    }
+    String task = "Applying the requests";
+    if (firstToReplay.get().isBefore(Instant.MAX)) {
+      reader.readTopics(
+          task, Optional.of(firstToReplay.get()), record -> toReplay(record).forEach(this::replay));
+    }
+    reader.forEach(task, requests.collected(), this::replay);
+  }
+
   /** Stores an item of the copy that the table may lack. */
   void restore(ScannedItem item) {
     switch (item) {
+      case ScannedItem.Chunk(var chunk) ->
+          CallRetrier.forBulkCommand(
+              () -> RowWriter.requireSuccess(table.stores().chunkStore().put(chunk)));
       case ScannedItem.Marker(CancelMarker marker, var state) -> restore(marker, state);
       case ScannedItem.Entry(IndexEntry entry, var series) -> {
         restore(entry);
@@ -123,9 +169,13 @@ final class RequestReplay {
    * Stores a record's index entry and its cancel by due time. Includes unsettled records, because a
    * replica may have reported their results already.
    */
-  void restore(SourceReader.TopicRecord record) {
+  private void restore(SourceReader.TopicRecord record) {
     if (results.wasRejected(record.source())) {
       return;
+    }
+    if (!toReplay(record).isEmpty()) {
+      firstToReplay.accumulateAndGet(
+          record.source().timestamp(), BinaryOperator.minBy(Comparator.naturalOrder()));
     }
     DecodedRecord decoded = record.decoded();
     if (decoded instanceof DecodedRecord.Indexed(IndexEntry entry, var next)) {
@@ -162,22 +212,37 @@ final class RequestReplay {
     return due.isBefore(context.cutoff().minus(context.config().parking().ttlGrace()));
   }
 
-  /**
-   * Applies a request of the table's index again. Call it only after everything is restored,
-   * because a definition cancels messages unless it finds the same definition before it.
-   */
-  void replay(ScannedItem item) {
-    if (item instanceof ScannedItem.Entry(IndexEntry entry, var series)) {
-      if (entry.kind() == IndexEntry.EntryKind.REQUEST && cancellable.mayContain(entry.key())) {
-        IndexOperation operation = indexer.newOperation(entry, () -> {});
-        CallRetrier.forBulkCommand(() -> {
-          var outcome = new CompletableFuture<SendOutcome>();
-          indexer.submit(operation, () -> true, outcome::complete);
-          return RowWriter.requireSuccess(outcome.join());
-        });
+  /** A request with a quoted id has a second entry, for the id without its quotes. */
+  private List<IndexEntry> toReplay(SourceReader.TopicRecord record) {
+    List<IndexEntry> entries = new ArrayList<>();
+    DecodedRecord decoded = results.wasRejected(record.source()) ? null : record.decoded();
+    while (decoded instanceof DecodedRecord.Indexed(IndexEntry entry, var next)) {
+      if (mayHaveLostEffect(entry) && !requests.hasCollected(entry.tombstone())) {
+        entries.add(entry.tombstone());
       }
-      series.ifPresent(state ->
-          skipUpTo(entry, Collections.max(List.of(state.lastClaimed(), deliveredUpTo(entry)))));
+      decoded = next.orElse(null);
+    }
+    return entries;
+  }
+
+  private boolean mayHaveLostEffect(IndexEntry entry) {
+    return entry.kind() == IndexEntry.EntryKind.REQUEST
+        && requests.cancellable.mayContain(entry.key());
+  }
+
+  private void replay(IndexEntry entry) {
+    if (mayHaveLostEffect(entry)) {
+      IndexOperation operation = indexer.newOperation(entry, () -> {});
+      CallRetrier.forBulkCommand(() -> {
+        var outcome = new CompletableFuture<SendOutcome>();
+        indexer.submit(operation, () -> true, outcome::complete);
+        return RowWriter.requireSuccess(outcome.join());
+      });
+    }
+    if (entry.isSeries()) {
+      CallRetrier.forBulkCommand(() -> index.state(entry))
+          .ifPresent(state ->
+              skipUpTo(entry, Collections.max(List.of(state.lastClaimed(), deliveredUpTo(entry)))));
     }
   }
 

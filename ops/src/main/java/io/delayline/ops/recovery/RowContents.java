@@ -53,28 +53,35 @@ final class RowContents {
    * Returns a row's messages; empty if the row or its slice is unreadable.
    *
    * @param dueFrom a slice that has only earlier messages is not read
+   * @param dueUntil a slice that has only later messages is not read
    */
-  Optional<List<DelayedMessage>> messages(ScannedItem.Row row, Instant dueFrom) {
-    return read(() ->
-        row.bundle().isReference()
-            ? slice(SliceReferenceCodec.decode(row.bundle()).getFirst(), dueFrom)
-            : codec.decode(row.bundle()));
-  }
-
-  private List<DelayedMessage> slice(SliceReference slice, Instant dueFrom)
-      throws UnreadableBundleException {
-    try {
-      return slice.lastDue().isBefore(dueFrom) ? List.of() : slices.read(slice);
-    } catch (UnreadableBundleException e) {
-      lostSlices.add(slice.checksum());
-      throw e;
+  Optional<List<DelayedMessage>> messages(ScannedItem.Row row, Instant dueFrom, Instant dueUntil) {
+    Optional<SliceReference> slice = sliceOf(row);
+    if (slice
+        .filter(each -> each.lastDue().isBefore(dueFrom) || each.firstDue().isAfter(dueUntil))
+        .isPresent()) {
+      return Optional.of(List.of());
     }
+    Optional<List<DelayedMessage>> messages =
+        read(() ->
+            row.bundle().isReference()
+                ? slices.read(SliceReferenceCodec.decode(row.bundle()).getFirst())
+                : codec.decode(row.bundle()));
+    slice.filter(_ -> messages.isEmpty()).ifPresent(lost -> lostSlices.add(lost.checksum()));
+    return messages;
   }
 
-  /** Whether a stored message has its payload inline or in intact chunks. */
-  boolean hasPayload(DelayedMessage message) {
+  static Optional<SliceReference> sliceOf(ScannedItem.Row row) {
+    return row.bundle().isReference()
+        ? read(() -> SliceReferenceCodec.decode(row.bundle()).getFirst())
+        : Optional.empty();
+  }
+
+  /** Returns a stored message with its payload; empty if its chunks are missing or corrupt. */
+  Optional<DelayedMessage> withPayload(DelayedMessage message) {
     return message.chunks().isEmpty()
-        || read(() -> chunker.join(message, chunks(message.chunks().get()))).isPresent();
+        ? Optional.of(message)
+        : read(() -> chunker.join(message, chunks(message.chunks().get())));
   }
 
   private List<byte[]> chunks(ChunkReference chunks) {

@@ -1,11 +1,13 @@
 package io.delayline.ops.recovery;
 
+import io.delayline.checkpoint.CheckpointStore;
 import io.delayline.checkpoint.Frontier;
 import io.delayline.checkpoint.ShardCountCache;
 import io.delayline.codec.BatchSplitter;
 import io.delayline.codec.BundleBase64;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
+import io.delayline.config.Config;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Rejection;
 import io.delayline.model.RowPartitionKey;
@@ -37,17 +39,20 @@ import java.util.stream.Stream;
 
 /**
  * Stores messages in rows that promotion will read. Nothing goes to the delay queue, so a repeated
- * recovery finds what this one has stored. Needs no late-write check, because no replica runs.
- * Thread-safe.
+ * recovery finds what this one has stored. Replicas may run, so a row is stored again if the
+ * frontier has passed it meanwhile. Thread-safe.
  */
 final class RowWriter {
 
   /** Enough for scattered due times to share rows and slices. */
   private static final long BUFFER_BYTES = 8 << 20;
 
+  /** Rows that are written just as a tick promotes them are duplicates, so they avoid that tick. */
+  private static final Duration WRITE_TIME = Duration.ofSeconds(3);
+
   private final RecoveryContext context;
   private final ParkedStore store;
-  private final Frontier frontier;
+  private final CheckpointStore checkpoints;
   private final TableInventory inventory;
   private final PayloadWriter payloads;
   private final SliceSchedule schedule;
@@ -56,22 +61,21 @@ final class RowWriter {
   private List<DelayedMessage> buffer = new ArrayList<>();
   private long bufferBytes;
 
-  RowWriter(
-      RecoveryContext context, RecoveryTable table, Frontier frontier, TableInventory inventory) {
+  RowWriter(RecoveryContext context, RecoveryTable table, TableInventory inventory) {
+    this.checkpoints = table.stores().checkpoints();
     Duration ttlGrace = context.config().parking().ttlGrace();
     int bundleBytes = context.config().shortDelay().bundleBytes();
     ChunkStore chunks = table.stores().chunkStore();
     var codec = new BundleCodec();
     var packer = new BundlePacker(codec, bundleBytes);
     var shards = new ShardCountCache();
-    shards.update(frontier);
+    shards.update(frontier());
     var tier = context.tier(shards);
     this.context = context;
     this.store = table.stores().parkedStore();
-    this.frontier = frontier;
+
     this.inventory = inventory;
-    this.schedule =
-        new SliceSchedule(context.config().shortDelay().limits(), context.host().wall());
+    this.schedule = context.sliceSchedule();
     // Every queue accepts the size of a bundle, so a larger message is stored in chunks.
     int inlineBytes = (int) Math.min(bundleBytes, BundleBase64.size(chunks.chunkBytes()));
     this.payloads =
@@ -125,32 +129,56 @@ final class RowWriter {
     if (messages.isEmpty()) {
       return;
     }
+    long frontier = frontier().second();
     var inOpenWindow =
         messages.stream()
             .collect(
-                Collectors.partitioningBy(
-                    message -> schedule.windowOf(message.due()) >= frontier.second()));
+                Collectors.partitioningBy(message -> schedule.windowOf(message.due()) >= frontier));
     List<ParkedRow> rows =
         Stream.concat(
                 cheapest.of(inOpenWindow.getOrDefault(true, List.of())).stream(),
                 inline.of(inOpenWindow.getOrDefault(false, List.of())).stream())
-            .map(packed -> promotable(packed.row()))
+            .map(ParkedRowFactory.PackedRow::row)
             .toList();
-    // A slice that is written again has the key of the lost one.
-    rows.forEach(row -> inventory.lostRows.remove(row.rowKey()));
-    inBatches(rows, row -> row.bundle().size(), store::put);
+    batches(rows, row -> row.bundle().size()).forEach(this::put);
+  }
+
+  private void put(List<ParkedRow> batch) {
+    List<ParkedRow> remaining = batch;
+    Frontier frontier = frontier();
+    while (!remaining.isEmpty()) {
+      long first = firstSafeSecond(frontier);
+      List<ParkedRow> rows = remaining.stream().map(row -> promotable(row, first)).toList();
+      callUntilProcessed(rows, store::put);
+      Frontier after = frontier();
+      remaining = rows.stream().filter(row -> after.hasPassed(row.key())).toList();
+      frontier = after;
+    }
+  }
+
+  private Frontier frontier() {
+    return CallRetrier.forBulkCommand(checkpoints::frontier)
+        .orElseThrow(() -> new ConfigurationException("The table has lost its frontier again."));
+  }
+
+  private long firstSafeSecond(Frontier frontier) {
+    Config config = context.config();
+    long period = config.parking().tickPeriod().toSeconds();
+    long soon = context.host().wall().instant().plus(WRITE_TIME).getEpochSecond();
+    long raisedTo = soon - soon % period + config.shortDelay().shortDelayMax().toSeconds();
+    boolean ticksRun = frontier.second() >= raisedTo - WRITE_TIME.toSeconds() - period;
+    return ticksRun ? Math.max(frontier.second(), raisedTo) : frontier.second();
   }
 
   /**
-   * Files a row that is behind the frontier under the seconds that the next tick promotes. Its TTL
-   * counts from now, because it may be long overdue.
+   * Files a row that is too early under the seconds that the next tick promotes. Its TTL counts
+   * from now, because it may be long overdue.
    */
-  private ParkedRow promotable(ParkedRow row) {
+  private ParkedRow promotable(ParkedRow row, long first) {
     long period = context.config().parking().tickPeriod().toSeconds();
     RowPartitionKey key =
-        frontier.hasPassed(row.key())
-            ? new RowPartitionKey(
-                frontier.second() + row.key().second() % period, row.key().shard())
+        row.key().second() < first
+            ? new RowPartitionKey(first + row.key().second() % period, row.key().shard())
             : row.key();
     Instant earliestExpiry = context.startedAt().plus(context.config().parking().ttlGrace());
     Instant expiresAt = Collections.max(List.of(row.expiresAt(), earliestExpiry));
@@ -160,18 +188,20 @@ final class RowWriter {
 
   /** Deletes the rows of lost slices, which would only become dead letters. */
   void deleteLostRows() {
-    inBatches(List.copyOf(inventory.lostRows), _ -> 0, store::delete);
+    batches(List.copyOf(inventory.lostRows), _ -> 0)
+        .forEach(batch -> callUntilProcessed(batch, store::delete));
   }
 
-  private static <T> void inBatches(
-      List<T> entries, ToLongFunction<T> bytes, Function<List<T>, List<SendOutcome>> call) {
-    for (List<T> batch :
-        BatchSplitter.split(entries, bytes, ParkedStore.MAX_BATCH, ParkedStore.MAX_BATCH_BYTES)) {
-      List<T> remaining = batch;
-      while (!remaining.isEmpty()) {
-        List<T> attempt = remaining;
-        remaining = CallRetrier.forBulkCommand(() -> unprocessed(attempt, call.apply(attempt)));
-      }
+  private static <T> List<List<T>> batches(List<T> entries, ToLongFunction<T> bytes) {
+    return BatchSplitter.split(entries, bytes, ParkedStore.MAX_BATCH, ParkedStore.MAX_BATCH_BYTES);
+  }
+
+  private static <T> void callUntilProcessed(
+      List<T> batch, Function<List<T>, List<SendOutcome>> call) {
+    List<T> remaining = batch;
+    while (!remaining.isEmpty()) {
+      List<T> attempt = remaining;
+      remaining = CallRetrier.forBulkCommand(() -> unprocessed(attempt, call.apply(attempt)));
     }
   }
 

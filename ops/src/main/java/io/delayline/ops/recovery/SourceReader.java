@@ -5,21 +5,33 @@ import io.delayline.adapter.aws.dynamodb.TableMaintenance;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
 import io.delayline.headers.DecodedRecord;
-import io.delayline.headers.RecordDecoder;
+import io.delayline.model.Bundle;
+import io.delayline.model.DelayedMessage;
+import io.delayline.model.HeaderNames;
+import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.Rejection;
+import io.delayline.model.RowPartitionKey;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.terminal.ProgressReporter;
+import io.delayline.park.ParkedStore;
+import io.delayline.park.RowKey;
+import io.delayline.resilience.CallRetrier;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a whole table or all delay topics, and shows the progress. Visitors run concurrently and
- * may block. The first failure ends the reading and is rethrown.
+ * Reads a table or the delay topics, and shows the progress. Visitors run concurrently and may
+ * block. The first failure ends the reading and is rethrown.
  */
 final class SourceReader {
 
@@ -27,18 +39,20 @@ final class SourceReader {
    * A record of a delay topic.
    *
    * @param settled false if the next replica reads the record anyway
+   * @param isDueTimeUncertain whether a replica may have computed another due time
    */
-  record TopicRecord(SourceRecord source, DecodedRecord decoded, boolean settled) {}
+  record TopicRecord(
+      SourceRecord source, DecodedRecord decoded, boolean settled, boolean isDueTimeUncertain) {}
 
   private static final int CONCURRENCY = TableMaintenance.SEGMENTS;
 
   private final RecoveryContext context;
-  private final RecordDecoder decoder;
+
   private final BundlePacker packer;
 
   SourceReader(RecoveryContext context) {
     this.context = context;
-    this.decoder = context.config().recordDecoder();
+
     this.packer = new BundlePacker(new BundleCodec(), context.config().shortDelay().bundleBytes());
   }
 
@@ -52,27 +66,86 @@ final class SourceReader {
     });
   }
 
-  void readTopics(String task, Consumer<TopicRecord> visitor) {
+  /** Reads the rows of these partitions. */
+  void query(
+      String task,
+      RecoveryTable table,
+      Stream<RowPartitionKey> keys,
+      Consumer<ScannedItem> visitor) {
+    forEach(
+        task + " in the table " + table.stores().name(),
+        keys,
+        key -> {
+          Optional<String> next = Optional.empty();
+          do {
+            Optional<String> after = next;
+            ParkedStore.RowPage page =
+                CallRetrier.forBulkCommand(() -> table.stores().parkedStore().read(key, after));
+            for (ParkedStore.StoredItem item : page.rows()) {
+              if (item instanceof ParkedStore.StoredRow(String sortKey, Bundle bundle)) {
+                visitor.accept(new ScannedItem.Row(new RowKey(key, sortKey), bundle));
+              }
+            }
+            next = page.next();
+          } while (next.isPresent());
+        });
+  }
+
+  <T> void forEach(String task, Stream<T> items, Consumer<T> visitor) {
+    var pass = new Pass(task);
+    pass.run(() -> items.forEach(item -> pass.start(() -> pass.visit(item, visitor))));
+  }
+
+  /**
+   * @param since the timestamp to seek to; empty for the beginning
+   */
+  void readTopics(String task, Optional<Instant> since, Consumer<TopicRecord> visitor) {
     for (String topic : context.config().topics().delayTopics()) {
       var pass = new Pass(task + " in the topic " + topic);
       Consumer<SourceRecord> start =
           record -> pass.start(() -> pass.visit(decode(record), visitor));
-      pass.run(() -> context.kafka().read(topic, Optional.empty(), start));
+      pass.run(() -> context.kafka().read(topic, since, start));
     }
   }
 
+  /**
+   * If several settings may have been in effect, the latest due time wins, so that no message is
+   * early. A rejection loses, because a rejected record has a dead letter that shows it.
+   */
   private TopicRecord decode(SourceRecord record) {
+    ReplicaSettings settings = context.settings();
     Rejection unread = record.skipped();
     boolean settled = context.kafka().isSettled(record);
-    DecodedRecord decoded;
+    List<DecodedRecord> candidates;
     if (unread != null) {
-      decoded = new DecodedRecord.Rejected(unread);
+      candidates = List.of(new DecodedRecord.Rejected(unread));
     } else if (settled) {
-      decoded = decoder.decodeSettled(record, context.startedAt());
+      candidates =
+          settings
+              .decodersOf(record.timestamp())
+              .map(decoder -> decoder.decodeSettled(record, context.startedAt()))
+              .toList();
     } else {
-      decoded = decoder.decode(record, context.startedAt());
+      candidates = List.of(settings.currentDecoder().decode(record, context.startedAt()));
     }
-    return new TopicRecord(record, decoded.checkSize(packer), settled);
+    DecodedRecord decoded =
+        Collections.max(candidates.reversed(), Comparator.comparing(SourceReader::due));
+    boolean isUncertain =
+        takesDelayFromSettings(record)
+            && (!settings.areKnownAt(record.timestamp())
+                || candidates.stream().anyMatch(other -> !due(other).equals(due(decoded))));
+    return new TopicRecord(record, decoded.checkSize(packer), settled, isUncertain);
+  }
+
+  private static Instant due(DecodedRecord decoded) {
+    return decoded instanceof DecodedRecord.Rejected
+        ? Instant.MIN
+        : decoded.messageToDeliver().map(DelayedMessage::due).orElse(Instant.EPOCH);
+  }
+
+  static boolean takesDelayFromSettings(SourceRecord record) {
+    return HeaderNormalizer.contains(record.headers(), HeaderNames.RETRY)
+        || HeaderNormalizer.contains(record.headers(), HeaderNames.LEVEL);
   }
 
   /** The tasks of one reading. */

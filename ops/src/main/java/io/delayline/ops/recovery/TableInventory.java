@@ -44,17 +44,34 @@ final class TableInventory {
 
   private final RecoveryContext context;
   private final PromotionStart start;
+  private final Optional<LostQueue> loss;
   private final RowContents contents;
 
-  TableInventory(RecoveryContext context, PromotionStart start, RowContents contents) {
+  TableInventory(
+      RecoveryContext context,
+      PromotionStart start,
+      Optional<LostQueue> loss,
+      RowContents contents) {
+    this.loss = loss;
     this.context = context;
     this.start = start;
     this.contents = contents;
   }
 
+  /** Whether the row's messages are safe, because promotion reads it after the damage. */
+  boolean holds(RowKey row) {
+    return start.willPromote(row)
+        || loss.stream().anyMatch(queue -> queue.wasPromotedAfterLoss(row));
+  }
+
+  /** The inventory may lack the messages that are due later. */
+  Instant dueUntil() {
+    return loss.map(LostQueue::dueUntil).orElse(Instant.MAX);
+  }
+
   void add(ScannedItem item) {
     switch (item) {
-      case ScannedItem.Row row when start.willPromote(row.key()) -> addRow(row);
+      case ScannedItem.Row row when holds(row.key()) -> addRow(row);
       case ScannedItem.Entry(IndexEntry entry, _) -> indexEntries.add(entry.position());
       case ScannedItem.Marker(CancelMarker marker, var state)
           when state != CancelMarker.MarkerState.ASKED ->
@@ -64,16 +81,17 @@ final class TableInventory {
   }
 
   private void addRow(ScannedItem.Row row) {
-    Optional<List<DelayedMessage>> stored = contents.messages(row, Instant.MIN);
+    Optional<List<DelayedMessage>> stored = contents.messages(row, Instant.MIN, dueUntil());
     if (stored.isEmpty() && row.bundle().isReference() && lostRows.size() < MAX_LOST_ROWS) {
       lostRows.add(row.key());
     }
     for (DelayedMessage message : stored.orElse(List.of())) {
       RecordWriteOrder position = RecordWriteOrder.of(message.source());
+      loss.ifPresent(queue -> queue.onFound(message));
       if (Occurrence.is(message)) {
         occurrences.merge(position, message.due(), BinaryOperator.maxBy(Comparator.naturalOrder()));
         backlog.add(message);
-      } else if (contents.hasPayload(message) && messages.add(position)) {
+      } else if (contents.withPayload(message).isPresent() && messages.add(position)) {
         backlog.add(message);
         possiblyPromoted.addAndGet(start.isNew() && context.isDueSoon(message) ? 1 : 0);
       }

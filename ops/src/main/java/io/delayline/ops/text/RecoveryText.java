@@ -18,18 +18,34 @@ public final class RecoveryText {
   public static List<String> plan(RecoveryPlan plan, List<String> creates) {
     List<String> lines = new ArrayList<>();
     lines.add(
-        "Damage at %s. A copy of the table should be restored to %s."
-            .formatted(plan.damagedAt(), plan.restoreTo()));
+        "Damage at %s.".formatted(plan.damagedAt())
+            + (plan.needsCopy()
+                ? " A copy of the table should be restored to %s.".formatted(plan.restoreTo())
+                : ""));
+    if (plan.queueOnly()) {
+      lines.add(
+          "The replicas are running, so this plan covers only a purged or deleted queue. If table"
+              + " items or S3 objects are lost too, stop the replicas and run the command again.");
+    }
     lines.add("Read: " + String.join(", ", plan.sources()));
-    lines.add("The recovery will:");
+    lines.add(
+        "The recovery will take about %d min, and will:"
+            .formatted(Math.max(1, Math.ceilDiv(plan.estimatedSeconds(), 60))));
     creates.forEach(resource -> lines.add("  create the " + resource));
     if (plan.replacesCheckpoint()) {
       lines.add("  write a new frontier and new cursors");
     }
-    lines.add(
-        "  keep these purges in effect: "
-            + (plan.purges().isEmpty() ? "none" : String.join(", ", plan.purges())));
-    lines.add("  apply all cancels, replacements and stops again");
+    if (!plan.queueOnly()) {
+      lines.add(
+          "  keep these purges in effect: "
+              + (plan.purges().isEmpty() ? "none" : String.join(", ", plan.purges())));
+      lines.add("  apply all cancels, replacements and stops again");
+      lines.add(
+          String.format(
+              Locale.ROOT,
+              "  continue up to %,d series, each with at most two duplicates",
+              plan.series()));
+    }
     lines.add(
         String.format(
             Locale.ROOT,
@@ -37,16 +53,27 @@ public final class RecoveryText {
                 + " delayed-id",
             plan.messages(),
             plan.possibleDuplicates()));
-    lines.add(
-        String.format(
-            Locale.ROOT,
-            "  continue up to %,d series, each with at most two duplicates",
-            plan.series()));
     if (plan.commitsOffsets()) {
       lines.add("  set the consumer group's missing offsets to the time of the damage");
     }
     lines.add("What it cannot recover:");
     plan.unrecoverable().forEach(limit -> lines.add("  - " + limit));
     return lines;
+  }
+
+  /** Says that the replicas need not wait for the messages. */
+  public static List<String> requestsRestored(RecoveryPlan plan) {
+    return plan.queueOnly()
+        ? List.of()
+        : List.of(
+            "Cancels and series are restored. Start the replicas now, after any purges that the"
+                + " plan asks you to repeat. Leave this command running: it restores the"
+                + " messages.");
+  }
+
+  public static String complete(RecoveryPlan plan) {
+    return plan.queueOnly()
+        ? "The recovery is complete. Overdue messages start to arrive with the next tick."
+        : "The recovery is complete. Start the replicas, unless you already have.";
   }
 }

@@ -1,0 +1,64 @@
+package io.delayline.ops.recovery;
+
+import io.delayline.backlog.BacklogMinute;
+import io.delayline.model.TopicPatterns;
+import io.delayline.resilience.CallRetrier;
+import io.delayline.runtime.ConfigurationException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Estimates the memory and the time of a recovery. {@code loadtest/recovery} measures both. */
+final class RecoveryEstimate {
+  /** For the clients, and for the pages and slices that are read concurrently. */
+  private static final long BASE_BYTES = 128 << 20;
+
+  private static final int BYTES_PER_RECORD = 3;
+  private static final int BYTES_PER_INDEXED_RECORD = 12;
+
+  private static final int MESSAGES_PER_SECOND = 5_000;
+  private static final int REQUESTS_PER_SECOND = 1_000;
+
+  /** A recovery reads its sources at most this often, besides writing. */
+  private static final int READINGS = 3;
+
+  private RecoveryEstimate() {}
+
+  /** Throws a {@link ConfigurationException} if the full comparison would run out of memory. */
+  static void requireHeap(RecoveryContext context, Optional<RecoveryTable> table) {
+    long waiting =
+        Stream.concat(table.stream(), context.copy().stream())
+            .mapToLong(each -> waiting(each, context.startedAt()))
+            .max()
+            .orElse(0);
+    long records = waiting + context.kafka().delayTopicRecords();
+    boolean hasIndex = !context.config().cancellation().idIndex().equals(TopicPatterns.NONE);
+    long needed = BASE_BYTES + records * (hasIndex ? BYTES_PER_INDEXED_RECORD : BYTES_PER_RECORD);
+    if (needed > context.options().heapBytes()) {
+      throw new ConfigurationException(
+          "Comparing about %d records needs a heap of %d MiB, but this command has %d MiB. Run it with more memory, or with JAVA_TOOL_OPTIONS=-Xmx%2$dm."
+              .formatted(
+                  records,
+                  Math.ceilDiv(needed * 11 / 10, 1 << 20),
+                  context.options().heapBytes() >> 20));
+    }
+  }
+
+  private static long waiting(RecoveryTable table, Instant now) {
+    return CallRetrier.forBulkCommand(
+            () -> table.stores().backlog().read(now.getEpochSecond(), Long.MAX_VALUE))
+        .stream()
+        .mapToLong(BacklogMinute::records)
+        .sum();
+  }
+
+  /**
+   * @param reading the time in which the plan has read each source once
+   */
+  static long seconds(Duration reading, long messages, long requests) {
+    return Math.ceilDiv(READINGS * reading.toMillis(), 1_000)
+        + messages / MESSAGES_PER_SECOND
+        + requests / REQUESTS_PER_SECOND;
+  }
+}

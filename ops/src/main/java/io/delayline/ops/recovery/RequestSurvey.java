@@ -1,0 +1,97 @@
+package io.delayline.ops.recovery;
+
+import io.delayline.adapter.aws.dynamodb.ScannedItem;
+import io.delayline.cancel.CancelRequest;
+import io.delayline.cancel.RecordWriteOrder;
+import io.delayline.headers.DecodedRecord;
+import io.delayline.index.IndexEntry;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+
+/**
+ * Collects the requests by id that a {@link RequestReplay} cannot take from the delay topics, so
+ * that no table is scanned again for them. Thread-safe.
+ */
+final class RequestSurvey {
+  /**
+   * Bounds the memory. Such a request matters only if its marker is lost and no copy has it, for
+   * which the plan advises a copy.
+   */
+  private static final int MAX_OLD_REQUESTS = 100_000;
+
+  final CancellableIds cancellable;
+
+  private final TableInventory inventory;
+  private final Instant deletedBefore;
+  private final Map<RecordWriteOrder, IndexEntry> definitions = new ConcurrentHashMap<>();
+  private final Set<IndexEntry> oldRequests = ConcurrentHashMap.newKeySet();
+  private final AtomicLong lacking = new AtomicLong();
+  private volatile boolean topicsHaveRequests;
+
+  RequestSurvey(RecoveryContext context, TableInventory inventory, PromotionStart start) {
+    this.inventory = inventory;
+    this.cancellable =
+        new CancellableIds(
+            inventory, Collections.min(List.of(context.cutoff(), start.lowestCursor())));
+    // A recreated topic has never deleted a record, but has none of its predecessor's.
+    this.deletedBefore = context.kafka().completeSince().orElse(Instant.MAX);
+  }
+
+  void onItem(ScannedItem item) {
+    cancellable.onItem(item);
+    if (item instanceof ScannedItem.Entry(IndexEntry entry, var series)) {
+      if (series.isPresent()) {
+        definitions.put(entry.position(), entry);
+      } else if (entry.kind() == IndexEntry.EntryKind.REQUEST
+          && !entry.position().timestamp().isAfter(deletedBefore)
+          && oldRequests.size() < MAX_OLD_REQUESTS) {
+        oldRequests.add(entry);
+      }
+    }
+  }
+
+  void onRecord(SourceReader.TopicRecord record) {
+    cancellable.onRecord(record);
+    switch (record.decoded()) {
+      case DecodedRecord.Indexed(IndexEntry entry, _) -> {
+        count(inventory.indexEntries.contains(entry.position()));
+        if (entry.isSeries()) {
+          definitions.putIfAbsent(entry.position(), entry);
+        }
+      }
+      case DecodedRecord.Cancellation(CancelRequest cancel, _) ->
+          count(inventory.markers.contains(cancel.position()));
+      default -> {}
+    }
+  }
+
+  private void count(boolean isInTable) {
+    topicsHaveRequests = true;
+    lacking.addAndGet(isInTable ? 0 : 1);
+  }
+
+  /** Whether the delay topics have any cancel, or any record for the id index. */
+  boolean topicsHaveRequests() {
+    return topicsHaveRequests;
+  }
+
+  /** The number of those records whose entry or marker the table lacks. */
+  long lacking() {
+    return lacking.get();
+  }
+
+  /** The definitions of series, and the requests that the delay topics may have deleted. */
+  Stream<IndexEntry> collected() {
+    return Stream.concat(definitions.values().stream(), oldRequests.stream());
+  }
+
+  boolean hasCollected(IndexEntry request) {
+    return request.isSeries() || oldRequests.contains(request);
+  }
+}

@@ -1,0 +1,88 @@
+package io.delayline.ops.recovery;
+
+import io.delayline.adapter.aws.dynamodb.ScannedItem;
+import io.delayline.cancel.RecordWriteOrder;
+import io.delayline.index.IndexEntry;
+import io.delayline.index.IndexKey;
+import io.delayline.model.DelayedMessage;
+import io.delayline.model.PrintableText;
+import io.delayline.resilience.CallRetrier;
+import io.delayline.series.Occurrence;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Collects the series of all sources, with one occurrence of each as its content. Thread-safe. */
+final class SeriesSurvey {
+  private static final int MAX_NAMED_SERIES = 10;
+
+  private final RecoveryContext context;
+
+  /** The latest request of each id that has had a series. */
+  private final Map<IndexKey, IndexEntry> definitions = new ConcurrentHashMap<>();
+
+  private final Map<RecordWriteOrder, DelayedMessage> occurrences = new ConcurrentHashMap<>();
+  private final PositionSet ended = new PositionSet();
+
+  SeriesSurvey(RecoveryContext context) {
+    this.context = context;
+  }
+
+  void onItem(ScannedItem item, RecoveryTable table) {
+    if (item instanceof ScannedItem.Entry(IndexEntry entry, var series) && series.isPresent()) {
+      onDefinition(entry);
+      if (series.get().hasEnded()) {
+        ended.add(entry.position());
+      }
+      if (series.get().endsAt().isAfter(context.cutoff())
+          && !occurrences.containsKey(entry.position())) {
+        CallRetrier.forBulkCommand(() -> table.stores().idIndex().definition(entry))
+            .ifPresent(this::onMessage);
+      }
+    }
+  }
+
+  void onMessage(DelayedMessage message) {
+    if (Occurrence.is(message)) {
+      occurrences.putIfAbsent(RecordWriteOrder.of(message.source()), message);
+    }
+  }
+
+  void onDefinition(IndexEntry entry) {
+    definitions.merge(
+        entry.key(), entry, (last, next) -> next.position().isAfter(last.position()) ? next : last);
+  }
+
+  /** One occurrence of every series, including those that have ended. */
+  Collection<DelayedMessage> occurrences() {
+    return occurrences.values();
+  }
+
+  /** The latest definition of each id, unless a table shows that its series has ended. */
+  List<IndexEntry> running() {
+    return definitions.values().stream()
+        .filter(entry -> !ended.contains(entry.position()))
+        .toList();
+  }
+
+  /** Describes the running series of which the sources have only an index entry. */
+  Optional<String> withoutContent(TableInventory inventory) {
+    List<String> names =
+        running().stream()
+            .filter(entry -> !occurrences.containsKey(entry.position()))
+            .filter(entry -> !inventory.occurrences.containsKey(entry.position()))
+            .map(entry ->
+                PrintableText.quoted(entry.key().delayId()) + " for " + entry.key().topic())
+            .sorted()
+            .toList();
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "No source has the content of %d series, such as %s. Send their definitions again, unless you have stopped them."
+                .formatted(
+                    names.size(),
+                    String.join(", ", names.subList(0, Math.min(MAX_NAMED_SERIES, names.size())))));
+  }
+}
