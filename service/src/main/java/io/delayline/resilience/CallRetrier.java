@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
  * outage nor delay the caller's fallback. Thread-safe.
  */
 public final class CallRetrier {
-  private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(10), Duration.ofMillis(160));
+  static final Backoff BACKOFF = new Backoff(Duration.ofMillis(10), Duration.ofMillis(160));
   private static final int OUTAGE_CALLS = 5;
 
   /** How often and for how long a call is retried. */
@@ -38,8 +38,6 @@ public final class CallRetrier {
     /** For idempotent calls whose failure causes a duplicate or a stall. Outlasts two timeouts. */
     EXTENDED(12, Duration.ofSeconds(8), true),
 
-    /** For the idempotent calls of a bulk job, which DynamoDB may throttle for a long time. */
-    BULK(Integer.MAX_VALUE, Duration.ofMinutes(1), true),
     /** For idempotent calls with a fallback, which an overloaded service must not delay. */
     BRIEF(3, Duration.ofMillis(250), true),
 
@@ -83,9 +81,9 @@ public final class CallRetrier {
     return new CallRetrier(Host.real(), Policy.EXTENDED).get(call);
   }
 
-  /** Like {@link #forCommand}, for a command that would have to repeat hours of work. */
+  /** Like {@link #forCommand}, with the patience of {@link BulkRetrier}. */
   public static <T> T forBulkCommand(Supplier<T> call) {
-    return new CallRetrier(Host.real(), Policy.BULK).get(call);
+    return BulkRetrier.SHARED.get(call);
   }
 
   /** Like {@link #forBulkCommand}, for a call without a result. */
@@ -114,13 +112,17 @@ public final class CallRetrier {
         consecutiveFailedCalls.set(0);
         return result;
       } catch (ServiceUnavailableException e) {
-        if (e instanceof InvalidCheckpointException
-            || e instanceof InvalidPurgeRulesException
-            || !attempts.awaitNext()) { // a malformed item stays malformed
+        if (isPermanent(e) || !attempts.awaitNext()) {
           throw e;
         }
       }
     }
+  }
+
+  /** A malformed item stays malformed. */
+  static boolean isPermanent(ServiceUnavailableException failure) {
+    return failure instanceof InvalidCheckpointException
+        || failure instanceof InvalidPurgeRulesException;
   }
 
   /** Makes a batch call and retries only its failed entries. Returns the outcomes in order. */

@@ -7,13 +7,15 @@ import io.delayline.model.RowPartitionKey;
 import io.delayline.park.ParkedStore;
 import io.delayline.park.RowKey;
 import io.delayline.payload.ChunkStore.ChunkKey;
-import io.delayline.resilience.CallRetrier;
+import io.delayline.resilience.BulkRetrier;
 import io.delayline.runtime.CallPurpose;
+import io.delayline.runtime.Host;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.QueryResponse;
 import software.amazon.awssdk.services.dynamodb.model.ScanRequest;
@@ -26,9 +28,18 @@ public final class DynamoTableMaintenance implements TableMaintenance {
   private static final AwsAction SCAN = new AwsAction("Scan", "dynamodb:Scan", CallPurpose.IDLE);
 
   private final DynamoCaller calls;
+  private final BulkRetrier retrier;
+  private final ScanPacer pacer;
 
   public DynamoTableMaintenance(DynamoClients clients, String table, MeterRegistry registry) {
-    this.calls = new DynamoCaller(clients.client(), table, new DynamoMetrics(registry));
+    this(clients.client(), table, registry, Host.real(), BulkRetrier.SHARED);
+  }
+
+  DynamoTableMaintenance(
+      DynamoDbClient client, String table, MeterRegistry registry, Host host, BulkRetrier retrier) {
+    this.calls = new DynamoCaller(client, table, new DynamoMetrics(registry));
+    this.retrier = retrier;
+    this.pacer = new ScanPacer(host);
   }
 
   @Override
@@ -41,7 +52,9 @@ public final class DynamoTableMaintenance implements TableMaintenance {
             .totalSegments(SEGMENTS);
     ScanResponse page;
     do {
-      page = CallRetrier.forBulkCommand(() -> calls.call(SCAN, () -> completePage(request)));
+      page =
+          retrier.get(() ->
+              pacer.read(limit -> calls.call(SCAN, () -> completePage(request.limit(limit)))));
       page.items().forEach(item -> visit(item, visitor));
       request.exclusiveStartKey(page.lastEvaluatedKey());
     } while (!page.lastEvaluatedKey().isEmpty());
