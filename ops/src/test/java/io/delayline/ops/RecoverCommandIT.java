@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -34,6 +35,8 @@ class RecoverCommandIT {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
+  private static final AtomicInteger sites = new AtomicInteger();
+
   private final Site site;
   private final String target;
   private final InProcessCli cli;
@@ -41,7 +44,7 @@ class RecoverCommandIT {
   private final World world;
 
   RecoverCommandIT(OpsTestDeployment deployment) {
-    site = deployment.newSite("recover");
+    site = deployment.newSite("recover" + sites.incrementAndGet());
     target = site.target("orders", 1);
     bootstrap = deployment.bootstrap();
     world = deployment.world();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.delayline.intake.SourcePartition;
+import io.delayline.ops.recovery.Recovery;
 import io.delayline.ops.recovery.RecoveryPlan;
 import io.delayline.sim.IdIndexWorkload.Placement;
 import io.delayline.sim.Incident.Damage;
@@ -151,9 +152,14 @@ class LostQueueTest extends IncidentTestBase {
 
   @Test
   void needsStoppedReplicasOnceThePromotedRowsMayBeDeleted() {
-    prepare(NEW_TABLE, DAMAGE + 3.5 * 3_600);
+    prepare(NEW_TABLE, DAMAGE + 3 * 3_600);
+    incident.runUntilRecovery();
+    Recovery planned = incident.plan();
+    s.run(DAMAGE + 3.5 * 3_600);
 
-    assertThatThrownBy(incident::run)
+    assertThatThrownBy(() -> planned.restoreMessages(incident.table()))
+        .hasMessageContaining("may be deleted by now");
+    assertThatThrownBy(incident::plan)
         .hasMessageContaining("needs all replicas stopped")
         .hasMessageContaining("may be deleted by now");
   }

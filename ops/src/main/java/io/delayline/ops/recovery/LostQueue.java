@@ -69,7 +69,8 @@ final class LostQueue {
     if (!context.settings().areKnownAt(promoted)) {
       return Optional.of("the table does not show that the replicas have kept their promoted rows");
     }
-    Instant readBy = context.startedAt().plusSeconds(context.sliceSchedule().windowSeconds());
+    Instant readBy =
+        context.host().wall().instant().plusSeconds(context.sliceSchedule().windowSeconds());
     Predicate<Config> keepsRows =
         config ->
             promoted.plus(config.promotedRowRetention()).isAfter(readBy)

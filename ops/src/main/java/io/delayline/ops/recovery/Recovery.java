@@ -245,6 +245,9 @@ public final class Recovery {
    */
   public void restoreMessages(RecoveryTable table) {
     requireChoice();
+    if (isQueueOnly) { // The confirmation may have taken hours.
+      LostQueue.obstacle(context, start).ifPresent(this::requireNoReplicas);
+    }
     String task = "Restoring the missing messages";
     var rows = new RowWriter(context, table, inventory);
     var stored = new PositionSet();

@@ -26,6 +26,8 @@ public final class RecoveryText {
       lines.add(
           "The replicas are running, so this plan covers only a purged or deleted queue. If table"
               + " items or S3 objects are lost too, stop the replicas and run the command again.");
+    } else {
+      lines.add("This full comparison needs stopped replicas, until it tells you to start them.");
     }
     lines.add("Read: " + String.join(", ", plan.sources()));
     lines.add(
