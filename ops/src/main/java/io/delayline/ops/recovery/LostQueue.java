@@ -7,6 +7,7 @@ import io.delayline.checkpoint.Frontier;
 import io.delayline.config.Config;
 import io.delayline.journal.JournalEntry;
 import io.delayline.model.DelayedMessage;
+import io.delayline.model.Route;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.model.SliceReference;
 import io.delayline.model.SourceRecord;
@@ -86,22 +87,23 @@ final class LostQueue {
 
   /** Overflow can have any due time, so only the whole table and topic show what is missing. */
   boolean hadOverflow() {
-    return read(JournalEntry.Overflow.class).stream()
+    // It waits for the longest delay of SQS, and can then be queued once more without an entry.
+    return read(JournalEntry.Overflow.class, Route.MAX_DELAY_SECONDS).stream()
         .anyMatch(overflow -> overflow.at().isBefore(queuedUntil.plus(RecoveryContext.MARGIN)));
   }
 
   /** The timestamp from which records of the delay topic may have been in the queue. */
   Instant writtenFrom() {
-    return read(JournalEntry.Lag.class).stream()
+    return read(JournalEntry.Lag.class, 0).stream()
         .map(JournalEntry.Lag::oldest)
         .reduce(
             context.cutoff().minus(context.queueRange()).minusSeconds(60),
             BinaryOperator.minBy(Comparator.naturalOrder()));
   }
 
-  private <T extends JournalEntry> List<T> read(Class<T> kind) {
+  private <T extends JournalEntry> List<T> read(Class<T> kind, int secondsEarlier) {
     return CallRetrier.forBulkCommand(
-        () -> table.journal().read(kind, queuedFrom.minusSeconds(60)));
+        () -> table.journal().read(kind, queuedFrom.minusSeconds(secondsEarlier)));
   }
 
   /** No later message was in the queue, unless it was in a mixed slice or had overflowed. */
@@ -139,7 +141,7 @@ final class LostQueue {
         return true;
       }
       int known = regrouped.size();
-      read(JournalEntry.Regrouped.class).forEach(entry -> regrouped.addAll(entry.checksums()));
+      read(JournalEntry.Regrouped.class, 60).forEach(entry -> regrouped.addAll(entry.checksums()));
       idleSeconds = regrouped.size() > known ? 0 : idleSeconds + 1;
       if (idleSeconds > 0) {
         sleep();
