@@ -134,6 +134,15 @@ class LostQueueTest extends IncidentTestBase {
   }
 
   @Test
+  void restoresOverflowThatWasQueuedAgainWithinTheRange() {
+    prepare(NEW_TABLE, DAMAGE + 100);
+    s.failCalls(660, 720, RemoteOperation.PUT_ROWS, CallFaultSchedule.CallFault.THROTTLE, 1);
+    workload.message(670, 1_780);
+
+    assertThat(recoverAndCheck(DAMAGE + 300).messages()).isOne();
+  }
+
+  @Test
   void storesRowsAgainThatATickHasPassedWhileTheyWereWritten() {
     prepare(NEW_TABLE, DAMAGE + 10);
     workload.message(DAMAGE - 10, 500);

@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * Has the JIT compiler compile the delivery of a burst before the first real one is due. Synthetic
  * records pass through a second drain, timer and producer, which the replica's factories build so
  * that the compiler sees the same types. They have their own ports and meters, and no way to reach
- * Kafka or AWS.
+ * Kafka or AWS. The warm-up pauses for real work.
  */
 final class WarmUp {
   private static final Logger log = LoggerFactory.getLogger(WarmUp.class);

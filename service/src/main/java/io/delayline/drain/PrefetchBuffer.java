@@ -21,7 +21,8 @@ import java.util.TreeMap;
 /**
  * Holds the encoded bundles of a large burst, which the burst queue returns several seconds early.
  * From shortly before their due time, it opens them as fast as the queue's budget has room for
- * their records. Their leases are renewed like any others. Thread-safe.
+ * their records. Decoded records would take twice the memory. The leases are renewed like any
+ * others. Thread-safe.
  *
  * <p>A full buffer refuses bundles but never stops the receivers, because SQS may still hold
  * bundles that are due sooner.

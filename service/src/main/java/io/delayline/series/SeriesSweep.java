@@ -23,6 +23,10 @@ import java.util.function.BooleanSupplier;
 /**
  * Reads the list of series, and passes those that can be overdue to {@link SeriesContinuer}. The
  * replica that has handled a tick sweeps, so one replica does per period. Thread-safe.
+ *
+ * <p>An occurrence that waits for its target repeats its claim, which shows that it is not lost. If
+ * the sweep sends a later one anyway, the first of the two to be claimed skips the other: a claim
+ * also refuses the sweep's copy if it was due before the latest claim was made.
  */
 public final class SeriesSweep {
   /** Outlasts the drain's backoff, so that it first takes up what an outage has left in SQS. */
