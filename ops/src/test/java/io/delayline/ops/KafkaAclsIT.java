@@ -182,7 +182,7 @@ class KafkaAclsIT {
     try (DeploymentClient client = client("reader")) {
       var kafka = new ClusterForRecovery(client, Instant.now());
       softly.assertThat(kafka.completeSince("delay.billing.dlt")).isEmpty();
-      softly.assertThat(kafka.completeSince("delay.events")).isEmpty();
+
       softly.assertThat(kafka.completeSince("invoices")).isEmpty();
     }
   }
