@@ -2,6 +2,8 @@ package io.delayline.loadtest.drill;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.delayline.loadtest.deployment.LocalTestbed;
+import io.delayline.loadtest.deployment.OperatorShell;
+import io.delayline.loadtest.deployment.StorageDamage;
 import io.delayline.loadtest.deployment.TestDeployment;
 import io.delayline.local.drill.Arrival;
 import io.delayline.local.drill.AwsProxy;
@@ -116,7 +118,11 @@ final class DrillContext implements AutoCloseable {
     return new TopicHistory(site.kafka(), topic).arrivals();
   }
 
-  /** A shell whose commands have the replicas' settings, and these further variables. */
+  StorageDamage damage() {
+    return new StorageDamage(testbed.world(), site);
+  }
+
+  /** A shell whose commands know the installation's resources, and these further variables. */
   OperatorShell shell(Map<String, String> variables) {
     Map<String, String> environment = site.environment();
     environment.putAll(tierSettings);

@@ -81,7 +81,7 @@ final class Drills {
           new RebalanceDrill("rebalances", "Twenty rebalances while partitions are paused."),
           new TargetIsolationDrill(),
           new RecoverDrill(
-              "recover", "The table is deleted and the queue purged; follows docs/recovery.md."));
+              "recover", "The queue is lost, and then the table; follows docs/recovery.md."));
 
   private Drills() {}
 

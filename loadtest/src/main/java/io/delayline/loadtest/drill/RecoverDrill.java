@@ -1,5 +1,6 @@
 package io.delayline.loadtest.drill;
 
+import io.delayline.loadtest.deployment.StorageDamage;
 import io.delayline.local.drill.Arrival;
 import io.delayline.local.drill.ScaledTimes;
 import io.delayline.local.drill.Sleep;
@@ -10,13 +11,15 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 
 /**
- * Deletes the table and purges the queue while replicas run, and then follows the manual. With the
- * S3 tier, the objects are deleted too. Without it, the delay topic has lost its oldest records, so
- * that only the copy of the table has them.
+ * Follows both procedures of the manual: first for a {@link QueueLoss}, and then for a table that
+ * is deleted and a queue that is purged while replicas run. With the S3 tier, the objects are
+ * deleted too. Without it, the delay topic has lost its oldest records, so that only the copy of
+ * the table has them.
  */
 record RecoverDrill(String name, String description) implements Drill {
   /** A recovery repeats nothing that was delivered longer than this before the damage. */
@@ -46,7 +49,8 @@ record RecoverDrill(String name, String description) implements Drill {
     Duration steps = Duration.between(launched, Instant.now()).multipliedBy(3).plusSeconds(25);
     var series = new SeriesTraffic(context);
     var purged = new PurgedTraffic(context);
-    var damage = new StorageDamage(context);
+    StorageDamage damage = context.damage();
+    new QueueLoss(context, series).recover(new RecoveryManual(context, settings));
     if (context.scale() == DrillScale.FULL) {
       context.send(500, 0, 20_000);
       Sleep.forDuration(MARGIN.plusSeconds(30));
@@ -88,9 +92,9 @@ record RecoverDrill(String name, String description) implements Drill {
       context.reportProblem("the records were due before the damage; rerun on a less busy machine");
     }
     context.replicas().forEach(context::allowDuplicates);
-    damage.destroy();
+    destroyStorage(context);
     context.send(20, 0, 15_000); // producers go on
-    manual.follow(damagedAt);
+    manual.follow("Full comparison", damagedAt);
 
     checkSeries(series, lastDue);
     DrillContext.await("the backlog is drained", Duration.ofMinutes(2), context::isDrained);
@@ -99,13 +103,22 @@ record RecoverDrill(String name, String description) implements Drill {
     return 1;
   }
 
+  private static void destroyStorage(DrillContext context) {
+    StorageDamage damage = context.damage();
+    damage.deleteTable();
+    damage.purgeQueue();
+    Optional.ofNullable(context.tierSettings().get("DELAYLINE_S3_BUCKET"))
+        .ifPresent(damage::deleteObjects);
+  }
+
   private static void checkSeries(SeriesTraffic series, Instant lastDue) {
     long restarted = Math.max(System.currentTimeMillis(), lastDue.toEpochMilli());
     Sleep.until(lastDue);
-    List<String> running = List.of("running", "new");
+    List<String> running = List.of("running", "new", QueueLoss.SERIES);
     running.forEach(id -> series.awaitOccurrenceAfter(id, restarted));
     series.stop(running);
-    List.of("running", "new", "stopped").forEach(id -> series.checkEnded(id, SERIES_DUPLICATES));
+    running.forEach(id -> series.checkEnded(id, SERIES_DUPLICATES));
+    series.checkEnded("stopped", SERIES_DUPLICATES);
   }
 
   private static void sendParked(DrillContext context, Instant firstDue) {

@@ -1,5 +1,7 @@
 package io.delayline.loadtest.drill;
 
+import io.delayline.loadtest.deployment.OperatorShell;
+import io.delayline.loadtest.deployment.RunningScript;
 import io.delayline.local.Directories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -7,16 +9,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * Runs the commands of docs/recovery.md in order. The emulators have neither ECS nor backups, so
- * this class carries out the {@code aws} commands itself.
+ * Runs the commands of one section of docs/recovery.md in order. The emulators have neither ECS nor
+ * backups, so this class carries out the {@code aws} commands itself.
  *
- * @param settings of the replicas
+ * @param settings of the replicas. Only the dry run gets them, because it has neither the table nor
+ *     the copy to take them from.
  * @param restore creates the copy of the table under a name
  * @param repeatPurges runs if the plan says that it does not know the latest purges
  */
@@ -27,31 +32,58 @@ record RecoveryManual(
     Runnable repeatPurges) {
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh\n(.*?)^```");
   private static final Pattern RESTORE_TO = Pattern.compile("restored to (\\S+Z)");
+  private static final String START_REPLICAS = "Start the replicas now";
   private static final String UNKNOWN_PURGES = "does not record purges";
 
-  void follow(Instant damagedAt) {
-    Map<String, String> variables = new HashMap<>(settings);
+  /** Follows a section that restores no copy. */
+  RecoveryManual(DrillContext context, Map<String, String> settings) {
+    this(context, settings, _ -> {}, () -> {});
+  }
+
+  void follow(String section, Instant damagedAt) {
+    Map<String, String> variables = new HashMap<>();
     variables.put("NAME", context.site().table());
     variables.put("DAMAGED_AT", damagedAt.toString());
-    for (String command : commands()) {
-      OperatorShell shell = context.shell(variables);
+    follow(commands(section).iterator(), variables);
+  }
+
+  private void follow(Iterator<String> commands, Map<String, String> variables) {
+    while (commands.hasNext()) {
+      String command = commands.next();
+      Map<String, String> known = new HashMap<>(variables);
+      if (command.contains("--dry-run")) {
+        known.putAll(settings);
+      }
+      OperatorShell shell = context.shell(known);
       if (command.startsWith("aws ")) {
         aws(shell.run("printf '%s\\n' " + command).lines().toList());
-        continue;
-      }
-      String output = shell.run(command);
-      RESTORE_TO.matcher(output).results().forEach(to -> variables.put("RESTORE_TO", to.group(1)));
-      if (output.contains(UNKNOWN_PURGES) && !command.contains("--dry-run")) {
-        repeatPurges.run();
+      } else if (context.replicas().isEmpty()) {
+        try (RunningScript recovery = shell.runUntil(command, START_REPLICAS)) {
+          if (recovery.output().contains(UNKNOWN_PURGES)) {
+            repeatPurges.run();
+          }
+          follow(commands, variables);
+          recovery.awaitExit(OperatorShell.TIMEOUT);
+        }
+      } else {
+        RESTORE_TO
+            .matcher(shell.run(command))
+            .results()
+            .forEach(to -> variables.put("RESTORE_TO", to.group(1)));
       }
     }
   }
 
-  private static List<String> commands() {
+  private static List<String> commands(String section) {
     Path page = Directories.local().resolve("../../docs/recovery.md").normalize();
     try {
+      String text =
+          Stream.of(Files.readString(page).split("(?m)^## "))
+              .filter(each -> each.startsWith(section + "\n"))
+              .findFirst()
+              .orElseThrow(() -> new IllegalStateException(page + " has no section " + section));
       return BLOCK
-          .matcher(Files.readString(page))
+          .matcher(text)
           .results()
           .flatMap(block -> block.group(1).replace("\\\n", "").lines())
           .toList();

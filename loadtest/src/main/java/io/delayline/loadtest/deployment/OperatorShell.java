@@ -1,4 +1,4 @@
-package io.delayline.loadtest.drill;
+package io.delayline.loadtest.deployment;
 
 import io.delayline.local.Directories;
 import io.delayline.ops.cli.DelaylineCli;
@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * Runs an operator's commands in Bash, where {@code delayline} is the command of this build.
@@ -14,8 +15,8 @@ import java.util.Map;
  * @param environment replaces all inherited {@code AWS_} and {@code DELAYLINE_} variables
  * @param directory the working directory, which also receives the output
  */
-record OperatorShell(Map<String, String> environment, Path directory) {
-  private static final Duration TIMEOUT = Duration.ofMinutes(5);
+public record OperatorShell(Map<String, String> environment, Path directory) {
+  public static final Duration TIMEOUT = Duration.ofMinutes(5);
   private static final int ATTEMPTS = 5;
   private static final String COMMAND =
       """
@@ -33,10 +34,32 @@ record OperatorShell(Map<String, String> environment, Path directory) {
    *
    * @throws IllegalStateException with the output, if a command fails
    */
-  String run(String script) {
+  public String run(String script) {
+    return repeatingTimeouts(() -> {
+      try (RunningScript running = start(script)) {
+        return running.awaitExit(TIMEOUT);
+      }
+    });
+  }
+
+  /** Like {@link #run}, but returns as soon as the script has printed the text. */
+  public RunningScript runUntil(String script, String text) {
+    return repeatingTimeouts(() -> {
+      RunningScript running = start(script);
+      try {
+        running.awaitOutput(text, TIMEOUT);
+        return running;
+      } catch (RuntimeException e) {
+        running.close();
+        throw e;
+      }
+    });
+  }
+
+  private static <T> T repeatingTimeouts(Supplier<T> script) {
     for (int attempt = 1; ; attempt++) {
       try {
-        return runOnce(script);
+        return script.get();
       } catch (IllegalStateException e) {
         if (attempt == ATTEMPTS || !String.valueOf(e.getMessage()).contains("is unavailable")) {
           throw e;
@@ -45,26 +68,15 @@ record OperatorShell(Map<String, String> environment, Path directory) {
     }
   }
 
-  private String runOnce(String script) {
+  /** Starts the script once, without waiting for it. */
+  public RunningScript start(String script) {
     try {
       Path output = Files.createTempFile(directory, "shell-", ".log");
       Process process = bash(script).redirectOutput(output.toFile()).start();
-      try {
-        process.getOutputStream().close();
-        if (!process.waitFor(TIMEOUT) || process.exitValue() != 0) {
-          throw new IllegalStateException(
-              "'%s' failed: %s".formatted(script.strip(), Files.readString(output)));
-        }
-        return Files.readString(output);
-      } finally {
-        process.descendants().forEach(ProcessHandle::destroyForcibly);
-        process.destroyForcibly();
-      }
+      process.getOutputStream().close();
+      return new RunningScript(script.strip(), process, output);
     } catch (IOException e) {
       throw new IllegalStateException("Cannot run Bash: " + e.getMessage(), e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("Interrupted while running " + script, e);
     }
   }
 

@@ -1,0 +1,116 @@
+package io.delayline.loadtest.drill;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.delayline.local.drill.Arrival;
+import io.delayline.local.drill.Fault;
+import io.delayline.local.drill.Sleep;
+import io.delayline.model.HeaderNames;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Purges the delay queue, or deletes it if the drill has the S3 tier, and follows the manual while
+ * the replicas run. The queue holds short delays, promoted rows, a cancelled record and the next
+ * occurrence of a series. Receives return nothing until the loss, so that it does so on a slow
+ * machine too.
+ */
+record QueueLoss(DrillContext context, SeriesTraffic series) {
+  /** Keeps running. Its sweep takes over a minute, so only the full drill waits for it here. */
+  static final String SERIES = "queued";
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+  /** Cancellation closes 10 s before the due time. */
+  private static final Duration CANCELLED_DELAY = Duration.ofSeconds(14);
+
+  private static final Fault EMPTY_RECEIVES =
+      (call, api) -> {
+        if (!call.action().equals("ReceiveMessage") || call.text().contains(".fifo")) {
+          return api.answer(call);
+        }
+        Thread.sleep(Duration.ofMillis(500));
+        return new Fault.Reply(
+            200, Map.of("content-type", "application/x-amz-json-1.0"), "{}".getBytes(UTF_8));
+      };
+
+  /** A record whose cancel has taken effect. */
+  private record Cancelled(String id, Instant due) {}
+
+  void recover(RecoveryManual manual) {
+    List<ProxiedReplica> replicas = context.replicas();
+    String cancelledTarget = context.site().target("cancelled", 1);
+    Instant damagedAt = Instant.now();
+    replicas.forEach(replica -> replica.sqs().fault(EMPTY_RECEIVES));
+    series.define(SERIES);
+    int records = context.scale().choose(50, 1_000);
+    context.send(records, 12_000, 14_000);
+    context.send(records, 5_000, 9_000);
+    Cancelled cancelled = sendCancelled(cancelledTarget);
+    context.awaitAccepted();
+    DrillContext.await(
+        "all rows are promoted", TIMEOUT, () -> context.site().rows().waiting().isEmpty());
+
+    replicas.forEach(context::allowDuplicates);
+    if (context.hasTier()) {
+      context.damage().deleteQueue();
+    } else {
+      context.damage().purgeQueue();
+    }
+    long lostAt = System.currentTimeMillis();
+    replicas.forEach(replica -> replica.sqs().fault(Fault.NONE));
+    if (delivered() >= records) {
+      context.reportProblem("the queue did not hold the records when it was lost");
+    }
+    manual.follow("Lost queue", damagedAt);
+
+    // The full comparison that follows would restore what this recovery has missed.
+    DrillContext.await(
+        "the records of the lost queue have arrived",
+        TIMEOUT,
+        () -> delivered() == context.ledger().promised());
+    if (context.scale() == DrillScale.FULL) {
+      series.awaitOccurrenceAfter(SERIES, lostAt + 10_000);
+    }
+    Sleep.until(cancelled.due().plusSeconds(1));
+    if (context.arrivals(cancelledTarget).stream()
+        .anyMatch(arrival -> arrival.delayedId().startsWith(cancelled.id() + "@"))) {
+      context.reportProblem("a cancelled record of the lost queue was delivered");
+    }
+    if (!context.replicas().equals(replicas)
+        || !replicas.stream().allMatch(replica -> replica.process().isAlive())) {
+      context.reportProblem("a replica has stopped during the recovery of the queue");
+    }
+  }
+
+  /** Tries again with more time if a busy replica reads the cancel too late. */
+  private Cancelled sendCancelled(String target) {
+    for (int attempt = 1; ; attempt++) {
+      String id = "cancelled-" + attempt;
+      Instant due = Instant.now().plus(CANCELLED_DELAY.multipliedBy(attempt));
+      String until = Long.toString(due.toEpochMilli());
+      context.requests().send(target, id, Map.of(HeaderNames.UNTIL, until));
+      context
+          .requests()
+          .send(target, id, Map.of(HeaderNames.UNTIL, until, HeaderNames.CANCEL, "true"));
+      DrillContext.await("the cancel has a result", TIMEOUT, () -> result(id).isPresent());
+      if (result(id).orElseThrow().equals("cancelled")) {
+        return new Cancelled(id, due);
+      }
+    }
+  }
+
+  private Optional<String> result(String id) {
+    return context.events().stream()
+        .filter(event -> event.path("delayId").asText().equals(id))
+        .map(event -> event.path("event").asText())
+        .findFirst();
+  }
+
+  private long delivered() {
+    return context.arrivals(context.target()).stream().map(Arrival::delayedId).distinct().count();
+  }
+}
