@@ -70,8 +70,7 @@ public final class BulkRetrier {
     } else if (stalled.compareTo(OVERLOAD_PATIENCE) >= 0) {
       String fix =
           throttled
-              ? "Switch the table to on-demand capacity, or restore a copy with"
-                  + " --billing-mode-override PAY_PER_REQUEST."
+              ? "Switch the table or its copy to the billing mode PAY_PER_REQUEST."
               : "The network may be too slow. Run the command in the installation's region.";
       throw new ServiceUnavailableException(
           "No call has succeeded for %d minutes. %s The last error: %s"

@@ -89,7 +89,7 @@ class SlowTableTest {
   @Test
   void scanNamesTheFixWhenATableStaysThrottled() {
     assertThatThrownBy(() -> scan(32, 64 * KIB, new Capacity(0, 0)))
-        .hasMessageContainingAll("'copy' is throttled", "--billing-mode-override PAY_PER_REQUEST");
+        .hasMessageContainingAll("'copy' is throttled", "billing mode PAY_PER_REQUEST");
     assertThat(threads.elapsed().toMinutes()).isEqualTo(5);
   }
 
