@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * was taken. A repeated recovery therefore finds what an interrupted one has stored, and adds the
  * rest. Purges and requests are restored before any message, so an interrupted recovery has added
  * no message that should stay cancelled. Replicas must not run meanwhile, because they would cache
- * seconds without the new markers. Until then, the table and the copy are each read once.
+ * seconds without the new markers. Until then, the table and the copy are each scanned once.
  *
  * <p>With running replicas, only a {@link LostQueue} is recovered, which needs no requests.
  */
@@ -46,7 +46,7 @@ public final class Recovery {
   private final SeriesSurvey series;
   private final RequestSurvey requests;
   private final SettingsCheck settings;
-  private final boolean tableHasMessages;
+
   private boolean hasSurveyedCopy;
   private Duration readingTime;
 
@@ -86,15 +86,16 @@ public final class Recovery {
     this.series = new SeriesSurvey(context);
     this.requests = new RequestSurvey(context, inventory, start);
     this.settings = new SettingsCheck(context, inventory, results);
-    table.ifPresent(
-        own -> readTable("Listing the messages", own, item -> survey(item, own, false)));
+    table.ifPresent(this::surveyTable);
     requests.cancellable.endScan();
-    this.tableHasMessages = survey.messages() > 0;
+
     reader.readTopics("Looking for missing messages", writtenFrom, this::survey);
     this.readingTime = Duration.between(context.startedAt(), context.host().wall().instant());
   }
 
-  private void readTable(String task, RecoveryTable table, Consumer<ScannedItem> visitor) {
+  private void surveyTable(RecoveryTable table) {
+    String task = "Listing the messages";
+    Consumer<ScannedItem> visitor = item -> survey(item, table, false);
     loss.ifPresentOrElse(
         queue -> reader.query(task, table, queue.partitions(start.frontier()), visitor),
         () -> reader.scan(task, table, visitor));
@@ -106,7 +107,11 @@ public final class Recovery {
     }
     if (item instanceof ScannedItem.Row row && (isCopy || !inventory.holds(row.key()))) {
       for (DelayedMessage message : missing.in(row)) {
-        survey.onStored(message, isCopy);
+        if (isCopy) {
+          survey.onCopy(message);
+        } else {
+          survey.onTable(message, row.key());
+        }
         series.onMessage(message);
         loss.ifPresent(queue -> queue.onFound(message));
       }
@@ -265,16 +270,15 @@ public final class Recovery {
             missing.in(row).forEach(restore);
           }
         };
-    if (tableHasMessages) {
-      readTable(
-          task,
-          table,
-          item -> {
-            if (item instanceof ScannedItem.Row row && !inventory.holds(row.key())) {
-              restoreRow.accept(row);
-            }
-          });
-    }
+    reader.query(
+        task,
+        table,
+        survey.tablePartitions(),
+        item -> {
+          if (item instanceof ScannedItem.Row row && !inventory.holds(row.key())) {
+            restoreRow.accept(row);
+          }
+        });
     if (survey.copyHasMessages()) {
       readCopy(task, restoreRow);
     }

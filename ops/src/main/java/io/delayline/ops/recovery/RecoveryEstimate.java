@@ -37,7 +37,7 @@ final class RecoveryEstimate {
     long needed = BASE_BYTES + records * (hasIndex ? BYTES_PER_INDEXED_RECORD : BYTES_PER_RECORD);
     if (needed > context.options().heapBytes()) {
       throw new ConfigurationException(
-          "Comparing about %d records needs a heap of %d MiB, but this command has %d MiB. Run it with more memory, or with JAVA_OPTS=-Xmx%2$dm."
+          "Comparing about %d records needs a heap of %d MiB, but this command has %d MiB. Run it with more memory, or with JAVA_OPTS=-Xmx%2$dm (in a checkout, DELAYLINE_HEAP=%2$dm)."
               .formatted(
                   records,
                   Math.ceilDiv(needed * 11 / 10, 1 << 20),

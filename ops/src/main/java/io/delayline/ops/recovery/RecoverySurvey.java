@@ -2,12 +2,17 @@ package io.delayline.ops.recovery;
 
 import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.model.DelayedMessage;
+import io.delayline.model.RowPartitionKey;
+import io.delayline.park.RowKey;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Counts the missing messages for the plan, and notes which sources have them. It sees the table's
@@ -21,6 +26,7 @@ final class RecoverySurvey {
   private final PositionSet unverified = new PositionSet();
   private final AtomicLong reread = new AtomicLong();
   private final AtomicReference<Instant> firstInTopic = new AtomicReference<>(Instant.MAX);
+  private final Set<RowPartitionKey> tablePartitions = ConcurrentHashMap.newKeySet();
   private volatile boolean copyHasMessages;
 
   RecoverySurvey(RecoveryContext context, MissingMessages missing) {
@@ -28,8 +34,14 @@ final class RecoverySurvey {
     this.missing = missing;
   }
 
-  void onStored(DelayedMessage message, boolean isInCopy) {
-    if (add(message) && isInCopy) {
+  void onTable(DelayedMessage message, RowKey row) {
+    if (add(message)) {
+      tablePartitions.add(row.key());
+    }
+  }
+
+  void onCopy(DelayedMessage message) {
+    if (add(message)) {
       copyHasMessages = true;
     }
   }
@@ -77,6 +89,11 @@ final class RecoverySurvey {
   /** The missing messages that their targets may have received and deleted again. */
   long unverified() {
     return unverified.countWithout(missing.inventory().messages);
+  }
+
+  /** The table's partitions whose promoted rows may have missing messages. */
+  Stream<RowPartitionKey> tablePartitions() {
+    return tablePartitions.stream().sorted(Comparator.comparingLong(RowPartitionKey::second));
   }
 
   boolean copyHasMessages() {
