@@ -125,6 +125,7 @@ class RecoveryHistoryTest extends IncidentTestBase {
 
     assertThatThrownBy(incident::run)
         .hasMessageContaining("The replicas have accepted the record")
+        .hasMessageContaining("restored to " + SimEnvironment.instant(600 - 1_800))
         .hasMessageContaining(record.equals("cancel") ? "DELAYLINE_CANCEL" : "DELAYLINE_RETRY_");
   }
 

@@ -61,12 +61,20 @@ final class SettingsCheck {
       invalid.merge(rejection.reason(), 1L, Long::sum);
       if (dependsOnSettings(source, rejection) && wasAccepted(source)) {
         throw new ConfigurationException(
-            "The replicas have accepted the record %s, which has no dead letter. These settings reject it: %s Run the command with the settings that the replicas had at %s."
-                .formatted(source.origin(), rejection.detail(), source.timestamp()));
+            "The replicas have accepted the record %s, which has no dead letter. These settings reject it: %s Run the command with the settings that the replicas had at %s.%s"
+                .formatted(
+                    source.origin(), rejection.detail(), source.timestamp(), adviceOnCopy()));
       }
     } else if (record.isDueTimeUncertain()) {
       uncertain.incrementAndGet();
     }
+  }
+
+  private String adviceOnCopy() {
+    return context.copy().isPresent() || context.tableIsCopy()
+        ? ""
+        : " If the table is lost, a copy that is restored to %s may have them; pass it as --restored-table."
+            .formatted(context.restoreTo());
   }
 
   private static boolean dependsOnSettings(SourceRecord record, Rejection rejection) {
