@@ -95,7 +95,7 @@ class OperatorPolicyTest {
 
   /** Whether a method creates resources, carries out a recovery or stops a series in the table. */
   private static boolean makesOtherChanges(CallGraph.Method method) {
-    return (method.owner().equals(RECOVERY + "Recovery") && method.name().equals("run"))
+    return (method.owner().equals(RECOVERY + "Recovery") && method.name().startsWith("restore"))
         || method.name().equals("stopInTable")
         || method.owner().startsWith("io/delayline/ops/setup/");
   }
