@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.delayline.intake.SourcePartition;
+import io.delayline.journal.JournalEntry;
 import io.delayline.ops.recovery.RecoveryOptions.Unverified;
 import io.delayline.ops.recovery.RecoveryPlan;
 import io.delayline.ops.text.RecoveryText;
@@ -154,6 +155,18 @@ class RecoveryHistoryTest extends IncidentTestBase {
 
     assertThat(removed.appends).hasSize(deliveries);
     assertThat(waiting.appends).hasSize(1);
+  }
+
+  @Test
+  void ignoresRecordedSettingsThatItDoesNotKnow() {
+    prepare(NEW_TABLE, 100, Damage.QUEUES_PURGED);
+    workload.message(10, 500);
+    var later =
+        new JournalEntry.Settings(
+            SimEnvironment.instant(90), Map.of("DELAYLINE_FUTURE", "on"), false);
+    incident.beforeRecovery = () -> s.env().table().journal().put(later);
+
+    assertThat(incident.run().messages()).isOne();
   }
 
   @Test

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -55,7 +56,7 @@ public final class ReplicaSettings {
     for (int i = 0; i < history.size(); i++) {
       Map<String, String> then = new HashMap<>(shell);
       then.keySet().removeIf(RecordedSettings::includes);
-      then.putAll(history.get(i).values());
+      then.putAll(known(history.get(i)));
       Config config = reader.apply(then);
       Instant to = i + 1 < history.size() ? history.get(i + 1).at().plus(ROLLOUT) : Instant.MAX;
       Instant from = i == 0 ? Instant.MIN : oldestRead(history.get(i).at(), to, lags);
@@ -71,7 +72,7 @@ public final class ReplicaSettings {
       boolean isIntact = read(table.stream().toList(), JournalEntry.Settings.class).contains(first);
       this.knownFrom = isFirstStart ? Instant.MIN : first.at().plus(ROLLOUT);
       this.knownUntil = isIntact ? Instant.MAX : history.getLast().at();
-      values.putAll(history.getLast().values());
+      values.putAll(known(history.getLast()));
     }
     values.putAll(shell);
     Config config = reader.apply(values);
@@ -85,6 +86,13 @@ public final class ReplicaSettings {
         .distinct()
         .sorted(Comparator.comparing(JournalEntry::at))
         .toList();
+  }
+
+  /** A later release may record more, and no item may change how this command connects. */
+  private static Map<String, String> known(JournalEntry.Settings entry) {
+    Map<String, String> known = new HashMap<>(entry.values());
+    known.keySet().removeIf(Predicate.not(RecordedSettings::includes));
+    return known;
   }
 
   /** Replicas note only a lag of more than a minute. */
