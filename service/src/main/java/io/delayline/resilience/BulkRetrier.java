@@ -17,10 +17,10 @@ public final class BulkRetrier {
   /** The retrier of this process. */
   public static final BulkRetrier SHARED = new BulkRetrier(Host.real());
 
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
 
   /** DynamoDB charges a page after reading it, and then throttles until that debt is paid. */
-  private static final Duration OVERLOAD_PATIENCE = Duration.ofMinutes(5);
+  private static final Duration OVERLOAD_STALL_TIMEOUT = Duration.ofMinutes(5);
 
   /** How long the pauses of an overloaded call keep growing. */
   private static final Duration PAUSE_GROWTH = Duration.ofSeconds(12);
@@ -64,17 +64,17 @@ public final class BulkRetrier {
   private static void throwUnlessRetriable(ServiceUnavailableException failure, Duration stalled) {
     boolean throttled = failure instanceof ThrottledException;
     if (!throttled && !isTimeout(failure)) {
-      if (CallRetrier.isPermanent(failure) || stalled.compareTo(PATIENCE) >= 0) {
+      if (CallRetrier.isPermanent(failure) || stalled.compareTo(STALL_TIMEOUT) >= 0) {
         throw failure;
       }
-    } else if (stalled.compareTo(OVERLOAD_PATIENCE) >= 0) {
+    } else if (stalled.compareTo(OVERLOAD_STALL_TIMEOUT) >= 0) {
       String fix =
           throttled
               ? "Switch the table or its copy to the billing mode PAY_PER_REQUEST."
               : "The network may be too slow. Run the command in the installation's region.";
       throw new ServiceUnavailableException(
           "No call has succeeded for %d minutes. %s The last error: %s"
-              .formatted(OVERLOAD_PATIENCE.toMinutes(), fix, failure.getMessage()),
+              .formatted(OVERLOAD_STALL_TIMEOUT.toMinutes(), fix, failure.getMessage()),
           failure);
     }
   }

@@ -81,7 +81,7 @@ public final class CallRetrier {
     return new CallRetrier(Host.real(), Policy.EXTENDED).get(call);
   }
 
-  /** Like {@link #forCommand}, with the patience of {@link BulkRetrier}. */
+  /** Like {@link #forCommand}, with the longer timeouts of {@link BulkRetrier}. */
   public static <T> T forBulkCommand(Supplier<T> call) {
     return BulkRetrier.SHARED.get(call);
   }
