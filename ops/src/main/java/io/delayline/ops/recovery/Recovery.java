@@ -264,23 +264,23 @@ public final class Recovery {
             rows.add(message);
           }
         };
-    Consumer<ScannedItem> restoreRow =
-        item -> {
-          if (item instanceof ScannedItem.Row row) {
-            missing.in(row).forEach(restore);
-          }
-        };
     reader.query(
         task,
         table,
         survey.tablePartitions(),
-        item -> {
-          if (item instanceof ScannedItem.Row row && !inventory.holds(row.key())) {
-            restoreRow.accept(row);
+        row -> {
+          if (!inventory.holds(row.key())) {
+            missing.in(row).forEach(restore);
           }
         });
     if (survey.copyHasMessages()) {
-      readCopy(task, restoreRow);
+      readCopy(
+          task,
+          item -> {
+            if (item instanceof ScannedItem.Row row) {
+              missing.in(row).forEach(restore);
+            }
+          });
     }
     if (survey.firstInTopic().isPresent()) {
       reader.readTopics(

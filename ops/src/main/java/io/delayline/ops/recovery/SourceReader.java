@@ -71,7 +71,7 @@ final class SourceReader {
       String task,
       RecoveryTable table,
       Stream<RowPartitionKey> keys,
-      Consumer<ScannedItem> visitor) {
+      Consumer<? super ScannedItem.Row> visitor) {
     forEach(
         task + " in the table " + table.stores().name(),
         keys,
