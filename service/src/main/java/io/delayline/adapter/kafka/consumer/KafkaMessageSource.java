@@ -69,6 +69,7 @@ public final class KafkaMessageSource implements MessageSource {
   private long metadataRequestedAt;
   private @Nullable String commitError;
   private OptionalLong commitPendingSince = OptionalLong.empty();
+  private long commitCompletedAt;
   private boolean commitHasFailed;
   private Map<SourcePartition, PartitionOffsets> acknowledged = new HashMap<>();
 
@@ -257,7 +258,11 @@ public final class KafkaMessageSource implements MessageSource {
           .ifPresent(cause -> failures.put(BackgroundCall.FETCH, cause));
     }
     long now = nanos.getAsLong();
-    if (commitError != null) {
+    // No commit may follow a failed one, because a new assignment has nothing to commit while idle.
+    boolean isCommitting =
+        commitPendingSince.isPresent()
+            || now - commitCompletedAt < COMMIT_RESPONSE_TIMEOUT.toNanos();
+    if (commitError != null && isCommitting) {
       failures.put(BackgroundCall.COMMIT, commitError);
     } else if (now - commitPendingSince.orElse(now) >= COMMIT_RESPONSE_TIMEOUT.toNanos()) {
       failures.put(BackgroundCall.COMMIT, "the group coordinator does not respond");
@@ -322,7 +327,7 @@ public final class KafkaMessageSource implements MessageSource {
       consumer.commitAsync(
           offsets,
           (committed, error) -> {
-            // Nothing would clear the error of a commit for partitions that are gone.
+            // The commit of partitions that are gone is not retried, so its error is not reported.
             onCommitCompleted(
                 offsets.keySet().stream().anyMatch(positions::isValid) ? error : null);
             if (error == null) {
@@ -357,6 +362,7 @@ public final class KafkaMessageSource implements MessageSource {
     }
     commitError = error == null ? null : KafkaErrorClassifier.describe(error);
     commitPendingSince = OptionalLong.empty();
+    commitCompletedAt = nanos.getAsLong();
     commitHasFailed |= error != null;
   }
 

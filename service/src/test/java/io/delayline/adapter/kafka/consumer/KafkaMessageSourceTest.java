@@ -229,6 +229,27 @@ class KafkaMessageSourceTest {
     assertThat(source.failures()).isEmpty();
   }
 
+  /** A new assignment of an idle partition has nothing to commit, so no success would follow. */
+  @Test
+  void stopsReportingAFailedCommitThatIsNotRetried() {
+    consumer.commitError = new RebalanceInProgressException("rebalancing");
+    source.commit(NEXT, false);
+    assertThat(source.failures().get(BackgroundCall.COMMIT)).contains("rebalancing");
+    nanos += Duration.ofSeconds(5).toNanos();
+    assertThat(source.failures()).isEmpty();
+  }
+
+  @Test
+  void keepsReportingAFailedCommitWhileItsRetryIsUnanswered() {
+    consumer.commitError = new GroupAuthorizationException("denied");
+    source.commit(NEXT, false);
+    consumer.unresponsive = true;
+    nanos += Duration.ofSeconds(1).toNanos();
+    source.commit(NEXT, false);
+    nanos += Duration.ofSeconds(4).toNanos();
+    assertThat(source.failures().get(BackgroundCall.COMMIT)).contains("denied");
+  }
+
   @Test
   void reportsAnUnpausedPartitionThatStaysBehind() {
     var failures = new FetchFailureDetector(_ -> 3, _ -> 4, () -> nanos);
