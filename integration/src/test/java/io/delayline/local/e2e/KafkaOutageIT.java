@@ -32,6 +32,10 @@ class KafkaOutageIT {
   private static final Duration OUTAGE = Duration.ofSeconds(60);
   private static final Duration NOTICED_WITHIN = Duration.ofSeconds(15);
   private static final Duration DRAINED_WITHIN = Duration.ofSeconds(30);
+
+  /** A call that failed during the outage and is not repeated affects readiness for this long. */
+  private static final Duration READY_WITHIN = Duration.ofSeconds(35);
+
   private static final int RECORDS = 500;
   private static final Pattern FAILURE_REPORT = Pattern.compile(" - (.+) has failed for \\d+ s");
 
@@ -51,7 +55,7 @@ class KafkaOutageIT {
       read(site, target, backlog, DRAINED_WITHIN.plusSeconds(10));
       assertBacklogDrained(backlog, recoveredAt);
       assertShortDelaysOnTime(site);
-      assertThat(two).allMatch(RelayProcess::isReady);
+      awaitReady(two);
       SharedWorldExtension.assertNoLimitViolations(world);
     }
   }
@@ -79,6 +83,15 @@ class KafkaOutageIT {
           return counters.sum("delayline_records_accepted_total") == RECORDS
               && counters.sum("delayline_uncommitted") == 0;
         });
+  }
+
+  private static void awaitReady(List<RelayProcess> relays) {
+    Awaitility.await("the relays are ready again")
+        .atMost(READY_WITHIN)
+        .untilAsserted(() ->
+            assertThat(relays)
+                .allSatisfy(relay -> assertThat(relay.status().required("whyNotReady")).isEmpty())
+                .allMatch(RelayProcess::isReady));
   }
 
   private static void runOutage(World world, List<RelayProcess> relays) {
