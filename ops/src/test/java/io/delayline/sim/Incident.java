@@ -210,7 +210,7 @@ final class Incident {
     }
   }
 
-  private void stopReplicas() {
+  void stopReplicas() {
     for (String name : env.fleet().names()) {
       if (killsReplicas) {
         env.fleet().kill(name, 1e6);

@@ -171,6 +171,11 @@ class LostQueueTest extends IncidentTestBase {
     assertThatThrownBy(incident::plan)
         .hasMessageContaining("needs all replicas stopped")
         .hasMessageContaining("may be deleted by now");
+
+    incident.stopReplicas();
+    s.run(DAMAGE + 3.6 * 3_600);
+    assertThatThrownBy(() -> planned.restoreMessages(incident.table()))
+        .hasMessageContaining("The plan is out of date");
   }
 
   @Test

@@ -250,8 +250,12 @@ public final class Recovery {
    */
   public void restoreMessages(RecoveryTable table) {
     requireChoice();
-    if (isQueueOnly) { // The confirmation may have taken hours.
-      LostQueue.obstacle(context, start).ifPresent(this::requireNoReplicas);
+    // The confirmation may have taken hours.
+    Optional<String> obstacle = isQueueOnly ? LostQueue.obstacle(context, start) : Optional.empty();
+    if (obstacle.isPresent()) {
+      throw new ConfigurationException(
+          "The plan is out of date, because %s. Stop the replicas, and run the command again."
+              .formatted(obstacle.get()));
     }
     String task = "Restoring the missing messages";
     var rows = new RowWriter(context, table, inventory);
