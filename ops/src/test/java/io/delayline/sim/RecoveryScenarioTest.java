@@ -243,6 +243,19 @@ class RecoveryScenarioTest extends IncidentTestBase {
   }
 
   @Test
+  void cancelsAReplacementByIdThatOnlyTheCopyHas() {
+    prepare(SETUP, 600, Damage.TABLE_DELETED);
+    incident.withCopy(Copy.IN_PLACE, 200);
+    TrackedRecord replacement = workload.replaceByDue(workload.message(10, 60), 20, 1_500);
+    workload.cancelById(replacement, 300);
+    retainFrom(100);
+
+    recoverAndCheck(1_600);
+
+    assertThat(replacement.appends).isEmpty();
+  }
+
+  @Test
   void skipsOldRecordsAfterTheOffsetsHaveExpired() {
     prepare(SETUP, 600, Damage.OFFSETS_EXPIRED);
     incident.stoppedAt = 600;

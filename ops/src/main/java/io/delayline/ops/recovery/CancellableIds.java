@@ -39,6 +39,8 @@ final class CancellableIds {
     if (item instanceof ScannedItem.Entry(IndexEntry entry, var series)) {
       if (series.filter(state -> !state.endsAt().isBefore(waitingFrom)).isPresent()) {
         hashes.set(hash(entry.key()));
+      } else if (series.isEmpty() && isWaiting(entry) && entry.movedFrom().isPresent()) {
+        hashes.set(hash(entry.key())); // The marker at its position is for the replaced message.
       } else if (series.isEmpty() && isWaiting(entry) && !isMarked(entry)) {
         unmarked
             .computeIfAbsent(PositionSet.page(entry.position()), _ -> LongStream.builder())
