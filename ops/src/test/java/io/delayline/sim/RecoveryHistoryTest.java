@@ -172,10 +172,40 @@ class RecoveryHistoryTest extends IncidentTestBase {
   @Test
   void countsTheMessagesThatAreReadAgainAfterEarlyOffsets() {
     prepare(NEW_TABLE, 100, Damage.OFFSETS_EXPIRED);
+    incident.kafka.deny("t0");
     IntStream.range(0, 20).forEach(i -> workload.messageWithoutId(110 + i, 5));
 
     assertThat(recoverAndCheck(500).possibleDuplicates()).isEqualTo(20);
     assertThat(s.duplicateCount()).isEqualTo(20);
+  }
+
+  @Test
+  void repeatsNoHandledRecordAfterEarlyOffsets() {
+    prepare(
+        NEW_TABLE.with("TARGETS_ALLOWED", "t0").with("LEVELS", "20s"), 5, Damage.OFFSETS_EXPIRED);
+    incident.stoppedAt = 150;
+    TrackedRecord rejected = workload.forbiddenMessage(10, 5);
+    IntStream.range(0, 20).forEach(i -> workload.messageWithLevel(20 + i, 20));
+    TrackedRecord parked = workload.messageWithoutId(70, 1_200);
+    TrackedRecord unread = workload.message(180, 5);
+    incident.deploy(100, NEW_TABLE.with("LEVELS", "5s"));
+
+    assertThat(recoverAndCheck(1_400).messages()).isZero();
+    assertThat(rejected.appends).isEmpty();
+    assertThat(List.of(parked, unread)).allMatch(TrackedRecord::delivered);
+    assertThat(s.duplicateCount()).isZero();
+  }
+
+  @Test
+  void leavesAnInvalidRecordWithoutADeadLetterToTheReplicas() {
+    prepare(NEW_TABLE.with("TARGETS_ALLOWED", "t0"), 5, Damage.OFFSETS_EXPIRED);
+    TrackedRecord invalid = workload.forbiddenMessage(10, 5);
+    IntStream.range(0, 20).forEach(i -> workload.messageWithoutId(20 + i, 5));
+    incident.beforeRecovery = () -> incident.kafka.forget("delay.dlt");
+
+    recoverAndCheck(500);
+
+    assertThat(invalid.rejectedBy).hasSize(2);
   }
 
   @Test

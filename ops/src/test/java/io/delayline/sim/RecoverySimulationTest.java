@@ -146,8 +146,7 @@ class RecoverySimulationTest {
     incident.withCopy(
         Copy.values()[random.nextInt(Copy.values().length)],
         incident.damagedAt - (random.nextBoolean() ? 1_800 : s.between(1, 2_000)));
-    incident.stoppedAt =
-        incident.damagedAt + (damages.contains(Damage.OFFSETS_EXPIRED) ? 0.5 : s.between(1, 600));
+    incident.stoppedAt = incident.damagedAt + s.between(1, 600);
     incident.recoveredAt = incident.stoppedAt + s.between(100, 600);
     incident.restartedAt = incident.recoveredAt + s.between(1, 600);
     incident.killsReplicas = random.nextInt(3) == 0;

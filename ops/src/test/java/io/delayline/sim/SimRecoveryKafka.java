@@ -65,6 +65,11 @@ final class SimRecoveryKafka implements RecoveryKafka, SimLedger.OutputListener 
                 new RecordOrigin(topic, 0, 0), env.scheduler().instant(), key, value, headers));
   }
 
+  /** Leaves an output topic as if nothing had been written to it yet. */
+  void forget(String topic) {
+    outputs.remove(topic);
+  }
+
   /** Removes every record of an output topic, as compaction does if each key has a newer one. */
   void compact(String topic) {
     outputs.remove(topic);
@@ -185,6 +190,11 @@ final class SimRecoveryKafka implements RecoveryKafka, SimLedger.OutputListener 
   @Override
   public boolean haveOffsetsExpired() {
     return !expiredOffsets.isEmpty();
+  }
+
+  @Override
+  public void raiseExpiredOffset(SourcePartition partition, long offset) {
+    expiredOffsets.merge(partition, offset, Math::max);
   }
 
   @Override

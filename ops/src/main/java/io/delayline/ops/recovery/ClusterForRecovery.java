@@ -11,6 +11,7 @@ import io.delayline.adapter.kafka.admin.ConsumerGroupMembers;
 import io.delayline.adapter.kafka.consumer.ReadAheadMetadata;
 import io.delayline.headers.DeferrableRecords;
 import io.delayline.intake.PartitionOffsets;
+import io.delayline.intake.SourcePartition;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.TopicScanner;
@@ -215,6 +216,13 @@ public final class ClusterForRecovery implements RecoveryKafka {
   @Override
   public boolean haveOffsetsExpired() {
     return expired;
+  }
+
+  @Override
+  public void raiseExpiredOffset(SourcePartition partition, long offset) {
+    offsets.computeIfPresent(
+        new TopicPartition(partition.topic(), partition.partition()),
+        (_, earlier) -> new OffsetAndMetadata(Math.max(earlier.offset(), offset)));
   }
 
   @Override

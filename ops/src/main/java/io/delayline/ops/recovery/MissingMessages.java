@@ -50,7 +50,10 @@ record MissingMessages(
         && isRecent(message)
         && !inventory.messages.contains(RecordWriteOrder.of(message.source()))
         && !results.wasDelivered(message)
-        && contents.withPayload(message).filter(whole -> !results.isDeadLetter(whole)).isPresent();
+        && contents
+            .withPayload(message)
+            .filter(whole -> !results.isDeadLetter(whole.source()))
+            .isPresent();
   }
 
   /** A message can be written after its due time. A timestamp in the future says nothing. */

@@ -164,8 +164,8 @@ final class PastResults {
     return deadLetterOf(record).orElse(false);
   }
 
-  boolean isDeadLetter(DelayedMessage message) {
-    return deadLetterOf(message.source()).isPresent();
+  boolean isDeadLetter(SourceRecord record) {
+    return deadLetterOf(record).isPresent();
   }
 
   /** Whether the dead-letter topics would still have the record, but do not. */

@@ -76,7 +76,7 @@ public final class Recovery {
       RecoveryEstimate.requireHeap(context, table);
     }
     Optional<Instant> writtenFrom = loss.map(LostQueue::writtenFrom);
-    this.reader = new SourceReader(context);
+    this.reader = new SourceReader(context, context.kafka()::isSettled);
     this.purges = PurgeRecovery.of(context, table);
     this.results = PastResults.read(context, writtenFrom);
     this.contents = new RowContents(context, table);
@@ -88,7 +88,9 @@ public final class Recovery {
     this.settings = new SettingsCheck(context, inventory, results);
     table.ifPresent(this::surveyTable);
     requests.cancellable.endScan();
-
+    if (context.kafka().haveOffsetsExpired()) {
+      new ExpiredOffsets(context, inventory, results).skipHandledRecords();
+    }
     reader.readTopics("Looking for missing messages", writtenFrom, this::survey);
     this.readingTime = Duration.between(context.startedAt(), context.host().wall().instant());
   }
@@ -200,7 +202,9 @@ public final class Recovery {
   /** Throws a {@link ConfigurationException} if the operator has yet to choose. */
   public void requireChoice() {
     if (context.options().unverified().isEmpty() && survey.unverified() > 0) {
-      throw new ConfigurationException(RecoveryLimits.unverified(results, survey.unverified()));
+      throw new ConfigurationException(
+          "No message is restored until you pass --unverified. "
+              + RecoveryLimits.unverified(results, survey.unverified()));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.delayline.ops.recovery;
 
+import io.delayline.intake.SourcePartition;
 import io.delayline.model.SourceRecord;
 import java.time.Instant;
 import java.util.Optional;
@@ -44,6 +45,9 @@ public interface RecoveryKafka {
    * {@link #commitExpiredOffsets} makes that true.
    */
   boolean haveOffsetsExpired();
+
+  /** Lets the records before this offset count as settled too. Nothing may be read meanwhile. */
+  void raiseExpiredOffset(SourcePartition partition, long offset);
 
   void commitExpiredOffsets();
 }

@@ -51,7 +51,7 @@ final class RecoverySurvey {
       firstInTopic.accumulateAndGet(
           record.source().timestamp(), BinaryOperator.minBy(Comparator.naturalOrder()));
     }
-    // The replicas may have read far beyond the time to which expired offsets are set.
+    // The replicas may have read beyond the last record that is known to be handled.
     if (context.kafka().haveOffsetsExpired()
         && !record.settled()
         && record.decoded().messageToDeliver().isPresent()) {

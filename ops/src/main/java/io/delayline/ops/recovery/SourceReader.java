@@ -26,6 +26,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,12 +48,15 @@ final class SourceReader {
   private static final int CONCURRENCY = TableMaintenance.SEGMENTS;
 
   private final RecoveryContext context;
-
+  private final Predicate<SourceRecord> isSettled;
   private final BundlePacker packer;
 
-  SourceReader(RecoveryContext context) {
+  /**
+   * @param isSettled whether to decode a record with the settings of its time rather than today's
+   */
+  SourceReader(RecoveryContext context, Predicate<SourceRecord> isSettled) {
     this.context = context;
-
+    this.isSettled = isSettled;
     this.packer = new BundlePacker(new BundleCodec(), context.config().shortDelay().bundleBytes());
   }
 
@@ -73,7 +77,7 @@ final class SourceReader {
       Stream<RowPartitionKey> keys,
       Consumer<? super ScannedItem.Row> visitor) {
     forEach(
-        task + " in the table " + table.stores().name(),
+        task + " in the keys of the table " + table.stores().name(),
         keys,
         key -> {
           Optional<String> next = Optional.empty();
@@ -115,7 +119,7 @@ final class SourceReader {
   private TopicRecord decode(SourceRecord record) {
     ReplicaSettings settings = context.settings();
     Rejection unread = record.skipped();
-    boolean settled = context.kafka().isSettled(record);
+    boolean settled = isSettled.test(record);
     List<DecodedRecord> candidates;
     if (unread != null) {
       candidates = List.of(new DecodedRecord.Rejected(unread));

@@ -55,8 +55,13 @@ public final class RecoveryText {
                 + " delayed-id",
             plan.messages(),
             plan.possibleDuplicates()));
+    if (plan.messages() > 0) {
+      lines.add("    (these counts include cancelled messages, which are not delivered)");
+    }
     if (plan.commitsOffsets()) {
-      lines.add("  set the consumer group's missing offsets to the time of the damage");
+      lines.add(
+          "  set the consumer group's missing offsets to the time of the damage, or after the last"
+              + " record that is known to be handled");
     }
     lines.add("What it cannot recover:");
     plan.unrecoverable().forEach(limit -> lines.add("  - " + limit));
@@ -75,7 +80,7 @@ public final class RecoveryText {
 
   public static String complete(RecoveryPlan plan) {
     return plan.queueOnly()
-        ? "The recovery is complete. Overdue messages start to arrive with the next tick."
+        ? "The recovery is complete. Any overdue messages start to arrive with the next tick."
         : "The recovery is complete. Start the replicas, unless you already have.";
   }
 }
