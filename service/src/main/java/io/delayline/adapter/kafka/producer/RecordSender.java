@@ -78,6 +78,12 @@ public final class RecordSender {
   /** Lets the producer's own timeout, which names the cause, expire first in most cases. */
   private static final long TIMEOUT_GRACE_NANOS = Duration.ofMillis(500).toNanos();
 
+  /**
+   * A queue yields after this much, so that compression does not monopolize a carrier thread. On a
+   * busy replica, a yield after every record would make the queue slower than its senders.
+   */
+  private static final int BYTES_PER_TURN = 64 << 10;
+
   private final RecoveringProducer primary;
   private final RecoveringProducer fallback;
   private final boolean primaryCompresses;
@@ -258,11 +264,16 @@ public final class RecordSender {
 
   @SuppressWarnings("ThreadPriorityCheck") // virtual threads are not preempted
   private void drain(QueueKey key) {
+    long bytes = 0;
     for (var sends = takeAll(key); !sends.isEmpty(); sends = takeAll(key)) {
       boolean mayFetchMetadata = true;
       for (PendingSend send : sends) {
         mayFetchMetadata &= !sendQueued(send, key.producers(), mayFetchMetadata);
-        Thread.yield(); // compression must not monopolize a carrier thread
+        bytes += send.outgoing.size();
+        if (bytes >= BYTES_PER_TURN) {
+          bytes = 0;
+          Thread.yield();
+        }
       }
     }
   }
