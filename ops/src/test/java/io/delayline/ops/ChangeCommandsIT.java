@@ -122,6 +122,20 @@ class ChangeCommandsIT {
     assertThat(cli.run(1, "cancel --json " + message + "7")).contains("\"alreadyCancelled\":false");
   }
 
+  /** Only the marker is left to find once the record is too old for a search of the delay topic. */
+  @Test
+  void reportsARepeatedCancelWithoutTheIndex() {
+    Instant due = Instant.now().plus(Duration.ofDays(30)).truncatedTo(ChronoUnit.MILLIS);
+    try (var producer = site.kafka().producer(Map.of())) {
+      var records = new DelayedRecordFactory(site.delayTopic());
+      var _ = producer.send(records.cancel(unindexed, KEY, "old", due));
+    }
+    String message = unindexed + " --id old --due " + due;
+    await("find " + message, "CANCELLED");
+
+    assertThat(cli.run(1, "cancel " + message)).contains("ALREADY CANCELLED: ");
+  }
+
   @Test
   void findPendingAndRecoverSeePackedCancels() {
     Awaitility.await("the replica packs cancels")

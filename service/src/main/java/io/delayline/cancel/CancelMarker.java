@@ -82,6 +82,10 @@ public record CancelMarker(CancelMarkerKey key, String subject, RecordWriteOrder
     return Instant.ofEpochSecond(key.second()).plus(retention);
   }
 
+  Instant due() {
+    return Instant.ofEpochMilli(Long.parseLong(subject.substring(0, subject.indexOf(' '))));
+  }
+
   boolean isForSingleMessage() {
     return cancelKey().length() < subject.length();
   }

@@ -4,6 +4,8 @@ import io.delayline.cancel.CancelMarker.MarkerState;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
 import io.delayline.runtime.Sleeper;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,19 @@ public final class CancelStatusQuery {
    */
   private record WindowPacks(long start, Map<MarkerPlace, MarkerCache> places) {}
 
+  /**
+   * An effective cancel.
+   *
+   * @param due messages that are due in another millisecond are unaffected
+   * @param upTo messages that were written after it are unaffected
+   */
+  public record Cancel(Instant due, RecordWriteOrder upTo) {
+    /** Whether a user who gives this due time means it. A whole second stands for all of it. */
+    public boolean matches(Instant given) {
+      return due.equals(given) || due.truncatedTo(ChronoUnit.SECONDS).equals(given);
+    }
+  }
+
   private final MarkerStore store;
   private final Supplier<Sleeper> sleepers;
   private final Map<MarkerPlace, MarkerCache> log = new ConcurrentHashMap<>();
@@ -36,20 +51,19 @@ public final class CancelStatusQuery {
   }
 
   /**
-   * Returns the position of the latest effective cancel. Messages written after it are unaffected.
+   * Returns the latest effective cancel of this due time, or else of its second.
    *
    * @param topic the target topic
-   * @param id its due time is matched to the second only
    * @throws io.delayline.model.ServiceUnavailableException if the table is unavailable
    */
-  public Optional<RecordWriteOrder> latestCancel(String topic, MessageId id) {
+  public Optional<Cancel> latestCancel(String topic, MessageId id) {
     String wanted = withoutTime(new CancelKey(topic, id).encoded());
     long second = id.due().getEpochSecond();
-    List<RecordWriteOrder> found = new ArrayList<>();
+    List<Cancel> found = new ArrayList<>();
     Consumer<CancelMarker> collect =
         marker -> {
           if (marker.key().second() == second && withoutTime(marker.subject()).equals(wanted)) {
-            found.add(marker.upTo());
+            found.add(new Cancel(marker.due(), marker.upTo()));
           }
         };
     Stream.of(
@@ -63,7 +77,12 @@ public final class CancelStatusQuery {
                       cancelledIn(page).forEach(collect);
                       page.packs().forEach(pack -> pack.effectiveMarkers().forEach(collect));
                     }));
-    return found.stream().reduce(RecordWriteOrder::later);
+    return latest(found.stream().filter(cancel -> cancel.due().equals(id.due())))
+        .or(() -> latest(found.stream()));
+  }
+
+  private static Optional<Cancel> latest(Stream<Cancel> cancels) {
+    return cancels.reduce((last, next) -> next.upTo().isAfter(last.upTo()) ? next : last);
   }
 
   /**

@@ -123,7 +123,8 @@ class CancelLogTest {
     var status = new CancelStatusQuery(store, Sleeper::real);
     assertThat(messages).allMatch(status::isCancelled);
     assertThat(status.isCancelled(message("other", NOON.minusSeconds(60), DUE))).isFalse();
-    assertThat(status.latestCancel("orders", messages.getFirst().id())).contains(REQUEST);
+    assertThat(status.latestCancel("orders", messages.getFirst().id()).orElseThrow().upTo())
+        .isEqualTo(REQUEST);
     assertThat(places()).containsExactly(place);
   }
 

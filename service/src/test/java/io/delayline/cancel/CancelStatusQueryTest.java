@@ -22,9 +22,9 @@ class CancelStatusQueryTest {
   void findsCancelByDueSecond() {
     DelayedMessage message = message("a", NOON.minusSeconds(9), DUE.plusMillis(250));
     fixture.cancel(message);
-    assertThat(
-            query.latestCancel("orders", new MessageId("a", DUE)).map(RecordWriteOrder::timestamp))
-        .contains(NOON);
+    var cancel = query.latestCancel("orders", new MessageId("a", DUE)).orElseThrow();
+    assertThat(cancel.upTo().timestamp()).isEqualTo(NOON);
+    assertThat(cancel.due()).isEqualTo(message.due());
     assertThat(query.latestCancel("orders", new MessageId("a", DUE.plusSeconds(1)))).isEmpty();
     assertThat(query.latestCancel("orders", new MessageId("b", DUE))).isEmpty();
     assertThat(query.latestCancel("audit", new MessageId("a", DUE))).isEmpty();

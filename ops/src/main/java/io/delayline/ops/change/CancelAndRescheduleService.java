@@ -98,10 +98,18 @@ public record CancelAndRescheduleService(DeploymentClient client, Duration timeo
       ChangeResult result = send(records.cancel(topic, null, id, due(message)), found);
       return message.series() ? result.withNote("The other occurrences are not affected.") : result;
     }
-    if (!found.cancelled().isEmpty() || !mayBeQueued(due)) {
+    if (!found.cancelled().isEmpty()) {
       return nothingPending(found);
     }
     var subject = new CancelKey(topic, new MessageId(id, due.truncatedTo(ChronoUnit.MILLIS)));
+    if (!mayBeQueued(due)) { // Without the id index, only its marker shows a cancelled message.
+      return client
+          .cancels()
+          .latestCancel(topic, subject.id())
+          .filter(cancel -> cancel.matches(subject.id().due()))
+          .map(cancel -> ChangeResult.cancelledEarlier(null, id, cancel.due()))
+          .orElseGet(() -> nothingPending(found));
+    }
     return new ChangeRequestSender(client, timeout)
         .send(
             records.cancel(topic, null, id, subject.id().due()),

@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
     footer =
         """
 
-        It needs DELAYLINE_CANCEL=on, and permission to describe the consumer group.
+        It needs DELAYLINE_CANCEL=on or packed, and permission to describe the group.
         A cancel is TOO LATE within DELAYLINE_CANCEL_WINDOW (10 s) of the due time.
 
         Examples:

@@ -30,7 +30,7 @@ final class ChangeOptions {
       names = "--due",
       paramLabel = "TIME",
       description =
-          "Only the message that is due at this time, including any spread. Required without"
+          "Only the message that is due in this second, including any spread. Required without"
               + " DELAYLINE_ID_INDEX.")
   private @Nullable String due;
 

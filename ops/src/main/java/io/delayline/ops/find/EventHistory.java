@@ -154,7 +154,9 @@ final class EventHistory {
         switch (kind) {
           case "delivered" -> event.path(LifecycleEvent.LATENESS).asLong() + " ms after it was due";
           case "rejected", "ended" -> event.path("reason").asText();
-          case "cancelled" -> "records written up to " + time(event, LifecycleEvent.CREATED_UP_TO);
+          case "cancelled" ->
+              "records written up to %s and due at exactly %s"
+                  .formatted(time(event, LifecycleEvent.CREATED_UP_TO), time(event, "due"));
           case "moved" -> "to " + time(event, LifecycleEvent.MOVED_TO);
           case "purged" -> "by purge " + event.path(LifecycleEvent.PURGE).asText();
           case "stopped" ->

@@ -72,6 +72,13 @@ final class MessageSearch {
           "If the message was produced again later, that record is unaffected and is in the"
               + " delay queue or on a replica.");
     }
+    state
+        .cancelled()
+        .filter(cancel -> !cancel.due().equals(id.due()))
+        .ifPresent(cancel ->
+            warnings.add(
+                "A cancel names the due time %s. It has no effect on a message that is due in another millisecond."
+                    .formatted(cancel.due())));
     MessageStatus status = MessageStatus.of(target, id, evidence);
     return FindResult.of(
         List.of(
@@ -143,8 +150,8 @@ final class MessageSearch {
       return new MessageSearchEvidence.InQueue(
           MessageSearchEvidence.QueueInference.ID_INDEX, isPast(due));
     }
-    if (state.cancelled().isPresent()) {
-      return new MessageSearchEvidence.CancelledUpTo(state.cancelled().get().timestamp());
+    if (state.cancelled().filter(cancel -> cancel.matches(due)).isPresent()) {
+      return new MessageSearchEvidence.CancelledUpTo(state.cancelled().get().upTo().timestamp());
     }
     return !isPast(due) && due.getEpochSecond() < parked.queuedBefore()
         ? new MessageSearchEvidence.InQueue(MessageSearchEvidence.QueueInference.DUE_TIME, false)

@@ -1,7 +1,6 @@
 package io.delayline.ops.find;
 
 import io.delayline.cancel.CancelStatusQuery;
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.checkpoint.CheckpointSnapshot;
 import io.delayline.checkpoint.CheckpointStore;
 import io.delayline.checkpoint.Cursor;
@@ -70,7 +69,7 @@ record ParkedMessageLookup(
    */
   record ParkedState(
       Optional<MatchingRow> active,
-      Optional<RecordWriteOrder> cancelled,
+      Optional<CancelStatusQuery.Cancel> cancelled,
       Optional<String> unread) {}
 
   /**

@@ -61,6 +61,18 @@ class EventHistoryTest {
   }
 
   @Test
+  void showsTheExactDueTimeOfACancel() {
+    accept(
+        event(EventType.CANCELLED, "orders", ID, -30)
+            .with(LifecycleEvent.CREATED_UP_TO, Optional.of(OpsFixtures.NOON.minusSeconds(31))));
+    assertThat(history.events())
+        .map(FindText::line)
+        .containsExactly(
+            "2026-06-01T11:59:30Z  cancelled  records written up to 2026-06-01T11:59:29Z and due at"
+                + " exactly 2026-06-01T12:00:00.250Z");
+  }
+
+  @Test
   void includesLatenessAndRejectionReason() {
     accept(
         "a",

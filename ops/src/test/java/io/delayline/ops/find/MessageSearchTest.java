@@ -5,6 +5,8 @@ import static io.delayline.ops.find.ParkedMessageFixture.written;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.config.Config;
+import io.delayline.model.DelayedMessage;
+import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.text.FindText;
@@ -65,9 +67,12 @@ class MessageSearchTest {
   private final FakeMessageLookup lookup = new FakeMessageLookup();
 
   private List<String> at(Instant now) {
+    return at(now, ParkedMessageFixture.ID);
+  }
+
+  private List<String> at(Instant now, MessageId id) {
     var search = new MessageSearch(table.parked(), lookup, WAITING, now);
-    return FindText.lines(
-        search.run("orders", ParkedMessageFixture.ID, false, false), false, false);
+    return FindText.lines(search.run("orders", id, false, false), false, false);
   }
 
   private String first(Instant now) {
@@ -110,6 +115,28 @@ class MessageSearchTest {
     table.promote("b");
     assertThat(first(PAST))
         .isEqualTo("DELIVERED at 2026-06-01T12:00:00.012Z, 12 ms after it was due: orders-0-5");
+  }
+
+  @Test
+  void namesACancelThatHasAnotherMillisecond() {
+    var queued = new MessageId("a", DUE.plusMillis(500));
+    String warning = "A cancel names the due time 2026-06-01T12:00:00.501Z.";
+    table.promote("a");
+    cancel(new MessageId("a", DUE.plusMillis(501)));
+
+    assertThat(at(SOON, queued).getFirst()).startsWith("IN THE DELAY QUEUE");
+    assertThat(at(SOON, queued)).anyMatch(line -> line.startsWith(warning));
+    assertThat(first(SOON)).as("a whole second").startsWith("CANCELLED");
+    assertThat(at(SOON)).anyMatch(line -> line.startsWith(warning));
+
+    cancel(queued);
+    assertThat(at(SOON, queued).getFirst()).startsWith("CANCELLED");
+    assertThat(at(SOON, queued)).noneMatch(line -> line.startsWith("A cancel names"));
+  }
+
+  private void cancel(MessageId id) {
+    DelayedMessage request = written(80);
+    table.markers.cancel(new DelayedMessage(request.source(), request.target(), id));
   }
 
   @Test
