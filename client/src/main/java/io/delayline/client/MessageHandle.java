@@ -35,7 +35,7 @@ public record MessageHandle<K>(String topic, String id, K key, Instant due) {
    * @throws IllegalArgumentException if the text is malformed, truncated or of a later version
    */
   public static MessageHandle<String> parse(String text) {
-    String[] parts = text.split("/", -1);
+    String[] parts = Objects.requireNonNull(text, "the handle's text is null").split("/", -1);
     if (parts[0].matches("v\\d+") && !parts[0].equals(VERSION)) {
       throw new IllegalArgumentException(
           "The handle has version %s, but this client reads only %s. Upgrade the client."

@@ -4,6 +4,7 @@ import static io.delayline.client.TestRecords.headers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -158,6 +159,14 @@ class MessageHandleTest {
             TEXT.replace("2027", "1970"))) {
       assertRejected(() -> MessageHandle.parse(text), "'" + text + "' is not a handle");
     }
+  }
+
+  @Test
+  @SuppressWarnings("NullAway")
+  void namesANullText() {
+    assertThatNullPointerException()
+        .isThrownBy(() -> MessageHandle.parse(null))
+        .withMessage("the handle's text is null");
   }
 
   @Test
