@@ -55,6 +55,15 @@ class LostQueueTest extends IncidentTestBase {
   }
 
   @Test
+  void storesOneRowForEachDueSecond() {
+    prepare(NEW_TABLE, DAMAGE + 10);
+    IntStream.range(0, 250).forEach(i -> workload.message(DAMAGE - 10, 100 + i % 25));
+
+    assertThat(recoverAndCheck(DAMAGE + 200).messages()).isEqualTo(250);
+    assertThat(calls).as("batches of 25 rows").containsOnlyOnce("table rows put");
+  }
+
+  @Test
   void doesNoMoreWorkIfMoreMessagesWaitElsewhere() {
     List<List<Integer>> work = new ArrayList<>();
     for (int elsewhere : List.of(100, 1_000)) {

@@ -57,6 +57,10 @@ final class RowWriter {
   private final PayloadWriter payloads;
   private final SliceSchedule schedule;
   private final RowPacker inline;
+
+  /** For seconds below the frontier. Their rows get another key, so no lookup needs their shard. */
+  private final RowPacker unsharded;
+
   private final RowPacker cheapest;
   private List<DelayedMessage> buffer = new ArrayList<>();
   private long bufferBytes;
@@ -87,6 +91,9 @@ final class RowWriter {
             context.host().wall(),
             new PayloadMetrics(new SimpleMeterRegistry()));
     this.inline = ParkedRowFactory.forTable(bundleBytes, shards, ttlGrace, context.host().random());
+    this.unsharded =
+        ParkedRowFactory.forTable(
+            bundleBytes, new ShardCountCache(), ttlGrace, context.host().random());
     this.cheapest = tier.regrouper(inline);
   }
 
@@ -134,10 +141,15 @@ final class RowWriter {
         messages.stream()
             .collect(
                 Collectors.partitioningBy(message -> schedule.windowOf(message.due()) >= frontier));
+    var belowFrontier =
+        inOpenWindow.getOrDefault(false, List.of()).stream()
+            .collect(Collectors.partitioningBy(message -> message.dueSecond() < frontier));
     List<ParkedRow> rows =
-        Stream.concat(
-                cheapest.of(inOpenWindow.getOrDefault(true, List.of())).stream(),
-                inline.of(inOpenWindow.getOrDefault(false, List.of())).stream())
+        Stream.of(
+                cheapest.of(inOpenWindow.getOrDefault(true, List.of())),
+                inline.of(belowFrontier.getOrDefault(false, List.of())),
+                unsharded.of(belowFrontier.getOrDefault(true, List.of())))
+            .flatMap(List::stream)
             .map(ParkedRowFactory.PackedRow::row)
             .toList();
     batches(rows, row -> row.bundle().size()).forEach(this::put);
@@ -148,7 +160,8 @@ final class RowWriter {
     Frontier frontier = frontier();
     while (!remaining.isEmpty()) {
       long first = firstSafeSecond(frontier);
-      List<ParkedRow> rows = remaining.stream().map(row -> promotable(row, first)).toList();
+      int shards = frontier.shards();
+      List<ParkedRow> rows = remaining.stream().map(row -> promotable(row, first, shards)).toList();
       callUntilProcessed(rows, store::put);
       Frontier after = frontier();
       remaining = rows.stream().filter(row -> after.hasPassed(row.key())).toList();
@@ -174,11 +187,13 @@ final class RowWriter {
    * Files a row that is too early under the seconds that the next tick promotes. Its TTL counts
    * from now, because it may be long overdue.
    */
-  private ParkedRow promotable(ParkedRow row, long first) {
+  private ParkedRow promotable(ParkedRow row, long first, int shards) {
     long period = context.config().parking().tickPeriod().toSeconds();
     RowPartitionKey key =
         row.key().second() < first
-            ? new RowPartitionKey(first + row.key().second() % period, row.key().shard())
+            ? new RowPartitionKey(
+                first + row.key().second() % period,
+                Math.floorMod(row.sortKey().hashCode(), shards))
             : row.key();
     Instant earliestExpiry = context.startedAt().plus(context.config().parking().ttlGrace());
     Instant expiresAt = Collections.max(List.of(row.expiresAt(), earliestExpiry));
