@@ -38,8 +38,11 @@ record ReplicaThroughput(double in, double out, double steady, String source) {
 
   private static final double CANCEL_BY_DUE_TIME_CPU = 1_400e-6;
 
-  /** Records per second on one vCPU, if 90 % are cancelled by due time with packed markers. */
-  private static final double PACKED_STEADY_PER_VCPU = 1_300;
+  /**
+   * Records per second on one vCPU, if 90 % are cancelled by due time with packed markers. A new
+   * replica keeps up with 2,000; the rest is for promotion and delivery, which that run omits.
+   */
+  private static final double PACKED_STEADY_PER_VCPU = 1_500;
 
   private static final double PACKED_CANCEL_CPU =
       (1 / PACKED_STEADY_PER_VCPU - 1 / STEADY_PER_VCPU) / 0.9;
