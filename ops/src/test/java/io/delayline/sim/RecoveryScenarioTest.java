@@ -435,7 +435,7 @@ class RecoveryScenarioTest extends IncidentTestBase {
   void refusesAHeapThatIsTooSmallBeforeItScans() {
     prepare(SETUP, 100, Damage.QUEUES_PURGED);
     IntStream.range(0, 100).forEach(i -> workload.message(10, 5_000));
-    incident.heapBytes = (128 << 20) + 1_000;
+    incident.heapBytes = (128 << 20) + 100_000; // enough, but for the pages of the scan
     incident.onCall = call -> assertThat(call).doesNotEndWith("scan");
 
     assertThatThrownBy(incident::run).hasMessageContaining("about 200 records needs a heap of");

@@ -11,8 +11,13 @@ import java.util.stream.Stream;
 
 /** Estimates the memory and the time of a recovery. {@code loadtest/recovery} measures both. */
 final class RecoveryEstimate {
-  /** For the clients, and for the pages and slices that are read concurrently. */
+  /** For the clients, and for the slices that are read concurrently. */
   private static final long BASE_BYTES = 128 << 20;
+
+  /** The parsed pages of a scan's segments. A table with few records does not fill them. */
+  private static final long MAX_PAGE_BYTES = 160 << 20;
+
+  private static final int PAGE_BYTES_PER_RECORD = 1 << 10;
 
   private static final int BYTES_PER_RECORD = 3;
   private static final int BYTES_PER_INDEXED_RECORD = 12;
@@ -34,7 +39,9 @@ final class RecoveryEstimate {
             .orElse(0);
     long records = waiting + context.kafka().delayTopicRecords();
     boolean hasIndex = !context.config().cancellation().idIndex().equals(TopicPatterns.NONE);
-    long needed = BASE_BYTES + records * (hasIndex ? BYTES_PER_INDEXED_RECORD : BYTES_PER_RECORD);
+    long pages = Math.min(MAX_PAGE_BYTES, waiting * PAGE_BYTES_PER_RECORD);
+    long needed =
+        BASE_BYTES + pages + records * (hasIndex ? BYTES_PER_INDEXED_RECORD : BYTES_PER_RECORD);
     if (needed > context.options().heapBytes()) {
       throw new ConfigurationException(
           "Comparing about %d records needs a heap of %d MiB, but this command has %d MiB. Run it with more memory, or with JAVA_OPTS=-Xmx%2$dm (in a checkout, DELAYLINE_HEAP=%2$dm)."
