@@ -166,7 +166,9 @@ final class CancelBenchmark {
         () -> {
           long offsets = committed.getAsLong();
           double second = (System.nanoTime() - startNanos) / 1e9;
-          history.add(new LagHistory.Sample(second, traffic.sent(), offsets, cpu.total()));
+          history.add(
+              new LagHistory.Sample(
+                  second, traffic.sent(), offsets, cpu.total(), traffic.takeSlowestMillis()));
         };
     try (var _ = PeriodicSampler.every(SAMPLE_INTERVAL, sample)) {
       return traffic.send(workload);

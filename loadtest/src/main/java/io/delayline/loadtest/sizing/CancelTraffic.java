@@ -42,6 +42,7 @@ final class CancelTraffic implements AutoCloseable {
   private final PeriodicSampler reader;
   private final RandomGenerator random = new SplittableRandom();
   private final AtomicLong sent = new AtomicLong();
+  private final AtomicLong slowestMillis = new AtomicLong();
   private final Histogram latencyMillis = new SynchronizedHistogram(3);
 
   /** The planned send time of each cancel that has no result {@code cancelled} yet, by id. */
@@ -119,7 +120,9 @@ final class CancelTraffic implements AutoCloseable {
     if (new String(event.value(), UTF_8).contains("\"event\":\"cancelled\"")) {
       Long plannedMillis = unanswered.remove(new String(event.key(), UTF_8));
       if (plannedMillis != null) {
-        latencyMillis.recordValue(Math.max(0, event.timestamp() - plannedMillis));
+        long millis = Math.max(0, event.timestamp() - plannedMillis);
+        latencyMillis.recordValue(millis);
+        slowestMillis.accumulateAndGet(millis, Math::max);
       }
     }
   }
@@ -137,6 +140,11 @@ final class CancelTraffic implements AutoCloseable {
   /** The time from a cancel's planned send until the broker appended its result. */
   long latencyMillis(double percentile) {
     return latencyMillis.getValueAtPercentile(percentile);
+  }
+
+  /** The highest such time among the results that were read since the previous call. */
+  long takeSlowestMillis() {
+    return slowestMillis.getAndSet(0);
   }
 
   @Override

@@ -16,8 +16,9 @@ final class LagHistory {
    *
    * @param sent the records that were sent to the delay topic, including cancels
    * @param committed those below the consumer group's offsets
+   * @param slowestMillis the latency of the slowest result since the previous sample
    */
-  record Sample(double second, long sent, long committed, Duration cpu) {
+  record Sample(double second, long sent, long committed, Duration cpu, long slowestMillis) {
     long lag() {
       return sent - committed;
     }
@@ -68,19 +69,24 @@ final class LagHistory {
 
   /** Returns a table with a row for each part of the run. */
   synchronized List<String> lines() {
-    List<String> lines = new ArrayList<>(List.of("  Second  Committed/s      Lag    CPU"));
+    List<String> lines =
+        new ArrayList<>(List.of("  Second  Committed/s      Lag    CPU  Slowest result"));
     int step = Math.max(2, samples.size() / ROWS);
     for (int end = step; end < samples.size(); end += step) {
       Sample from = samples.get(end - step);
       Sample to = samples.get(end);
       double seconds = to.second() - from.second();
       lines.add(
-          "  %6.0f %,12.0f %,8d %4.0f %%"
+          "  %6.0f %,12.0f %,8d %4.0f %% %,12d ms"
               .formatted(
                   to.second(),
                   (to.committed() - from.committed()) / seconds,
                   to.lag(),
-                  to.cpu().minus(from.cpu()).toMillis() / 10.0 / seconds));
+                  to.cpu().minus(from.cpu()).toMillis() / 10.0 / seconds,
+                  samples.subList(end - step + 1, end + 1).stream()
+                      .mapToLong(Sample::slowestMillis)
+                      .max()
+                      .orElseThrow()));
     }
     return lines;
   }

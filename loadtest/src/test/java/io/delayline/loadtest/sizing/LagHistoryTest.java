@@ -36,7 +36,7 @@ class LagHistoryTest {
     for (int second = 0; second <= 300; second++) {
       long sent = (long) RATE * second;
       history.add(
-          new LagHistory.Sample(second, sent, sent - lag.applyAsInt(second), Duration.ZERO));
+          new LagHistory.Sample(second, sent, sent - lag.applyAsInt(second), Duration.ZERO, 0));
     }
     return history;
   }
