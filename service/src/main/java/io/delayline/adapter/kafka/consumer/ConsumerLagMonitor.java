@@ -4,7 +4,6 @@ import io.delayline.adapter.kafka.KafkaClientFactory;
 import io.delayline.adapter.kafka.KafkaErrorClassifier;
 import io.delayline.adapter.kafka.KafkaSettings;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
@@ -47,7 +47,7 @@ final class ConsumerLagMonitor implements AutoCloseable {
   private final Map<TopicPartition, Long> starts = new HashMap<>();
   private final Map<TopicPartition, Long> ends = new HashMap<>();
   private final Map<TopicPartition, Long> stableEnds = new ConcurrentHashMap<>();
-  private final List<String> errors = new ArrayList<>();
+  private final List<String> errors = new CopyOnWriteArrayList<>();
   private final OpenTransactionDetector transactions = new OpenTransactionDetector();
   private Map<TopicPartition, OffsetAndMetadata> committed = Map.of();
   private volatile Set<TopicPartition> assignment = Set.of();
@@ -57,6 +57,9 @@ final class ConsumerLagMonitor implements AutoCloseable {
   private volatile boolean allMembersPack;
   private volatile @Nullable Thread thread;
 
+  /** Null unless this replica has packs. */
+  private volatile @Nullable Admin memberChecks;
+
   ConsumerLagMonitor(String group, Collection<String> topics) {
     this.group = group;
     this.topics = List.copyOf(topics);
@@ -64,13 +67,31 @@ final class ConsumerLagMonitor implements AutoCloseable {
 
   /** Starts measuring. The consumer's credentials have all the permissions that this needs. */
   void start(KafkaSettings settings) {
-    Admin admin = new KafkaClientFactory(settings).consumerAdmin(TIMEOUT);
-    boolean packs = PackingMembers.isAdvertised(settings);
+    start(
+        new KafkaClientFactory(settings).consumerAdmin(TIMEOUT),
+        PackingMembers.isAdvertised(settings));
+  }
+
+  void start(Admin admin, boolean packs) {
+    memberChecks = packs ? admin : null;
     thread = Thread.ofPlatform().name("kafka-lag").daemon().start(() -> run(admin, packs));
   }
 
+  /**
+   * Blocks for a check of the members if the replica gains partitions and writes no packs yet. A
+   * new replica would otherwise make two calls for each of its first cancels, while it is slowest.
+   */
   void assigned(Set<TopicPartition> partitions) {
+    boolean gains = !assignment.containsAll(partitions);
     assignment = partitions;
+    Admin admin = memberChecks;
+    if (gains && !allMembersPack && admin != null) {
+      try {
+        checkMembers(admin);
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+      }
+    }
   }
 
   long records() {
@@ -120,9 +141,12 @@ final class ConsumerLagMonitor implements AutoCloseable {
   }
 
   void checkMembers(Admin admin) throws InterruptedException {
+    updateMembers(describeGroup(admin));
+  }
+
+  private synchronized void updateMembers(Optional<ConsumerGroupDescription> description) {
     boolean before = allMembersPack;
-    allMembersPack =
-        describeGroup(admin).filter(found -> PackingMembers.allPack(found, before)).isPresent();
+    allMembersPack = description.filter(found -> PackingMembers.allPack(found, before)).isPresent();
     if (allMembersPack != before) {
       log.info(
           allMembersPack
@@ -188,7 +212,6 @@ final class ConsumerLagMonitor implements AutoCloseable {
   }
 
   private Set<TopicPartition> unowned(Admin admin) throws InterruptedException {
-
     Set<TopicPartition> partitions = new HashSet<>();
     for (var topic : admin.describeTopics(topics).topicNameValues().entrySet()) {
       await("Metadata for topic " + topic.getKey(), topic.getValue()).stream()

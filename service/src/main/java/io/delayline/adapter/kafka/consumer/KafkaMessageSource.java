@@ -258,7 +258,7 @@ public final class KafkaMessageSource implements MessageSource {
           .ifPresent(cause -> failures.put(BackgroundCall.FETCH, cause));
     }
     long now = nanos.getAsLong();
-    // No commit may follow a failed one, because a new assignment has nothing to commit while idle.
+    // A failed commit can be the last one, because an idle assignment has nothing to commit.
     boolean isCommitting =
         commitPendingSince.isPresent()
             || now - commitCompletedAt < COMMIT_RESPONSE_TIMEOUT.toNanos();

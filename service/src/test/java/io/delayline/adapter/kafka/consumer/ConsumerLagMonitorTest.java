@@ -20,6 +20,7 @@ import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.junit.jupiter.api.Test;
 
@@ -70,22 +71,36 @@ class ConsumerLagMonitorTest {
     assertThat(packsAfter(failed)).isFalse();
   }
 
+  @Test
+  void packsTheFirstCancelsOfANewReplica() {
+    try (monitor) {
+      monitor.start(admin(group(STABLE, PACKING)), true);
+      monitor.assigned(Set.of(new TopicPartition("delay", 0)));
+
+      assertThat(monitor.allMembersPack()).isTrue();
+    }
+  }
+
   private boolean packsWith(GroupState state, String... clientIds) throws InterruptedException {
+    return packsAfter(group(state, clientIds));
+  }
+
+  private static KafkaFuture<ConsumerGroupDescription> group(
+      GroupState state, String... clientIds) {
     List<MemberDescription> members =
         Stream.of(clientIds).map(ConsumerLagMonitorTest::member).toList();
-    return packsAfter(
-        KafkaFuture.completedFuture(
-            new ConsumerGroupDescription(
-                GROUP,
-                false,
-                members,
-                "range",
-                GroupType.CLASSIC,
-                state,
-                Node.noNode(),
-                Set.of(),
-                Optional.empty(),
-                Optional.empty())));
+    return KafkaFuture.completedFuture(
+        new ConsumerGroupDescription(
+            GROUP,
+            false,
+            members,
+            "range",
+            GroupType.CLASSIC,
+            state,
+            Node.noNode(),
+            Set.of(),
+            Optional.empty(),
+            Optional.empty()));
   }
 
   private static MemberDescription member(String clientId) {
@@ -103,12 +118,15 @@ class ConsumerLagMonitorTest {
 
   private boolean packsAfter(KafkaFuture<ConsumerGroupDescription> description)
       throws InterruptedException {
-    monitor.checkMembers(
-        (Admin)
-            Proxy.newProxyInstance(
-                Admin.class.getClassLoader(),
-                new Class<?>[] {Admin.class},
-                (_, _, _) -> new DescribeConsumerGroupsResult(Map.of(GROUP, description))));
+    monitor.checkMembers(admin(description));
     return monitor.allMembersPack();
+  }
+
+  private static Admin admin(KafkaFuture<ConsumerGroupDescription> description) {
+    return (Admin)
+        Proxy.newProxyInstance(
+            Admin.class.getClassLoader(),
+            new Class<?>[] {Admin.class},
+            (_, _, _) -> new DescribeConsumerGroupsResult(Map.of(GROUP, description)));
   }
 }
