@@ -36,6 +36,9 @@ final class PackMover {
   /** A move uses at most half the write capacity of a key, which is 1,000 KB a second. */
   private static final long NANOS_PER_BYTE = 2_000;
 
+  /** About 10 ms of work in code that is not compiled yet. */
+  private static final int MARKERS_PER_TURN = 2_000;
+
   private final MarkerStore store;
   private final Duration retention;
   private final Executor threads;
@@ -45,6 +48,7 @@ final class PackMover {
   private final List<MarkerPack> sources = new ArrayList<>();
   private final Map<MarkerPlace, List<CancelMarker>> byPlace = new LinkedHashMap<>();
   private long regroupedBytes;
+  private int markersInTurn;
   private @Nullable UnreadablePackException unreadable;
 
   /**
@@ -128,6 +132,7 @@ final class PackMover {
       for (CancelMarker marker : pack.effectiveMarkers()) {
         byPlace.computeIfAbsent(nextPlace(pack, marker), _ -> new ArrayList<>()).add(marker);
         regroupedBytes += MarkerCodec.toBytes(marker).length;
+        shareCpu(1);
       }
       sources.add(pack);
       regroupedBytes += pack.state() == MarkerState.CANCELLED ? 0 : pack.content().length;
@@ -157,12 +162,26 @@ final class PackMover {
       } else {
         copies.addAll(MarkerPack.copies(place, markers));
       }
+      shareCpu(markers.size());
     });
     byPlace.clear();
     regroupedBytes = 0;
     writeAll(copies, batch -> store.putPacks(batch, retention));
     writeAll(sources, store::deletePacks);
     sources.clear();
+  }
+
+  /**
+   * A move computes for up to a second, and virtual threads are not preempted. On one vCPU, every
+   * send and write would wait that long. A yield does not help, because the carrier resumes this
+   * thread first.
+   */
+  private void shareCpu(int handledMarkers) {
+    markersInTurn += handledMarkers;
+    if (markersInTurn >= MARKERS_PER_TURN) {
+      markersInTurn = 0;
+      SingleFlight.sleepWithinCall(sleepers.get(), Duration.ofMillis(1));
+    }
   }
 
   private void writeAll(

@@ -370,4 +370,16 @@ class CancelLogTest {
                 .collect(Collectors.toSet()))
         .isEqualTo(Set.copyOf(markers));
   }
+
+  /** Virtual threads are not preempted, so a move must pause for the others on its carrier. */
+  @Test
+  void aLargeMovePausesWhileItRegroups() {
+    cancel(messages(10_000, DUE));
+    List<Instant> firstWrite = new ArrayList<>();
+    beforeNext(Call.PUT_PACKS, () -> firstWrite.add(clock.instant()));
+
+    tick();
+
+    assertThat(firstWrite.getFirst()).isBetween(NOON.plusMillis(5), NOON.plusMillis(10));
+  }
 }
