@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -44,13 +45,15 @@ public final class AotCacheTrainer {
   /** With the drain's limit below, a part of these is prefetched from the burst queue. */
   private static final int BURST = 4_000;
 
-  private static final Map<String, String> SETTINGS = settings();
+  /** A record of this size is cheaper in S3 than in the table. */
+  private static final int LARGE_BYTES = 500_000;
 
   private AotCacheTrainer() {}
 
-  private static Map<String, String> settings() {
+  private static Map<String, String> settings(World world) {
     Map<String, String> settings = new HashMap<>(ScaledTimes.EIGHT_SECONDS);
-    settings.put("DELAYLINE_CANCEL", "on");
+    settings.putAll(world.s3().createBucket(TARGET));
+    settings.put("DELAYLINE_CANCEL", "packed");
     settings.put("DELAYLINE_ID_INDEX", "on");
     settings.put("DELAYLINE_BURST_QUEUE", LocalAwsResources.BURST_QUEUE);
     settings.put("DELAYLINE_MAX_IN_FLIGHT_RECORDS", "2000");
@@ -69,7 +72,7 @@ public final class AotCacheTrainer {
       world.setUp(RelayJar.find());
       ProcessBuilder relay = new ProcessBuilder(command);
       relay.environment().putAll(world.environment());
-      relay.environment().putAll(SETTINGS);
+      relay.environment().putAll(settings(world));
       code = run(world, RelayProcess.start("training", relay, directory));
     }
     System.exit(code);
@@ -81,7 +84,7 @@ public final class AotCacheTrainer {
     }
     try (World world = World.start(WorldOptions.in(Directories.local()))) {
       world.setUp(jar);
-      run(world, world.startTraining(jar, SETTINGS));
+      run(world, world.startTraining(jar, settings(world)));
     }
   }
 
@@ -93,7 +96,7 @@ public final class AotCacheTrainer {
       send(world.kafka().bootstrap());
       Awaitility.await("all training records are delivered")
           .atMost(TIMEOUT)
-          .until(() -> relay.status().at("/records/delivered").asInt() >= DELAYS.size() + BURST);
+          .until(() -> relay.status().at("/records/delivered").asInt() > DELAYS.size() + BURST);
       relay.requestStop();
       Awaitility.await("the relay has written its cache and exited")
           .atMost(CACHE_WRITE_TIMEOUT)
@@ -127,14 +130,21 @@ public final class AotCacheTrainer {
     for (int i = 0; i < BURST; i++) {
       records.add(record(Map.of("delay-until", soon)));
     }
+    byte[] large = new byte[LARGE_BYTES];
+    new Random(0).nextBytes(large);
+    records.add(record(Map.of("delay-for", DELAYS.getLast()), large));
     return records;
   }
 
   private static ProducerRecord<byte[], byte[]> record(Map<String, String> headers) {
+    return record(headers, new byte[1]);
+  }
+
+  private static ProducerRecord<byte[], byte[]> record(Map<String, String> headers, byte[] value) {
     byte[] key = headers.getOrDefault("delay-id", "burst").getBytes(UTF_8);
-    ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(World.DELAY_TOPIC, key, key);
+    ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(World.DELAY_TOPIC, key, value);
     record.headers().add("delay-topic", TARGET.getBytes(UTF_8));
-    headers.forEach((name, value) -> record.headers().add(name, value.getBytes(UTF_8)));
+    headers.forEach((name, text) -> record.headers().add(name, text.getBytes(UTF_8)));
     return record;
   }
 }
