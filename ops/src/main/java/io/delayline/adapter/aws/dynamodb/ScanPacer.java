@@ -21,8 +21,8 @@ import software.amazon.awssdk.services.dynamodb.model.ScanResponse;
  */
 final class ScanPacer {
 
-  /** More than fit into the 1 MB at which DynamoDB ends a page. */
-  private static final int MAX_PAGE_ITEMS = 16_384;
+  /** A parsed item takes 1 KB of heap, even if it is small, and each segment holds a page. */
+  private static final int MAX_PAGE_ITEMS = 1_024;
 
   /** Each page is rounded up to 4 KB, so throttling must not make pages much smaller than 64 KB. */
   private static final int THROTTLED_PAGE_FRACTION = 16;

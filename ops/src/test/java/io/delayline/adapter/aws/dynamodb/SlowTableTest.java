@@ -10,6 +10,7 @@ import io.delayline.sim.SimThreads;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,15 @@ class SlowTableTest {
     scan(1_024, 64 * KIB, _ -> threads.sleep(page));
 
     assertThat(threads.elapsed()).isLessThan(page.multipliedBy(32 + 8));
+  }
+
+  @Test
+  void scanOfSmallItemsHoldsFewOfThemAtOnce() {
+    List<Integer> pageItems = new ArrayList<>();
+
+    scan(8, 128, bytes -> pageItems.add(bytes / 128));
+
+    assertThat(Collections.max(pageItems)).isEqualTo(1_024);
   }
 
   @Test
