@@ -68,7 +68,7 @@ final class AssignedPartitions {
    * moved backwards, for example because the topic was recreated.
    */
   synchronized PartitionState track(RecordOrigin origin, boolean deferrable) {
-    SourcePartition partition = new SourcePartition(origin.topic(), origin.partition());
+    SourcePartition partition = SourcePartition.of(origin);
     PartitionState known = owned.get(partition);
     PartitionState assignment =
         known == null || known.tracker.hasPassed(origin.offset())
@@ -80,8 +80,7 @@ final class AssignedPartitions {
 
   /** Tracks a record that was read ahead in an owned partition, and returns its assignment. */
   synchronized PartitionState trackReadAhead(RecordOrigin origin) {
-    PartitionState assignment =
-        Objects.requireNonNull(owned.get(new SourcePartition(origin.topic(), origin.partition())));
+    PartitionState assignment = Objects.requireNonNull(owned.get(SourcePartition.of(origin)));
     assignment.tracker.markReadAhead(origin.offset());
     return assignment;
   }
@@ -173,7 +172,7 @@ final class AssignedPartitions {
         assignment.reporting.forEach(assignment.tracker::markSettled);
         long rescanFrom =
             rescan.stream()
-                .filter(at -> partition.equals(new SourcePartition(at.topic(), at.partition())))
+                .filter(at -> partition.equals(SourcePartition.of(at)))
                 .mapToLong(RecordOrigin::offset)
                 .min()
                 .orElse(Long.MAX_VALUE);

@@ -83,7 +83,7 @@ final class InFlightRecord {
   }
 
   SourcePartition partition() {
-    return new SourcePartition(source.origin().topic(), source.origin().partition());
+    return SourcePartition.of(source.origin());
   }
 
   DecodedRecord decoded() {

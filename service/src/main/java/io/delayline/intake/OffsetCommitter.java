@@ -77,7 +77,7 @@ final class OffsetCommitter {
     Map<SourcePartition, PartitionOffsets> next = partitions.committable(resendAll);
     for (RecordOrigin origin : unfinished) {
       next.computeIfPresent(
-          new SourcePartition(origin.topic(), origin.partition()),
+          SourcePartition.of(origin),
           (_, offsets) ->
               new PartitionOffsets(offsets.next(), Math.min(offsets.readAhead(), origin.offset())));
     }

@@ -45,7 +45,7 @@ final class ExpiredOffsets {
 
   private void visit(SourceReader.TopicRecord record) {
     SourceRecord source = record.source();
-    var partition = new SourcePartition(source.origin().topic(), source.origin().partition());
+    var partition = SourcePartition.of(source.origin());
     if (wasHandled(record)) {
       lastHandled.merge(partition, source.origin().offset(), Math::max);
     } else if (record.decoded() instanceof DecodedRecord.Rejected

@@ -30,12 +30,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Stores messages in rows that promotion will read. Nothing goes to the delay queue, so a repeated
@@ -137,22 +137,26 @@ final class RowWriter {
       return;
     }
     long frontier = frontier().second();
-    var inOpenWindow =
+    List<ParkedRow> rows =
         messages.stream()
             .collect(
-                Collectors.partitioningBy(message -> schedule.windowOf(message.due()) >= frontier));
-    var belowFrontier =
-        inOpenWindow.getOrDefault(false, List.of()).stream()
-            .collect(Collectors.partitioningBy(message -> message.dueSecond() < frontier));
-    List<ParkedRow> rows =
-        Stream.of(
-                cheapest.of(inOpenWindow.getOrDefault(true, List.of())),
-                inline.of(belowFrontier.getOrDefault(false, List.of())),
-                unsharded.of(belowFrontier.getOrDefault(true, List.of())))
-            .flatMap(List::stream)
+                Collectors.groupingBy(
+                    message -> packerFor(message, frontier),
+                    LinkedHashMap::new,
+                    Collectors.toList()))
+            .entrySet()
+            .stream()
+            .flatMap(group -> group.getKey().of(group.getValue()).stream())
             .map(ParkedRowFactory.PackedRow::row)
             .toList();
     batches(rows, row -> row.bundle().size()).forEach(this::put);
+  }
+
+  private RowPacker packerFor(DelayedMessage message, long frontier) {
+    if (schedule.windowOf(message.due()) >= frontier) {
+      return cheapest;
+    }
+    return message.dueSecond() < frontier ? unsharded : inline;
   }
 
   private void put(List<ParkedRow> batch) {

@@ -143,8 +143,7 @@ final class ReplicaComponents {
 
   /** An offset that does not rise shows that the topic was created again. */
   private void observeLog(RecordOrigin origin) {
-    Long last =
-        lastOffsets.put(new SourcePartition(origin.topic(), origin.partition()), origin.offset());
+    Long last = lastOffsets.put(SourcePartition.of(origin), origin.offset());
     boolean recreated = last != null && last >= origin.offset();
     if (last == null || recreated) {
       int number = logNumbers.merge(origin.topic(), recreated ? 1 : 0, Integer::sum);
