@@ -94,9 +94,10 @@ public final class AotCacheTrainer {
       world.topics().create(List.of(TARGET), 1, Topics.LOG_APPEND_TIME);
       relay.awaitReady(TIMEOUT);
       send(world.kafka().bootstrap());
+      int expected = DELAYS.size() + BURST + 1; // with the large record
       Awaitility.await("all training records are delivered")
           .atMost(TIMEOUT)
-          .until(() -> relay.status().at("/records/delivered").asInt() > DELAYS.size() + BURST);
+          .until(() -> relay.status().at("/records/delivered").asInt() >= expected);
       relay.requestStop();
       Awaitility.await("the relay has written its cache and exited")
           .atMost(CACHE_WRITE_TIMEOUT)

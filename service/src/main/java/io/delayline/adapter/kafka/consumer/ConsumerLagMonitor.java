@@ -57,8 +57,8 @@ final class ConsumerLagMonitor implements AutoCloseable {
   private volatile boolean allMembersPack;
   private volatile @Nullable Thread thread;
 
-  /** Null unless this replica has packs. */
-  private volatile @Nullable Admin memberChecks;
+  /** Null unless this replica has {@code DELAYLINE_CANCEL=packed}, and so checks the members. */
+  private volatile @Nullable Admin memberCheckAdmin;
 
   ConsumerLagMonitor(String group, Collection<String> topics) {
     this.group = group;
@@ -73,8 +73,8 @@ final class ConsumerLagMonitor implements AutoCloseable {
   }
 
   void start(Admin admin, boolean packs) {
-    memberChecks = packs ? admin : null;
-    thread = Thread.ofPlatform().name("kafka-lag").daemon().start(() -> run(admin, packs));
+    memberCheckAdmin = packs ? admin : null;
+    thread = Thread.ofPlatform().name("kafka-lag").daemon().start(() -> run(admin));
   }
 
   /**
@@ -84,7 +84,7 @@ final class ConsumerLagMonitor implements AutoCloseable {
   void assigned(Set<TopicPartition> partitions) {
     boolean gains = !assignment.containsAll(partitions);
     assignment = partitions;
-    Admin admin = memberChecks;
+    Admin admin = memberCheckAdmin;
     if (gains && !allMembersPack && admin != null) {
       try {
         checkMembers(admin);
@@ -118,13 +118,13 @@ final class ConsumerLagMonitor implements AutoCloseable {
     return allMembersPack;
   }
 
-  private void run(Admin admin, boolean packs) {
+  private void run(Admin admin) {
     try {
       while (true) {
         Thread.sleep(INTERVAL);
         errors.clear();
         try {
-          if (packs) {
+          if (memberCheckAdmin != null) {
             checkMembers(admin);
           }
           measure(admin);
