@@ -227,11 +227,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- The module "simulation" runs these, so that no other module waits for them. -Dtest still selects them here. -->
-          <excludes>
-            <exclude>**/*$*</exclude>
-            <exclude>**/sim/**</exclude>
-          </excludes>
           <forkCount>2</forkCount>
         </configuration>
       </plugin>
@@ -258,7 +253,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- The fakes, the contract tests of the ports and the simulation, for the modules that use or run them. -->
+            <!-- The fakes and the contract tests of the ports, for the modules that use or run them. -->
             <id>contract-tests</id>
             <goals>
               <goal>test-jar</goal>

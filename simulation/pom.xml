@@ -13,23 +13,32 @@
   <artifactId>delayline-simulation</artifactId>
   <name>Delayline simulation</name>
   <description>
-    Runs the package io.delayline.sim of the service's tests. No module depends on this one, so none waits for it.
-    The sources stay with the fakes in the service, because the tests of ops and loadtest also use the simulator.
+    Runs replicas, recoveries and the cost model against fake services in simulated time. No module waits for this one.
   </description>
 
   <properties>
     <jar.skipIfEmpty>true</jar.skipIfEmpty>
     <maven.install.skip>true</maven.install.skip>
-    <!-- Without classes of its own, this module uses none of its dependencies. -->
-    <mdep.analyze.skip>true</mdep.analyze.skip>
-    <!-- The threads of a replica that the simulation killed are never run again: without this the JVM would keep them. -->
-    <argLine>-Djdk.trackAllThreads=false -XX:+UseParallelGC</argLine>
+    <!-- The threads of a replica that the simulation killed are never run again: without this the JVM would keep them.
+         Only one simulated thread runs at a time, so a second carrier thread would only add wake-ups. -->
+    <argLine>-Djdk.trackAllThreads=false -Djdk.virtualThreadScheduler.parallelism=1 -XX:+UseSerialGC</argLine>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>io.delayline</groupId>
       <artifactId>delayline-service</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.delayline</groupId>
+      <artifactId>delayline-ops</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.delayline</groupId>
+      <artifactId>delayline-loadtest</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -50,21 +59,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <dependenciesToScan>
-            <dependency>io.delayline:delayline-service:test-jar:tests</dependency>
-          </dependenciesToScan>
-          <includes>
-            <include>io/delayline/sim/*Test</include>
-          </includes>
-          <properties>
-            <configurationParameters>
-              junit.jupiter.execution.parallel.enabled = true
-              junit.jupiter.execution.parallel.mode.default = same_thread
-              junit.jupiter.execution.parallel.config.executor-service = worker_thread_pool
-              junit.jupiter.execution.parallel.config.strategy = fixed
-              junit.jupiter.execution.parallel.config.fixed.parallelism = 2
-            </configurationParameters>
-          </properties>
+          <forkCount>2</forkCount>
         </configuration>
       </plugin>
     </plugins>
