@@ -78,7 +78,9 @@ class AwsLatencySimulationTest {
   /** With 128 index calls at once, every call of every stage times out, and little ever settles. */
   @Test
   void indexCallsDoNotPushASaturatedServiceIntoTimeouts() {
-    Scenario s = new Scenario(0, ScenarioConfig.SCALED.with("CANCEL", "on").with("ID_INDEX", "on"));
+    Scenario s =
+        new Scenario(
+            Seeds.exploredOr(0), ScenarioConfig.SCALED.with("CANCEL", "on").with("ID_INDEX", "on"));
     s.at(START, () -> s.env().faults().awsCapacity(15));
     var load = new IdIndexWorkload(s.env());
     for (int i = 0; i < 300; i++) {
@@ -107,14 +109,14 @@ class AwsLatencySimulationTest {
   }
 
   private static Scenario saturated() {
-    Scenario s = new Scenario(0, ScenarioConfig.SCALED);
+    Scenario s = new Scenario(Seeds.exploredOr(0), ScenarioConfig.SCALED);
     s.at(START, () -> s.env().faults().awsCapacity(12));
     s.stream(1_500, START + 1, 0.01, () -> s.between(0.5, 25));
     return s;
   }
 
   private static Scenario scenario(ScenarioConfig setup) {
-    Scenario s = new Scenario(0, setup);
+    Scenario s = new Scenario(Seeds.exploredOr(0), setup);
     s.env().faults().awsLatency(20);
     return s;
   }

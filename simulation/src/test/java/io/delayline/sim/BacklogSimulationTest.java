@@ -6,11 +6,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Simulates overload: overflow, in-flight limits, backlogs and failing targets. */
-@Execution(ExecutionMode.CONCURRENT)
 class BacklogSimulationTest {
   /** The minimum combined read rate of two simulated replicas. */
   private static final double READS_PER_SECOND = 8_000;

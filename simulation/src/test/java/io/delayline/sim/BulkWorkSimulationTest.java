@@ -17,8 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -26,7 +24,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Urgent records and cancels behind bulk work. Small limits and a slow table make a few thousand
  * records take as long as a real backfill. Delay 14 s leaves a cancel 4 s before its window begins.
  */
-@Execution(ExecutionMode.CONCURRENT)
 class BulkWorkSimulationTest {
   private static final ScenarioConfig INDEXED =
       ScenarioConfig.DEFAULT
@@ -110,7 +107,7 @@ class BulkWorkSimulationTest {
 
   @Test
   void aCrashDoesNotPutAnUrgentCancelBackBehindTheBulk() {
-    Scenario s = new Scenario(0, INDEXED);
+    Scenario s = new Scenario(Seeds.exploredOr(0), INDEXED);
     var load = new IdIndexWorkload(s.env());
     s.failCalls(0, 30, RemoteOperation.PUT_ROWS, CallFault.SLOW_WITHIN_TIMEOUT, 1);
     s.failCalls(0, 30, RemoteOperation.SEND, CallFault.SLOW_WITHIN_TIMEOUT, 1);
@@ -142,7 +139,7 @@ class BulkWorkSimulationTest {
 
   @Test
   void aRequestThatWasAppliedEarlyCostsAndReportsNothingTwice() {
-    Scenario s = new Scenario(0, INDEXED);
+    Scenario s = new Scenario(Seeds.exploredOr(0), INDEXED);
     s.env().faults().awsCapacity(4_000);
     var load = new IdIndexWorkload(s.env());
     bulk(s, load, BulkKind.CANCELS_BY_ID, BULK);
@@ -160,7 +157,9 @@ class BulkWorkSimulationTest {
   /** These delays are not deferrable, but they fit the limits and so are all in flight at once. */
   @Test
   void aSixSecondDelayOvertakesTenMinuteDelays() {
-    Scenario s = new Scenario(0, ScenarioConfig.DEFAULT.replicas(1).with("BUNDLE_BYTES", "1024"));
+    Scenario s =
+        new Scenario(
+            Seeds.exploredOr(0), ScenarioConfig.DEFAULT.replicas(1).with("BUNDLE_BYTES", "1024"));
     s.env().catalog().useRandomValues(600);
     s.at(START, () -> s.env().faults().awsCapacity(20));
     s.stream(2_500, START, 0, () -> s.between(300, 840));
@@ -173,7 +172,7 @@ class BulkWorkSimulationTest {
 
   @Test
   void aLargeRecordOvertakesLargeRecordsThatAreDueLater() {
-    Scenario s = new Scenario(0, ScenarioConfig.DEFAULT.replicas(1));
+    Scenario s = new Scenario(Seeds.exploredOr(0), ScenarioConfig.DEFAULT.replicas(1));
     s.env().catalog().useLargeRecords(1, s.env().table());
     s.at(START, () -> s.env().faults().awsCapacity(60));
     s.stream(400, START, 0, () -> s.between(DAY, 7 * DAY));
@@ -189,7 +188,7 @@ class BulkWorkSimulationTest {
   void largeRecordsInTheTableAreOnTimeWhileS3Hangs() {
     Scenario s =
         new Scenario(
-            0,
+            Seeds.exploredOr(0),
             ScenarioConfig.DEFAULT
                 .replicas(1)
                 .with("S3_BUCKET", "bucket")
@@ -213,7 +212,7 @@ class BulkWorkSimulationTest {
   void otherRecordsAreOnTimeWhileTheBurstQueueHangs() {
     Scenario s =
         new Scenario(
-            0,
+            Seeds.exploredOr(0),
             ScenarioConfig.DEFAULT
                 .replicas(1)
                 .with("BURST_QUEUE", "bursts")
@@ -231,7 +230,7 @@ class BulkWorkSimulationTest {
   }
 
   private static Scenario scenario(ScenarioConfig config) {
-    Scenario s = new Scenario(0, config);
+    Scenario s = new Scenario(Seeds.exploredOr(0), config);
     s.at(START, () -> s.env().faults().awsCapacity(380));
     return s;
   }

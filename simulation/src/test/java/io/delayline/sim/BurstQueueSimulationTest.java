@@ -8,13 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Small bundles, a small budget and a slow SQS make a burst of thousands take seconds to drain. */
-@Execution(ExecutionMode.CONCURRENT)
 class BurstQueueSimulationTest {
   private static final ScenarioConfig ONE_QUEUE =
       ScenarioConfig.SCALED
@@ -99,7 +96,7 @@ class BurstQueueSimulationTest {
   }
 
   private static Scenario burst(ScenarioConfig config, int records, int due) {
-    Scenario s = new Scenario(0, config);
+    Scenario s = new Scenario(Seeds.exploredOr(0), config);
     s.stream(records, 3, 0, () -> due - 3);
     return s;
   }

@@ -11,7 +11,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks failure reporting against the real call and retry frequencies of a replica. */
 class CallFailureSimulationTest {
-  private final Scenario scenario = new Scenario(1, ScenarioConfig.SCALED.replicas(1));
+  private final Scenario scenario =
+      new Scenario(Seeds.exploredOr(1), ScenarioConfig.SCALED.replicas(1));
 
   @BeforeEach
   void produceShortAndLongDelays() {

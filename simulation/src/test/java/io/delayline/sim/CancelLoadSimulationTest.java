@@ -83,7 +83,7 @@ class CancelLoadSimulationTest {
 
   private static Scenario scenario(String mode, int replicas) {
     return new Scenario(
-        1,
+        Seeds.exploredOr(1),
         ScenarioConfig.DEFAULT
             .replicas(replicas)
             .partitions(2 * replicas)

@@ -3,11 +3,8 @@ package io.delayline.sim;
 import io.delayline.promote.TickQueue.OutgoingTick;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Simulates clock skew, clock jumps and ticks with wrong timestamps. */
-@Execution(ExecutionMode.CONCURRENT)
 class ClockSimulationTest {
 
   /**

@@ -16,8 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class CombinedSimulationTest {
   static LongStream seeds() {
-    long first = Long.getLong("simulation.first", 0);
-    return LongStream.range(first, first + Integer.getInteger("simulation.combined.seeds", 4));
+    return Seeds.exploredOrFirst(4);
   }
 
   @ParameterizedTest(name = "seed {0}")

@@ -11,13 +11,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.DoubleAccumulator;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Records that compress to almost nothing, due together, and many times the memory limit. */
-@Execution(ExecutionMode.CONCURRENT)
 class DecodedMemorySimulationTest {
   private static final int LIMIT = 4 << 20;
   private static final int MAX_VALUE = 2 << 20;

@@ -15,7 +15,9 @@ class DrainCostSimulationTest {
   @ParameterizedTest
   @CsvSource({"10, 10, 0.2", "1, 3, 0.65"})
   void bundlesShareReceivesAndDeletes(int minBatch, int maxBatch, double maxReceives) {
-    Scenario s = new Scenario(0, ScenarioConfig.SCALED.replicas(1).with("BUNDLE_BYTES", "1024"));
+    Scenario s =
+        new Scenario(
+            Seeds.exploredOr(0), ScenarioConfig.SCALED.replicas(1).with("BUNDLE_BYTES", "1024"));
     s.env().faults().awsLatency(20);
     s.env().behavior().receiveBetween(minBatch, maxBatch);
     int bundles = BUNDLES_PER_SECOND * SECONDS;

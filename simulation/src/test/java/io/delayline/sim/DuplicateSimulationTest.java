@@ -4,11 +4,8 @@ import io.delayline.runtime.MeterNames;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Checks that duplicates are bounded and do not grow with the duration of a fault. */
-@Execution(ExecutionMode.CONCURRENT)
 class DuplicateSimulationTest {
   private static final double START = 8;
   private static final double SHORT = 60;

@@ -4,13 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The lease is short enough for a quick failover, and long enough to need no renewal. */
-@Execution(ExecutionMode.CONCURRENT)
 class FailoverSimulationTest {
   @Test
   void boundsLatenessAndDuplicatesAfterOneOfTwoReplicasIsKilled() {

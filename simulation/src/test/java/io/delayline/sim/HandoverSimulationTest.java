@@ -16,7 +16,7 @@ class HandoverSimulationTest {
 
   @Test
   void aStopDuringABulkCancelRepeatsNoRecord() {
-    Scenario s = new Scenario(0, INDEXED);
+    Scenario s = new Scenario(Seeds.exploredOr(0), INDEXED);
     s.env().faults().awsLatency(20);
     var load = new IdIndexWorkload(s.env());
     for (int i = 0; i < 6_000; i++) {
@@ -130,7 +130,7 @@ class HandoverSimulationTest {
   }
 
   private static Scenario clean(ScenarioConfig config) {
-    Scenario s = new Scenario(0, config);
+    Scenario s = new Scenario(Seeds.exploredOr(0), config);
     s.env().ledger().expectCleanHandovers();
     return s;
   }

@@ -106,7 +106,8 @@ class IdIndexSimulationTest {
     int messages = 1_000;
     Scenario s =
         new Scenario(
-            0, ScenarioConfig.DEFAULT.replicas(1).with("CANCEL", "on").with("ID_INDEX", "on"));
+            Seeds.exploredOr(0),
+            ScenarioConfig.DEFAULT.replicas(1).with("CANCEL", "on").with("ID_INDEX", "on"));
     s.env().faults().awsLatency(20);
     s.env().behavior().withoutShortPages();
     var load = new IdIndexWorkload(s.env());

@@ -36,7 +36,7 @@ abstract class IncidentTestBase {
   }
 
   void prepare(ScenarioConfig setup, double damagedAt, Damage damage) {
-    s = new Scenario(1, setup);
+    s = new Scenario(Seeds.exploredOr(1), setup);
     incident = new Incident(s, setup, damagedAt, EnumSet.of(damage));
     workload = new RecoveryWorkload(s, incident);
   }

@@ -28,11 +28,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Replicas note in the journal what a recovery needs, and nothing else. */
-@Execution(ExecutionMode.CONCURRENT)
 class JournalSimulationTest {
   private static final ScenarioConfig ONE = ScenarioConfig.SCALED.replicas(1);
 

@@ -3,11 +3,8 @@ package io.delayline.sim;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Simulates faults while the payload chunks of large records are stored, loaded and deleted. */
-@Execution(ExecutionMode.CONCURRENT)
 class LargeRecordSimulationTest {
 
   /** Every second record is large, and the delays cover all delivery paths. */

@@ -12,8 +12,6 @@ import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,7 +20,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Checks that records stay on time while AWS calls keep failing. In the other simulation tests the
  * faults end before lateness is checked; here they never end.
  */
-@Execution(ExecutionMode.CONCURRENT)
 class LivenessSimulationTest {
   private static final double FOREVER = 1e6;
   private static final double RATE = 0.2;

@@ -11,14 +11,11 @@ import io.delayline.runtime.MeterNames;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Checks that malformed ticks and rows block nothing and never circulate, that no row is discarded,
  * and that each tick has one scheduler.
  */
-@Execution(ExecutionMode.CONCURRENT)
 class MalformedDataSimulationTest {
 
   private static List<String> expect(

@@ -6,11 +6,8 @@ import io.delayline.runtime.MeterNames;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Simulates races between row writes, the frontier and the cursors. */
-@Execution(ExecutionMode.CONCURRENT)
 class ParkingSimulationTest {
 
   /**

@@ -12,13 +12,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A low record limit makes a burst of thousands large enough to be prefetched. */
-@Execution(ExecutionMode.CONCURRENT)
 class PrefetchSimulationTest {
   private static final int RECORD_LIMIT = 1_000;
   private static final int RECORDS = 9_000;
@@ -74,7 +71,9 @@ class PrefetchSimulationTest {
   /** At the low record limit, its delivery takes 3 s even without a fault. */
   private static Scenario largestBurst(String shortDelayMax, int due) {
     Scenario s =
-        new Scenario(0, CONFIG.with("SHORT_DELAY_MAX", shortDelayMax).with("TICK_PERIOD", "15s"));
+        new Scenario(
+            Seeds.exploredOr(0),
+            CONFIG.with("SHORT_DELAY_MAX", shortDelayMax).with("TICK_PERIOD", "15s"));
     s.stream(Tuning.MAX_PREFETCH_SECONDS * RECORD_LIMIT, 3, 0, () -> due - 3);
     return s;
   }
@@ -133,7 +132,8 @@ class PrefetchSimulationTest {
 
   @Test
   void cancelsAndPurgesRecordsThatAreAlreadyPrefetched() {
-    Scenario s = new Scenario(0, CONFIG.with("CANCEL", "on").with("CANCEL_WINDOW", "9s"));
+    Scenario s =
+        new Scenario(Seeds.exploredOr(0), CONFIG.with("CANCEL", "on").with("CANCEL_WINDOW", "9s"));
     int due = 40;
     List<SimLedger.TrackedRecord> records =
         IntStream.range(0, 15 * RECORD_LIMIT)
@@ -159,7 +159,9 @@ class PrefetchSimulationTest {
   @Test
   void burstsInAdjacentSecondsAreAllOnTime() {
     Scenario s =
-        new Scenario(0, CONFIG.with("MAX_IN_FLIGHT_RECORDS", "8000").with("BUNDLE_BYTES", "8192"));
+        new Scenario(
+            Seeds.exploredOr(0),
+            CONFIG.with("MAX_IN_FLIGHT_RECORDS", "8000").with("BUNDLE_BYTES", "8192"));
     s.env().behavior().receiveOrder(ReceiveOrder.OLDEST_FIRST);
     for (int second = 0; second < 5; second++) {
       int delay = QUEUED - 8 + second;
@@ -172,7 +174,7 @@ class PrefetchSimulationTest {
 
   @Test
   void aHangingTargetDoesNotHoldUpThePrefetchedRecordsOfAnother() {
-    Scenario s = new Scenario(0, CONFIG.with("MAX_IN_FLIGHT_RECORDS", "20000"));
+    Scenario s = new Scenario(Seeds.exploredOr(0), CONFIG.with("MAX_IN_FLIGHT_RECORDS", "20000"));
     s.stream(20_000, 3, 0, () -> QUEUED - 3);
     s.stream("t1", 6_000, 6, 0, () -> QUEUED - 6);
     List<SimLedger.TrackedRecord> healthy =
@@ -189,7 +191,7 @@ class PrefetchSimulationTest {
     long limit = 4 << 20;
     Scenario s =
         new Scenario(
-            0,
+            Seeds.exploredOr(0),
             CONFIG
                 .with("BUNDLE_BYTES", "61440")
                 .with("MAX_IN_FLIGHT_BYTES", String.valueOf(limit))

@@ -82,7 +82,7 @@ class ReadAheadSimulationTest {
 
   @Test
   void aBurstOfShortDelaysIsReadOnlyOnce() {
-    Scenario s = new Scenario(0, SMALL_LIMITS.replicas(1));
+    Scenario s = new Scenario(Seeds.exploredOr(0), SMALL_LIMITS.replicas(1));
     s.stream(4_000, 3, 0, () -> 10);
 
     SimulationRunner.withoutLogs(() -> s.run(20));

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Runs the code of {@code delayline recover} on simulated replicas with real periods.
  *
  * <p>Each seed draws the features, what is lost and when, the time of the copy, the consumer lag
- * and interruptions. {@code -Dsimulation.recovery.seeds=N} runs more seeds.
+ * and interruptions.
  */
 class RecoverySimulationTest {
 
@@ -44,12 +44,8 @@ class RecoverySimulationTest {
     SimulationRunner.restoreLogs();
   }
 
-  /** Includes the seeds that once failed, unless {@code -Dsimulation.first} selects others. */
   static LongStream seeds() {
-    long first = Long.getLong("simulation.first", 0);
-    LongStream range =
-        LongStream.range(first, first + Integer.getInteger("simulation.recovery.seeds", 4));
-    return first == 0 ? LongStream.concat(range, LongStream.of(34, 35, 44)).distinct() : range;
+    return Seeds.exploredOr(LongStream.of(0, 1, 2, 3, 34, 35, 44));
   }
 
   @ParameterizedTest
@@ -59,8 +55,7 @@ class RecoverySimulationTest {
   }
 
   static LongStream queueSeeds() {
-    long first = Long.getLong("simulation.first", 0);
-    return LongStream.range(first, first + Integer.getInteger("simulation.recovery.seeds", 3));
+    return Seeds.exploredOrFirst(3);
   }
 
   @ParameterizedTest

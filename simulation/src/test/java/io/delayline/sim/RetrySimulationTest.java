@@ -6,11 +6,8 @@ import io.delayline.intake.SourcePartition;
 import io.delayline.model.Header;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import java.util.List;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Simulates configured delays: retry policies and delay levels. */
-@Execution(ExecutionMode.CONCURRENT)
 class RetrySimulationTest {
 
   private static ScenarioConfig retrying() {

@@ -51,7 +51,7 @@ class RolloutSimulationTest {
   }
 
   private static Scenario running(ScenarioConfig config) {
-    return new Scenario(0, config).allowedLateness(RESTART_LATENESS).run(5);
+    return new Scenario(Seeds.exploredOr(0), config).allowedLateness(RESTART_LATENESS).run(5);
   }
 
   private static void deploy(Scenario s, ScenarioConfig config) {

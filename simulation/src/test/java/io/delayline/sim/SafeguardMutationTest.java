@@ -1,11 +1,8 @@
 package io.delayline.sim;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Shows that the simulation can detect bugs: disabling any safeguard must violate an invariant. */
-@Execution(ExecutionMode.CONCURRENT)
 class SafeguardMutationTest {
   @Test
   void detectsAMissingLateWriteCheck() {

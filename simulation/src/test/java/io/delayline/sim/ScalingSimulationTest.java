@@ -10,18 +10,15 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Runs whole replicas under auto scaling, in real minutes and with 1/1000 of the real counts and
  * rates. {@code -Dsimulation.seed} varies the runs. Each takes seconds, so all but one run only
  * with {@code -Pnightly}.
  */
-@Execution(ExecutionMode.CONCURRENT)
 class ScalingSimulationTest {
   private static final String ALL = "simulation.scaling.all";
-  private static final long SEED = Long.getLong("simulation.seed", 0);
+
   private static final int RATE = 10;
   private static final int MIN = 1;
   private static final int MAX = 3;
@@ -39,7 +36,7 @@ class ScalingSimulationTest {
 
   private record ScaledRun(Scenario scenario, SimAutoScaler scaler) {
     static ScaledRun of(ScenarioConfig config) {
-      var scenario = new Scenario(SEED, config);
+      var scenario = new Scenario(Seeds.exploredOr(0), config);
       scenario.env().targetFaults().limitSendRate(RATE);
       var scaler = new SimAutoScaler(scenario.env(), config.scale().config(config.variables()));
       return new ScaledRun(scenario, scaler);

@@ -22,14 +22,11 @@ final class ScenarioAssertions {
   private ScenarioAssertions() {}
 
   static void assertNoViolations(ScenarioScript script) {
-    int seeds = Integer.getInteger("simulation.scenario.seeds", 2);
+
     List<String> violations =
         SimulationRunner.withoutLogs(() ->
-            LongStream.range(0, seeds)
-                .boxed()
-                .parallel()
-                .flatMap(seed -> violations(script, seed))
-                .toList());
+            Seeds.exploredOrFirst(2).boxed().flatMap(seed -> violations(script, seed)).toList());
+
     assertThat(violations).isEmpty();
   }
 

@@ -2,7 +2,6 @@ package io.delayline.sim;
 
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -25,8 +24,7 @@ record ScenarioRun(long seed, Consumer<Scenario> mutation) implements AutoClosea
   }
 
   static Stream<ScenarioRun> forEachSeed() {
-    return LongStream.range(0, Integer.getInteger("simulation.scenario.seeds", 2))
-        .mapToObj(seed -> new ScenarioRun(seed, _ -> {}));
+    return Seeds.exploredOrFirst(2).mapToObj(seed -> new ScenarioRun(seed, _ -> {}));
   }
 
   Scenario scenario(ScenarioConfig config) {

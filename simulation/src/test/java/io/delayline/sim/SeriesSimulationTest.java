@@ -18,24 +18,17 @@ import io.delayline.sim.RemoteOperation.RemoteService;
 import io.delayline.sim.SeriesWorkload.Request;
 import io.delayline.sim.SeriesWorkload.Timetable;
 import io.delayline.sim.TargetFaultSchedule.TargetFault;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Simulates recurring schedules. {@link SeriesOracle} checks every run. Most series are due at
  * multiples of 10 s, and a run ends between two of them, when no copy is moving.
  */
-@Execution(ExecutionMode.CONCURRENT)
 class SeriesSimulationTest {
   private static final ScenarioConfig SETUP =
       ScenarioConfig.SCALED
@@ -413,7 +406,8 @@ class SeriesSimulationTest {
   void theDeadLetterOfAnOccurrenceThatTheSeriesHasPassedDoesNotEndIt() {
     Scenario s =
         new Scenario(
-            0, ScenarioConfig.DEFAULT.replicas(1).with("CANCEL", "on").with("ID_INDEX", "on"));
+            Seeds.exploredOr(0),
+            ScenarioConfig.DEFAULT.replicas(1).with("CANCEL", "on").with("ID_INDEX", "on"));
     Request series = s.env().series().define("a", "t0", on(0, 5), every(3_600, 10));
     var index = s.env().table().idIndex();
     s.env().table().rejectRows();
@@ -465,7 +459,8 @@ class SeriesSimulationTest {
   void aSkewedClockClaimsNoDistantOccurrence() {
     Scenario s =
         new Scenario(
-            0, ScenarioConfig.DEFAULT.replicas(1).with("CANCEL", "on").with("ID_INDEX", "on"));
+            Seeds.exploredOr(0),
+            ScenarioConfig.DEFAULT.replicas(1).with("CANCEL", "on").with("ID_INDEX", "on"));
     s.env().series().define("a", "t0", on(0, 5), every(86_400, 10));
     s.on(
         11,
@@ -488,7 +483,7 @@ class SeriesSimulationTest {
 
   @Test
   void occurrencesThatWaitForAMissingTargetAreNotClaimedAgainAndAgain() {
-    Scenario s = new Scenario(0, SETUP.replicas(1));
+    Scenario s = new Scenario(Seeds.exploredOr(0), SETUP.replicas(1));
     IntStream.range(0, 200)
         .forEach(
             i -> s.env().series().define("s" + i, "later", on(0, 5), every(600, 10).spreadOver(5)));
@@ -506,7 +501,7 @@ class SeriesSimulationTest {
   void aBackfillNeitherDelaysNorInterruptsASeries() {
     Scenario s =
         new Scenario(
-            0,
+            Seeds.exploredOr(0),
             ScenarioConfig.DEFAULT
                 .replicas(1)
                 .partitions(1)
@@ -550,7 +545,7 @@ class SeriesSimulationTest {
 
   @Test
   void aDefinitionThatWouldNeedChunksIsDeadLetteredInsteadOfDeliveredOnce() {
-    Scenario s = new Scenario(0, SETUP.replicas(1));
+    Scenario s = new Scenario(Seeds.exploredOr(0), SETUP.replicas(1));
     s.env().catalog().useLargeRecords(2, s.env().table());
     var large = new Header("large", SampleMessages.random(s.random(), 2_000));
     Request series = s.env().series().define("a", "t0", on(0, 5), TENS, large);
@@ -580,52 +575,5 @@ class SeriesSimulationTest {
           assertThat(new SeriesOracle(s.env()).late((_, _) -> 2.0)).isEmpty();
           assertThat(s.env().queue().size()).isLessThan(100);
         });
-  }
-
-  static LongStream seeds() {
-    long first = Long.getLong("simulation.first", 0);
-    return LongStream.range(first, first + Integer.getInteger("simulation.combined.seeds", 4));
-  }
-
-  /** To replay a seed, use the options of {@link CombinedSimulationTest}. */
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
-  void keepsTheGuaranteesUnderRandomFaults(long seed) {
-    try (var run = new ScenarioRun(seed, _ -> {})) {
-      Scenario s = run.scenario(SETUP.replicas(2 + (int) (seed % 2)));
-      for (int i = 0; i < 8; i++) {
-        String target = "t" + i % 2;
-        Timetable times = every(10 * (1 + i % 3), 10 * (1 + i % 4));
-        s.env().series().define("s" + i, target, on(i % 4, 5), times);
-        for (int request = s.random().nextInt(4); request > 0; request--) {
-          var at =
-              new Placement(
-                  s.random().nextInt(4), s.between(6, 80), s.random().nextInt(2) * s.between(0, 5));
-          var _ =
-              s.random().nextInt(4) == 0
-                  ? s.env().series().stop("s" + i, target, at)
-                  : s.env().series().define("s" + i, target, at, times);
-        }
-      }
-      var faults = new RandomFaultInjector(s.env(), SETUP.scale(), s.random(), 80);
-      List<FaultKind> kinds =
-          s.random()
-              .ints(4, 0, FaultKind.values().length)
-              .distinct()
-              .mapToObj(i -> FaultKind.values()[i])
-              .toList();
-      kinds.forEach(faults::inject);
-      s.at(
-          80,
-          () -> {
-            s.env().fleet().cancelScheduledKills();
-            s.env().redeliveryProbability(0);
-          });
-      s.run(Math.ceil(faults.faultsEnd() / 10) * 10 + 135);
-      var oracle =
-          new SeriesOracle(s.env(), Duration.ofSeconds(kinds.contains(FaultKind.CLOCK) ? 4 : 0));
-      assertThat(oracle.violations()).as("%s", kinds).isEmpty();
-      assertThat(oracle.wrongCopyCounts()).as("%s", kinds).isEmpty();
-    }
   }
 }

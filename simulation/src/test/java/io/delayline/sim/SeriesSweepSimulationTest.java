@@ -25,14 +25,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Simulates series that are lost, and series that only look lost, with the real periods. */
-@Execution(ExecutionMode.CONCURRENT)
 class SeriesSweepSimulationTest {
   private static final ScenarioConfig SETUP =
       ScenarioConfig.DEFAULT
@@ -42,7 +39,7 @@ class SeriesSweepSimulationTest {
           .with("TARGET_GRACE", "1h");
   private static final double TARGET_SECONDS = 180;
 
-  private Scenario s = new Scenario(0, SETUP);
+  private Scenario s = new Scenario(Seeds.exploredOr(0), SETUP);
 
   @BeforeEach
   void muteLogs() {
@@ -130,7 +127,7 @@ class SeriesSweepSimulationTest {
   /** The due times cover every phase of the tick period. */
   @Test
   void continuesEverySeriesOfAPurgedQueue() {
-    s = new Scenario(0, SETUP.replicas(3));
+    s = new Scenario(Seeds.exploredOr(0), SETUP.replicas(3));
     List<Request> all =
         IntStream.range(0, 12)
             .mapToObj(
@@ -236,7 +233,7 @@ class SeriesSweepSimulationTest {
 
   /** Twelve series on three replicas, each of which has its own circuit breakers. */
   private List<Request> defineTwelve(int period) {
-    s = new Scenario(0, SETUP.replicas(3));
+    s = new Scenario(Seeds.exploredOr(0), SETUP.replicas(3));
     return IntStream.range(0, 12)
         .mapToObj(
             i -> s.env().series().define("s" + i, "t0", on(i % 4, 5), every(period, 10 + 4 * i)))

@@ -15,7 +15,8 @@ class SharedReadSimulationTest {
   @Test
   void aMassCancelOnFourReplicasDoesNotThrottleTheControlPartition() {
     int cancels = 6_000;
-    Scenario s = new Scenario(0, ScenarioConfig.DEFAULT.replicas(4).with("CANCEL", "on"));
+    Scenario s =
+        new Scenario(Seeds.exploredOr(0), ScenarioConfig.DEFAULT.replicas(4).with("CANCEL", "on"));
     for (int i = 0; i < cancels; i++) {
       var partition = new SourcePartition(SimEnvironment.DELAY_TOPIC, i % 4);
       var due = SimEnvironment.instant(HOUR + i % 100);
@@ -32,7 +33,7 @@ class SharedReadSimulationTest {
 
   @Test
   void concurrentBatchesOfRowsShareTheirFrontierReads() {
-    Scenario s = new Scenario(0, ScenarioConfig.DEFAULT.replicas(1));
+    Scenario s = new Scenario(Seeds.exploredOr(0), ScenarioConfig.DEFAULT.replicas(1));
     s.stream(2_000, 4, 0, () -> s.between(HOUR, 100 * HOUR));
     AtomicInteger writes = count(s, RemoteOperation.PUT_ROWS);
     AtomicInteger reads = count(s, RemoteOperation.READ_FRONTIER);

@@ -6,14 +6,11 @@ import io.delayline.queue.FakeDelayQueue;
 import io.delayline.queue.FakeDelayQueue.QueueCall;
 import io.delayline.queue.FakeDelayQueue.ReceiveOrder;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * One idle replica suddenly has 1,000 bundles a second to receive, at 20 ms per call. {@code
  * -Dreceive.seconds} changes the duration of the load.
  */
-@Execution(ExecutionMode.CONCURRENT)
 class ShortReceiveSimulationTest {
   private static final int BUNDLES_PER_SECOND = 1_000;
   private static final int SECONDS = Integer.getInteger("receive.seconds", 3);
@@ -88,7 +85,7 @@ class ShortReceiveSimulationTest {
   }
 
   private static Scenario scenario(ScenarioConfig config) {
-    Scenario s = new Scenario(Long.getLong("simulation.seed", 0), config);
+    Scenario s = new Scenario(Seeds.exploredOr(0), config);
     s.env().faults().awsLatency(20);
     return s;
   }

@@ -69,7 +69,8 @@ public record SimulatedIdLoad(double writeUnits, double readUnits, double second
             .replicas(replicas)
             .partitions(partitions)
             .with("CANCEL", cancels.mode());
-    Scenario s = new Scenario(0, cancels.indexed() ? setup.with("ID_INDEX", "on") : setup);
+    Scenario s =
+        new Scenario(Seeds.exploredOr(0), cancels.indexed() ? setup.with("ID_INDEX", "on") : setup);
     s.env().faults().awsLatency(20);
     s.env().topics().reportLog(new SourceLog(SimEnvironment.DELAY_TOPIC, "log", false, false));
     var load = new IdIndexWorkload(s.env());

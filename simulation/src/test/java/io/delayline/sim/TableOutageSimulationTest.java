@@ -6,11 +6,8 @@ import io.delayline.runtime.MeterNames;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import io.delayline.sim.RemoteOperation.RemoteService;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Records that DynamoDB does not accept overflow to SQS, and are delivered once. */
-@Execution(ExecutionMode.CONCURRENT)
 class TableOutageSimulationTest {
   /** The rows written before the outage become due for promotion during it. */
   @ScenarioTest

@@ -7,11 +7,9 @@ import io.delayline.park.FakeParkedStore;
 import io.delayline.park.ParkedStore;
 import io.delayline.runtime.MeterNames;
 import io.delayline.sim.CallFaultSchedule.CallFault;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -60,7 +58,7 @@ class TierSimulationTest {
 
   @Test
   void deliversAndCancelsOnTimeWhileAFifthOfS3CallsFail() {
-    Scenario s = scattered(1, TIERED.with("CANCEL", "on"));
+    Scenario s = scattered(Seeds.exploredOr(1), TIERED.with("CANCEL", "on"));
     new CancelGenerator(s.env(), s.random(), s.lastDue()).generate(true);
     s.env().faults().add(0, 200, S3, CallFault.SERVER_ERROR, 0.2);
 
@@ -70,48 +68,10 @@ class TierSimulationTest {
     assertThat(s.counterSum(MeterNames.CANCELLED)).isGreaterThan(30);
   }
 
-  @Test
-  void losesNothingUnderRandomFaults() {
-    long first = Long.getLong("simulation.first", 0);
-    assertThat(
-            LongStream.range(first, first + Integer.getInteger("simulation.seeds", 100) / 20)
-                .boxed()
-                .flatMap(seed ->
-                    randomFaults(seed).stream().limit(1).map(text -> "seed " + seed + ": " + text)))
-        .isEmpty();
-  }
-
-  private static List<String> randomFaults(long seed) {
-    Scenario s = scattered(seed, TIERED);
-    s.env().catalog().useLargeRecords(20, s.env().table());
-    var injector = new RandomFaultInjector(s.env(), SimTimeScale.SCALED, s.random(), 60);
-    var kinds = Arrays.stream(FaultKind.values()).filter(_ -> s.random().nextInt(4) == 0).toList();
-    kinds.forEach(injector::inject);
-    double from = s.between(0, 50);
-    s.env()
-        .faults()
-        .add(
-            from,
-            from + 10,
-            S3,
-            CallFault.values()[s.random().nextInt(CallFault.values().length)],
-            s.between(0.2, 1.2));
-    s.at(
-        injector.faultsEnd(),
-        () -> {
-          s.env().redeliveryProbability(0);
-          s.env().fleet().cancelScheduledKills();
-        });
-    s.allowEarly(kinds.contains(FaultKind.CLOCK) ? 4 : 0).recoveredAt(injector.faultsEnd() + 60);
-    return s.run(injector.faultsEnd() + 130).violations().stream()
-        .map(text -> kinds + " " + text)
-        .toList();
-  }
-
   @ParameterizedTest
   @EnumSource(names = {"PUT_OBJECT", "READ_OBJECT", "PUT_ROWS", "SEND"})
   void survivesCrashesAfterEachStep(RemoteOperation step) {
-    Scenario s = scattered(2, TIERED);
+    Scenario s = scattered(Seeds.exploredOr(2), TIERED);
     s.killOn(8, step, CallPhase.AFTER_EFFECT, 1, 1);
     s.killOn(20, step, CallPhase.AFTER_EFFECT, 3, 0.5);
 
@@ -121,7 +81,7 @@ class TierSimulationTest {
 
   @Test
   void stopsAndRebalancesWithoutDuplicates() {
-    Scenario s = scattered(3, TIERED);
+    Scenario s = scattered(Seeds.exploredOr(3), TIERED);
     s.at(9.3, () -> s.env().fleet().stop("a", 1));
     s.on(
         18,
@@ -140,7 +100,7 @@ class TierSimulationTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void regroupedRowsNeedTheLateWriteCheck(boolean enabled) {
-    Scenario s = new Scenario(4, TIERED);
+    Scenario s = new Scenario(Seeds.exploredOr(4), TIERED);
     s.stream(300, 5, 0.01, () -> s.between(30, 70));
     s.on(
         10,
@@ -160,7 +120,7 @@ class TierSimulationTest {
 
   @Test
   void writesInlineAndStaysOnTimeDuringAnS3Outage() {
-    Scenario s = scattered(5, TIERED);
+    Scenario s = scattered(Seeds.exploredOr(5), TIERED);
     s.env().faults().add(20, 120, S3, CallFault.LOST_REQUEST, 1);
     s.stream("t1", 100, 21, 0.2, () -> s.between(1, 60));
 
@@ -174,7 +134,7 @@ class TierSimulationTest {
 
   /** Two objects of ten records each, whose references share an SQS message. */
   private static Scenario twoObjects() {
-    Scenario s = new Scenario(6, TIERED.replicas(1).shards(1));
+    Scenario s = new Scenario(Seeds.exploredOr(6), TIERED.replicas(1).shards(1));
     s.stream(10, 5, 0, () -> 55);
     s.stream(10, 10, 0, () -> 50);
     assertThat(s.run(15).env().bucket().objects()).hasSize(2);
@@ -231,7 +191,7 @@ class TierSimulationTest {
 
   @Test
   void parksAnOverflowedReferenceWithoutReadingIt() {
-    Scenario s = new Scenario(7, REAL_PRICES);
+    Scenario s = new Scenario(Seeds.exploredOr(7), REAL_PRICES);
     s.env().catalog().useRandomValues(1_000);
     s.stream(50, 5, 0, () -> 7_200);
     s.failCalls(0, 20, RemoteOperation.PUT_ROWS, CallFault.THROTTLE, 1);
@@ -243,7 +203,7 @@ class TierSimulationTest {
 
   @Test
   void storesALargeRecordAsOneObjectAndDeadLettersItIfThatIsMissing() {
-    Scenario s = new Scenario(8, REAL_PRICES);
+    Scenario s = new Scenario(Seeds.exploredOr(8), REAL_PRICES);
     s.env().catalog().useRandomValues(1 << 20);
     s.stream(2, 5, 1, () -> 20);
     assertThat(s.run(10).env().table().chunks().all())
@@ -266,7 +226,7 @@ class TierSimulationTest {
       int minDelay, int maxDelay, int defaultSeconds, double limit) {
     int seconds = Integer.getInteger("simulation.tier.seconds", defaultSeconds);
     int records = 600 * seconds;
-    Scenario s = new Scenario(9, REAL_PRICES);
+    Scenario s = new Scenario(Seeds.exploredOr(9), REAL_PRICES);
     s.env().catalog().useRandomValues(1_000);
     s.stream(records, 5, 1.0 / 600, () -> s.between(minDelay, maxDelay));
 
@@ -291,7 +251,7 @@ class TierSimulationTest {
 
   @Test
   void mergesSlicesIntoFullBundlesThatCrossTheQueueOnce() {
-    Scenario s = new Scenario(10, REAL_PRICES.shards(1));
+    Scenario s = new Scenario(Seeds.exploredOr(10), REAL_PRICES.shards(1));
     s.env().catalog().useRandomValues(1_000);
     for (int i = 0; i < 1_000; i++) {
       double created = 5 + i * 0.02;

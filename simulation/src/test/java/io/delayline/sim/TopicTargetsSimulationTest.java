@@ -88,7 +88,7 @@ class TopicTargetsSimulationTest {
         withLists(ScenarioConfig.DEFAULT.replicas(1).partitions(1))
             .with("MAX_IN_FLIGHT_RECORDS", "400")
             .with("TOPIC_TARGETS", allowed ? "delay=t0; other=t0,t1" : "delay=t0; other=t1");
-    Scenario s = new Scenario(0, setup);
+    Scenario s = new Scenario(Seeds.exploredOr(0), setup);
     s.failCalls(4, 30, RemoteOperation.PUT_ROWS, CallFault.SLOW_WITHIN_TIMEOUT, 1);
     s.failCalls(4, 30, RemoteOperation.SEND, CallFault.SLOW_WITHIN_TIMEOUT, 1);
     var owner = new IdIndexWorkload(s.env());

@@ -1,0 +1,34 @@
+package io.delayline.sim;
+
+import java.util.stream.LongStream;
+
+/**
+ * Chooses the seeds of a test. A build uses fixed seeds, so that it is repeatable. {@code
+ * simulation/explore} replaces them by one seed, which it changes between tests, so a test must not
+ * keep a seed in a static field.
+ */
+public final class Seeds {
+  /** The system property that holds the explored seed. */
+  public static final String PROPERTY = "simulation.seed";
+
+  private Seeds() {}
+
+  /** Returns the explored seed, or the given one in a build. */
+  static long exploredOr(long fixed) {
+    return Long.getLong(PROPERTY, fixed);
+  }
+
+  /** Returns the explored seed, or the given ones in a build. */
+  static LongStream exploredOr(LongStream fixed) {
+    return isExploring() ? LongStream.of(exploredOr(0)) : fixed;
+  }
+
+  /** Returns the explored seed, or the seeds from 0 to {@code count - 1} in a build. */
+  static LongStream exploredOrFirst(int count) {
+    return exploredOr(LongStream.range(0, count));
+  }
+
+  static boolean isExploring() {
+    return System.getProperty(PROPERTY) != null;
+  }
+}
