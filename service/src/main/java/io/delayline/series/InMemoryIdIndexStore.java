@@ -8,12 +8,15 @@ import io.delayline.model.SendOutcome;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedCollection;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -48,6 +51,7 @@ public class InMemoryIdIndexStore implements SeriesStore {
   }
 
   private final Map<IndexRange, NavigableMap<String, Item>> groups = new LinkedHashMap<>();
+  private final Set<IndexRange> groupsWithSeries = new HashSet<>();
   private int size;
   private boolean hasStoredDefinitions;
 
@@ -172,7 +176,8 @@ public class InMemoryIdIndexStore implements SeriesStore {
 
   private List<IndexEntry> running(
       Predicate<IndexEntry> wanted, Optional<IndexEntry> after, int limit) {
-    return items().stream()
+    return groupsWithSeries.stream()
+        .flatMap(group -> Objects.requireNonNull(groups.get(group)).values().stream())
         .filter(item ->
             item.definition().isPresent()
                 || item.series().filter(state -> !state.hasEnded()).isPresent())
@@ -232,6 +237,9 @@ public class InMemoryIdIndexStore implements SeriesStore {
   public synchronized void putItem(Item item) {
     IndexEntry entry = item.entry();
     var group = groups.computeIfAbsent(groupOf(entry), _ -> new TreeMap<>());
+    if (item.series().isPresent() || item.definition().isPresent()) {
+      groupsWithSeries.add(groupOf(entry));
+    }
     hasStoredDefinitions |= item.definition().isPresent();
     if (group.put(entry.order(), item) == null) {
       size++;
@@ -240,6 +248,7 @@ public class InMemoryIdIndexStore implements SeriesStore {
 
   public synchronized void clear() {
     groups.clear();
+    groupsWithSeries.clear();
     size = 0;
     hasStoredDefinitions = false;
   }

@@ -7,12 +7,12 @@ import io.delayline.queue.SqsRules;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -52,7 +52,7 @@ public final class FakeTickQueue implements TickQueue {
 
   private final InstantSource clock;
   private final Map<String, StoredTick> messages = new LinkedHashMap<>();
-  private final Map<String, Instant> seen = new HashMap<>();
+  private final SequencedMap<String, Instant> seen = new LinkedHashMap<>();
   private final FaultScript<TickQueueCall> script = new FaultScript<>();
   private int nextId;
 
@@ -180,7 +180,9 @@ public final class FakeTickQueue implements TickQueue {
 
   private void expire() {
     Instant now = clock.instant();
-    seen.values().removeIf(since -> !since.plus(DEDUPLICATION).isAfter(now));
+    while (!seen.isEmpty() && !seen.firstEntry().getValue().plus(DEDUPLICATION).isAfter(now)) {
+      seen.pollFirstEntry();
+    }
     messages.values().removeIf(each -> !each.sent().plus(RETENTION).isAfter(now));
   }
 }
