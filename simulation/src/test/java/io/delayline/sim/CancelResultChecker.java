@@ -64,10 +64,11 @@ final class CancelResultChecker {
         .count();
   }
 
-  /** Whether a cancel marker prevents the message's delivery. */
+  /** Whether a producer has asked to cancel the message, and that request has taken effect. */
   boolean isCancelled(SimLedger.TrackedRecord message) {
     MessageId id = new MessageId(message.id, message.due);
-    return env.table().markers().cancels(message.target, id, position(message));
+    return env.requests().mayCancel(message)
+        && env.table().markers().cancels(message.target, id, position(message));
   }
 
   private static RecordWriteOrder position(SimLedger.TrackedRecord record) {

@@ -191,11 +191,6 @@ final class CombinedRun {
       events.add(new FleetEvent(change, at));
       at += scenario.between(1, 12);
     }
-    // A replica that cannot reach the broker gives up its partitions without a last commit.
-    if (hang.service() != HangingService.BROKER
-        && events.stream().noneMatch(event -> event.change() == FleetChange.CRASH)) {
-      scenario.env().ledger().expectCleanHandovers();
-    }
   }
 
   /** Leaves out t0, whose records the consumer and the id index oracle expect to arrive. */

@@ -131,7 +131,6 @@ class HandoverSimulationTest {
 
   private static Scenario clean(ScenarioConfig config) {
     Scenario s = new Scenario(Seeds.exploredOr(0), config);
-    s.env().ledger().expectCleanHandovers();
     return s;
   }
 

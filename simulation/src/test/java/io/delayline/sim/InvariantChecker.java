@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The invariants that must hold after every run. Each check returns its violations. */
 final class InvariantChecker {
@@ -18,14 +19,16 @@ final class InvariantChecker {
     this.env = env;
   }
 
-  /** Every record is on its target or on the dead-letter topic, or was cancelled or purged. */
+  /** Every record was delivered, dead-lettered for a cause, cancelled on request, or purged. */
   List<String> lost() {
-    return env.ledger().entries().stream()
-        .filter(entry -> !entry.delivered() && entry.rejectedBy.isEmpty())
-        .filter(entry -> !CancelIntent.cancels(entry) && !env.cancelResults().isCancelled(entry))
-        .filter(entry -> !env.purges().mayDrop(entry))
-        .map(entry -> "lost: " + entry)
-        .toList();
+    Stream<String> missing =
+        env.ledger().entries().stream()
+            .filter(entry -> !entry.delivered() && entry.rejectedBy.isEmpty())
+            .filter(
+                entry -> !CancelIntent.cancels(entry) && !env.cancelResults().isCancelled(entry))
+            .filter(entry -> !env.purges().mayDrop(entry))
+            .map(entry -> "lost: " + entry);
+    return Stream.concat(missing, env.deadLetters().violations().stream()).toList();
   }
 
   /** Delivered and dead-lettered values equal the produced values. */

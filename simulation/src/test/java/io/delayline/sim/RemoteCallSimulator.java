@@ -14,9 +14,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -38,12 +40,24 @@ final class RemoteCallSimulator {
     Instant date = Instant.EPOCH;
   }
 
+  /** The calls that move records to their next owner. */
+  private static final Set<RemoteOperation> WRITES =
+      EnumSet.of(
+          RemoteOperation.SEND,
+          RemoteOperation.DELETE,
+          RemoteOperation.PUT_ROWS,
+          RemoteOperation.READ_FRONTIER,
+          RemoteOperation.ROLL_BACK_ROW,
+          RemoteOperation.MOVE_CURSOR);
+
   private final SimEnvironment env;
   private final SimProcess process;
   private final ClockSkewMonitor monitor;
 
   private final Map<RemoteOperation.RemoteService, Long> failedAt =
       new EnumMap<>(RemoteOperation.RemoteService.class);
+
+  private long slowWritesUntil = -1;
 
   RemoteCallSimulator(SimEnvironment env, SimProcess process, ClockSkewMonitor monitor) {
     this.env = env;
@@ -69,6 +83,11 @@ final class RemoteCallSimulator {
     return at != null && env.scheduler().now() - at <= time.toNanos();
   }
 
+  /** Whether an injected fault holds up a call that moves records to their next owner. */
+  boolean hasUnfinishedWrites() {
+    return env.scheduler().now() <= slowWritesUntil;
+  }
+
   /** Makes a call and returns a failure as a value. */
   <T> SimCallResult<T> tryCall(RemoteOperation operation, Supplier<T> effect) {
     EventScheduler scheduler = env.scheduler();
@@ -83,6 +102,9 @@ final class RemoteCallSimulator {
       scheduler.at(arrives, () -> applyEffect(operation, call, effect));
     }
     long deadline = sent + operation.timeout().toNanos();
+    if (plan.mode() != CallFault.NONE && WRITES.contains(operation)) {
+      slowWritesUntil = Math.max(slowWritesUntil, plan.responds() ? sent + plan.nanos() : deadline);
+    }
     if (!plan.responds() || sent + plan.nanos() > deadline) {
       waitUntil(deadline, () -> {});
       failed(operation);

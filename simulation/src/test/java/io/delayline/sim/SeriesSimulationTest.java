@@ -431,7 +431,6 @@ class SeriesSimulationTest {
           IntStream.range(0, 30)
               .forEach(i ->
                   s.env().series().define("s" + i, "t0", on(i % 4, 5), every(10, 8 + i * 0.1)));
-          s.env().ledger().expectCleanHandovers();
           s.at(19.5, () -> s.env().fleet().stop("a", 1));
           s.at(30.05, () -> s.env().fleet().stop("b", 1));
           s.run(55);

@@ -235,12 +235,11 @@ final class SimDelayQueue implements DelayQueue {
 
   /**
    * Allows duplicates from a partly settled bundle whose remainder could not be requeued because of
-   * an SQS failure, a clock jump or a shutdown.
+   * an SQS failure or a clock jump.
    */
   private void allowDuplicateOfSettled(ReceivedMessage message) {
     if (calls.failedWithin(RECENT_FAULT_WINDOW, RemoteOperation.RemoteService.QUEUE)
-        || calls.process().clock().setWithin(RECENT_FAULT_WINDOW)
-        || calls.process().stopping()) {
+        || calls.process().clock().setWithin(RECENT_FAULT_WINDOW)) {
       List<Integer> settled =
           numbers(message).stream()
               .filter(number -> env.ledger().settledBy(number, calls.process()))

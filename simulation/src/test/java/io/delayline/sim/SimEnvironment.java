@@ -12,6 +12,7 @@ import io.delayline.model.DeliveryTarget;
 import io.delayline.model.Header;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
+import io.delayline.model.RejectReason;
 import io.delayline.model.SourceRecord;
 import io.delayline.promote.FakeTickQueue;
 import io.delayline.queue.DelayQueue.ReceivedMessage;
@@ -56,9 +57,11 @@ final class SimEnvironment {
   private final CancelResultChecker cancelResults = new CancelResultChecker(this);
   private final PurgeOracle purges = new PurgeOracle(this);
   private final SeriesWorkload series = new SeriesWorkload(this);
+  private final DeadLetterOracle deadLetters = new DeadLetterOracle(this);
+  private final WrittenRequests requests = new WrittenRequests();
   private final SimFleet fleet;
   private final int partitions;
-  private final Map<String, Integer> numbers = new HashMap<>();
+  private final Map<RecordOrigin, Integer> numbers = new HashMap<>();
   private final Set<Safeguard> disabled = EnumSet.noneOf(Safeguard.class);
   private final Set<Integer> refused = new HashSet<>();
   private double redeliveryProbability;
@@ -187,6 +190,14 @@ final class SimEnvironment {
     return cancelResults;
   }
 
+  DeadLetterOracle deadLetters() {
+    return deadLetters;
+  }
+
+  WrittenRequests requests() {
+    return requests;
+  }
+
   PurgeOracle purges() {
     return purges;
   }
@@ -216,9 +227,14 @@ final class SimEnvironment {
     return EventScheduler.START.plusMillis(Math.round(seconds * 1000));
   }
 
+  static double seconds(Instant time) {
+    return InvariantChecker.seconds(Duration.between(EventScheduler.START, time));
+  }
+
   /** Makes SQS permanently reject bundles that contain these records. */
   void rejectPermanently(List<Integer> numbers) {
     refused.addAll(numbers);
+    deadLetters.expect(RejectReason.UNREADABLE);
   }
 
   boolean refuses(Bundle bundle) {
@@ -290,8 +306,10 @@ final class SimEnvironment {
   SourceRecord write(SimLedger.TrackedRecord entry, List<Header> headers) {
     byte[] value = catalog.value(entry.number);
     SourceRecord record = topics.add(entry.partition, entry.created, null, value, headers);
-    numbers.put(record.origin().toString(), entry.number);
+    numbers.put(record.origin(), entry.number);
     entry.offset = record.origin().offset();
+    entry.written = instant(now());
+    requests.add(entry, headers);
     if (entry.number % 5 == 4) {
       topics.addOffsetGap(entry.partition); // the commit marker of a transactional sender
     }
@@ -301,7 +319,7 @@ final class SimEnvironment {
 
   /** Returns the record's number in the ledger. */
   int number(SourceRecord record) {
-    Integer number = numbers.get(record.origin().toString());
+    Integer number = numbers.get(record.origin());
     if (number == null) {
       throw new IllegalArgumentException("unknown record " + record.origin());
     }
@@ -316,6 +334,7 @@ final class SimEnvironment {
 
   void appendDeadLetter(DeadLetter letter, SimProcess by) {
     deadLetterListener.accept(letter);
+    deadLetters.check(letter);
     if (!series.onDeadLetter(letter)) {
       ledger.rejected(letter, by);
     }
@@ -324,12 +343,6 @@ final class SimEnvironment {
   /** Unlike the ledger's listener, this one also gets the dead letters of series. */
   void onDeadLetter(Consumer<DeadLetter> listener) {
     deadLetterListener = listener;
-  }
-
-  /** Allows duplicates of the records that were uncommitted when their partition was revoked. */
-  void revoked(List<Integer> uncommitted, SimProcess by) {
-    ledger.allowHandoverDuplicate(uncommitted, "uncommitted at revocation");
-    ledger.addTrace(uncommitted, by, "read and not committed when the partition was revoked");
   }
 
   void wakeAllPolls() {

@@ -49,7 +49,11 @@ final class SimFleet {
   }
 
   void start(String name) {
-    if (running.containsKey(name) || env.scheduler().now() < outageUntil) {
+    if (running.containsKey(name)) {
+      return;
+    }
+    if (env.scheduler().now() < outageUntil) {
+      env.scheduler().at(outageUntil, () -> start(name));
       return;
     }
     SimProcess process = new SimProcess(name, clock(name));
@@ -126,7 +130,9 @@ final class SimFleet {
     }
     member.stop(() -> {
       member.source().evict();
-      env.ledger().allowHandoverDuplicate(member.inFlight().all(), "in flight at shutdown");
+      if (member.hasUnfinishedWrites()) {
+        env.ledger().allowDuplicate(member.inFlight().all(), "a last write timed out");
+      }
       member.process().end();
       running.remove(name);
       env.at(env.now() + restartAfter, () -> start(name));

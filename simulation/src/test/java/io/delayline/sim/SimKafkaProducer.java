@@ -80,6 +80,9 @@ final class SimKafkaProducer implements Emitter, DeadLetterSink, TopicMetadataLo
             .allowDuplicate(List.of(env.catalog().number(message)), "append with unknown outcome");
       }
     }
+    if (outcome instanceof SendOutcome.PermanentFailure) {
+      env.deadLetters().refusedBy(message.target().topic());
+    }
     send(
         new SimulatedSend(append, queued + latency / 2, responseAfter, observed::deliver),
         outcome,

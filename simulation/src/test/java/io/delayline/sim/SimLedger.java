@@ -34,6 +34,10 @@ final class SimLedger {
     final int number;
     final SourcePartition partition;
     final Instant created;
+
+    /** When the record reached the delay topic. A wrong clock makes its timestamp differ. */
+    Instant written;
+
     Instant due;
     long offset;
     final String target;
@@ -52,6 +56,7 @@ final class SimLedger {
       this.id = RecordCatalog.id(number);
       this.partition = partition;
       this.created = created;
+      this.written = created;
       this.due = due;
       this.target = target;
     }
@@ -71,7 +76,7 @@ final class SimLedger {
 
     /** The earliest time at which the record could be delivered. */
     Instant deliverableAt() {
-      return due.isAfter(created) ? due : created;
+      return due.isAfter(written) ? due : written;
     }
 
     Duration lateness() {
@@ -93,7 +98,7 @@ final class SimLedger {
   private final List<String> trace = new ArrayList<>();
   private @Nullable OutputListener listener;
   private int unknownDeadLetters;
-  private boolean cleanHandovers;
+
   private long digest = 17;
 
   /**
@@ -211,16 +216,6 @@ final class SimLedger {
     List<Integer> records = contents.recordsInBody(body);
     records.forEach(number -> entries.get(number).sqsDuplicates++);
     allowDuplicate(records, "returned by SQS after its delete");
-  }
-
-  /** From now on, no stop or revocation explains a duplicate. */
-  void expectCleanHandovers() {
-    cleanHandovers = true;
-  }
-
-  /** Like {@link #allowDuplicate}, for a stop or revocation that other faults may have spoiled. */
-  void allowHandoverDuplicate(Collection<Integer> records, String reason) {
-    allowDuplicate(cleanHandovers ? List.of() : records, reason);
   }
 
   boolean tracing() {

@@ -37,6 +37,7 @@ final class SimMessageSource implements MessageSource {
   private final SimSleeper arrival;
   private final Map<String, SourcePartition> owned = new TreeMap<>();
   private boolean commitHasFailed;
+  private boolean lastCommitFailed;
   private int emptyPolls;
   private int readAheadCalls;
 
@@ -194,6 +195,7 @@ final class SimMessageSource implements MessageSource {
     if (!confirmed) {
       group.acknowledged(); // the response was lost
     }
+    lastCommitFailed = !confirmed;
     commitHasFailed |= !wait && !confirmed;
     if (wait) {
       sleep(Duration.ofNanos(plan.nanos()));
@@ -255,7 +257,11 @@ final class SimMessageSource implements MessageSource {
       ownership.revoked(partitions);
       for (SourcePartition partition : partitions) {
         owned.remove(partition.toString());
-        env.revoked(inFlight.lost(partition), process);
+        List<Integer> uncommitted = inFlight.lost(partition);
+        env.ledger().addTrace(uncommitted, process, "uncommitted at revocation");
+        if (lastCommitFailed) {
+          env.ledger().allowDuplicate(uncommitted, "the last commit failed");
+        }
       }
       env.wakeAllPolls();
     }

@@ -83,6 +83,11 @@ final class SimReplica {
     });
   }
 
+  /** Whether a call that stores or acknowledges records still waits for its response. */
+  boolean hasUnfinishedWrites() {
+    return calls.hasUnfinishedWrites();
+  }
+
   SimProcess process() {
     return process;
   }

@@ -1,0 +1,68 @@
+package io.delayline.sim;
+
+import io.delayline.delivery.TopicMetadataLookup;
+import io.delayline.model.DeadLetter;
+import io.delayline.model.Header;
+import io.delayline.model.HeaderNames;
+import io.delayline.model.RejectReason;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Accepts a dead letter only if the run has given its record the cause that docs/headers.md lists
+ * for its reason. Any other dead letter is a record that its target never gets.
+ */
+final class DeadLetterOracle {
+  private final SimEnvironment env;
+  private final Set<String> refusingTargets = new HashSet<>();
+  private final Set<RejectReason> expected = EnumSet.noneOf(RejectReason.class);
+  private final List<String> violations = new ArrayList<>();
+
+  DeadLetterOracle(SimEnvironment env) {
+    this.env = env;
+  }
+
+  /** Declares a cause that the simulator cannot see, such as a bad header or a damaged item. */
+  void expect(RejectReason reason) {
+    expected.add(reason);
+  }
+
+  /** The broker has rejected or denied a send to this target. */
+  void refusedBy(String target) {
+    refusingTargets.add(target);
+  }
+
+  void check(DeadLetter letter) {
+    if (!env.ledger().fuzzLedger().isActive() && !hasCause(letter)) {
+      violations.add(
+          "lost: %s is a dead letter without a cause: %s"
+              .formatted(letter.origin(), letter.rejection()));
+    }
+  }
+
+  private boolean hasCause(DeadLetter letter) {
+    Optional<String> target = Header.lastText(letter.headers(), HeaderNames.TOPIC);
+    Optional<Integer> partitions = target.map(env.targetTopics()::partitions);
+    RejectReason reason = letter.rejection().reason();
+    return expected.contains(reason)
+        || switch (reason) {
+          case MISSING_TARGET -> target.isEmpty();
+          case TARGET_UNKNOWN -> partitions.equals(Optional.of(TopicMetadataLookup.MISSING));
+          case TARGET_REFUSED ->
+              target.filter(refusingTargets::contains).isPresent()
+                  || partitions.equals(Optional.of(TopicMetadataLookup.UNAUTHORIZED));
+          // RetryingConsumer checks the number of retries.
+          case RETRIES_EXHAUSTED ->
+              Header.lastText(letter.headers(), HeaderNames.RETRY).isPresent();
+          default -> false;
+        };
+  }
+
+  List<String> violations() {
+    return violations;
+  }
+}

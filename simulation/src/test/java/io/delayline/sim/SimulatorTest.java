@@ -1,0 +1,40 @@
+package io.delayline.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Checks the simulator itself, and that its oracles take nothing on the relay's word. */
+class SimulatorTest {
+  @ScenarioTest
+  void aRestartThatFallsIntoAnOutageFollowsIt(ScenarioRun run) {
+    Scenario s = run.scenario(ScenarioConfig.SCALED.replicas(1));
+    s.at(5, () -> s.env().fleet().kill("a", 5));
+    s.at(6, () -> s.env().fleet().outage(20));
+    s.produce(0, 30, 1);
+
+    assertThat(s.run(25).env().fleet().all()).hasSize(1);
+    run.assertNoViolations(s.run(40).violations());
+  }
+
+  @ScenarioTest
+  void aDeadLetterWithoutACauseCountsAsALoss(ScenarioRun run) {
+    Scenario s = run.scenario(ScenarioConfig.SCALED.with("TARGETS_ALLOWED", "t1"));
+    s.produce(0, 5, 1);
+
+    assertThat(s.run(10).violations())
+        .singleElement()
+        .asString()
+        .contains("lost", "TARGET_NOT_ALLOWED");
+  }
+
+  @ScenarioTest
+  void aMarkerWithoutARequestCountsAsALoss(ScenarioRun run) {
+    Scenario s = run.scenario(ScenarioConfig.SCALED.with("CANCEL", "on"));
+    s.produce(0, 5, 19);
+    SimEnvironment env = s.run(12).env();
+    env.queue()
+        .bodies()
+        .forEach(body -> env.catalog().messagesInBody(body).forEach(env.table().markers()::cancel));
+
+    assertThat(s.run(35).violations()).singleElement().asString().startsWith("lost");
+  }
+}
