@@ -65,6 +65,7 @@
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
+    <jacoco.version>0.8.16</jacoco.version>
     <junit.version>6.1.3</junit.version>
     <spring.version>7.1.0</spring.version>
     <testcontainers.version>2.0.5</testcontainers.version>
@@ -77,27 +78,13 @@
     <nullaway.version>0.14.3</nullaway.version>
 
     <null-away>-Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.delayline -XepOpt:NullAway:JSpecifyMode=true</null-away>
-    <!-- Error Prone warnings cost a third of test compilation, so only -Pnightly checks them in tests. -->
+    <!-- Error Prone warnings cost a third of test compilation, so tests get them only with -Derror-prone.tests=. -->
     <error-prone.tests>-XepDisableAllWarnings</error-prone.tests>
     <lint.main>-Xplugin:ErrorProne ${null-away}</lint.main>
     <lint.tests>-Xplugin:ErrorProne ${error-prone.tests} ${null-away}</lint.tests>
 
     <!-- Unit tests are too short to benefit from the optimizing compiler. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
-
-    <!-- Runs of the simulation; each takes about a second. CI runs 200. -->
-    <simulation.seeds>50</simulation.seeds>
-    <!-- Seeds per named scenario. -->
-    <simulation.scenario.seeds>2</simulation.scenario.seeds>
-    <!-- Runs that combine the features under bulk loads; each takes a second or two. -->
-    <simulation.combined.seeds>4</simulation.combined.seeds>
-    <!-- The messages of a mostly cancelled burst; 30,000 take about ten seconds. -->
-    <simulation.burst>30000</simulation.burst>
-    <!-- Whether every auto scaling scenario runs; each simulates about an hour. -->
-    <simulation.scaling.all>false</simulation.scaling.all>
-    <!-- Tests with random inputs try more than 100,000, times this, from this seed. -->
-    <fuzz.factor>1</fuzz.factor>
-    <fuzz.seed>20260601</fuzz.seed>
 
     <!-- Integration tests by tag. "slow" tests take minutes. "drill" and "timing" tests need an idle machine.
          "ground" trains the AOT cache, which only pays for the many replicas that those tests start. -->
@@ -447,15 +434,6 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <systemPropertyVariables>
-              <simulation.seeds>${simulation.seeds}</simulation.seeds>
-              <simulation.scenario.seeds>${simulation.scenario.seeds}</simulation.scenario.seeds>
-              <simulation.combined.seeds>${simulation.combined.seeds}</simulation.combined.seeds>
-              <simulation.burst>${simulation.burst}</simulation.burst>
-              <simulation.scaling.all>${simulation.scaling.all}</simulation.scaling.all>
-              <fuzz.factor>${fuzz.factor}</fuzz.factor>
-              <fuzz.seed>${fuzz.seed}</fuzz.seed>
-            </systemPropertyVariables>
             <trimStackTrace>true</trimStackTrace>
             <printSummary>true</printSummary>
           </configuration>
@@ -733,19 +711,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <!-- `mvn verify -Pnightly` runs thousands of seeds, and millions of random inputs. -->
-      <id>nightly</id>
-      <properties>
-        <error-prone.tests/>
-        <simulation.seeds>5000</simulation.seeds>
-        <simulation.scenario.seeds>50</simulation.scenario.seeds>
-        <simulation.combined.seeds>300</simulation.combined.seeds>
-        <simulation.burst>300000</simulation.burst>
-        <simulation.scaling.all>true</simulation.scaling.all>
-        <fuzz.factor>20</fuzz.factor>
-      </properties>
     </profile>
     <profile>
       <!-- `mvn verify -Pdrills` runs the slow tests, the drills, and the tests tagged "timing" with their thresholds. It needs an idle machine. -->

@@ -1,5 +1,6 @@
 package io.delayline.sim;
 
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 
 /**
@@ -11,10 +12,18 @@ public final class Seeds {
   /** The system property that holds the explored seed. */
   public static final String PROPERTY = "simulation.seed";
 
+  private static final AtomicLong requests = new AtomicLong();
+
   private Seeds() {}
 
+  /** Returns a count that grows whenever a test asks for the explored seed. */
+  public static long requests() {
+    return requests.get();
+  }
+
   /** Returns the explored seed, or the given one in a build. */
-  static long exploredOr(long fixed) {
+  public static long exploredOr(long fixed) {
+    requests.incrementAndGet();
     return Long.getLong(PROPERTY, fixed);
   }
 
