@@ -251,7 +251,7 @@ final class ConfigKeys {
           "2s",
           ConfigValueType.duration(ofSeconds(1), ofMinutes(5)),
           "The largest tolerated difference between the local clock and AWS. Processing pauses"
-              + " above it.");
+              + " above it, and no record is earlier than this.");
   static final ConfigKey<Duration> SHUTDOWN_BUDGET =
       PROCESS.define(
           "SHUTDOWN_BUDGET",

@@ -85,7 +85,7 @@ public final class DeliveryTimer implements LoopStep {
 
   /** Schedules a task. An overdue task runs in the next iteration. */
   public void schedule(DueTask task) {
-    boolean late = task.due().isBefore(wall.instant());
+    boolean late = task.due().isBefore(now());
     boolean first;
     synchronized (tasks) {
       if (late) {
@@ -109,19 +109,23 @@ public final class DeliveryTimer implements LoopStep {
       return true;
     }
     long start = nanos.getAsLong();
-    Optional<DueTask> due = takeDue(wall.instant());
+    Optional<DueTask> due = takeDue(now());
     while (due.isPresent() && fireIfStillDue(due.get())) {
       if (nanos.getAsLong() - start >= MAX_ITERATION.toNanos()) {
         return true;
       }
-      due = takeDue(wall.instant());
+      due = takeDue(now());
     }
-    sleeper.sleep(untilNext(wall.instant()));
+    sleeper.sleep(untilNext(now()));
     return true;
   }
 
+  private Instant now() {
+    return clock.capped(wall.instant());
+  }
+
   private boolean fireIfStillDue(DueTask task) {
-    boolean stillDue = clock.isTrusted() && !wall.instant().isBefore(task.due());
+    boolean stillDue = clock.isTrusted() && !now().isBefore(task.due());
     if (stillDue) {
       task.fire();
     } else {

@@ -3,6 +3,8 @@ package io.delayline.runtime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -14,9 +16,11 @@ import org.slf4j.LoggerFactory;
  * responses to detect skew, and with the monotonic clock to detect a step before the new time is
  * used.
  *
- * <p>Both comparisons yield a range: the header is truncated to seconds, it was set at an unknown
- * moment of the call, and a thread can pause between readings. The smallest difference in the range
- * counts, so long polls and pauses cause no false alarms. Thread-safe.
+ * <p>A response yields only a range for the time at AWS: the header is truncated to seconds, and it
+ * was set at an unknown moment of the call. The monitor intersects these ranges on the monotonic
+ * clock. The clock counts as skewed once the whole range is beyond the limit, so long polls and
+ * pauses cause no false alarms, and until the whole range is within the limit again. While the
+ * range includes the limit, {@link #capped} keeps deliveries within it. Thread-safe.
  */
 public final class ClockSkewMonitor {
   private static final Logger log = LoggerFactory.getLogger(ClockSkewMonitor.class);
@@ -24,7 +28,15 @@ public final class ClockSkewMonitor {
   /** A {@code Date} header carries no fraction of the second (RFC 9110). */
   private static final Duration DATE_RESOLUTION = Duration.ofSeconds(1);
 
-  /** The longest call that can verify the clock. A slower call could hide seconds of skew. */
+  /** How far the clock of one AWS server may lag that of another. */
+  private static final Duration SERVER_TOLERANCE = Duration.ofMillis(10);
+
+  /** The monotonic clock is assumed to drift by at most one part in this many. */
+  private static final long DRIFT_DIVISOR = 10_000;
+
+  /**
+   * The longest call that verifies the clock by itself. A slower one could hide seconds of skew.
+   */
   private static final Duration MAX_VERIFYING_CALL = Duration.ofSeconds(1);
 
   private static final String UNVERIFIED =
@@ -32,6 +44,25 @@ public final class ClockSkewMonitor {
 
   /** A reading of the wall clock between two of the monotonic clock. */
   private record ClockSample(long before, Instant wall, long after) {}
+
+  /** The bounds of the time at AWS when the monotonic clock read {@code nanos}. */
+  private record ServerTimeRange(Instant earliest, Instant latest, long nanos) {
+    Instant earliestAt(long time) {
+      return earliest.plusNanos(time - nanos);
+    }
+
+    Instant latestAt(long time) {
+      return latest.plusNanos(time - nanos);
+    }
+
+    /** Ignores an older range that contradicts this one, as it does after a suspend of the host. */
+    ServerTimeRange narrowedBy(ServerTimeRange older) {
+      long drift = (nanos - older.nanos()) / DRIFT_DIVISOR;
+      Instant from = Collections.max(List.of(earliest, older.earliestAt(nanos - drift)));
+      Instant to = Collections.min(List.of(latest, older.latestAt(nanos + drift)));
+      return from.isAfter(to) ? this : new ServerTimeRange(from, to, nanos);
+    }
+  }
 
   private final InstantSource wall;
   private final LongSupplier nanos;
@@ -44,8 +75,7 @@ public final class ClockSkewMonitor {
   private boolean unverified = true;
   private boolean isTrusted = true;
   private Duration skew = Duration.ZERO;
-  private @Nullable Instant date;
-  private long datedAt;
+  private volatile @Nullable ServerTimeRange serverRange;
 
   /**
    * @param nanos the monotonic clock, as {@link System#nanoTime}
@@ -65,8 +95,7 @@ public final class ClockSkewMonitor {
   }
 
   /**
-   * Records the date of a response, unless its call began before the last step. After startup or a
-   * step, only a fast response verifies the clock.
+   * Records the date of a response, unless its call began before the last step.
    *
    * @param date truncated to whole seconds
    * @param startNanos the result of {@link #begin}
@@ -76,15 +105,34 @@ public final class ClockSkewMonitor {
     if (stepped && startNanos - steppedAt < 0) {
       return;
     }
-    this.date = date;
-    this.datedAt = last.after();
-    Duration call = Duration.ofNanos(last.after() - startNanos);
-    Duration max = Duration.between(date, last.wall());
-    skew = closestToZero(max.minus(call).minus(DATE_RESOLUTION), max);
     stepped = false;
-    unverified &= call.compareTo(MAX_VERIFYING_CALL) > 0;
-    boolean agrees = skew.abs().compareTo(maxSkew) <= 0;
-    setTrusted(agrees && !unverified, agrees ? UNVERIFIED : describeSkew("the services' clocks"));
+    Duration call = Duration.ofNanos(last.after() - startNanos);
+    Instant latest = date.plus(DATE_RESOLUTION).plus(SERVER_TOLERANCE).plus(call);
+    var response = new ServerTimeRange(date, latest, last.after());
+    ServerTimeRange known = serverRange;
+    ServerTimeRange range = known == null ? response : response.narrowedBy(known);
+    serverRange = range;
+    updateTrust(range, call);
+  }
+
+  private void updateTrust(ServerTimeRange range, Duration call) {
+    Duration min = Duration.between(range.latestAt(last.after()), last.wall());
+    Duration max = Duration.between(range.earliestAt(last.before()), last.wall());
+    skew = closestToZero(min, max);
+    if (!isTolerated(skew)) {
+      unverified = false;
+      pause(describeSkew("the services' clocks"));
+    } else if ((isTolerated(min) && isTolerated(max))
+        || (unverified && call.compareTo(MAX_VERIFYING_CALL) <= 0)) {
+      unverified = false;
+      resume();
+    } else if (unverified) {
+      pause(UNVERIFIED);
+    }
+  }
+
+  private boolean isTolerated(Duration difference) {
+    return difference.abs().compareTo(maxSkew) <= 0;
   }
 
   /** Checks whether the wall clock has stepped since the previous check. */
@@ -101,7 +149,7 @@ public final class ClockSkewMonitor {
       unverified = true;
       steppedAt = now.after();
       skew = skew.plus(step);
-      setTrusted(false, describeSkew("its own monotonic clock (a step)"));
+      pause(describeSkew("its own monotonic clock (a step)"));
     }
   }
 
@@ -111,12 +159,17 @@ public final class ClockSkewMonitor {
     return isTrusted;
   }
 
+  /** A lower bound on the time at AWS. Empty before the first response. */
+  public Optional<Instant> serverTime() {
+    return Optional.ofNullable(serverRange).map(range -> range.earliestAt(nanos.getAsLong()));
+  }
+
   /**
-   * A lower bound on the time at AWS: the last response date plus the monotonic time since. Empty
-   * before the first response.
+   * Lowers a reading of the wall clock until it is certainly no further ahead of AWS than the
+   * limit. A right clock is unaffected, because the limit is at least the resolution of the dates.
    */
-  public synchronized Optional<Instant> serverTime() {
-    return Optional.ofNullable(date).map(then -> then.plusNanos(nanos.getAsLong() - datedAt));
+  public Instant capped(Instant localNow) {
+    return serverTime().map(time -> time.plus(maxSkew)).filter(localNow::isAfter).orElse(localNow);
   }
 
   /** The reason why the clock makes the replica unready, if it does. */
@@ -140,17 +193,19 @@ public final class ClockSkewMonitor {
     return new ClockSample(nanos.getAsLong(), wall.instant(), nanos.getAsLong());
   }
 
-  private void setTrusted(boolean trusted, String reason) {
-    if (trusted == isTrusted) {
-      return;
-    }
-    isTrusted = trusted;
-    if (trusted) {
-      log.info("The clock agrees with AWS. Processing continues.");
-    } else {
+  private void pause(String reason) {
+    if (isTrusted) {
+      isTrusted = false;
       log.error(
           "Processing is paused: {}. Check the host's time synchronization and its latency to AWS.",
           reason);
+    }
+  }
+
+  private void resume() {
+    if (!isTrusted) {
+      isTrusted = true;
+      log.info("The clock agrees with AWS. Processing continues.");
     }
   }
 

@@ -108,7 +108,7 @@ public final class MeterNames {
   public static final String CLOCK_SKEW =
       define(
           "delayline.clock.skew",
-          "Local time minus AWS time in seconds; 0 while they agree within a second.");
+          "Local time minus AWS time in seconds; 0 within the measurement error.");
 
   public static final String PARKED =
       define("delayline.records.parked", "Records parked in rows above the frontier.");

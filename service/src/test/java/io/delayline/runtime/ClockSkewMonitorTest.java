@@ -54,6 +54,54 @@ class ClockSkewMonitorTest {
   }
 
   @Test
+  void staysPausedJustAboveTheLimitAlthoughServersDisagree() {
+    for (int i = 0; i < 1_000; i++) {
+      call(Duration.ofMillis(-2_100 + i % 3 * 20), Duration.ofMillis(7));
+      clock.advance(Duration.ofMillis(130));
+      if (i > 30) {
+        assertThat(monitor.isTrusted()).isFalse();
+      }
+    }
+  }
+
+  @Test
+  void capsAFastClockThatOneResponseCannotReveal() {
+    call(Duration.ofMillis(-2_600), CALL);
+
+    assertThat(monitor.isTrusted()).isTrue();
+    assertThat(monitor.capped(clock.instant())).isEqualTo(clock.instant().minusMillis(800));
+  }
+
+  @Test
+  void keepsADriftingClockWithinTheLimit() {
+    for (int millis = 1_500; millis < 2_500; millis++) {
+      clock.advance(Duration.ofMillis(10_037));
+      call(Duration.ofMillis(-millis), Duration.ofMillis(5));
+
+      assertThat(monitor.capped(clock.instant()))
+          .isBeforeOrEqualTo(clock.instant().plusMillis(2_000 - millis));
+    }
+    assertThat(monitor.isTrusted()).isFalse();
+  }
+
+  @Test
+  void doesNotCapARightClockAfterAFreezeOrWithoutResponses() {
+    call(Duration.ZERO, CALL);
+    call(Duration.ZERO, Duration.ofMinutes(5));
+    clock.advance(Duration.ofDays(1));
+
+    assertThat(monitor.isTrusted()).isTrue();
+    assertThat(monitor.capped(clock.instant())).isEqualTo(clock.instant());
+  }
+
+  @Test
+  void aSlowCallVerifiesTheClockIfItsWholeRangeIsWithinTheLimit() {
+    call(Duration.ZERO, Duration.ofMillis(1_200));
+
+    assertThat(monitor.isTrusted()).isTrue();
+  }
+
+  @Test
   void doesNotMistakeALongPollForSkew() {
     call(Duration.ZERO, CALL);
     call(Duration.ZERO, Duration.ofSeconds(20));

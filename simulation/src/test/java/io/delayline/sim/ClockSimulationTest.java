@@ -1,8 +1,15 @@
 package io.delayline.sim;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.delayline.promote.TickQueue.OutgoingTick;
+import io.delayline.sim.RemoteOperation.RemoteService;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Simulates clock skew, clock jumps and ticks with wrong timestamps. */
 class ClockSimulationTest {
@@ -22,7 +29,7 @@ class ClockSimulationTest {
       s.at(tick + 1.5, () -> s.env().fleet().skew("a", 0));
       s.at(tick + 3, () -> injectTick(s, id, tick + 86_400));
     }
-    List<String> violations = s.recoveredAt(110).allowEarly(4).run().violationsExceptLateness();
+    List<String> violations = s.recoveredAt(110).run().violationsExceptLateness();
     double frontier =
         s.env().table().checkpoints().frontier().orElseThrow().second()
             - EventScheduler.START.getEpochSecond();
@@ -100,6 +107,37 @@ class ClockSimulationTest {
       s.at(at + 4, () -> s.env().fleet().skew(name, 0));
     }
     run.assertNoViolations(s.recoveredAt(130).allowedLateness(4).run().violations());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2.1, 0", "2.5, 0", "2.9, 0", "2.1, 12.3", "2.5, 12.3"})
+  void pausesAboveTheLimitAndDeliversNoEarlierUntilThen(double skew, double from) {
+    var s =
+        new Scenario(
+            Seeds.exploredOr(0), ScenarioConfig.SCALED.skewed(List.of(from == 0 ? skew : 0)));
+    s.stream(300, 0, 0.1, () -> s.between(2, 10));
+    s.at(from, () -> s.env().fleet().skew("a", skew));
+    s.at(60, () -> s.env().fleet().skew("a", 0));
+    SimLedger.TrackedRecord waiting = s.env().produce(50, 3, "t0");
+
+    SimulationRunner.withoutLogs(() -> s.run(100));
+
+    assertThat(s.allowEarly(Guarantees.CLOCK_SKEW).violationsExceptLateness()).isEmpty();
+    assertThat(waiting.lateness()).isGreaterThan(Duration.ofSeconds(7));
+  }
+
+  /** The records stay in memory, so only the clock check could pass the slow calls on to them. */
+  @ScenarioTest
+  void rightClockCostsNoLatenessAtTheLowestLimit(ScenarioRun run) {
+    Scenario s = run.scenario(ScenarioConfig.SCALED.replicas(1).with("MAX_CLOCK_SKEW", "1s"));
+    for (var service : EnumSet.complementOf(EnumSet.of(RemoteService.KAFKA))) {
+      s.env().faults().add(3, 60, service.operations(), CallFaultSchedule.CallFault.SLOW, 1);
+    }
+    s.stream(100, 5, 0.47, () -> 1.5);
+
+    s.run(60);
+
+    assertThat(Scenario.latenessQuantile(s.env().ledger().entries(), 0.9)).isLessThan(0.05);
   }
 
   /** One clock stays wrong, so its replica releases its partitions and stays idle. */

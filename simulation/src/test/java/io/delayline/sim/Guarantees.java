@@ -17,5 +17,8 @@ final class Guarantees {
   /** The lateness beyond the end of an outage. */
   static final double AFTER_OUTAGE = 30;
 
+  /** How early a replica with a fast clock can deliver, by AWS's clock: {@code MAX_CLOCK_SKEW}. */
+  static final double CLOCK_SKEW = 2;
+
   private Guarantees() {}
 }

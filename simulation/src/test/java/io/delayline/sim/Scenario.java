@@ -40,7 +40,8 @@ final class Scenario {
             setup.partitions(),
             traced == null ? Set.of() : Set.of(traced),
             setup.variables().getOrDefault("TOPIC", SimEnvironment.DELAY_TOPIC).split(","));
-    this.allowedEarly = setup.skews().stream().mapToDouble(Math::abs).max().orElse(0) > 0 ? 4 : 0;
+    this.allowedEarly =
+        Math.min(setup.skews().stream().reduce(0.0, Math::max), Guarantees.CLOCK_SKEW);
     for (String target : List.of("t0", "t1", "t2")) {
       env.targetTopics().create(target, 3);
     }
