@@ -5,6 +5,7 @@ import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.RejectReason;
 import io.delayline.park.ParkedStore.StoredRow;
+import io.delayline.series.SeriesContinuer;
 import io.delayline.sim.SeriesWorkload.Output;
 import io.delayline.sim.SeriesWorkload.Request;
 import java.time.Duration;
@@ -32,6 +33,9 @@ record SeriesOracle(SimEnvironment env, Duration clockError) {
   /** A copy is received, and so claimed, at most this long before it is due. */
   private static final Duration CLAIM_AHEAD = Duration.ofSeconds(3);
 
+  private static final BiFunction<Request, Instant, Double> ANY_LATENESS =
+      (_, _) -> Double.POSITIVE_INFINITY;
+
   private static final Comparator<Request> WRITE_ORDER =
       Comparator.<Request, Instant>comparing(request -> request.tracked.created)
           .thenComparingInt(request -> request.tracked.partition.partition())
@@ -42,7 +46,8 @@ record SeriesOracle(SimEnvironment env, Duration clockError) {
   }
 
   /**
-   * Checks everything but lateness. Call it after the faults have ended and the series caught up.
+   * Checks everything but {@link #late} and {@link #skipped}. Call it after the faults have ended
+   * and the series caught up.
    */
   List<String> violations() {
     List<String> violations = new ArrayList<>();
@@ -52,12 +57,24 @@ record SeriesOracle(SimEnvironment env, Duration clockError) {
         checkOutputs(history.get(i), sources, violations);
         checkOverdue(history.get(i), violations);
         checkStop(history, i, violations);
-      }
-      for (int i = 0; i < history.size(); i++) {
-        checkGaps(history, i, sources.keySet(), violations);
+        checkEnd(history.get(i), violations);
       }
     }
+    gaps(ANY_LATENESS).forEach(gap -> violations.add("lost: " + gap));
     return violations;
+  }
+
+  /**
+   * Checks that occurrences were skipped only where one was allowed to be late until the next.
+   *
+   * @param allowedLateness as for {@link #late}
+   */
+  List<String> skipped(BiFunction<Request, Instant, Double> allowedLateness) {
+    List<String> lost = gaps(ANY_LATENESS);
+    return gaps(allowedLateness).stream()
+        .filter(gap -> !lost.contains(gap))
+        .map(gap -> "skipped: " + gap)
+        .toList();
   }
 
   /** Checks that every running series has exactly one stored copy, and every other series none. */
@@ -213,58 +230,91 @@ record SeriesOracle(SimEnvironment env, Duration clockError) {
         .findFirst();
   }
 
-  private void checkGaps(
-      List<Request> history, int index, Set<Instant> arrived, List<String> violations) {
+  private Optional<Object> endReason(Request definition) {
+    return ended(definition).map(event -> event.properties().get("reason"));
+  }
+
+  private void checkEnd(Request definition, List<String> violations) {
+    if (endReason(definition).filter("purged"::equals).isPresent()
+        && !env.purges().covers(definition.tracked)) {
+      violations.add("wrongly reported as purged: " + definition);
+    }
+  }
+
+  /** Describes the occurrences that are missing without a reason. */
+  private List<String> gaps(BiFunction<Request, Instant, Double> allowed) {
+    List<String> gaps = new ArrayList<>();
+    for (List<Request> history : histories()) {
+      Set<Instant> arrived =
+          history.stream()
+              .flatMap(request -> request.outputs.stream())
+              .map(Output::due)
+              .collect(Collectors.toSet());
+      for (int i = 0; i < history.size(); i++) {
+        Request definition = history.get(i);
+        for (Instant due : definition.dueBefore(endOf(history, i))) {
+          boolean covered =
+              arrived.contains(due)
+                  || env.series().isCancelled(definition.id, due)
+                  || mayOmit(definition, due, allowed)
+                  || history.subList(0, i).stream()
+                      .anyMatch(earlier -> ranOn(earlier, definition, due, allowed));
+          if (!covered) {
+            gaps.add("%s, due at %s".formatted(definition, due));
+          }
+        }
+      }
+    }
+    return gaps;
+  }
+
+  /** Returns the time before which a definition owes its occurrences. */
+  private Instant endOf(List<Request> history, int index) {
     Request definition = history.get(index);
     Instant limit =
         index + 1 < history.size()
             ? history.get(index + 1).tracked.created
             : env.scheduler().instant().minus(CLAIM_AHEAD);
-    Optional<LifecycleEvent> broken =
-        ended(definition).filter(event -> !"finished".equals(event.properties().get("reason")));
-    if (broken.isPresent()) {
-      Instant last = definition.settled.lastKey();
-      limit = last.isBefore(limit) ? last : limit;
-      if ("purged".equals(broken.get().properties().get("reason"))
-          && !env.purges().covers(definition.tracked)) {
-        violations.add("wrongly reported as purged: " + definition);
-      }
-    }
-    for (Instant due : definition.dueBefore(limit)) {
-      // The series that this one replaced may have run on, with other due times.
-      boolean covered =
-          arrived.contains(due)
-              || env.series().isCancelled(definition.id, due)
-              || history.subList(0, index).stream()
-                  .anyMatch(earlier -> ranOn(earlier, definition, due));
-      if (!covered
-          && !wasOverdue(definition, due)
-          && !env.purges().mayDrop(definition.occurrence(due))) {
-        violations.add("lost: %s, due at %s".formatted(definition, due));
-      }
-    }
+    return endReason(definition)
+        .filter(reason -> !reason.equals("finished"))
+        .map(_ -> definition.settled.lastKey())
+        .filter(limit::isAfter)
+        .orElse(limit);
   }
 
   /** Whether an earlier series had claimed up to this time, and had a reason not to deliver it. */
-  private boolean ranOn(Request earlier, Request definition, Instant due) {
+  private boolean ranOn(
+      Request earlier,
+      Request definition,
+      Instant due,
+      BiFunction<Request, Instant, Double> allowed) {
     return lastDues(LifecycleEvent.REQUEST, definition).stream()
             .anyMatch(lastDue -> !lastDue.isBefore(due))
         && earlier.timetable != null
-        && (!earlier.dueBefore(due.plusMillis(1)).contains(due)
-            || wasOverdue(earlier, due)
-            || env.purges().mayDrop(earlier.occurrence(due)));
+        && (!earlier.dueBefore(due.plusMillis(1)).contains(due) || mayOmit(earlier, due, allowed));
   }
 
   /**
-   * Whether an earlier occurrence was unsettled at this time, or this one when the next was near.
+   * Whether the occurrence is purged, or an earlier one still waited at its due time, or it waited
+   * so long itself that the sweep continued the series with the next one.
    */
-  private boolean wasOverdue(Request definition, Instant due) {
-    Instant nextClaim =
-        due.plusSeconds(Objects.requireNonNull(definition.timetable).period()).minus(CLAIM_AHEAD);
-    return definition.settled.headMap(due, true).entrySet().stream()
-        .anyMatch(copy ->
-            !copy.getValue()
-                .plus(clockError)
-                .isBefore(copy.getKey().equals(due) ? nextClaim : due));
+  private boolean mayOmit(
+      Request definition, Instant due, BiFunction<Request, Instant, Double> allowed) {
+    Instant swept =
+        due.plusSeconds(Objects.requireNonNull(definition.timetable).period())
+            .plus(SeriesContinuer.OVERDUE_AFTER);
+    return env.purges().mayDrop(definition.occurrence(due))
+        || definition.settled.headMap(due).keySet().stream()
+            .anyMatch(earlier -> waitedUntil(due, definition, earlier, allowed))
+        || waitedUntil(swept, definition, due, allowed);
+  }
+
+  /** Whether a copy of the occurrence was in SQS until this time, and was allowed to be. */
+  private boolean waitedUntil(
+      Instant time, Request definition, Instant due, BiFunction<Request, Instant, Double> allowed) {
+    Instant earliest = time.minus(clockError);
+    return !definition.settled.getOrDefault(due, Instant.MIN).isBefore(earliest)
+        && InvariantChecker.seconds(Duration.between(due, earliest))
+            <= allowed.apply(definition, due);
   }
 }
