@@ -116,6 +116,21 @@ public final class CancelDecider {
   }
 
   /**
+   * Extends the effective cancel of an occurrence to a later definition of its series, even if the
+   * second is closed. Call it before the definition's first occurrence is stored. {@link
+   * CancellationCheck#checkOccurrence} finds the marker in any state, so a reader cannot void it.
+   *
+   * @throws ServiceUnavailableException if the table is unavailable
+   */
+  public void extendToDefinition(
+      CancelKey occurrence, RecordWriteOrder definition, Instant expiresAt) {
+    CancelMarker marker = CancelMarker.forSingleMessage(occurrence, definition);
+    if (store.createIfAbsent(marker, expiresAt) == MarkerState.ASKED) {
+      store.decide(marker, MarkerState.CANCELLED);
+    }
+  }
+
+  /**
    * Starts {@link #cancelMessage} without blocking, and shares its first calls with other cancels.
    *
    * @param callback receives the remaining calls, which block and return the result. If the shared

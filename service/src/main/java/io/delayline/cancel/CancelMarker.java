@@ -30,7 +30,7 @@ public record CancelMarker(CancelMarkerKey key, String subject, RecordWriteOrder
     /** In effect permanently, on every replica. */
     CANCELLED,
 
-    /** Never takes effect. */
+    /** Never takes effect, except as described at {@link CancelDecider#extendToDefinition}. */
     TOO_LATE
   }
 

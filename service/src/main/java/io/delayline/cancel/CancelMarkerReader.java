@@ -24,7 +24,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks messages against cached cancel markers. Each shard of a due second is read once,
  * asynchronously, when its first message is about to enter the delivery timer. The cache never goes
- * stale, because the second is closed before it is read. Thread-safe.
+ * stale, because the second is closed before it is read. Only {@link
+ * CancelDecider#extendToDefinition} adds a marker later, so an occurrence that is cancelled for
+ * another definition needs its own read. Thread-safe.
  */
 public final class CancelMarkerReader implements CancellationCheck {
   /** Holds all shards of the largest second that is cached. The least recently used are evicted. */
@@ -33,7 +35,10 @@ public final class CancelMarkerReader implements CancellationCheck {
   private static final int MAX_CACHED_SHARDS = 10_000;
 
   private record PendingCheck(
-      CancelKey subject, RecordWriteOrder position, Consumer<CancelVerdict> callback) {}
+      CancelKey subject,
+      RecordWriteOrder position,
+      boolean isOccurrence,
+      Consumer<CancelVerdict> callback) {}
 
   private static final class CachedShard {
     final CancelMarkerKey key;
@@ -87,26 +92,34 @@ public final class CancelMarkerReader implements CancellationCheck {
 
   @Override
   public void check(DelayedMessage message, Consumer<CancelVerdict> callback) {
-    lookUp(
-        message,
-        verdict -> {
-          suppressed.increment(verdict instanceof CancelVerdict.Cancelled ? 1 : 0);
-          callback.accept(verdict);
-        });
+    if (mustBeChecked(message, wall.instant())) {
+      lookUp(message, /* isOccurrence= */ false, counting(callback));
+    } else {
+      callback.accept(CancelVerdict.NOT_CANCELLED);
+    }
   }
 
   @Override
-  public void prepare(DelayedMessage message) {
-    lookUp(message, _ -> {});
+  public void checkOccurrence(DelayedMessage occurrence, Consumer<CancelVerdict> callback) {
+    lookUp(occurrence, /* isOccurrence= */ true, counting(callback));
   }
 
-  private void lookUp(DelayedMessage message, Consumer<CancelVerdict> callback) {
-    if (!mustBeChecked(message, wall.instant())) {
-      callback.accept(CancelVerdict.NOT_CANCELLED);
-      return;
-    }
-    PendingCheck check =
-        new PendingCheck(CancelKey.of(message), RecordWriteOrder.of(message.source()), callback);
+  @Override
+  public void prepare(DelayedMessage occurrence) {
+    lookUp(occurrence, /* isOccurrence= */ false, _ -> {}); // only fills the cache
+  }
+
+  private Consumer<CancelVerdict> counting(Consumer<CancelVerdict> callback) {
+    return verdict -> {
+      suppressed.increment(verdict instanceof CancelVerdict.Cancelled ? 1 : 0);
+      callback.accept(verdict);
+    };
+  }
+
+  private void lookUp(
+      DelayedMessage message, boolean isOccurrence, Consumer<CancelVerdict> callback) {
+    var position = RecordWriteOrder.of(message.source());
+    var check = new PendingCheck(CancelKey.of(message), position, isOccurrence, callback);
     CachedShard shard = shardOf(check.subject());
     OffsetOrder order = shard.order;
     Optional<MarkerIndex> cached = shard.markers.cached();
@@ -282,32 +295,44 @@ public final class CancelMarkerReader implements CancellationCheck {
 
   private void complete(PendingCheck check, CachedShard shard, MarkerIndex index) {
     if (shard.markers.lacksSingleMarkers()) {
-      Instant due = check.subject().due(); // With a deadline, they wait for the reads of shards.
-      execute(
-          executor.dueAt(due, due),
-          () -> lookUpIndividually(check, shard, index),
-          cause -> check.callback().accept(unknown(cause)));
+      readIndividually(
+          check,
+          () -> markersOf(check.subject(), shard, index),
+          markers -> complete(check, markers, load(shard)));
     } else {
       complete(check, index.markersOf(check.subject()), load(shard));
     }
   }
 
-  private static void complete(PendingCheck check, List<CancelMarker> markers, OffsetOrder order) {
-    boolean deliver =
-        !new CancelledMessages(check.subject(), markers, order).contains(check.position());
-
-    check.callback().accept(deliver ? CancelVerdict.NOT_CANCELLED : CancelVerdict.CANCELLED);
+  private void complete(PendingCheck check, List<CancelMarker> markers, OffsetOrder order) {
+    boolean cancelled =
+        new CancelledMessages(check.subject(), markers, order).contains(check.position());
+    if (!cancelled && check.isOccurrence() && !markers.isEmpty()) {
+      readIndividually(
+          check,
+          () -> verdict(resolver.isExtendedTo(check.subject(), check.position())),
+          check.callback());
+    } else {
+      check.callback().accept(verdict(cancelled));
+    }
   }
 
-  private void lookUpIndividually(PendingCheck check, CachedShard shard, MarkerIndex index) {
-    List<CancelMarker> markers;
-    try {
-      markers = withCircuitBreaker(() -> markersOf(check.subject(), shard, index));
-    } catch (RuntimeException e) {
-      check.callback().accept(unknown(String.valueOf(e.getMessage())));
-      return;
-    }
-    complete(check, markers, load(shard));
+  /** Makes a read for one check without blocking, and fails the check if the read fails. */
+  private <T> void readIndividually(PendingCheck check, Supplier<T> read, Consumer<T> onResult) {
+    Consumer<String> fail = cause -> check.callback().accept(unknown(cause));
+    Runnable call =
+        () -> {
+          T result;
+          try {
+            result = withCircuitBreaker(read);
+          } catch (RuntimeException e) {
+            fail.accept(String.valueOf(e.getMessage()));
+            return;
+          }
+          onResult.accept(result);
+        };
+    Instant due = check.subject().due(); // With a deadline, they wait for the reads of shards.
+    execute(executor.dueAt(due, due), call, fail);
   }
 
   private List<CancelMarker> markersOf(CancelKey subject, CachedShard shard, MarkerIndex index) {
@@ -316,6 +341,10 @@ public final class CancelMarkerReader implements CancellationCheck {
       markers.addAll(resolver.resolve(subject));
     }
     return markers;
+  }
+
+  private static CancelVerdict verdict(boolean cancelled) {
+    return cancelled ? CancelVerdict.CANCELLED : CancelVerdict.NOT_CANCELLED;
   }
 
   private static CancelVerdict unknown(String cause) {

@@ -35,6 +35,14 @@ record CancelMarkerResolver(MarkerStore store) {
     return effective;
   }
 
+  /** Reads whether {@link CancelDecider#extendToDefinition} has written its marker. */
+  boolean isExtendedTo(CancelKey occurrence, RecordWriteOrder definition) {
+    List<CancelMarker> stored = new ArrayList<>();
+    MarkerRange.ofSubject(occurrence.markerKey(), occurrence.encoded())
+        .readAll(store, page -> stored.addAll(page.markers().keySet()));
+    return stored.contains(CancelMarker.forSingleMessage(occurrence, definition));
+  }
+
   /** Reads and resolves the single markers of one key. */
   List<CancelMarker> resolve(CancelKey subject) {
     List<CancelMarker> effective = new ArrayList<>();

@@ -13,8 +13,16 @@ public interface CancellationCheck {
    */
   void check(DelayedMessage message, Consumer<CancelVerdict> callback);
 
-  /** Starts the reads of a check that follows another call, so that they overlap with it. */
-  default void prepare(DelayedMessage message) {}
+  /**
+   * Like {@link #check}, for an occurrence of a series, which can have been moved before its
+   * definition was written.
+   */
+  default void checkOccurrence(DelayedMessage occurrence, Consumer<CancelVerdict> callback) {
+    check(occurrence, callback);
+  }
+
+  /** Starts the reads of {@link #checkOccurrence}, so that they overlap with the claim. */
+  default void prepare(DelayedMessage occurrence) {}
 
   sealed interface CancelVerdict {
     /** The message must be delivered, and can no longer be cancelled. */

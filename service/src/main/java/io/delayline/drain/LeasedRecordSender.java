@@ -46,14 +46,16 @@ public record LeasedRecordSender(
     DelayedMessage message = lease.message(index);
     Consumer<SendOutcome> ifUnsent = outcome -> completeUnsent(lease, index, message, outcome);
     Runnable send =
-        () -> checkCancellation(message, () -> timerTask(lease, index, message), ifUnsent);
+        () ->
+            cancellation.check(
+                message, onVerdict(() -> timerTask(lease, index, message), ifUnsent));
     if (Occurrence.is(message)) {
       cancellation.prepare(new Occurrence(message).asSingleMessage());
       occurrences.handle(
           message,
           (single, callback) ->
-              checkCancellation(
-                  single, () -> new SendTask(lease, index, single, callback), callback),
+              cancellation.checkOccurrence(
+                  single, onVerdict(() -> new SendTask(lease, index, single, callback), callback)),
           outcome -> lease.completeSend(index, outcome));
     } else if (deliverer.purges().covers(message)) {
       timer.schedule(new PurgeTask(deliverer.purges(), message, ifUnsent, send));
@@ -65,21 +67,17 @@ public record LeasedRecordSender(
   /**
    * @param ifUnsent receives the outcome if the message is cancelled or the check fails
    */
-  private void checkCancellation(
-      DelayedMessage message,
-      Supplier<DeliveryTimer.DueTask> task,
-      Consumer<SendOutcome> ifUnsent) {
-    cancellation.check(
-        message,
-        verdict -> {
-          switch (verdict) {
-            case CancellationCheck.CancelVerdict.NotCancelled() -> timer.schedule(task.get());
-            case CancellationCheck.CancelVerdict.Cancelled() ->
-                ifUnsent.accept(SendOutcome.Dropped.CANCELLED);
-            case CancellationCheck.CancelVerdict.CheckFailed(String cause) ->
-                ifUnsent.accept(SendOutcome.notApplied(cause));
-          }
-        });
+  private Consumer<CancellationCheck.CancelVerdict> onVerdict(
+      Supplier<DeliveryTimer.DueTask> task, Consumer<SendOutcome> ifUnsent) {
+    return verdict -> {
+      switch (verdict) {
+        case CancellationCheck.CancelVerdict.NotCancelled() -> timer.schedule(task.get());
+        case CancellationCheck.CancelVerdict.Cancelled() ->
+            ifUnsent.accept(SendOutcome.Dropped.CANCELLED);
+        case CancellationCheck.CancelVerdict.CheckFailed(String cause) ->
+            ifUnsent.accept(SendOutcome.notApplied(cause));
+      }
+    };
   }
 
   private void completeUnsent(

@@ -10,12 +10,11 @@ import io.delayline.index.IndexEntry.EntryKind;
 import io.delayline.index.IndexOrder;
 import io.delayline.index.MessageCancel;
 import io.delayline.model.MessageId;
+import io.delayline.payload.PayloadWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Carries out what {@link Redefinition} finds for one record. If the record is a definition, these
@@ -27,9 +26,6 @@ final class SeriesDecisions {
   private final CancelDecider decider;
   private final InstantSource wall;
   private final Duration retention;
-
-  /** The moved occurrences of this definition for which a cancel marker came too late. */
-  private final Set<Instant> movedWithoutMarker = new HashSet<>();
 
   private Instant startsAfter = Instant.EPOCH;
   private volatile IndexOrder order = IndexOrder.BY_TIMESTAMP;
@@ -79,7 +75,7 @@ final class SeriesDecisions {
     Instant endsAt = request.tombstone().position().timestamp();
     Instant claimed = SeriesStopper.of(store, wall, retention).stopUpTo(target, endsAt, order);
     if (request.equals(entry) && entry.isSeries()) {
-      raiseStart(claimed, Optional.empty());
+      raiseStart(claimed);
     }
     Instant lastDue = SeriesStopper.later(claimed, endsAt);
     return CancelResultEvents.stopped(request, target, lastDue, wall.instant());
@@ -104,37 +100,29 @@ final class SeriesDecisions {
     Instant due = moved.movedFrom().orElseThrow();
     var occurrence = new CancelKey(entry.key().topic(), new MessageId(entry.key().delayId(), due));
     if (!decider.cancelMessage(occurrence, definition.position(), definition.position())
-        && entry.isSeries()
         && decider.cancelMessage(occurrence, moved.position(), moved.position())) {
-      raiseStart(Instant.EPOCH, Optional.of(due)); // The move was in time, but this marker is not.
+      // The move was in time, but this marker is not.
+      Instant expiresAt = due.plus(retention).plus(PayloadWriter.EXTRA_RETENTION);
+      decider.extendToDefinition(occurrence, definition.position(), expiresAt);
     }
     return Optional.empty();
   }
 
-  /**
-   * Makes this series start after its predecessors' claims, and the moved occurrences next to them.
-   */
-  private void raiseStart(Instant claimed, Optional<Instant> moved) {
+  /** Makes this series start after its predecessors' claims. */
+  private void raiseStart(Instant claimed) {
     Instant stored = Instant.EPOCH;
-    Instant start = nextStart(claimed, moved);
+    Instant start = nextStart(claimed);
     // A concurrent decision can have stored a later start just before this one's write.
     while (start.isAfter(stored) && !start.isBefore(entry.due())) {
       store.startAfter(entry, start);
       stored = start;
-      start = nextStart(claimed, moved);
+      start = nextStart(claimed);
     }
   }
 
-  private synchronized Instant nextStart(Instant claimed, Optional<Instant> moved) {
-    moved.ifPresent(movedWithoutMarker::add);
+  private synchronized Instant nextStart(Instant claimed) {
+
     startsAfter = SeriesStopper.later(startsAfter, claimed);
-    for (int i = 0; i < movedWithoutMarker.size(); i++) {
-      startsAfter =
-          Occurrence.recurrenceOf(entry)
-              .flatMap(times -> times.after(startsAfter))
-              .filter(movedWithoutMarker::contains)
-              .orElse(startsAfter);
-    }
     return startsAfter;
   }
 }

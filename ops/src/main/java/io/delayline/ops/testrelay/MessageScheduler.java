@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -199,7 +200,10 @@ final class MessageScheduler {
       case DecodedRecord.Accepted(var first) when Occurrence.is(first) ->
           scheduleOccurrence(record, replica.newSeries(first));
       case DecodedRecord.Accepted accepted ->
-          schedule(record, accepted.message().due(), () -> check(record, accepted.message()));
+          schedule(
+              record,
+              accepted.message().due(),
+              () -> check(record, accepted.message(), replica.cancellation().check()::check));
       case DecodedRecord.Cancellation request ->
           decide(
               record,
@@ -270,26 +274,26 @@ final class MessageScheduler {
       case OccurrenceStep.Next.Stopped() -> {}
     }
     if (step.get().delivers()) {
-      check(record, occurrence.asSingleMessage());
+      check(record, occurrence.asSingleMessage(), replica.cancellation().check()::checkOccurrence);
     } else {
       settle(record); // The series that this one replaced has delivered it.
     }
   }
 
-  private void check(HeldRecord record, DelayedMessage message) {
-    replica
-        .cancellation()
-        .check()
-        .check(
-            message,
-            verdict -> {
-              switch (verdict) {
-                case CancelVerdict.NotCancelled _ -> deliver(record, message);
-                case CancelVerdict.Cancelled _ -> settle(record);
-                case CancelVerdict.CheckFailed _ ->
-                    retryShortly(record, () -> check(record, message));
-              }
-            });
+  private void check(
+      HeldRecord record,
+      DelayedMessage message,
+      BiConsumer<DelayedMessage, Consumer<CancelVerdict>> lookup) {
+    lookup.accept(
+        message,
+        verdict -> {
+          switch (verdict) {
+            case CancelVerdict.NotCancelled _ -> deliver(record, message);
+            case CancelVerdict.Cancelled _ -> settle(record);
+            case CancelVerdict.CheckFailed _ ->
+                retryShortly(record, () -> check(record, message, lookup));
+          }
+        });
   }
 
   private void deliver(HeldRecord record, DelayedMessage message) {
