@@ -72,7 +72,7 @@ class ClockSimulationTest {
       s.at(at, () -> s.env().fleet().skew("a", 12));
       s.at(at + s.between(0.2, 0.8), () -> s.env().fleet().skew("a", 0));
     }
-    run.assertNoViolations(s.recoveredAt(100).allowedLateness(4).run().violations());
+    run.assertNoViolations(s.recoveredAt(100).run().violations());
   }
 
   /**
@@ -106,7 +106,7 @@ class ClockSimulationTest {
       s.at(at, () -> s.env().fleet().skew(name, 600));
       s.at(at + 4, () -> s.env().fleet().skew(name, 0));
     }
-    run.assertNoViolations(s.recoveredAt(130).allowedLateness(4).run().violations());
+    run.assertNoViolations(s.recoveredAt(130).run().violations());
   }
 
   @ParameterizedTest
@@ -146,7 +146,7 @@ class ClockSimulationTest {
     Scenario s = run.scenario(ScenarioConfig.SCALED);
     s.at(5, () -> s.env().fleet().skew("a", -50));
     s.stream(60, 15, 0.5, () -> new double[] {1, 6, 25}[s.random().nextInt(3)]);
-    run.assertNoViolations(s.allowedLateness(4).run().violations());
+    run.assertNoViolations(s.run().violations());
   }
 
   /**
@@ -157,7 +157,8 @@ class ClockSimulationTest {
   void delaysAreRoundedUp(ScenarioRun run) {
     Scenario s = run.scenario(ScenarioConfig.SCALED.skewed(List.of(1.0, -0.5)));
     s.stream(200, 1, 0.3, () -> s.between(4, 19));
-    List<String> violations = new ArrayList<>(s.allowedLateness(4).run().violations());
+    List<String> violations =
+        new ArrayList<>(s.allowedLateness(Guarantees.ON_TIME + 0.5).run().violations());
     double again = s.counterSum("delayline.bundles", "kind", "rerouted") / 200;
     if (again > 0.4) {
       violations.add("requeued: %.0f %% of the records".formatted(100 * again));

@@ -21,6 +21,7 @@ import io.delayline.sim.TargetFaultSchedule.TargetFault;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -36,11 +37,20 @@ class SeriesSimulationTest {
           .with("ID_INDEX", "on")
           .with("RETRY_SLOW", "30s; jitter=0%");
   private static final Timetable TENS = every(10, 10);
+  private static final BiFunction<Request, Instant, Double> ON_TIME = (_, _) -> Guarantees.ON_TIME;
 
   private static List<String> violations(Scenario s) {
+    return violations(s, ON_TIME);
+  }
+
+  /**
+   * @param allowed the lateness that the scenario's failures allow, which alone excuses a skip
+   */
+  private static List<String> violations(Scenario s, BiFunction<Request, Instant, Double> allowed) {
     var oracle = new SeriesOracle(s.env());
     List<String> violations = oracle.violations();
     violations.addAll(oracle.wrongCopyCounts());
+    violations.addAll(oracle.skipped(allowed));
     var invariants = new InvariantChecker(s.env());
     violations.addAll(invariants.lost());
     violations.addAll(invariants.altered());
@@ -51,15 +61,34 @@ class SeriesSimulationTest {
 
   private static List<String> violationsWithLateness(Scenario s) {
     List<String> violations = violations(s);
-    violations.addAll(new SeriesOracle(s.env()).late((_, _) -> 2.0));
+    violations.addAll(new SeriesOracle(s.env()).late(ON_TIME));
     return violations;
   }
 
+  private static BiFunction<Request, Instant, Double> outageUntil(double end) {
+    return (_, due) ->
+        Math.max(Guarantees.ON_TIME, end + Guarantees.AFTER_OUTAGE - SeriesWorkload.seconds(due));
+  }
+
+  /** SQS returns no deleted message, so that a test can count deliveries and claims. */
+  private static Scenario exactScenario(ScenarioConfig setup) {
+    var s = new Scenario(Seeds.exploredOr(0), setup);
+    s.env().behavior().withoutMissedDeletes();
+    return s;
+  }
+
   private static void once(ScenarioConfig setup, Consumer<Scenario> script) {
-    try (var run = new ScenarioRun(0, _ -> {})) {
-      Scenario s = run.scenario(setup);
+    once(setup, ON_TIME, script);
+  }
+
+  private static void once(
+      ScenarioConfig setup,
+      BiFunction<Request, Instant, Double> allowed,
+      Consumer<Scenario> script) {
+    try (var run = new ScenarioRun(Seeds.exploredOr(0), _ -> {})) {
+      Scenario s = exactScenario(setup);
       script.accept(s);
-      run.assertNoViolations(violations(s));
+      run.assertNoViolations(violations(s, allowed));
     }
   }
 
@@ -159,7 +188,7 @@ class SeriesSimulationTest {
         after += 25;
       }
     }
-    List<String> violations = violations(s.run(195));
+    List<String> violations = violations(s.run(195), (_, _) -> Guarantees.FAILOVER);
     if (s.counterSum(MeterNames.SERIES_CONTINUED) > 0) {
       violations.addFirst("lost: an occurrence that only the sweep has brought back");
     }
@@ -174,7 +203,7 @@ class SeriesSimulationTest {
     s.failCalls(9, 31, RemoteOperation.SEND, CallFault.CONNECTION_RESET, 0.5);
     s.failCalls(9, 31, RemoteOperation.PUT_INDEX_ENTRY, CallFault.CONNECTION_RESET, 0.3);
     s.failCalls(9, 31, RemoteOperation.DELETE, CallFault.LOST_REQUEST, 0.5);
-    run.assertNoViolations(violations(s.run(75)));
+    run.assertNoViolations(violations(s.run(75), outageUntil(31)));
   }
 
   /** No offset is committed, so the next owner reads all definitions again. */
@@ -186,13 +215,14 @@ class SeriesSimulationTest {
     s.env().series().define("finite", "t0", on(2, 5), TENS.until(35));
     s.failCalls(0, 46, RemoteOperation.COMMIT, CallFault.THROTTLE, 1);
     s.at(44, () -> s.env().fleet().kill("a", 1));
-    run.assertNoViolations(violations(s.run(85)));
+    run.assertNoViolations(violations(s.run(85), (_, _) -> Guarantees.FAILOVER));
   }
 
   @Test
   void anOutageDeliversTheOverdueOccurrenceOnceAndCountsTheMissedOnes() {
     once(
         SETUP,
+        outageUntil(90),
         s -> {
           Request plain = s.env().series().define("plain", "t0", on(0, 5), every(20, 20));
           Request expiring =
@@ -205,6 +235,7 @@ class SeriesSimulationTest {
                       every(20, 20),
                       Header.of(HeaderNames.EXPIRES_AFTER, "5s"));
           s.at(25, () -> s.env().fleet().outage(60));
+          s.env().deadLetters().expect(RejectReason.EXPIRED);
           s.run(110);
           assertThat(plain.delivered()).containsExactly(20.0, 40.0, 100.0);
           assertThat(expiring.delivered()).containsExactly(20.0, 100.0);
@@ -224,6 +255,7 @@ class SeriesSimulationTest {
   void cancelledAndRejectedOccurrencesHaveSuccessors() {
     once(
         SETUP,
+        outageUntil(75),
         s -> {
           SeriesWorkload load = s.env().series();
           Request skipping = load.define("skipping", "t0", on(0, 5), TENS);
@@ -250,6 +282,7 @@ class SeriesSimulationTest {
         SETUP.replicas(1),
         s -> {
           Request series = s.env().series().define("a", "t0", on(0, 5), TENS);
+          s.env().deadLetters().expect(RejectReason.TARGET_NOT_ALLOWED);
           for (int at : List.of(13, 33)) {
             s.at(
                 at,
@@ -405,8 +438,7 @@ class SeriesSimulationTest {
   @Test
   void theDeadLetterOfAnOccurrenceThatTheSeriesHasPassedDoesNotEndIt() {
     Scenario s =
-        new Scenario(
-            Seeds.exploredOr(0),
+        exactScenario(
             ScenarioConfig.DEFAULT.replicas(1).with("CANCEL", "on").with("ID_INDEX", "on"));
     Request series = s.env().series().define("a", "t0", on(0, 5), every(3_600, 10));
     var index = s.env().table().idIndex();
@@ -434,7 +466,7 @@ class SeriesSimulationTest {
           s.at(19.5, () -> s.env().fleet().stop("a", 1));
           s.at(30.05, () -> s.env().fleet().stop("b", 1));
           s.run(55);
-          assertThat(new SeriesOracle(s.env()).late((_, _) -> 2.0)).isEmpty();
+          assertThat(new SeriesOracle(s.env()).late(ON_TIME)).isEmpty();
         });
   }
 
@@ -457,8 +489,7 @@ class SeriesSimulationTest {
   @Test
   void aSkewedClockClaimsNoDistantOccurrence() {
     Scenario s =
-        new Scenario(
-            Seeds.exploredOr(0),
+        exactScenario(
             ScenarioConfig.DEFAULT.replicas(1).with("CANCEL", "on").with("ID_INDEX", "on"));
     s.env().series().define("a", "t0", on(0, 5), every(86_400, 10));
     s.on(
@@ -482,7 +513,7 @@ class SeriesSimulationTest {
 
   @Test
   void occurrencesThatWaitForAMissingTargetAreNotClaimedAgainAndAgain() {
-    Scenario s = new Scenario(Seeds.exploredOr(0), SETUP.replicas(1));
+    Scenario s = exactScenario(SETUP.replicas(1));
     IntStream.range(0, 200)
         .forEach(
             i -> s.env().series().define("s" + i, "later", on(0, 5), every(600, 10).spreadOver(5)));
@@ -499,8 +530,7 @@ class SeriesSimulationTest {
   @Test
   void aBackfillNeitherDelaysNorInterruptsASeries() {
     Scenario s =
-        new Scenario(
-            Seeds.exploredOr(0),
+        exactScenario(
             ScenarioConfig.DEFAULT
                 .replicas(1)
                 .partitions(1)
@@ -523,7 +553,7 @@ class SeriesSimulationTest {
     assertThat(s.env().topics().committed(old.tracked.partition)).isLessThan(old.tracked.offset);
     assertThat(old.delivered()).containsExactly(10.0, 20.0);
     assertThat(stopped.delivered()).containsExactly(10.0);
-    assertThat(new SeriesOracle(s.env()).late((_, _) -> 2.0)).isEmpty();
+    assertThat(new SeriesOracle(s.env()).late(ON_TIME)).isEmpty();
   }
 
   @Test
@@ -532,6 +562,7 @@ class SeriesSimulationTest {
         ScenarioConfig.DEFAULT.replicas(1).with("CANCEL", "on").with("ID_INDEX", "on"),
         s -> {
           Request series = s.env().series().define("a", "t0", on(0, 5), every(3_600, 10));
+          s.env().deadLetters().expect(RejectReason.UNREADABLE);
           s.env().table().rejectRows();
           s.run(920);
           assertThat(reasons(series)).containsExactly(RejectReason.UNREADABLE);
@@ -544,7 +575,7 @@ class SeriesSimulationTest {
 
   @Test
   void aDefinitionThatWouldNeedChunksIsDeadLetteredInsteadOfDeliveredOnce() {
-    Scenario s = new Scenario(Seeds.exploredOr(0), SETUP.replicas(1));
+    Scenario s = exactScenario(SETUP.replicas(1));
     s.env().catalog().useLargeRecords(2, s.env().table());
     var large = new Header("large", SampleMessages.random(s.random(), 2_000));
     Request series = s.env().series().define("a", "t0", on(0, 5), TENS, large);
@@ -571,7 +602,7 @@ class SeriesSimulationTest {
                       .series()
                       .define("s" + i, "t0", on(i % 4, 5), every(20, 15).spreadOver(10)));
           s.run(48);
-          assertThat(new SeriesOracle(s.env()).late((_, _) -> 2.0)).isEmpty();
+          assertThat(new SeriesOracle(s.env()).late(ON_TIME)).isEmpty();
           assertThat(s.env().queue().size()).isLessThan(100);
         });
   }

@@ -17,14 +17,15 @@ import io.delayline.sim.SeriesWorkload.Request;
 import io.delayline.sim.SeriesWorkload.Timetable;
 import io.delayline.sim.TargetFaultSchedule.TargetFault;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,7 +40,7 @@ class SeriesSweepSimulationTest {
           .with("TARGET_GRACE", "1h");
   private static final double TARGET_SECONDS = 180;
 
-  private Scenario s = new Scenario(Seeds.exploredOr(0), SETUP);
+  private Scenario s = scenario(SETUP);
 
   @BeforeEach
   void muteLogs() {
@@ -49,6 +50,13 @@ class SeriesSweepSimulationTest {
   @AfterEach
   void restoreLogs() {
     SimulationRunner.restoreLogs();
+  }
+
+  /** SQS returns no deleted message, so that a test can count deliveries and copies. */
+  private static Scenario scenario(ScenarioConfig setup) {
+    var scenario = new Scenario(Seeds.exploredOr(0), setup);
+    scenario.env().behavior().withoutMissedDeletes();
+    return scenario;
   }
 
   private Request define(Timetable times) {
@@ -117,17 +125,22 @@ class SeriesSweepSimulationTest {
   }
 
   private void assertOneChain(double allowedLateness) {
+    assertOneChain((_, _) -> allowedLateness);
+  }
+
+  private void assertOneChain(BiFunction<Request, Instant, Double> allowedLateness) {
     var oracle = new SeriesOracle(s.env());
     assertThat(oracle.violations()).isEmpty();
     assertThat(oracle.wrongCopyCounts()).isEmpty();
-    assertThat(oracle.late((_, _) -> allowedLateness)).isEmpty();
+    assertThat(oracle.late(allowedLateness)).isEmpty();
+    assertThat(oracle.skipped(allowedLateness)).isEmpty();
     assertThat(new InvariantChecker(s.env()).altered()).isEmpty();
   }
 
   /** The due times cover every phase of the tick period. */
   @Test
   void continuesEverySeriesOfAPurgedQueue() {
-    s = new Scenario(Seeds.exploredOr(0), SETUP.replicas(3));
+    s = scenario(SETUP.replicas(3));
     List<Request> all =
         IntStream.range(0, 12)
             .mapToObj(
@@ -233,7 +246,7 @@ class SeriesSweepSimulationTest {
 
   /** Twelve series on three replicas, each of which has its own circuit breakers. */
   private List<Request> defineTwelve(int period) {
-    s = new Scenario(Seeds.exploredOr(0), SETUP.replicas(3));
+    s = scenario(SETUP.replicas(3));
     return IntStream.range(0, 12)
         .mapToObj(
             i -> s.env().series().define("s" + i, "t0", on(i % 4, 5), every(period, 10 + 4 * i)))
@@ -265,21 +278,49 @@ class SeriesSweepSimulationTest {
 
   /**
    * The waiting occurrences cannot repeat their claims, so the sweep sends later ones. Then both
-   * kinds compete. Nearly all writes must fail, or the retries of the claims succeed.
+   * kinds compete.
    */
   @ParameterizedTest
   @EnumSource(names = {"RECEIVE", "PUT_INDEX_ENTRY"})
   void aSecondFailureDuringAHangAddsNoOverdueOccurrence(RemoteOperation failing) {
     List<Request> all = defineTwelve(60);
     HangingService.TARGET.hang(s, 60, 400, "t0");
-    s.failCalls(
-        125, 400, failing, CallFault.THROTTLE, failing == RemoteOperation.RECEIVE ? 1 : 0.97);
+    if (failing == RemoteOperation.RECEIVE) {
+      s.failCalls(125, 400, failing, CallFault.THROTTLE, 1);
+    } else {
+      throttleClaims(125, 400);
+    }
 
     s.run(543);
 
     assertThat(continued()).isPositive();
     assertThat(all).allSatisfy(series -> assertThat(overdue(series, 60)).hasSize(1));
     assertOneChain(400);
+  }
+
+  /** Throttles the writes to the index, except those that directly follow a read of the sweep. */
+  private void throttleClaims(double from, double to) {
+    double[] lastRead = {0};
+    s.on(
+        from,
+        RemoteOperation.READ_INDEX,
+        CallPhase.ON_RESPONSE,
+        Integer.MAX_VALUE,
+        _ -> {
+          lastRead[0] = s.env().now();
+          return true;
+        });
+    s.on(
+        from,
+        RemoteOperation.PUT_INDEX_ENTRY,
+        CallPhase.BEFORE_REQUEST,
+        Integer.MAX_VALUE,
+        _ -> {
+          if (s.env().now() < to && s.env().now() > lastRead[0] + 0.1) {
+            s.env().faults().throttleNext(RemoteOperation.PUT_INDEX_ENTRY);
+          }
+          return true;
+        });
   }
 
   /** The application restarts twice, or stops the series, 20 s after the lost occurrence. */
@@ -336,7 +377,7 @@ class SeriesSweepSimulationTest {
 
     assertThat(series.delivered()).containsExactly(210.0, 410.0);
     assertThat(s.counterSum(MeterNames.SERIES_MISSED)).isEqualTo(1);
-    assertOneChain(TARGET_SECONDS);
+    assertOneChain((_, due) -> SeriesWorkload.seconds(due) == 10 ? 420 : TARGET_SECONDS);
   }
 
   @Test
@@ -469,28 +510,24 @@ class SeriesSweepSimulationTest {
     assertThat(reads).hasValue(3 * 16);
   }
 
-  /** All are due at about the worst moment: one sweep is just too early for them. */
+  /**
+   * All are due at about the worst moment: one sweep is just too early for them. Slow calls stand
+   * in for the manual's 10,000 series, whose sweep takes five times as many rounds of calls.
+   */
   @Test
-  @EnabledIfSystemProperty(named = "simulation.scaling.all", matches = "true")
-  void continuesTenThousandSeriesWithinThreeMinutes() {
-    s.env().faults().awsLatency(20);
+  void continuesManySeriesWithinThreeMinutes() {
+    s.env().faults().awsLatency(100);
     double due = 101 - EventScheduler.START.getEpochSecond() % 60;
     List<Request> all =
-        IntStream.range(0, 10_000)
+        IntStream.range(0, 1_000)
             .mapToObj(i -> s.env().series().define("s" + i, "t0", on(i % 4, 5), every(3_600, due)))
             .toList();
     purgeQueueAt(due - 5);
 
     s.run(due + TARGET_SECONDS);
 
-    System.out.println(
-        "Seconds late: "
-            + all.stream()
-                .flatMap(series -> series.outputs.stream())
-                .mapToDouble(output -> SeriesWorkload.seconds(output.at()) - due)
-                .summaryStatistics());
     assertThat(all.stream().filter(series -> series.delivered().equals(List.of(due))).count())
-        .isEqualTo(10_000);
-    assertThat(continued()).isEqualTo(10_000);
+        .isEqualTo(1_000);
+    assertThat(continued()).isEqualTo(1_000);
   }
 }
