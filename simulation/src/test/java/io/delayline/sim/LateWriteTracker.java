@@ -81,13 +81,20 @@ final class LateWriteTracker {
     return rows;
   }
 
+  /** Each write of a row is marked only once, even if several reads covered it. */
   void checked(List<ParkedRow> rows, Frontier frontier) {
-    checkFailed(rows.stream().filter(row -> frontier.hasPassed(row.key())).toList());
+    rows.stream()
+        .filter(row -> frontier.hasPassed(row.key()))
+        .filter(marked::add)
+        .forEach(this::markLate);
   }
 
-  /** Each write of a row is marked only once, even if several reads covered it. */
+  /**
+   * These are writes in progress in an outage. If their writer stops before it can roll them back,
+   * they are stored twice long before a promoter reads them.
+   */
   void checkFailed(List<ParkedRow> rows) {
-    rows.stream().filter(marked::add).forEach(this::markLate);
+    rows.stream().filter(marked::add).forEach(this::allowDuplicate);
   }
 
   private void markLate(ParkedRow row) {
