@@ -122,6 +122,12 @@ final class Incident {
     return this;
   }
 
+  boolean damagesTable() {
+    return damages.contains(Damage.TABLE_DELETED)
+        || damages.contains(Damage.TABLE_EMPTIED)
+        || damages.contains(Damage.ITEMS_DELETED);
+  }
+
   /** Recovers at this time, while the replicas run. */
   Incident whileRunning(double at) {
     stopsReplicas = false;

@@ -7,7 +7,6 @@ import io.delayline.ops.recovery.RecoveryOptions;
 import io.delayline.ops.recovery.RecoveryPlan;
 import io.delayline.sim.Incident.Copy;
 import io.delayline.sim.Incident.Damage;
-import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -165,12 +164,9 @@ class RecoverySimulationTest {
   private static void drawHistory(
       Scenario s, ScenarioConfig setup, Incident incident, RecoveryWorkload workload) {
     double changedAt = incident.damagedAt - s.between(30, 700);
-    boolean losesJournal =
-        !Collections.disjoint(
-            incident.damages,
-            EnumSet.of(Damage.TABLE_DELETED, Damage.TABLE_EMPTIED, Damage.ITEMS_DELETED));
+
     // Without any journal, the plan can only say that it does not know the levels.
-    boolean changesLevel = !losesJournal || incident.copy != Copy.NONE;
+    boolean changesLevel = !incident.damagesTable() || incident.copy != Copy.NONE;
     for (int i = 0; i < 20; i++) {
       workload.forbiddenMessage(s.between(1, changedAt - 20), s.between(1, 2_000));
       workload.messageWithLevel(s.between(1, changedAt - 20), LEVEL);

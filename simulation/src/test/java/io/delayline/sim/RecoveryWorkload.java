@@ -31,6 +31,9 @@ final class RecoveryWorkload {
   private static final int PARTITIONS = 4;
   private static final double MARGIN = 300;
 
+  /** The time for restarted replicas to promote what the recovery has stored. */
+  private static final double CATCH_UP = 120;
+
   private final Scenario scenario;
   private final SimEnvironment env;
   private final Incident incident;
@@ -222,7 +225,7 @@ final class RecoveryWorkload {
     }
     List<String> violations = new ArrayList<>(new InvariantChecker(env).early(Duration.ZERO));
     violations.addAll(new InvariantChecker(env).altered());
-    long duplicates = 0;
+
     for (TrackedRecord record : env.ledger().entries()) {
       if (!CancelIntent.cancels(record)) {
         Optional<Boolean> reported =
@@ -238,14 +241,9 @@ final class RecoveryWorkload {
                         + requests.get(record)
                         + ", "
                         + record.appends));
-        duplicates += Math.max(0, record.appends.size() - 1 - record.allowedDuplicates);
       }
     }
-    if (duplicates > plan.possibleDuplicates() + unforeseeableDuplicates()) {
-      violations.add(
-          "%d duplicates, but the plan allowed %d"
-              .formatted(duplicates, plan.possibleDuplicates()));
-    }
+    violations.addAll(duplicates(plan));
     env.series().requests().stream()
         .collect(Collectors.groupingBy(request -> request.id, TreeMap::new, Collectors.toList()))
         .values()
@@ -254,13 +252,41 @@ final class RecoveryWorkload {
     return violations;
   }
 
-  /** A plan cannot see old overflow in the queue. */
-  private long unforeseeableDuplicates() {
-    return env.ledger().entries().stream()
-        .map(record -> seconds(record.created))
-        .filter(
-            created -> created >= incident.overflowFrom && created < incident.damagedAt - MARGIN)
-        .count();
+  /** A recovery repeats a message at most once, and no more messages than its plan says. */
+  private List<String> duplicates(RecoveryPlan plan) {
+    List<String> violations = new ArrayList<>();
+    long total = 0;
+    for (TrackedRecord record : env.ledger().entries()) {
+      int duplicates =
+          record.appends.size() - 1 - record.allowedDuplicates - duplicatesBeyondThePlan(record);
+      if (duplicates > 1) {
+        violations.add("repeated too often: " + record + ", " + record.appends);
+      }
+      total += Math.max(0, duplicates);
+    }
+    if (total > plan.possibleDuplicates()) {
+      violations.add(
+          "%d duplicates, but the plan allowed %d".formatted(total, plan.possibleDuplicates()));
+    }
+    return violations;
+  }
+
+  /**
+   * The two limits in docs/recovery.md: a plan cannot see old overflow in the queue, and replicas
+   * that have lost their checkpoint promote the kept rows again.
+   */
+  private int duplicatesBeyondThePlan(TrackedRecord record) {
+    double created = seconds(record.created);
+    double due = seconds(record.due);
+    double shortDelay = SimTimeScale.DEFAULT.shortDelayMax();
+    if (due - created < shortDelay || due < incident.damagedAt) {
+      return 0;
+    }
+    boolean overflowed = created >= incident.overflowFrom && created < incident.damagedAt - MARGIN;
+    boolean promotedAgain =
+        incident.damages.contains(Incident.Damage.ITEMS_DELETED)
+            && due <= incident.stoppedAt + shortDelay + SimTimeScale.LEAD;
+    return (overflowed ? 1 : 0) + (promotedAgain ? 1 : 0);
   }
 
   private Optional<String> violation(
@@ -283,26 +309,44 @@ final class RecoveryWorkload {
           ? Optional.empty()
           : Optional.of("lost");
     }
-    return deliveryViolation(record, cancelled);
+    return record.appends.stream()
+        .map(SimLedger.TargetAppend::at)
+        .filter(at -> !isTableDamagedAt(seconds(at)))
+        // Until the recovery, a cancel takes effect only if a replica has read it in time.
+        .flatMap(at ->
+            deliveryViolation(
+                record,
+                at,
+                seconds(at) > incident.recoveredAt ? cancelled : reportedInTime.orElse(false))
+                .stream())
+        .findFirst();
   }
 
-  /** Before the recovery, replicas on a damaged table cannot know what is cancelled or purged. */
-  private Optional<String> deliveryViolation(TrackedRecord record, boolean cancelled) {
-    if (seconds(record.appends.getLast().at()) <= incident.recoveredAt) {
-      return Optional.empty();
-    }
+  /** Replicas on a damaged table cannot know what is cancelled or purged. */
+  private boolean isTableDamagedAt(double time) {
+    return incident.damagesTable() && time >= incident.damagedAt && time <= incident.recoveredAt;
+  }
+
+  private Optional<String> deliveryViolation(TrackedRecord record, Instant at, boolean cancelled) {
     if (cancelled) {
       return Optional.of("delivered although cancelled");
     }
-    if (env.purges().forbids(record, record.appends.getLast().at())) {
+    if (env.purges().forbids(record, at)) {
       return Optional.of("delivered although purged");
     }
-    if (seconds(record.firstDeliveredAt()) < incident.damagedAt - MARGIN) {
+    return timingViolation(seconds(record.due), seconds(record.firstDeliveredAt()), seconds(at));
+  }
+
+  /** Checks the first and a later delivery of a message or an occurrence. */
+  private Optional<String> timingViolation(double due, double first, double later) {
+    if (first < due) {
+      return Optional.of("early by %.3f s".formatted(due - first));
+    }
+    if (later > incident.recoveredAt && first < incident.damagedAt - MARGIN) {
       return Optional.of("repeated long after its delivery");
     }
-    boolean dueAfterCatchUp = seconds(record.due) > incident.restartedAt + 120;
-    return dueAfterCatchUp && record.lateness().toMillis() > 2_000
-        ? Optional.of("late by " + record.lateness())
+    return due > incident.restartedAt + CATCH_UP && first - due > Guarantees.ON_TIME
+        ? Optional.of("late by %.3f s".formatted(first - due))
         : Optional.empty();
   }
 
@@ -326,8 +370,11 @@ final class RecoveryWorkload {
           && end < incident.recoveredAt) {
         return Optional.of("restarted with the occurrence of " + each.getKey());
       }
-      if (deliveredAfter && Collections.min(each.getValue()) < incident.damagedAt - MARGIN) {
-        return Optional.of("repeated the occurrence of " + each.getKey());
+      Optional<String> timing =
+          timingViolation(
+              each.getKey(), Collections.min(each.getValue()), Collections.max(each.getValue()));
+      if (timing.isPresent()) {
+        return timing.map(text -> "the occurrence of " + each.getKey() + " is " + text);
       }
     }
     return history.stream().anyMatch(request -> env.purges().covers(request.tracked))
@@ -343,7 +390,7 @@ final class RecoveryWorkload {
             .toList();
     List<Double> missed =
         due.stream()
-            .filter(time -> time >= incident.damagedAt && time <= incident.restartedAt + 120)
+            .filter(time -> time >= incident.damagedAt && time <= incident.restartedAt + CATCH_UP)
             .toList();
     // A definition that is read only after the damage delivers its first occurrence instead.
     boolean startedLate =
@@ -353,14 +400,14 @@ final class RecoveryWorkload {
     if (!missed.isEmpty() && !startedLate && missed.stream().noneMatch(deliveries::containsKey)) {
       return Optional.of("delivered none of the occurrences " + missed);
     }
-    List<Double> later = due.stream().filter(time -> time > incident.restartedAt + 120).toList();
+    List<Double> later =
+        due.stream().filter(time -> time > incident.restartedAt + CATCH_UP).toList();
     if (!deliveries.keySet().containsAll(later)) {
       return Optional.of("did not continue: delivered " + deliveries.keySet() + " of " + later);
     }
-    return later.stream()
-                .filter(time -> deliveries.getOrDefault(time, List.of()).size() > 1)
-                .count()
-            > 2
+    int repeats =
+        later.stream().mapToInt(time -> deliveries.getOrDefault(time, List.of()).size() - 1).sum();
+    return repeats > history.stream().mapToInt(request -> request.tracked.allowedDuplicates).sum()
         ? Optional.of("forked: " + deliveries)
         : Optional.empty();
   }
