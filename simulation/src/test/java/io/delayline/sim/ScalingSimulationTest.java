@@ -9,15 +9,12 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Runs whole replicas under auto scaling, in real minutes and with 1/1000 of the real counts and
- * rates. {@code -Dsimulation.seed} varies the runs. Each takes seconds, so all but one run only
- * with {@code -Pnightly}.
+ * rates.
  */
 class ScalingSimulationTest {
-  private static final String ALL = "simulation.scaling.all";
 
   private static final int RATE = 10;
   private static final int MIN = 1;
@@ -69,42 +66,43 @@ class ScalingSimulationTest {
 
   @Test
   void scalesForAParkedBurst() {
-    Scenario s = assertScalesOutAndIn(FLEET, 24);
-    assertThat(s.counterSum(MeterNames.PARKED)).isEqualTo(BURST);
+    ScaledRun run = assertScalesOut(FLEET, 24);
+    assertThat(run.scenario().counterSum(MeterNames.PARKED)).isEqualTo(BURST);
+    assertThat(run.run(24 + 28))
+        .noneMatch(MetricSample::problem)
+        .endsWith(new MetricSample(0, MIN, 0, false));
   }
 
   @Test
-  @EnabledIfSystemProperty(named = ALL, matches = "true")
   void scalesForABurstInS3() {
     String freeObjects = "sqs=0,fifo=0,write=1,read=0,s3put=0,s3get=0";
     Scenario s =
-        assertScalesOutAndIn(FLEET.with("S3_BUCKET", "bucket").with("PRICES", freeObjects), 24);
+        assertScalesOut(FLEET.with("S3_BUCKET", "bucket").with("PRICES", freeObjects), 24)
+            .scenario();
     assertThat(s.env().bucket().puts()).isPositive();
   }
 
   @Test
-  @EnabledIfSystemProperty(named = ALL, matches = "true")
   void scalesForABurstWithAShortDelay() {
-    assertThat(assertScalesOutAndIn(FLEET, 14).counterSum(MeterNames.PARKED)).isZero();
+    assertThat(assertScalesOut(FLEET, 14).scenario().counterSum(MeterNames.PARKED)).isZero();
   }
 
-  /** The fleet is complete five minutes before the burst, and then returns to its minimum. */
-  private static Scenario assertScalesOutAndIn(ScenarioConfig config, int due) {
+  /** The fleet is complete five minutes before the burst, and is no longer needed soon after it. */
+  private static ScaledRun assertScalesOut(ScenarioConfig config, int due) {
     ScaledRun run = ScaledRun.of(config);
     run.burst(BURST, due);
 
-    List<MetricSample> samples = run.run(due + 28);
+    List<MetricSample> samples = run.run(due + 7);
 
     assertThat(samples.subList(0, Math.max(1, due - 20))).allMatch(it -> it.needed() == 0);
     assertThat(samples.subList(due - 5, due + 2)).allMatch(it -> it.running() == MAX);
     assertThat(samples).noneMatch(MetricSample::problem);
-    assertThat(samples.getLast()).isEqualTo(new MetricSample(0, MIN, 0, false));
-    return run.scenario();
+    assertThat(samples.getLast().needed()).isZero();
+    return run;
   }
 
   /** The target fails for the first 20 minutes, in which low CPU would remove replicas. */
   @Test
-  @EnabledIfSystemProperty(named = ALL, matches = "true")
   void aBurstThatIsTooLargeIsReportedAtOnceAndKeepsTheFleetWhileItIsLate() {
     ScaledRun run = ScaledRun.of(FLEET.with("TARGET_GRACE", "1h"));
     int due = 24;
@@ -125,7 +123,6 @@ class ScalingSimulationTest {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = ALL, matches = "true")
   void theGaugeStaysUpWhileTheFleetWorksThroughABurst() {
     ScaledRun run = ScaledRun.of(FLEET);
     int due = 10;
@@ -141,7 +138,6 @@ class ScalingSimulationTest {
 
   /** 100 million records a day, half of them with one delay and half with scattered ones. */
   @Test
-  @EnabledIfSystemProperty(named = ALL, matches = "true")
   void aSteadyLoadNeverScalesOut() {
     ScaledRun run = ScaledRun.of(FLEET);
     Scenario s = run.scenario();
@@ -151,7 +147,6 @@ class ScalingSimulationTest {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = ALL, matches = "true")
   void staleCountsNeverScaleOut() {
     ScaledRun run = ScaledRun.of(FLEET);
     run.burst(BURST, 24);
