@@ -19,11 +19,11 @@ class AuthorizationSimulationTest {
       s.env().targetFaults().add(10, 30, "t1", TargetFault.DENIED, 1);
       s.at(30, () -> s.env().targetTopics().create("t1", TopicMetadataLookup.UNAUTHORIZED));
       s.at(50, () -> s.env().targetTopics().create("t1", 3));
-      s.recoveredAt(90).run();
+      s.outageEndsAt(50).run();
 
       assertThat(s.env().ledger().entries())
           .allMatch(entry -> entry.delivered() && entry.rejectedBy.isEmpty());
-      assertThat(Scenario.maxLateness(records(s, "t0"))).isLessThan(2);
+      assertThat(Scenario.maxLateness(records(s, "t0"))).isLessThan(Guarantees.ON_TIME);
       return s.violations();
     });
   }
@@ -34,7 +34,7 @@ class AuthorizationSimulationTest {
       Scenario s = scenario(seed);
       s.at(20, () -> s.env().fleet().outage(150));
       s.env().targetFaults().add(170, 178, "t1", TargetFault.DENIED, 1);
-      s.recoveredAt(220).run();
+      s.outageEndsAt(178).run();
 
       assertThat(records(s, "t1"))
           .allMatch(entry -> entry.delivered() && entry.rejectedBy.isEmpty());
@@ -53,8 +53,9 @@ class AuthorizationSimulationTest {
       assertThat(s.env().fleet().all().getFirst().replica().problems())
           .anyMatch(problem -> problem.contains("'t1'") && problem.contains("Grant Write"));
       s.run(250);
-      assertThat(records(s, "t1")).allMatch(entry -> entry.rejectedBy.size() == 1);
-      assertThat(Scenario.maxLateness(records(s, "t0"))).isLessThan(2);
+      assertThat(records(s, "t1"))
+          .allMatch(entry -> !entry.delivered() && !entry.rejectedBy.isEmpty());
+      assertThat(Scenario.maxLateness(records(s, "t0"))).isLessThan(Guarantees.ON_TIME);
       return s.violationsExceptLateness();
     });
   }

@@ -43,7 +43,7 @@ class AwsLatencySimulationTest {
 
     run(s, START + 15);
 
-    assertThat(Scenario.maxLateness(soon)).isLessThan(2);
+    assertThat(Scenario.maxLateness(soon)).isLessThan(Guarantees.ON_TIME);
     List<String> overflow = s.env().queue().bodies();
     int queued =
         overflow.stream().mapToInt(body -> s.env().catalog().recordsInBody(body).size()).sum();
@@ -53,7 +53,7 @@ class AwsLatencySimulationTest {
   /** At 400 ms per call, overflow is still waiting for a sender when the record is due. */
   @Test
   void overflowDoesNotQueueAheadOfARecordThatIsDueSoon() {
-    Scenario s = scenario(ONE_REPLICA);
+    Scenario s = scenario(ONE_REPLICA).withSteadyServices();
     s.at(START, () -> s.env().faults().awsLatency(400));
     s.stream(18_000, START, 0, () -> s.between(HOUR, WEEK));
     SimLedger.TrackedRecord soon = s.env().produce(START + 1.5, 3, "t1");

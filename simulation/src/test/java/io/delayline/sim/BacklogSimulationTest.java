@@ -17,9 +17,9 @@ class BacklogSimulationTest {
   }
 
   private static List<String> withLatenessCheck(
-      List<String> violations, String description, double seconds, double max) {
+      List<String> violations, String description, double seconds) {
     List<String> all = new ArrayList<>(violations);
-    if (seconds > max) {
+    if (seconds > Guarantees.ON_TIME) {
       all.add("late: %s by %.1f s".formatted(description, seconds));
     }
     return all;
@@ -34,10 +34,9 @@ class BacklogSimulationTest {
     s.failCalls(5, 60, RemoteOperation.PUT_ROWS, CallFault.THROTTLE, 1);
     run.assertNoViolations(
         withLatenessCheck(
-            s.catchUpWithin(1_000).run(1_200).violations(),
+            s.run(1_200).violations(),
             "a 5-second record",
-            Scenario.maxLateness(entries(s, 600, 660)),
-            2));
+            Scenario.maxLateness(entries(s, 600, 660))));
   }
 
   /**
@@ -58,11 +57,7 @@ class BacklogSimulationTest {
     s.stream(200, read, 0.5, () -> 5);
     List<SimLedger.TrackedRecord> soon = entries(s, waiting, waiting + 200);
     run.assertNoViolations(
-        withLatenessCheck(
-            s.allowedLateness(4).catchUpWithin(60).recoveredAt(read).run().violations(),
-            "p99 of the 5-second records",
-            Scenario.latenessQuantile(soon, 0.99),
-            2));
+        withLatenessCheck(s.run().violations(), "a 5-second record", Scenario.maxLateness(soon)));
   }
 
   /**
@@ -76,18 +71,17 @@ class BacklogSimulationTest {
     s.stream(backlog, 1, 0.005, () -> s.between(25, 150));
     s.at(22, () -> s.env().fleet().outage(125));
     s.stream(200, 153, 0.25, () -> 5);
-    List<String> violations = s.recoveredAt(153).catchUpWithin(30).run().violationsExceptLateness();
+    List<String> violations = s.run().violationsExceptLateness();
     List<String> all = new ArrayList<>(oldestFirst(s, backlog));
-    all.addAll(new InvariantChecker(s.env()).late(153, 60, 1e9));
+    all.addAll(
+        new InvariantChecker(s.env()).late(153, Guarantees.AFTER_OUTAGE, Guarantees.ON_TIME));
     all.addAll(violations);
     double inOrder = shareInOrder(entries(s, 0, backlog), Duration.ofSeconds(25));
     if (inOrder <= 0.8) {
       all.add("order: only %.2f of the pairs due five ticks apart".formatted(inOrder));
     }
     List<SimLedger.TrackedRecord> soon = entries(s, backlog, backlog + 200);
-    run.assertNoViolations(
-        withLatenessCheck(
-            all, "p99 of the 5-second records", Scenario.latenessQuantile(soon, 0.99), 2));
+    run.assertNoViolations(withLatenessCheck(all, "a 5-second record", Scenario.maxLateness(soon)));
   }
 
   /** The share of pairs, due at least this far apart, that arrived in order. Random gives 0.5. */
@@ -138,7 +132,7 @@ class BacklogSimulationTest {
     Scenario s = run.scenario(ScenarioConfig.DEFAULT);
     s.stream(20, 10, 10, () -> s.between(5_000, 12_000));
     s.failCalls(0, 1e6, RemoteOperation.PUT_ROWS, CallFault.THROTTLE, 1);
-    List<String> violations = new ArrayList<>(s.allowedLateness(2.5).run().violations());
+    List<String> violations = new ArrayList<>(s.run().violations());
     double cycles = s.counterSum(MeterNames.BUNDLES, "kind", "received") / 20;
     if (cycles > 12_000 / 450.0 + 2) {
       violations.add("cycles: %.1f for each record".formatted(cycles));
@@ -155,8 +149,7 @@ class BacklogSimulationTest {
     s.failCalls(10, 35, RemoteOperation.SEND, CallFault.SLOW, 1);
     List<String> violations = s.run().violationsExceptLateness();
     run.assertNoViolations(
-        withLatenessCheck(
-            violations, "a drained bundle", Scenario.maxLateness(entries(s, 0, 16)), 2));
+        withLatenessCheck(violations, "a drained bundle", Scenario.maxLateness(entries(s, 0, 16))));
   }
 
   /** Row writes take seconds. A burst of long delays shares partitions with five-second delays. */
@@ -169,7 +162,7 @@ class BacklogSimulationTest {
     List<String> violations = s.run(1_100).violationsExceptLateness();
     run.assertNoViolations(
         withLatenessCheck(
-            violations, "a 5-second record", Scenario.maxLateness(entries(s, 3_000, 3_040)), 2));
+            violations, "a 5-second record", Scenario.maxLateness(entries(s, 3_000, 3_040))));
   }
 
   /** With minimal limits, due records for a failing target precede others in every partition. */
@@ -184,10 +177,10 @@ class BacklogSimulationTest {
     s.stream("t1", 300, 1, 0.05, () -> 0.5);
     s.stream(40, 1.5, 1, () -> 10);
     s.env().targetFaults().add(0, 60, "t1", TargetFaultSchedule.TargetFault.RETRIABLE, 1);
-    List<String> violations = s.recoveredAt(120).catchUpWithin(60).run().violations();
+    List<String> violations = s.outageEndsAt(60).run().violations();
     run.assertNoViolations(
         withLatenessCheck(
-            violations, "behind a broken target", Scenario.maxLateness(entries(s, 300, 340)), 5));
+            violations, "behind a broken target", Scenario.maxLateness(entries(s, 300, 340))));
   }
 
   /** With minimal limits and half of all calls throttled, all work still completes. */
@@ -207,7 +200,7 @@ class BacklogSimulationTest {
       s.env().faults().add(0, 60, service.operations(), CallFault.THROTTLE, 0.5);
     }
     s.env().targetFaults().add(20, 40, "t1", TargetFaultSchedule.TargetFault.RETRIABLE, 0.7);
-    run.assertNoViolations(s.recoveredAt(120).catchUpWithin(100).run(1_300).violations());
+    run.assertNoViolations(s.outageEndsAt(60).run(1_300).violations());
   }
 
   /**
@@ -221,7 +214,7 @@ class BacklogSimulationTest {
     long second = EventScheduler.START.getEpochSecond() + 4_500 + 900;
     s.at(5, () -> s.env().table().checkpoints().raiseFrontier(second));
     s.stream(30, 400, 20, () -> s.between(1_000, 4_200));
-    List<String> violations = new ArrayList<>(s.allowedLateness(2.5).run().violations());
+    List<String> violations = new ArrayList<>(s.run().violations());
     if (s.duplicateCount() > 0) {
       violations.add("duplicates: " + s.duplicateCount());
     }
@@ -249,6 +242,6 @@ class BacklogSimulationTest {
         });
     s.failCalls(22, 60, RemoteOperation.READ_ROWS, CallFault.THROTTLE, 1);
     s.killOn(12, RemoteOperation.ROLL_BACK_ROW, CallPhase.AFTER_EFFECT, 2, 1);
-    run.assertNoViolations(s.recoveredAt(110).catchUpWithin(60).run().violations());
+    run.assertNoViolations(s.outageEndsAt(60).run().violations());
   }
 }

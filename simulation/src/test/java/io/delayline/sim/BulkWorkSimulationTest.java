@@ -70,7 +70,7 @@ class BulkWorkSimulationTest {
     run(s, START + 8.5);
 
     assertThat(s.env().topics().committed(partition(0))).isLessThan(BULK / 2);
-    assertThat(Scenario.maxLateness(soon)).isLessThan(2);
+    assertThat(Scenario.maxLateness(soon)).isLessThan(Guarantees.ON_TIME);
     assertThat(cancelled).allMatch(s.env().cancelResults()::isCancelled);
   }
 
@@ -167,7 +167,7 @@ class BulkWorkSimulationTest {
 
     run(s, START + 10);
 
-    assertThat(Scenario.maxLateness(List.of(soon))).isLessThan(2);
+    assertThat(Scenario.maxLateness(List.of(soon))).isLessThan(Guarantees.ON_TIME);
   }
 
   @Test
@@ -180,7 +180,7 @@ class BulkWorkSimulationTest {
 
     run(s, START + 9);
 
-    assertThat(Scenario.maxLateness(List.of(soon))).isLessThan(2);
+    assertThat(Scenario.maxLateness(List.of(soon))).isLessThan(Guarantees.ON_TIME);
   }
 
   /** Payloads that are written during the outage go to the table. */
@@ -205,7 +205,7 @@ class BulkWorkSimulationTest {
     run(s, 32);
 
     assertThat(s.env().ledger().entries().subList(0, 24)).noneMatch(TrackedRecord::delivered);
-    assertThat(Scenario.maxLateness(inTable)).isLessThan(2);
+    assertThat(Scenario.maxLateness(inTable)).isLessThan(Guarantees.ON_TIME);
   }
 
   @Test
@@ -225,7 +225,7 @@ class BulkWorkSimulationTest {
 
     run(s, START + 45);
 
-    assertThat(Scenario.maxLateness(soon)).isLessThan(2);
+    assertThat(Scenario.maxLateness(soon)).isLessThan(Guarantees.ON_TIME);
     assertThat(s.violationsExceptLateness()).isEmpty();
   }
 

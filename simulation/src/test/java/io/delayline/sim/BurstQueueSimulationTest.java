@@ -25,12 +25,12 @@ class BurstQueueSimulationTest {
   @ParameterizedTest
   @ValueSource(ints = {QUEUED, PARKED})
   void aTrickleOvertakesABurst(int due) {
-    assertThat(trickleLateness(TWO_QUEUES, due)).isLessThan(2);
+    assertThat(trickleLateness(TWO_QUEUES, due)).isLessThan(Guarantees.ON_TIME);
   }
 
   @Test
   void withoutABurstQueueTheTrickleWaits() {
-    assertThat(trickleLateness(ONE_QUEUE, QUEUED)).isGreaterThan(2);
+    assertThat(trickleLateness(ONE_QUEUE, QUEUED)).isGreaterThan(Guarantees.ON_TIME);
   }
 
   /** The trickle is written before, during and after the burst, and shares its due second. */
@@ -50,7 +50,7 @@ class BurstQueueSimulationTest {
 
   @Test
   void prefetchesABurstAsLargeAsTheRecordLimit() {
-    Scenario s = burst(TWO_QUEUES, 3_000, QUEUED).run(QUEUED - 0.1);
+    Scenario s = burst(TWO_QUEUES, 3_000, QUEUED).withSteadyServices().run(QUEUED - 0.1);
 
     assertThat(s.env().burstQueue().size()).isPositive();
     assertThat(s.env().fleet().all().getFirst().registry().get(MeterNames.HELD).gauge().value())
@@ -59,7 +59,8 @@ class BurstQueueSimulationTest {
 
   @Test
   void receivesABurstAWholeLeadTimeEarly() {
-    Scenario s = burst(TWO_QUEUES, 3_000, QUEUED);
+    Scenario s = burst(TWO_QUEUES, 3_000, QUEUED).withSteadyServices();
+
     s.run(QUEUED - SimTimeScale.SCALED.config(Map.of()).shortDelay().lead().toSeconds());
 
     assertThat(s.env().fleet().all().getFirst().registry().get(MeterNames.HELD).gauge().value())
@@ -68,7 +69,7 @@ class BurstQueueSimulationTest {
 
   @Test
   void aCrashWhileDeletesAreDeferredLosesNothing() {
-    Scenario s = burst(TWO_QUEUES, 3_000, QUEUED).run(QUEUED + 0.08);
+    Scenario s = burst(TWO_QUEUES, 3_000, QUEUED).withSteadyServices().run(QUEUED + 0.08);
     assertThat(s.env().burstQueue().calls(QueueCall.DELETE)).isZero();
     s.at(QUEUED + 0.09, () -> s.env().fleet().kill("a", 1));
     s.run(60);

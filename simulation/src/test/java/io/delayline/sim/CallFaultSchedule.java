@@ -61,6 +61,7 @@ final class CallFaultSchedule {
   private final Set<RemoteOperation> throttleNext = EnumSet.noneOf(RemoteOperation.class);
   private final List<CallFaultWindow> calls = new ArrayList<>();
   private final List<CallFaultWindow> entries = new ArrayList<>();
+  private double tailFactor = TAIL_FACTOR;
   private int awsMillis;
   private long serviceNanos;
   private long busyUntil;
@@ -145,6 +146,11 @@ final class CallFaultSchedule {
     awsMillis = millis;
   }
 
+  /** Keeps every call near its usual latency. */
+  void withoutLatencyTail() {
+    tailFactor = 1;
+  }
+
   /** Makes SQS and DynamoDB share one server, which also works on calls that have timed out. */
   void awsCapacity(int callsPerSecond) {
     serviceNanos = SimEnvironment.nanos(1.0 / callsPerSecond);
@@ -159,7 +165,7 @@ final class CallFaultSchedule {
         awsMillis > 0 && service != RemoteOperation.RemoteService.KAFKA
             ? awsMillis
             : service.millis();
-    double factor = scheduler.random().nextDouble() < TAIL_PROBABILITY ? TAIL_FACTOR : 1;
+    double factor = scheduler.random().nextDouble() < TAIL_PROBABILITY ? tailFactor : 1;
     return (long) (millis * NANOS_PER_MILLI * (0.5 + scheduler.random().nextDouble()) * factor);
   }
 }

@@ -64,7 +64,7 @@ class CancelLoadSimulationTest {
   void deliversTheRestOfAPackedBurstOnTime() {
     Scenario s = scenario("packed", BURST_REPLICAS);
 
-    assertThat(runBurst(s)).isLessThan(2);
+    assertThat(runBurst(s)).isLessThan(Guarantees.ON_TIME);
     assertThat(s.env().table().markers().size()).isLessThan(BURST / 100);
     assertResultsWithinTwoSeconds(s);
   }
@@ -116,7 +116,7 @@ class CancelLoadSimulationTest {
         BURST, lateness, Scenario.maxLateness(unrelated));
     assertThat(s.env().cancelResults().count(EventType.CANCELLED)).isEqualTo(BURST - kept.size());
     assertThat(s.violationsExceptLateness()).isEmpty();
-    assertThat(Scenario.maxLateness(unrelated)).isLessThan(2);
+    assertThat(Scenario.maxLateness(unrelated)).isLessThan(Guarantees.ON_TIME);
     return lateness;
   }
 

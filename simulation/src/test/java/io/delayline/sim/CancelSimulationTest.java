@@ -119,7 +119,7 @@ class CancelSimulationTest {
       cancel(s, message, created + 18 - CancelGenerator.WINDOW - s.between(0.1, 0.5), i % 3 == 0);
     }
     run.assertNoViolations(
-        requireBothResults(s, s.recoveredAt(250).catchUpWithin(90).run().violations()));
+        requireBothResults(s, s.allowedLateness(Guarantees.FAILOVER).run().violations()));
   }
 
   /** Replicas are killed at each step of deciding and reading markers. */
@@ -163,9 +163,11 @@ class CancelSimulationTest {
     int shorts = s.env().ledger().entries().size();
     s.stream(100, 10, 0.8, () -> s.between(0.5, 4.5));
     List<String> violations =
-        new ArrayList<>(requireBothResults(s, s.recoveredAt(95).run().violations()));
+        new ArrayList<>(
+            requireBothResults(
+                s, s.recoveredAt(95).catchUpWithin(Guarantees.AFTER_OUTAGE).run().violations()));
     double late = Scenario.maxLateness(s.env().ledger().entries().subList(shorts, shorts + 100));
-    if (late > 2) {
+    if (late > Guarantees.ON_TIME) {
       violations.add("short delays were %.1f s late".formatted(late));
     }
     run.assertNoViolations(violations);

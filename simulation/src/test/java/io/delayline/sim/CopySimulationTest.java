@@ -95,7 +95,7 @@ class CopySimulationTest {
       List<TrackedRecord> messages = new ArrayList<>();
       List<Limit> limits = new ArrayList<>();
       planRandomRecords(s, messages, limits);
-      s.recoveredAt(90).run(150);
+      s.run(150);
       assertThat(delivered(s))
           .isNotEmpty()
           .isEqualTo(

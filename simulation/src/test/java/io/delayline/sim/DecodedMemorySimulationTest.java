@@ -82,7 +82,7 @@ class DecodedMemorySimulationTest {
     run.assertNoViolations(s.violationsExceptLateness());
     // A queue is guaranteed a quarter of the limit, and one large record may always be decoded.
     assertThat(peak.get()).as("%s", run).isBetween(MAX_VALUE / 4.0, LIMIT * 1.25 + MAX_VALUE);
-    assertThat(Scenario.maxLateness(others)).as("%s", run).isLessThan(2);
+    assertThat(Scenario.maxLateness(others)).as("%s", run).isLessThan(Guarantees.ON_TIME);
     assertThat(drainBytes(s)).isZero();
   }
 

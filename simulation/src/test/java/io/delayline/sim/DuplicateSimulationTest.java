@@ -53,11 +53,8 @@ class DuplicateSimulationTest {
     }
     s.stream(20, 2, seconds / 20, () -> 6);
     fault.inject(s, START, START + seconds);
-    double recovered = START + seconds + 60;
-    s.recoveredAt(recovered).run(Math.max(s.lastDue(), recovered) + 150);
-    List<String> violations = s.safetyViolations();
-    violations.addAll(new InvariantChecker(s.env()).late(recovered, 60, 2));
-    violations.addAll(new InvariantChecker(s.env()).duplicates());
+    s.outageEndsAt(START + seconds).run(Math.max(s.lastDue(), START + seconds) + 150);
+    List<String> violations = s.violations();
     return new DuplicateStats(
         s.duplicateCount(),
         new InvariantChecker(s.env()).maxDeliveries(),
@@ -175,7 +172,8 @@ class DuplicateSimulationTest {
     Scenario s = run.scenario(ScenarioConfig.SCALED);
     s.stream(40, 1, 0.01, () -> s.between(8, 11));
     s.at(8.6, () -> s.env().fleet().pause("a", 30));
-    List<String> violations = new ArrayList<>(s.recoveredAt(80).run().violations());
+    List<String> violations =
+        new ArrayList<>(s.allowedLateness(Guarantees.FAILOVER).run().violations());
     if (s.duplicateCount() > 1) {
       violations.add("duplicates: " + s.duplicateCount() + " records by a holder past its lease");
     }
@@ -188,7 +186,8 @@ class DuplicateSimulationTest {
     Scenario s = run.scenario(ScenarioConfig.SCALED);
     s.stream(40, 1, 0.01, () -> s.between(8, 11));
     s.at(8.6, () -> s.env().fleet().pause("a", 3.5));
-    List<String> violations = new ArrayList<>(s.recoveredAt(80).run().violations());
+    List<String> violations =
+        new ArrayList<>(s.allowedLateness(Guarantees.FAILOVER).run().violations());
     if (s.duplicateCount() > 0) {
       violations.add("duplicates: " + s.duplicateCount() + " records though the lease lasted");
     }
@@ -201,7 +200,7 @@ class DuplicateSimulationTest {
     Scenario s = run.scenario(ScenarioConfig.SCALED);
     s.stream(60, 1, 0.5, () -> 8);
     s.failCalls(0, 60, RemoteOperation.RECEIVE, CallFault.SLOW, 0.5);
-    run.assertNoViolations(s.recoveredAt(100).run().violations());
+    run.assertNoViolations(s.outageEndsAt(60).run().violations());
   }
 
   /** Graceful restarts while records are waiting and in flight must not multiply deliveries. */
@@ -213,8 +212,9 @@ class DuplicateSimulationTest {
       String name = List.of("a", "b", "c").get(i % 3);
       s.at(4 + 5 * i, () -> s.env().fleet().stop(name, 1));
     }
-    List<String> violations = new ArrayList<>(s.run().violations());
-    if (s.duplicateCount() > 1) {
+    List<String> violations =
+        new ArrayList<>(s.allowedLateness(Guarantees.HANDOVER).run().violations());
+    if (s.duplicateCount() > 0) {
       violations.add("duplicates: " + s.duplicateCount() + " by planned rebalances");
     }
     run.assertNoViolations(violations);
@@ -236,9 +236,9 @@ class DuplicateSimulationTest {
       String name = List.of("a", "b", "c").get(i % 3);
       s.at(10 + 6 * i, () -> s.env().fleet().stop(name, 1));
     }
-    List<String> violations = new ArrayList<>(s.recoveredAt(40).run().violations());
+    List<String> violations = new ArrayList<>(s.outageEndsAt(34).run().violations());
     double late = Scenario.latenessQuantile(s.env().ledger().entries().subList(0, 320), 0.99);
-    if (late > 2) {
+    if (late > Guarantees.ON_TIME) {
       violations.add("p99 of short delays: %.1f s".formatted(late));
     }
     if (s.duplicateCount() > s.counterSum(MeterNames.REREAD)) {
@@ -261,6 +261,6 @@ class DuplicateSimulationTest {
       String name = i % 2 == 0 ? "a" : "b";
       s.at(s.between(3, 40), () -> s.env().fleet().kill(name, 1));
     }
-    run.assertNoViolations(s.recoveredAt(100).run().violations());
+    run.assertNoViolations(s.outageEndsAt(41).run().violations());
   }
 }

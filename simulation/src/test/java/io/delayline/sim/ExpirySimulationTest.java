@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.delayline.intake.SourcePartition;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
+import io.delayline.model.RejectReason;
 import io.delayline.runtime.MeterNames;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +38,7 @@ class ExpirySimulationTest {
   /** The outage lasts from second 30 to second 90. */
   private static List<String> run(long seed, Consumer<Scenario> outage) {
     Scenario s = new Scenario(seed, ScenarioConfig.SCALED.with("CANCEL", "on"));
+    s.env().deadLetters().expect(RejectReason.EXPIRED);
     s.env().catalog().useLargeRecords(2, s.env().table());
     List<SimLedger.TrackedRecord> stale = new ArrayList<>();
     List<SimLedger.TrackedRecord> fresh = new ArrayList<>();
@@ -53,7 +55,7 @@ class ExpirySimulationTest {
     CancelGenerator.write(
         s.env(), PARTITION, 10, cancelled.due, new CancelIntent(cancelled, false));
     outage.accept(s);
-    s.recoveredAt(150).run(260);
+    s.outageEndsAt(95).run(260);
 
     assertThat(stale).allMatch(entry -> !entry.delivered() && !entry.rejectedBy.isEmpty());
     assertThat(fresh).allMatch(entry -> entry.delivered() && entry.rejectedBy.isEmpty());

@@ -17,7 +17,8 @@ class FailoverSimulationTest {
       s.stream(2_400, 1, 0.005, () -> s.between(3, 8));
       s.at(s.between(9, 11), () -> s.env().fleet().kill("a", 1_000));
       s.run(45);
-      assertThat(Scenario.maxLateness(s.env().ledger().entries())).isBetween(10.0, 15.0);
+      assertThat(Scenario.maxLateness(s.env().ledger().entries()))
+          .isBetween(10.0, Guarantees.FAILOVER);
       assertThat(s.duplicateCount()).isLessThanOrEqualTo(150);
       assertThat(s.env().fleet().all().getLast().replica().notReady()).isEmpty();
       return s.violationsExceptLateness();

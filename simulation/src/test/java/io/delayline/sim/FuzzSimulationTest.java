@@ -46,10 +46,9 @@ class FuzzSimulationTest {
 
   @Test
   void deliversOrDeadLettersEveryMalformedInput() {
-    for (int run = 0; run < Fuzz.inputs(1); run++) {
-      long seed = Fuzz.seed() + run;
-      assertThat(SimulationRunner.withoutLogs(() -> run(seed))).as("seed %s", seed).isEmpty();
-    }
+    long seed = Seeds.exploredOr(20_260_601);
+
+    assertThat(SimulationRunner.withoutLogs(() -> run(seed))).isEmpty();
   }
 
   private List<String> run(long seed) {

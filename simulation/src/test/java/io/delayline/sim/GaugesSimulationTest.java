@@ -26,7 +26,7 @@ class GaugesSimulationTest {
             }
           }
         });
-    List<String> violations = new ArrayList<>(s.recoveredAt(60).run().violations());
+    List<String> violations = new ArrayList<>(s.run().violations());
     violations.addAll(collected);
     run.assertNoViolations(violations);
   }

@@ -36,7 +36,7 @@ class HandoverSimulationTest {
   /** Each owner has to pass on what the earlier ones settled behind the waiting cancels. */
   @Test
   void restartsAndJoinsRepeatNoRecordWhileCancelsWaitForTheTable() {
-    Scenario s = clean(INDEXED.replicas(2).partitions(4));
+    Scenario s = scenario(INDEXED.replicas(2).partitions(4));
     var load = new IdIndexWorkload(s.env());
     for (int i = 0; i < 600; i++) {
       var at = on(s.random().nextInt(4), 3 + i * 0.04);
@@ -50,7 +50,7 @@ class HandoverSimulationTest {
 
   @Test
   void restartsRepeatNoRecordWhileLargePayloadsWaitForTheTable() {
-    Scenario s = clean(INDEXED.replicas(2).partitions(4));
+    Scenario s = scenario(INDEXED.replicas(2).partitions(4));
     s.env().catalog().useLargeRecords(4, s.env().table());
     s.stream(300, 3, 0.04, () -> s.between(0, 30));
     s.failCalls(0, 20, RemoteOperation.PUT_CHUNK, CallFault.THROTTLE, 1);
@@ -63,7 +63,7 @@ class HandoverSimulationTest {
   @Test
   void aJoinAndAStopRepeatNoRecordOfABacklogForASlowQueue() {
     Scenario s =
-        clean(ScenarioConfig.DEFAULT.replicas(2).partitions(2).with("BUNDLE_BYTES", "1024"));
+        scenario(ScenarioConfig.DEFAULT.replicas(2).partitions(2).with("BUNDLE_BYTES", "1024"));
     s.env().catalog().useRandomValues(600);
     s.stream(1_000, 3, 0, () -> s.between(40, 50));
     s.failCalls(0, 20, RemoteOperation.SEND, CallFault.SLOW_WITHIN_TIMEOUT, 1);
@@ -75,7 +75,7 @@ class HandoverSimulationTest {
   /** The writes take effect but time out, so the rows are also sent to the queue. */
   @Test
   void aStopDeletesTheRowsThatWentToTheQueueInstead() {
-    Scenario s = clean(ScenarioConfig.SCALED.replicas(1));
+    Scenario s = scenario(ScenarioConfig.SCALED.replicas(1));
     s.stream(100, 3, 0, () -> s.between(40, 60));
     s.failCalls(3, 8, RemoteOperation.PUT_ROWS, CallFault.LOST_RESPONSE, 1);
     s.failCalls(3, 15, RemoteOperation.ROLL_BACK_ROW, CallFault.THROTTLE, 1);
@@ -89,7 +89,7 @@ class HandoverSimulationTest {
       names = {"READ_ROWS", "MOVE_CURSOR", "READ_OBJECT", "READ_CHUNK", "RECEIVE", "DELETE"})
   void aStopDuringPromotionOrTheDrainRepeatsNoRecord(RemoteOperation call) {
     Scenario s =
-        clean(
+        scenario(
             ScenarioConfig.SCALED
                 .with("S3_BUCKET", call == RemoteOperation.READ_OBJECT ? "bucket" : "")
                 .with("PRICES", "sqs=0,fifo=0,write=1,read=0,s3put=0,s3get=0"));
@@ -113,7 +113,7 @@ class HandoverSimulationTest {
   /** The cancel is deferrable, so only the read-ahead finds it in time. */
   @Test
   void theNextOwnerFinishesACancelThatWasReadAhead() {
-    Scenario s = clean(INDEXED.partitions(1));
+    Scenario s = scenario(INDEXED.partitions(1)).withSteadyServices();
     var load = new IdIndexWorkload(s.env());
     s.env().faults().awsLatency(400);
     TrackedRecord message = load.message("a", on(0, 3), 29);
@@ -129,9 +129,8 @@ class HandoverSimulationTest {
     assertThat(s.env().cancelResults().isCancelled(message)).isTrue();
   }
 
-  private static Scenario clean(ScenarioConfig config) {
-    Scenario s = new Scenario(Seeds.exploredOr(0), config);
-    return s;
+  private static Scenario scenario(ScenarioConfig config) {
+    return new Scenario(Seeds.exploredOr(0), config);
   }
 
   private static void restartInTurn(Scenario s, double... times) {

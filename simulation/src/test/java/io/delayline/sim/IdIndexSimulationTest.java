@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.delayline.events.LifecycleEvent;
 import io.delayline.events.LifecycleEvent.EventType;
 import io.delayline.index.FakeIdIndexStore;
+import io.delayline.model.RejectReason;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import io.delayline.sim.IdIndexWorkload.Placement;
 import io.delayline.sim.SimLedger.TrackedRecord;
@@ -87,6 +88,7 @@ class IdIndexSimulationTest {
     simulate(
         SETUP.with("ID_INDEX", "t0"),
         (s, load) -> {
+          s.env().behavior().withoutShortPages();
           TrackedRecord indexed = load.message("a", on(0, 5), 15);
           load.message("too-short-to-cancel", on(0, 5), 4);
           load.messageWithoutId(on(0, 5), 15);
@@ -197,7 +199,7 @@ class IdIndexSimulationTest {
       load.message("id" + i, on(i % 4, 5 + 12 * i), 18);
       load.cancel("id" + i, on(i % 4, 12.7 + 12 * i));
     }
-    run.assertNoViolations(violations(s.recoveredAt(110).run(150), load, 0));
+    run.assertNoViolations(violations(s.allowedLateness(Guarantees.FAILOVER).run(150), load, 0));
   }
 
   @Test
@@ -269,6 +271,8 @@ class IdIndexSimulationTest {
     simulate(
         SETUP.with("HORIZON", "1d"),
         (s, load) -> {
+          s.env().deadLetters().expect(RejectReason.TOO_FAR);
+          s.env().deadLetters().expect(RejectReason.BAD_TIME);
           TrackedRecord message = load.message("a", on(0, 5), 25);
           TrackedRecord tooFar = load.replace("a", on(0, 6), 200_000);
           TrackedRecord fromTheFuture = load.cancel("a", new Placement(0, 100, -94));
@@ -289,7 +293,7 @@ class IdIndexSimulationTest {
           TrackedRecord later = load.message("a", on(0, 13), 70);
           s.failCalls(10, 41, RemoteOperation.COMMIT, CallFault.THROTTLE, 1);
           s.at(40, () -> s.env().fleet().outage(2));
-          assertThat(delivered(s.recoveredAt(60).run(110))).containsExactly(tooLate, later);
+          assertThat(delivered(s.outageEndsAt(47).run(110))).containsExactly(tooLate, later);
           assertThat(resultCounts(s))
               .containsOnlyKeys(EventType.CANCELLED, EventType.TOO_LATE)
               .allSatisfy((_, count) -> assertThat(count).isGreaterThan(1));
@@ -313,8 +317,8 @@ class IdIndexSimulationTest {
               load.cancel("id" + i, on(0, at + 1));
             }
           }
-          s.recoveredAt(65).run(140);
-          assertThat(Scenario.maxLateness(withoutId)).isLessThan(2);
+          s.recoveredAt(65).catchUpWithin(Guarantees.AFTER_OUTAGE).run(140);
+          assertThat(Scenario.maxLateness(withoutId)).isLessThan(Guarantees.ON_TIME);
           assertThat(delivered(s)).hasSize(120 + 90);
         });
   }
@@ -323,6 +327,7 @@ class IdIndexSimulationTest {
   void resultsStayTrueWhileTheIndexIsRolledOut() {
     ScenarioAssertions.assertNoViolations((seed, _) -> {
       Scenario s = new Scenario(seed, WITHOUT_INDEX);
+      s.env().deadLetters().expect(RejectReason.MISSING_TIME);
       var load = new IdIndexWorkload(s.env());
       Map.of("a", 15, "b", 35)
           .forEach((name, at) ->
@@ -338,7 +343,7 @@ class IdIndexSimulationTest {
         load.message("id" + i, on(s.random().nextInt(4), 5 + i), 35);
         load.cancel("id" + i, on(s.random().nextInt(4), 8 + i));
       }
-      assertThat(delivered(s.recoveredAt(60).run(110))).contains(before);
+      assertThat(delivered(s.allowedLateness(Guarantees.HANDOVER).run(110))).contains(before);
       assertThat(resultCounts(s)).containsKeys(EventType.NOT_FOUND, EventType.CANCELLED);
       assertThat(s.env().ledger().entries()).anyMatch(record -> !record.rejectedBy.isEmpty());
       return violations(s, load, 60);
@@ -394,7 +399,7 @@ class IdIndexSimulationTest {
               default -> load.message(id, at, delay);
             }
           }
-          s.recoveredAt(140).run(200);
+          s.outageEndsAt(75).run(200);
         });
   }
 }

@@ -37,6 +37,7 @@ abstract class IncidentTestBase {
 
   void prepare(ScenarioConfig setup, double damagedAt, Damage damage) {
     s = new Scenario(Seeds.exploredOr(1), setup);
+    s.env().behavior().withoutMissedDeletes(); // The tests count deliveries exactly.
     incident = new Incident(s, setup, damagedAt, EnumSet.of(damage));
     workload = new RecoveryWorkload(s, incident);
   }

@@ -113,6 +113,7 @@ class JournalSimulationTest {
   @ScenarioTest
   void notesOverflowInTheDrainOnlyIfItCannotPark(ScenarioRun run) {
     Scenario s = run.scenario(ONE);
+    s.env().behavior().withoutMissedDeletes();
     s.at(3, () -> enqueueDistantBundle(s));
     assertThat(s.run(10).counterSum(MeterNames.PARKED)).isOne();
     assertThat(entries(s, Overflow.class)).isEmpty();
@@ -144,6 +145,7 @@ class JournalSimulationTest {
   void notesAMixedSliceOnlyWhenItsRecordsHaveNewOwners(ScenarioRun run)
       throws UnreadableBundleException {
     Scenario s = run.scenario(TIERED);
+    s.env().behavior().withoutMissedDeletes();
     s.stream(200, 5, 0.05, () -> s.between(40, 90));
     s.failCalls(0, 25, RemoteOperation.READ_OBJECT, CallFault.SERVER_ERROR, 1);
     Set<String> mixed = new HashSet<>();
@@ -153,7 +155,8 @@ class JournalSimulationTest {
     assertThat(mixed).isNotEmpty();
     assertThat(entries(s, Regrouped.class)).isEmpty();
 
-    run.assertNoViolations(s.recoveredAt(40).run(110).violations());
+    run.assertNoViolations(
+        s.recoveredAt(40).catchUpWithin(Guarantees.AFTER_OUTAGE).run(110).violations());
     assertThat(entries(s, Regrouped.class))
         .flatMap(Regrouped::checksums)
         .containsExactlyInAnyOrderElementsOf(mixed);

@@ -39,7 +39,7 @@ class LargeRecordSimulationTest {
     s.env().redeliveryProbability(0.3);
     s.failCalls(5, 60, RemoteOperation.DELETE_CHUNK, CallFault.THROTTLE, 0.5);
     s.at(70, () -> s.env().redeliveryProbability(0));
-    run.assertNoViolations(s.recoveredAt(130).run().violations());
+    run.assertNoViolations(s.run().violations());
   }
 
   /** A send that timed out may not have been appended, so its payload must be kept. */
@@ -48,7 +48,7 @@ class LargeRecordSimulationTest {
     Scenario s = large(run);
     s.env().targetFaults().add(5, 40, "t0", TargetFaultSchedule.TargetFault.LOST_REQUEST, 0.5);
     s.env().targetFaults().add(40, 60, "t0", TargetFaultSchedule.TargetFault.LOST_RESPONSE, 0.5);
-    run.assertNoViolations(s.recoveredAt(150).run().violations());
+    run.assertNoViolations(s.outageEndsAt(60).run().violations());
   }
 
   /** Only chunk operations fail, while records are written and become due. */
@@ -58,7 +58,7 @@ class LargeRecordSimulationTest {
     s.failCalls(5, 25, RemoteOperation.PUT_CHUNK, CallFault.THROTTLE, 0.8);
     s.failCalls(20, 40, RemoteOperation.READ_CHUNK, CallFault.THROTTLE, 1);
     s.failCalls(40, 60, RemoteOperation.READ_CHUNK, CallFault.LOST_RESPONSE, 0.5);
-    run.assertNoViolations(s.recoveredAt(150).run().violations());
+    run.assertNoViolations(s.outageEndsAt(60).run().violations());
   }
 
   /**
@@ -80,12 +80,13 @@ class LargeRecordSimulationTest {
         CallPhase.AFTER_EFFECT,
         1_000,
         process -> reads.incrementAndGet() > 0);
-    List<String> violations = s.recoveredAt(70).run().violations();
+    List<String> violations =
+        s.recoveredAt(70).catchUpWithin(Guarantees.AFTER_OUTAGE).run().violations();
     List<SimLedger.TrackedRecord> small =
         s.env().ledger().entries().stream()
             .filter(entry -> !s.env().catalog().isLarge(entry.number))
             .toList();
-    if (Scenario.maxLateness(small) > 2) {
+    if (Scenario.maxLateness(small) > Guarantees.ON_TIME) {
       violations.add("late: small records, by " + Scenario.maxLateness(small));
     }
     if (reads.get() == 0) {

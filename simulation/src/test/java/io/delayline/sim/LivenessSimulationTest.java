@@ -9,7 +9,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongFunction;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,11 +22,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 class LivenessSimulationTest {
   private static final double FOREVER = 1e6;
   private static final double RATE = 0.2;
-  private static final double MAX_LATENESS_SECONDS = 2;
-
-  /** One in a normal build and five in the nightly build. */
-  private static final int SEEDS =
-      Math.max(1, Integer.getInteger("simulation.scenario.seeds", 0) / 10);
 
   enum LivenessTiming {
     SCALED,
@@ -47,12 +41,12 @@ class LivenessSimulationTest {
   }
 
   /**
-   * A run at default times is slow, so only the nightly build has one for each operation.
+   * A run at default times is slow, so only an exploration has one for each operation.
    * CHANGE_TICK_VISIBILITY is left out: at default times a replica finishes a tick before it would
    * extend it.
    */
   static Stream<RemoteOperation> awsOperationsAtDefaultTimes() {
-    return SEEDS > 1
+    return Seeds.isExploring()
         ? awsOperations().stream()
             .filter(operation -> operation != RemoteOperation.CHANGE_TICK_VISIBILITY)
         : Stream.of(RemoteOperation.READ_ROWS);
@@ -254,7 +248,7 @@ class LivenessSimulationTest {
   }
 
   private static List<String> onTime(Scenario s) {
-    return runWithin(s, MAX_LATENESS_SECONDS);
+    return runWithin(s, Guarantees.ON_TIME);
   }
 
   /** The oracles also require that no row, SQS message or uncommitted offset remains. */
@@ -265,7 +259,7 @@ class LivenessSimulationTest {
   }
 
   private static void check(LongFunction<List<String>> scenario) {
-    LongStream.range(0, SEEDS)
+    Seeds.exploredOrFirst(1)
         .forEach(seed ->
             assertThat(SimulationRunner.withoutLogs(() -> scenario.apply(seed)).stream().limit(3))
                 .as("violations with seed %d", seed)

@@ -3,6 +3,7 @@ package io.delayline.sim;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.delayline.model.Bundle;
+import io.delayline.model.RejectReason;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.park.ParkedRow;
 import io.delayline.park.ParkedStore.MalformedItem;
@@ -59,6 +60,7 @@ class MalformedDataSimulationTest {
   @ScenarioTest
   void deadLettersMalformedRows(ScenarioRun run) {
     Scenario s = run.scenario(ScenarioConfig.SCALED.shards(1));
+    s.env().deadLetters().expect(RejectReason.UNREADABLE);
     s.stream(60, 1, 0.5, () -> s.between(30, 60));
     for (int i = 0; i < 3; i++) {
       RowPartitionKey key = new RowPartitionKey(EventScheduler.START.getEpochSecond() + 50 + i, 0);
@@ -148,7 +150,7 @@ class MalformedDataSimulationTest {
     s.killOn(30, RemoteOperation.READ_ROWS, CallPhase.ON_RESPONSE, 2, 0.3);
     List<String> violations = s.recoveredAt(110).run().violations();
     double late = Scenario.maxLateness(s.env().ledger().entries());
-    if (late >= 60) {
+    if (late > Guarantees.FAILOVER) {
       violations.add("late: by %.1f s".formatted(late));
     }
     run.assertNoViolations(violations);

@@ -34,7 +34,7 @@ class ParkingSimulationTest {
     s.produceAtFrontier(30, 5, 60);
     s.failCalls(0, 110, RemoteOperation.PUT_ROWS, CallFault.SLOW_WITHIN_TIMEOUT, 0.7);
     s.stream(40, 5, 1.5, () -> 20 + SimTimeScale.LEAD + s.between(-1.9, 0.5));
-    run.assertNoViolations(s.allowedLateness(6).run().violations());
+    run.assertNoViolations(s.allowedLateness(Guarantees.ON_TIME + 1.9).run().violations());
   }
 
   /**
@@ -55,7 +55,7 @@ class ParkingSimulationTest {
             s.env().fleet().stop(name, 0.5);
           });
     }
-    run.assertNoViolations(s.catchUpWithin(15).recoveredAt(90).run().violations());
+    run.assertNoViolations(s.allowedLateness(Guarantees.HANDOVER).run().violations());
   }
 
   /**
@@ -93,7 +93,7 @@ class ParkingSimulationTest {
           }
           return promoting;
         });
-    List<String> violations = s.recoveredAt(130).run().violations();
+    List<String> violations = s.allowedLateness(Guarantees.FAILOVER).run().violations();
     run.assertNoViolations(pagesRepeated(s, violations, stops));
   }
 
@@ -124,7 +124,8 @@ class ParkingSimulationTest {
         2,
         process -> s.env().fleet().isPromoting(process) && s.env().fleet().kill(process, 1));
     s.killOn(30, RemoteOperation.MOVE_CURSOR, CallPhase.AFTER_EFFECT, 2, 1);
-    run.assertNoViolations(pagesRepeated(s, s.recoveredAt(110).run().violations(), 4));
+    run.assertNoViolations(
+        pagesRepeated(s, s.allowedLateness(Guarantees.FAILOVER).run().violations(), 4));
   }
 
   /** A page has at most 100 rows plus the result of one more query. */
@@ -148,7 +149,7 @@ class ParkingSimulationTest {
     s.stream(80, 2, 0.25, () -> s.between(25, 60));
     s.at(10.5, () -> s.raiseShards(16));
     s.at(21, () -> s.env().fleet().outage(60));
-    List<String> violations = new ArrayList<>(s.recoveredAt(100).run().violations());
+    List<String> violations = new ArrayList<>(s.outageEndsAt(86).run().violations());
     if (s.env().table().checkpoints().cursors().size() != 16) {
       violations.add("shards: " + s.env().table().checkpoints().cursors());
     }
@@ -188,7 +189,7 @@ class ParkingSimulationTest {
       s.produce(0, at + 1.3, due + 0.7 - at - 1.3);
       s.at(at + 1.9, () -> s.env().fleet().kill("a", 0.5));
     }
-    run.assertNoViolations(s.recoveredAt(170).run().violations());
+    run.assertNoViolations(s.allowedLateness(Guarantees.FAILOVER).run().violations());
   }
 
   /**
@@ -245,7 +246,8 @@ class ParkingSimulationTest {
     s.stream(40, 1, 1, () -> s.between(60, 100));
     s.failCalls(5, 45, RemoteOperation.READ_FRONTIER, CallFault.THROTTLE, 1);
     List<String> violations =
-        new ArrayList<>(s.recoveredAt(1_000).catchUpWithin(60).run().violations());
+        new ArrayList<>(
+            s.recoveredAt(45).catchUpWithin(Guarantees.AFTER_OUTAGE).run().violations());
     if (s.duplicateCount() > 0) {
       violations.add("duplicates: " + s.duplicateCount() + " without crash or lost response");
     }

@@ -18,7 +18,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A low record limit makes a burst of thousands large enough to be prefetched. */
 class PrefetchSimulationTest {
   private static final int RECORD_LIMIT = 1_000;
-  private static final int RECORDS = 9_000;
+
+  /** A replica delivers its limit about every 0.2 s, so these take half of the allowed 2 s. */
+  private static final int RECORDS = 5 * RECORD_LIMIT;
+
   private static final int QUEUED = 22;
   private static final int PARKED = 45;
   private static final ScenarioConfig CONFIG =
@@ -31,8 +34,7 @@ class PrefetchSimulationTest {
   @ParameterizedTest
   @ValueSource(ints = {QUEUED, PARKED})
   void receivesTheBurstBeforeItIsDueAndRenewsItsLeases(int due) {
-    // The low record limit makes this burst take 1.4 to 2.1 s, depending on the seed.
-    Scenario s = burst(1, CONFIG, due).run(due - 3);
+    Scenario s = burst(CONFIG, due).run(due - 3);
 
     assertThat(s.env().burstQueue().size()).isPositive();
     assertThat(s.counterSum(MeterNames.BUNDLES, "kind", "received"))
@@ -75,7 +77,7 @@ class PrefetchSimulationTest {
             Seeds.exploredOr(0),
             CONFIG.with("SHORT_DELAY_MAX", shortDelayMax).with("TICK_PERIOD", "15s"));
     s.stream(Tuning.MAX_PREFETCH_SECONDS * RECORD_LIMIT, 3, 0, () -> due - 3);
-    return s;
+    return s.withSteadyServices();
   }
 
   /** A burst's bundles are not visible 3 s before they are due, unless they are prefetched. */
@@ -95,7 +97,8 @@ class PrefetchSimulationTest {
     s.run(60);
 
     assertThat(s.violationsExceptLateness()).isEmpty();
-    assertThat(Scenario.maxLateness(s.env().ledger().entries())).isBetween(2.0, 15.0);
+    assertThat(Scenario.maxLateness(s.env().ledger().entries()))
+        .isBetween(Guarantees.ON_TIME, Guarantees.FAILOVER);
   }
 
   @ParameterizedTest
@@ -125,7 +128,7 @@ class PrefetchSimulationTest {
     s.at(QUEUED - 4, () -> s.env().fleet().skew("a", step));
     s.run(QUEUED + 5);
 
-    assertThat(Scenario.maxLateness(s.env().ledger().entries())).isLessThan(2);
+    assertThat(Scenario.maxLateness(s.env().ledger().entries())).isLessThan(Guarantees.ON_TIME);
     assertThat(new InvariantChecker(s.env()).early(Duration.ZERO)).isEmpty();
     assertThat(s.duplicateCount()).isZero();
   }
@@ -182,7 +185,7 @@ class PrefetchSimulationTest {
     s.env().targetFaults().add(0, 40, "t1", TargetFaultSchedule.TargetFault.LOST_REQUEST, 1);
     s.run(QUEUED + 10);
 
-    assertThat(Scenario.maxLateness(healthy)).isLessThan(2);
+    assertThat(Scenario.maxLateness(healthy)).isLessThan(Guarantees.ON_TIME);
   }
 
   /** Each of three adjacent seconds gets as many early bundles as fit the buffer. */
@@ -210,7 +213,7 @@ class PrefetchSimulationTest {
     s.run(due + 90);
 
     assertThat(s.violationsExceptLateness()).isEmpty();
-    assertThat(Scenario.maxLateness(earlier)).isLessThan(2);
+    assertThat(Scenario.maxLateness(earlier)).isLessThan(Guarantees.ON_TIME);
   }
 
   private static double gauge(Scenario s, String name) {
@@ -225,12 +228,9 @@ class PrefetchSimulationTest {
         .value();
   }
 
+  /** One replica reads the whole burst, because each detects a burst only in its own share. */
   private static Scenario burst(ScenarioConfig config, int due) {
-    return burst(0, config, due);
-  }
-
-  private static Scenario burst(long seed, ScenarioConfig config, int due) {
-    Scenario s = new Scenario(seed, config);
+    Scenario s = new Scenario(Seeds.exploredOr(0), config.partitions(1));
     s.stream(RECORDS, 3, 0, () -> due - 3);
     return s;
   }

@@ -37,7 +37,7 @@ class ProducerClockSimulationTest {
       s.failCalls(0, 40, call, CallFault.THROTTLE, 0.2);
       s.failCalls(0, 40, call, CallFault.LOST_RESPONSE, 0.05);
     }
-    return s.recoveredAt(90);
+    return s;
   }
 
   /** No two records share a timestamp, which would make one a repeat of the other. */

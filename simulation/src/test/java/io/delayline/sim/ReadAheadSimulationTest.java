@@ -21,7 +21,7 @@ class ReadAheadSimulationTest {
 
   @Test
   void deliversAndCancelsShortDelaysOnTime() {
-    Scenario s = backfill(0);
+    Scenario s = backfill(Seeds.exploredOr(0));
     List<TrackedRecord> soon = shortDelays(s);
     TrackedRecord cancelled = s.env().produce(FIRST, 4, 14, "t1");
     CancelGenerator.write(s.env(), FIRST, 6, cancelled.due, new CancelIntent(cancelled, false));
@@ -29,7 +29,7 @@ class ReadAheadSimulationTest {
     SimulationRunner.withoutLogs(() -> s.run(20));
 
     assertThat(s.env().topics().committed(FIRST)).isLessThan(cancelled.offset);
-    assertThat(Scenario.maxLateness(soon)).isLessThan(2);
+    assertThat(Scenario.maxLateness(soon)).isLessThan(Guarantees.ON_TIME);
     assertThat(cancelled.delivered()).isFalse();
     assertThat(s.env().cancelResults().isCancelled(cancelled)).isTrue();
   }
@@ -51,12 +51,12 @@ class ReadAheadSimulationTest {
 
     assertThat(s.env().topics().committed(FIRST)).isLessThan(soon.getFirst().offset);
     assertThat(soon).allMatch(TrackedRecord::delivered);
-    assertThat(Scenario.maxLateness(soon)).isLessThan(2);
+    assertThat(Scenario.maxLateness(soon)).isLessThan(Guarantees.ON_TIME);
   }
 
   @Test
   void aGracefulRestartRepeatsNoShortDelay() {
-    Scenario s = backfill(0);
+    Scenario s = backfill(Seeds.exploredOr(0));
     List<TrackedRecord> soon = shortDelays(s);
     s.at(9, () -> s.env().fleet().stop("a", 1));
 

@@ -24,7 +24,9 @@ class RereadSimulationTest {
     s.stream(6_000, 3, 0.001, () -> s.between(8, 14));
     s.failCalls(3, 25, RemoteOperation.COMMIT, CallFault.THROTTLE, 1);
     s.at(8, () -> s.env().fleet().kill("a", 1));
-    List<String> violations = new ArrayList<>(s.recoveredAt(26).run().violations());
+    List<String> violations =
+        new ArrayList<>(
+            s.recoveredAt(26).catchUpWithin(Guarantees.AFTER_OUTAGE).run().violations());
     if (s.duplicateCount() > LIMIT + FakeMessageSource.MAX_POLL) {
       violations.add(
           "duplicates: " + s.duplicateCount() + " by the crash of the owner of one partition");
@@ -45,7 +47,8 @@ class RereadSimulationTest {
       String name = List.of("a", "b", "c").get(i % 3);
       s.at(5 + 7 * i, () -> s.env().fleet().stop(name, 1));
     }
-    List<String> violations = new ArrayList<>(s.recoveredAt(36).run().violations());
+    List<String> violations =
+        new ArrayList<>(s.allowedLateness(Guarantees.SLOW_HANDOVER).run().violations());
     double duplicates = s.counterSum(MeterNames.REREAD);
     if (duplicates > 0) {
       violations.add("duplicates: %.0f read again by planned rebalances".formatted(duplicates));
@@ -62,7 +65,8 @@ class RereadSimulationTest {
     Scenario s = run.scenario(ScenarioConfig.SCALED);
     s.stream(800, 3, 0.005, () -> s.between(1.5, 1.9));
     s.at(6, () -> s.env().fleet().pause("a", 22));
-    List<String> violations = new ArrayList<>(s.recoveredAt(30).run().violations());
+    List<String> violations =
+        new ArrayList<>(s.allowedLateness(Guarantees.FAILOVER).run().violations());
     long duplicates = duplicatesBy("a", SimEnvironment.instant(28), s.env().ledger().entries());
     if (duplicates > 0) {
       violations.add("duplicates: " + duplicates + " by an evicted member");

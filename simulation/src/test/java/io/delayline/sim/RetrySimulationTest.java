@@ -51,7 +51,7 @@ class RetrySimulationTest {
       s.at(20, () -> s.env().fleet().configure(name, changed.scale().config(changed.variables())));
       s.at(20, () -> s.env().fleet().stop(name, 1));
     }
-    run.assertNoViolations(s.recoveredAt(39).run().violations());
+    run.assertNoViolations(s.allowedLateness(Guarantees.HANDOVER).run().violations());
   }
 
   private static void level(Scenario s, double created, int seconds) {

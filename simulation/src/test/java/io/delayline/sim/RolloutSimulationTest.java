@@ -4,6 +4,7 @@ import static io.delayline.sim.IdIndexWorkload.Placement.on;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.backlog.BacklogSummary;
+import io.delayline.model.RejectReason;
 import io.delayline.queue.FakeDelayQueue.QueueCall;
 import io.delayline.sim.SimLedger.TrackedRecord;
 import java.time.Instant;
@@ -37,9 +38,6 @@ class RolloutSimulationTest {
   private static final int SETTLED = 5;
   private static final int DEPLOYMENT = MIXED + SETTLED;
 
-  /** The lateness in seconds that docs/guarantees.md allows when a replica stops or starts. */
-  private static final int RESTART_LATENESS = 3;
-
   @BeforeAll
   static void muteLogs() {
     SimulationRunner.muteLogs();
@@ -51,7 +49,7 @@ class RolloutSimulationTest {
   }
 
   private static Scenario running(ScenarioConfig config) {
-    return new Scenario(Seeds.exploredOr(0), config).allowedLateness(RESTART_LATENESS).run(5);
+    return new Scenario(Seeds.exploredOr(0), config).allowedLateness(Guarantees.HANDOVER).run(5);
   }
 
   private static void deploy(Scenario s, ScenarioConfig config) {
@@ -86,6 +84,7 @@ class RolloutSimulationTest {
   @Test
   void turnsCancellationAndTheIdIndexOn() {
     Scenario s = running(OFF);
+    s.env().deadLetters().expect(RejectReason.BAD_HEADER);
     var byDueTime = new IdIndexWorkload(s.env());
     var byId = new IdIndexWorkload(s.env());
     TrackedRecord unindexed = byDueTime.message("old", on(0, 6), 94);

@@ -151,6 +151,23 @@ final class Scenario {
         });
   }
 
+  /**
+   * Removes the rare slow calls, empty receives and missed deletes of healthy services. Only for a
+   * test of an exact count or time that the manual does not promise.
+   */
+  Scenario withSteadyServices() {
+    env.faults().withoutLatencyTail();
+    env.behavior().withoutEmptyReceives();
+    env.behavior().withoutMissedDeletes();
+    return this;
+  }
+
+  /** Allows the lateness that the manual states for an outage that ends at this time. */
+  Scenario outageEndsAt(double seconds) {
+    return recoveredAt(seconds + Guarantees.AFTER_OUTAGE - Guarantees.ON_TIME)
+        .catchUpWithin(Guarantees.ON_TIME);
+  }
+
   /** Sets the time by which the replicas have recovered from all faults. */
   Scenario recoveredAt(double seconds) {
     recovered = seconds;

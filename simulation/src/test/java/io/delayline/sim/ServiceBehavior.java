@@ -32,6 +32,7 @@ final class ServiceBehavior {
   private ReceiveOrder order;
   private boolean shortPages = true;
   private boolean missedDeletes = true;
+  private boolean emptyReceives = true;
 
   ServiceBehavior(Random random) {
     this.random = random;
@@ -59,6 +60,11 @@ final class ServiceBehavior {
     missedDeletes = false;
   }
 
+  /** Lets no long poll overlook a visible message. */
+  void withoutEmptyReceives() {
+    emptyReceives = false;
+  }
+
   ReceiveOrder receiveOrder() {
     return order;
   }
@@ -68,7 +74,7 @@ final class ServiceBehavior {
   }
 
   PollResponse pollResponse() {
-    if (!oneIn(50)) {
+    if (!oneIn(50) || !emptyReceives) {
       return PollResponse.MESSAGES;
     }
     return oneIn(10) ? PollResponse.EMPTY_AFTER_WAIT : PollResponse.EMPTY_AT_ONCE;

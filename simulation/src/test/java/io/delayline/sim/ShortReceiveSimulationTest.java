@@ -100,7 +100,7 @@ class ShortReceiveSimulationTest {
   private static void assertOnTime(Scenario s) {
     run(s, s.lastDue() + 15);
 
-    assertThat(Scenario.maxLateness(s.env().ledger().entries())).isLessThan(2);
+    assertThat(Scenario.maxLateness(s.env().ledger().entries())).isLessThan(Guarantees.ON_TIME);
     assertThat(s.violations()).isEmpty();
     assertThat(s.duplicateCount()).isZero();
   }

@@ -23,7 +23,8 @@ class TableOutageSimulationTest {
     double parked = s.run(45).counterSum(MeterNames.PARKED);
     assertThat(s.run(55).counterSum(MeterNames.PARKED)).isGreaterThan(parked + 100);
 
-    run.assertNoViolations(s.recoveredAt(45).run().violations());
+    run.assertNoViolations(
+        s.recoveredAt(45).catchUpWithin(Guarantees.AFTER_OUTAGE).run().violations());
     assertThat(s.duplicateCount()).isZero();
   }
 
@@ -37,7 +38,7 @@ class TableOutageSimulationTest {
     assertThat(s.env().table().written()).isPositive();
     assertThat(s.env().table().unpromotedRows()).isZero();
 
-    run.assertNoViolations(s.recoveredAt(15).run().violations());
+    run.assertNoViolations(s.run().violations());
     assertThat(s.duplicateCount()).isZero();
   }
 
@@ -64,7 +65,8 @@ class TableOutageSimulationTest {
     IntStream.range(1, 20).forEach(i -> s.produce(0, 4, 100 * i));
     s.at(10, () -> s.env().fleet().outage(1_990));
 
-    run.assertNoViolations(s.recoveredAt(2_000).catchUpWithin(30).run().violations());
+    run.assertNoViolations(
+        s.recoveredAt(2_000).catchUpWithin(Guarantees.AFTER_OUTAGE).run().violations());
   }
 
   private static void assertOverflowedAndCommitted(Scenario s) {

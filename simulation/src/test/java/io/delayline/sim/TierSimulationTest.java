@@ -2,6 +2,7 @@ package io.delayline.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.model.RejectReason;
 import io.delayline.park.AdaptiveRateLimiter;
 import io.delayline.park.FakeParkedStore;
 import io.delayline.park.ParkedStore;
@@ -73,7 +74,8 @@ class TierSimulationTest {
   void survivesCrashesAfterEachStep(RemoteOperation step) {
     Scenario s = scattered(Seeds.exploredOr(2), TIERED);
     s.killOn(8, step, CallPhase.AFTER_EFFECT, 1, 1);
-    s.killOn(20, step, CallPhase.AFTER_EFFECT, 3, 0.5);
+    s.killOn(20, step, CallPhase.AFTER_EFFECT, 1, 1);
+    s.killOn(20, step, CallPhase.AFTER_EFFECT, 2, 0.5);
 
     assertThat(s.recoveredAt(90).run(140).violations()).isEmpty();
     assertThat(s.env().fleet().all()).hasSizeGreaterThan(3);
@@ -126,8 +128,9 @@ class TierSimulationTest {
 
     assertThat(problems(s.run(60))).anyMatch(text -> text.contains("GetObject"));
     assertThat(s.env().fleet().all()).allMatch(member -> member.replica().notReady().isEmpty());
-    assertThat(s.recoveredAt(120).catchUpWithin(40).run(170).violations()).isEmpty();
-    assertThat(Scenario.maxLateness(s.env().ledger().entries().subList(300, 400))).isLessThan(2);
+    assertThat(s.outageEndsAt(120).run(170).violations()).isEmpty();
+    assertThat(Scenario.maxLateness(s.env().ledger().entries().subList(300, 400)))
+        .isLessThan(Guarantees.ON_TIME);
     assertThat(records(s, "fallback")).isGreaterThan(50);
     assertThat(s.counterSum(MeterNames.REJECTED)).isZero();
   }
@@ -135,6 +138,7 @@ class TierSimulationTest {
   /** Two objects of ten records each, whose references share an SQS message. */
   private static Scenario twoObjects() {
     Scenario s = new Scenario(Seeds.exploredOr(6), TIERED.replicas(1).shards(1));
+    s.env().behavior().withoutMissedDeletes();
     s.stream(10, 5, 0, () -> 55);
     s.stream(10, 10, 0, () -> 50);
     assertThat(s.run(15).env().bucket().objects()).hasSize(2);
@@ -149,6 +153,7 @@ class TierSimulationTest {
   @ValueSource(strings = {"missing", "checksum"})
   void deadLettersAndReportsAnUnreadableObject(String defect) {
     Scenario s = twoObjects();
+    s.env().deadLetters().expect(RejectReason.UNREADABLE);
     s.env()
         .bucket()
         .objects()
@@ -164,7 +169,7 @@ class TierSimulationTest {
   @Test
   void retriesADeniedObjectWithoutDelayingOthers() {
     Scenario s = twoObjects();
-    s.env().behavior().withoutMissedDeletes();
+
     s.env().bucket().deny(firstKey(s)::equals);
     assertThat(s.run(61).env().ledger().entries())
         .allMatch(entry -> entry.delivered() == (entry.number >= 10));
@@ -192,6 +197,7 @@ class TierSimulationTest {
   @Test
   void parksAnOverflowedReferenceWithoutReadingIt() {
     Scenario s = new Scenario(Seeds.exploredOr(7), REAL_PRICES);
+    s.env().behavior().withoutMissedDeletes();
     s.env().catalog().useRandomValues(1_000);
     s.stream(50, 5, 0, () -> 7_200);
     s.failCalls(0, 20, RemoteOperation.PUT_ROWS, CallFault.THROTTLE, 1);
@@ -204,6 +210,7 @@ class TierSimulationTest {
   @Test
   void storesALargeRecordAsOneObjectAndDeadLettersItIfThatIsMissing() {
     Scenario s = new Scenario(Seeds.exploredOr(8), REAL_PRICES);
+    s.env().behavior().withoutMissedDeletes();
     s.env().catalog().useRandomValues(1 << 20);
     s.stream(2, 5, 1, () -> 20);
     assertThat(s.run(10).env().table().chunks().all())
@@ -227,6 +234,7 @@ class TierSimulationTest {
     int seconds = Integer.getInteger("simulation.tier.seconds", defaultSeconds);
     int records = 600 * seconds;
     Scenario s = new Scenario(Seeds.exploredOr(9), REAL_PRICES);
+    s.env().behavior().withoutMissedDeletes();
     s.env().catalog().useRandomValues(1_000);
     s.stream(records, 5, 1.0 / 600, () -> s.between(minDelay, maxDelay));
 
@@ -252,6 +260,7 @@ class TierSimulationTest {
   @Test
   void mergesSlicesIntoFullBundlesThatCrossTheQueueOnce() {
     Scenario s = new Scenario(Seeds.exploredOr(10), REAL_PRICES.shards(1));
+    s.env().behavior().withoutMissedDeletes();
     s.env().catalog().useRandomValues(1_000);
     for (int i = 0; i < 1_000; i++) {
       double created = 5 + i * 0.02;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.intake.SourcePartition;
 import io.delayline.model.RecordOrigin;
+import io.delayline.model.RejectReason;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import io.delayline.sim.SimLedger.TrackedRecord;
 import java.util.ArrayList;
@@ -34,6 +35,7 @@ class TopicTargetsSimulationTest {
   void noKindOfRecordAffectsAnotherListsTargetDuringCrashes() {
     ScenarioAssertions.assertNoViolations((seed, _) -> {
       Scenario s = new Scenario(seed, SETUP);
+      s.env().deadLetters().expect(RejectReason.TARGET_NOT_ALLOWED);
       var owner = new IdIndexWorkload(s.env());
       var other = new IdIndexWorkload(s.env(), OTHER);
       List<TrackedRecord> allowed = new ArrayList<>();
@@ -45,7 +47,7 @@ class TopicTargetsSimulationTest {
       }
       s.at(s.between(5, 30), () -> s.env().fleet().kill("a", 3));
       s.at(s.between(5, 30), () -> s.env().fleet().stop("b", 3));
-      s.recoveredAt(70).run();
+      s.allowedLateness(Guarantees.FAILOVER).run();
 
       assertThat(s.env().ledger().entries())
           .allSatisfy(entry -> {
@@ -111,6 +113,7 @@ class TopicTargetsSimulationTest {
   void aTargetThatLeavesTheListGetsNoWaitingMessage() {
     ScenarioAssertions.assertNoViolations((seed, _) -> {
       Scenario s = new Scenario(seed, SETUP);
+      s.env().deadLetters().expect(RejectReason.TARGET_NOT_ALLOWED);
       s.env().catalog().useLargeRecords(10, s.env().table());
       s.stream("t2", 15, 2, 0.2, () -> s.between(20, 70));
       IntStream.range(0, 15)
@@ -124,7 +127,7 @@ class TopicTargetsSimulationTest {
               s.env().fleet().stop(name, 1);
             });
       }
-      s.recoveredAt(40).run();
+      s.allowedLateness(Guarantees.HANDOVER).run();
 
       assertThat(s.env().ledger().entries())
           .allMatch(entry -> entry.delivered() != entry.partition.topic().equals(OTHER));
