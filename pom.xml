@@ -23,9 +23,9 @@
     <module>localstack</module>
     <module>testkit</module>
     <module>integration</module>
-    <module>simulation</module>
     <module>loadtest</module>
     <module>ops</module>
+    <module>simulation</module>
     <module>dist</module>
   </modules>
 

@@ -8,7 +8,7 @@ readonly LOCALSTACK_IMAGE=localstack/localstack:4.14.0
 # lane share the checkout's local environment.
 readonly LANES=(
   "clients tutorial console kubernetes"
-  "archive example reproducible shellcheck"
+  "archive example reproducible shellcheck explore"
 )
 # These run alone. They assert lateness, or their replicas and providers time out when they get little CPU time.
 readonly SERIAL_CHECKS=(terraform localstack image slow timing drills every-test)

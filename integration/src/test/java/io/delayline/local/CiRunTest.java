@@ -62,6 +62,7 @@ class CiRunTest {
     fake("dist/check-archive", "");
     fake("dist/check-reproducible", "");
     fake("client/check", "");
+    fake("simulation/explore", "");
     fake("bin/micromamba", "");
     fake("kubernetes/check", "");
     fake("examples/check-tutorial", "");

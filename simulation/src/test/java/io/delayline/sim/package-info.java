@@ -14,31 +14,27 @@
  *   <li>{@link SimLedger} records every delivery in true time. A fault that may legitimately
  *       duplicate a record, such as a lost response, allows that record one duplicate.
  *   <li>{@link InvariantChecker} then verifies that no record was lost, altered, early, late or
- *       duplicated beyond its allowance, and that no work remains.
+ *       duplicated beyond its allowance, and that no work remains. {@link Guarantees} holds the
+ *       bounds.
  * </ol>
  *
- * <p>{@link SimulationTest} derives the workload and the faults from a seed ({@link
- * RandomizedRun}). Most other tests script one race each as a {@link Scenario}. {@link
- * SafeguardMutationTest} disables each {@link Safeguard} to show that the checks can fail. A {@code
- * double} time is in seconds; a {@code long} time is in nanoseconds.
+ * <p>{@link CombinedSimulationTest} derives the features, the workload and the faults from a seed.
+ * Most other tests script one race each as a {@link Scenario}. {@link SafeguardMutationTest}
+ * disables each {@link Safeguard} to show that the checks can fail. A {@code double} time is in
+ * seconds; a {@code long} time is in nanoseconds.
  *
- * <h2>Replaying a seed</h2>
+ * <h2>Exploring and replaying seeds</h2>
  *
- * <p>A failing seed prints its violations and this command. The command prints the trace of up to
- * two affected records, or of all records if the seed passes:
+ * <p>Tests take their seeds from {@link Seeds}: fixed ones in a build, and new ones in {@code
+ * simulation/explore}, which finds every test class of this package. For a failure, it prints the
+ * command that replays it. Add {@code --trace 17} to see each step of record r17:
  *
  * <pre>
- * mvn verify -pl service -am -Dtest=SimulationTest \
- *     -Dsurefire.failIfNoSpecifiedTests=false -Dsimulation.seed=42
+ * simulation/explore --minutes 10
+ * simulation/explore --seed 42 CombinedSimulationTest --trace 17
  * </pre>
  *
- * <ul>
- *   <li>{@code -Dsimulation.first} and {@code -Dsimulation.seeds} set the first seed and the number
- *       of randomized runs. Add {@code -Dsimulation.seeds=0} to skip them during a replay.
- *   <li>{@code -Dsimulation.scenario.seeds=N} runs each scenario with seeds 0 to N-1. To replay a
- *       scenario, select its test with {@code -Dtest} and choose N above the failing seed.
- *   <li>{@code -Dsimulation.record=17} prints the trace of record r17 in a scenario.
- * </ul>
+ * <p>To replay in a debugger, run the test with {@code -Dsimulation.seed=42}.
  *
  * <h2>Keeping runs reproducible</h2>
  *
