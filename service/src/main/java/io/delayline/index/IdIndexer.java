@@ -29,11 +29,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs {@link IndexOperation}s asynchronously. Thread-safe.
  *
- * <p>The protocol is correct in any order. Records that share an id and a partition nevertheless
- * run in consecutive {@link IndexOperationBatch}es, so that a cancel finds the message just before
- * it and each result is published once. A batch never spans partitions: a message may leave its
- * cancel to a request in the batch, and the request's partition could move to a replica that has
- * read too early. The batches of different ids start in groups, which share their writes.
+ * <p>The protocol is correct in any order, apart from the one in {@link UnwrittenRequests}. Records
+ * that share an id and a partition nevertheless run in consecutive {@link IndexOperationBatch}es,
+ * so that a cancel finds the message just before it and each result is published once. A batch
+ * never spans partitions: a message may leave its cancel to a request in the batch, and the
+ * request's partition could move to a replica that has read too early. The batches of different ids
+ * start in groups, which share their writes.
  */
 public final class IdIndexer {
   /** Leaves calls for other ids, and keeps one id below DynamoDB's write limit per key. */
@@ -103,6 +104,7 @@ public final class IdIndexer {
   private final Counter indexed;
   private final IndexDeadlines deadlines;
   private final EarlyRequests early;
+  private final UnwrittenRequests unwritten = new UnwrittenRequests();
   private final AtomicInteger backlog = new AtomicInteger();
   private final AtomicInteger requestBacklog = new AtomicInteger();
 
@@ -162,8 +164,9 @@ public final class IdIndexer {
    * @param onEventsDone runs once it is complete and its result events are published or dropped
    */
   public IndexOperation newOperation(IndexEntry entry, Runnable onEventsDone) {
+    unwritten.add(entry);
     return new IndexOperation(
-        entry, store, cancels, seriesRules.apply(entry), wall, retention, onEventsDone);
+        entry, store, unwritten, cancels, seriesRules.apply(entry), wall, retention, onEventsDone);
   }
 
   /**

@@ -34,6 +34,7 @@ public final class IndexOperation {
 
   private final IndexEntry entry;
   private final IdIndexStore store;
+  private final UnwrittenRequests unwritten;
   private final CancelRules plainRules;
   private final CancelRules seriesRules;
   private final CancelResults results;
@@ -49,6 +50,7 @@ public final class IndexOperation {
   IndexOperation(
       IndexEntry entry,
       IdIndexStore store,
+      UnwrittenRequests unwritten,
       CancelHandler cancels,
       CancelRules seriesRules,
       InstantSource wall,
@@ -56,6 +58,7 @@ public final class IndexOperation {
       Runnable onEventsDone) {
     this.entry = entry;
     this.store = store;
+    this.unwritten = unwritten;
     this.plainRules = new CancelById(entry, cancels.decider(), wall);
     this.seriesRules = seriesRules;
     this.results = new CancelResults(entry, cancels, onEventsDone);
@@ -70,14 +73,21 @@ public final class IndexOperation {
   /** Stores the record's entries, which is the first step. */
   public void write() {
     if (!isWritten()) {
-      entry.stored().forEach(stored -> store.put(stored, expiry()));
+      unwritten.originalOf(entry).ifPresent(this::put);
+      put(entry);
       markWritten();
     }
   }
 
-  /** Returns what {@link #write} would store, unless that needs a condition or is done. */
+  private void put(IndexEntry record) {
+    record.stored().forEach(stored -> store.put(stored, expiry()));
+  }
+
+  /**
+   * Returns what {@link #write} would store, unless that needs a condition or an order, or is done.
+   */
   List<IdIndexStore.ExpiringEntry> batchableWrites() {
-    return isWritten() || entry.isSeries()
+    return isWritten() || entry.isSeries() || unwritten.originalOf(entry).isPresent()
         ? List.of()
         : entry.stored().stream()
             .map(stored -> new IdIndexStore.ExpiringEntry(stored, expiry()))
@@ -87,6 +97,7 @@ public final class IndexOperation {
   /** Notes that all {@link #batchableWrites} are stored. */
   void markWritten() {
     progress = Progress.WRITTEN;
+    unwritten.remove(entry);
   }
 
   boolean isWritten() {
@@ -195,6 +206,12 @@ public final class IndexOperation {
 
   /** Ends an operation that has not started, because another has done its work. */
   void skip() {
+    abandon();
     results.release();
+  }
+
+  /** Ends an operation that this replica will not submit again. */
+  public void abandon() {
+    unwritten.remove(entry);
   }
 }

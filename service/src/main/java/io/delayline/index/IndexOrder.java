@@ -22,10 +22,10 @@ public final class IndexOrder implements Comparator<IndexEntry> {
   /** The order of the stored sort keys. */
   public static final IndexOrder BY_TIMESTAMP = new IndexOrder(List.of(), OffsetOrder.NONE);
 
-  private record Partition(String topic, int number) {}
+  record Partition(String topic, int number) {}
 
   /** What a mirror or a producer's retry leaves unchanged when it writes a record again. */
-  private record Content(EntryKind kind, Instant timestamp, Optional<MessageId> scheduled) {}
+  record Content(EntryKind kind, Instant timestamp, Optional<MessageId> scheduled) {}
 
   /** The ranks that differ from their {@link IndexEntry#order}, which is the key. */
   private final Map<String, String> ranks = new HashMap<>();
@@ -41,7 +41,7 @@ public final class IndexOrder implements Comparator<IndexEntry> {
         .forEach(this::rankPartition);
   }
 
-  private static Partition partitionOf(IndexEntry entry) {
+  static Partition partitionOf(IndexEntry entry) {
     RecordOrigin origin = entry.position().origin();
     return new Partition(origin.topic(), origin.partition());
   }
@@ -69,7 +69,7 @@ public final class IndexOrder implements Comparator<IndexEntry> {
     }
   }
 
-  private static Content contentOf(IndexEntry entry) {
+  static Content contentOf(IndexEntry entry) {
     return new Content(entry.kind(), entry.position().timestamp(), entry.scheduled());
   }
 

@@ -116,6 +116,12 @@ final class InFlightRecord {
     return indexOperation;
   }
 
+  void abandonIndexOperation() {
+    if (indexOperation != null) {
+      indexOperation.abandon();
+    }
+  }
+
   /** Notes a failed index attempt. Returns true the first time that the index itself failed. */
   boolean markIfStalledByIndex() {
     boolean first = !stalledByIndex && indexOperation != null && indexOperation.isBeforeLookup();
