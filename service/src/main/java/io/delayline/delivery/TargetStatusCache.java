@@ -91,7 +91,7 @@ public final class TargetStatusCache {
 
   /** The times of the first and the last of consecutive denials, in monotonic nanoseconds. */
   private record Denials(long first, long last) {
-    /** Each replica of a large fleet sees only some retries, which are 30 s apart. */
+    /** Each replica of a large fleet sees only some retries, which are up to 30 s apart. */
     private static final Duration MAX_GAP = Duration.ofMinutes(30);
 
     /** After a long gap, another replica may have delivered to the topic in between. */

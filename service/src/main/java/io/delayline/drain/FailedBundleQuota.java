@@ -12,6 +12,11 @@ import java.util.function.LongSupplier;
 final class FailedBundleQuota {
   private static final int MAX_PER_REPLICA = 10_000;
 
+  /** Failed bundles return at up to this rate, so that they leave the receivers to the others. */
+  private static final int RETRIES_PER_SECOND = 500;
+
+  private static final int MIN_BACKOFF_LIMIT_SECONDS = 5;
+
   private final PriorityQueue<Long> visibleAtNanos = new PriorityQueue<>();
   private final LongSupplier nanos;
 
@@ -23,11 +28,24 @@ final class FailedBundleQuota {
     visibleAtNanos.add(nanos.getAsLong() + visibility.toNanos());
   }
 
-  synchronized boolean atLimit() {
+  boolean atLimit() {
+    return count() >= MAX_PER_REPLICA;
+  }
+
+  /**
+   * Returns from 5 s, for few failed bundles, to 20 s at the limit. Records must arrive within 30 s
+   * of the end of an outage, and one that meets the probe of a circuit breaker then backs off once
+   * more. Many failed bundles return so densely that the breakers close at once.
+   */
+  Duration maxBackoff() {
+    return Duration.ofSeconds(Math.max(MIN_BACKOFF_LIMIT_SECONDS, count() / RETRIES_PER_SECOND));
+  }
+
+  private synchronized int count() {
     long now = nanos.getAsLong();
     while (!visibleAtNanos.isEmpty() && visibleAtNanos.element() - now <= 0) {
       visibleAtNanos.remove();
     }
-    return visibleAtNanos.size() >= MAX_PER_REPLICA;
+    return visibleAtNanos.size();
   }
 }

@@ -10,6 +10,7 @@ import io.delayline.runtime.Backoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -28,8 +29,7 @@ public final class LeaseFinalizer {
 
   /**
    * Starts short, because records blocked by a circuit breaker can be sent as soon as its probe
-   * succeeds. A bundle received just before that backs off once more, so recovery takes about twice
-   * the maximum.
+   * succeeds. {@link FailedBundleQuota#maxBackoff} lowers the maximum.
    */
   private static final Backoff RETRY_BACKOFF =
       new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
@@ -145,12 +145,12 @@ public final class LeaseFinalizer {
    * maximum delay. Requeueing resets the receive count, so the normal backoff would retry it every
    * second indefinitely.
    */
-  private static Duration requeueDelay(BundleLease lease) {
+  private Duration requeueDelay(BundleLease lease) {
     return lease.noneSettled() ? RETRY_BACKOFF.max() : backoff(lease);
   }
 
   /** A bundle that is not due yet becomes visible in time, however often it has been received. */
-  private static Duration visibilityTimeout(BundleLease lease, Instant now) {
+  private Duration visibilityTimeout(BundleLease lease, Instant now) {
     Duration backoff = backoff(lease);
     Instant due = lease.due().orElse(now);
     if (!due.isAfter(now)) {
@@ -160,7 +160,8 @@ public final class LeaseFinalizer {
     return Duration.ofSeconds(Math.clamp(secondsToSpare, 1, backoff.toSeconds()));
   }
 
-  private static Duration backoff(BundleLease lease) {
-    return RETRY_BACKOFF.delay(lease.incoming().receiveCount());
+  private Duration backoff(BundleLease lease) {
+    return Collections.min(
+        List.of(RETRY_BACKOFF.delay(lease.incoming().receiveCount()), invisible.maxBackoff()));
   }
 }

@@ -85,7 +85,7 @@ public record ShardPromoter(
         if (cursor.equals(found.get())) {
           throw e;
         }
-        // Reads work at least some of the time. Releasing the assignment would cost up to 30 s.
+        // Reads work at least some of the time. Releasing the assignment would cost seconds.
         host.newSleeper().sleep(RETRY.max());
         continue;
       }

@@ -21,7 +21,9 @@ public final class TickConsumer implements LoopStep {
   public static final Duration WAIT = Duration.ofSeconds(4);
 
   private static final int MAX_TASKS = 4;
-  private static final Backoff RETRY = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
+
+  /** After an outage, a tick and then its assignments can each wait for the maximum. */
+  private static final Backoff RETRY = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(5));
 
   private final TickQueue queue;
   private final PromotionScheduler scheduler;

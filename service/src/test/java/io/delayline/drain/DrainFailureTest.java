@@ -54,7 +54,7 @@ class DrainFailureTest {
   void backsOffAFailedBundleWithoutRequeueing() throws Exception {
     fixture.put(toFailingTopic(1), toFailingTopic(2));
     fixture.emitter.respondWith("failing", REFUSED);
-    for (long expected : new long[] {1, 2, 4, 8, 16, 30, 30, 30}) {
+    for (long expected : new long[] {1, 2, 4, 5, 5, 5, 5, 5}) {
       fixture.drain();
       assertThat(hiddenFor()).isEqualTo(expected);
     }

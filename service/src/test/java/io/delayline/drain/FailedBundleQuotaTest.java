@@ -23,4 +23,13 @@ class FailedBundleQuotaTest {
     clock.advance(Duration.ofSeconds(2));
     assertThat(hidden.atLimit()).isFalse();
   }
+
+  @Test
+  void lengthensTheBackoffWithTheNumberOfFailedBundles() {
+    assertThat(hidden.maxBackoff()).hasSeconds(5);
+    for (int i = 0; i < 10_000; i++) {
+      hidden.add(Duration.ofSeconds(20));
+    }
+    assertThat(hidden.maxBackoff()).hasSeconds(20);
+  }
 }
