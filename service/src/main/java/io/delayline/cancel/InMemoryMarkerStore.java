@@ -124,6 +124,10 @@ public class InMemoryMarkerStore implements MarkerStore {
     items.put(keyOf(item.marker()), item);
   }
 
+  synchronized void removeItem(Item item) {
+    items.remove(keyOf(item.marker()));
+  }
+
   /** Deletes the markers, the packs, the logs and the watermark. */
   public synchronized void clear() {
     items.clear();

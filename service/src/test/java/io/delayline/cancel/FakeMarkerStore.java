@@ -36,8 +36,10 @@ public final class FakeMarkerStore extends InMemoryMarkerStore {
 
   private final FaultScript<Call> script = new FaultScript<>();
 
-  /** The markers that have taken effect in a pack, by their cancel key. */
-  private final Map<String, Set<CancelMarker>> packed = new HashMap<>();
+  /** The markers that have taken effect in a pack or have expired, by their cancel key. */
+  private final Map<String, Set<CancelMarker>> effective = new HashMap<>();
+
+  private Duration packRetention = Duration.ZERO;
 
   /** Lets the next calls of this kind fail, one fault each, after those scripted before. */
   public synchronized void fail(Call call, CallFault... faults) {
@@ -52,6 +54,26 @@ public final class FakeMarkerStore extends InMemoryMarkerStore {
   /** How many calls of this kind have been made, the failed ones included. */
   public synchronized int calls(Call call) {
     return script.calls(call);
+  }
+
+  /** Deletes the markers and packs whose TTL has passed. */
+  public synchronized void expire(Instant now) {
+    for (Item item : items()) {
+      if (item.expiresAt().isBefore(now)) {
+        removeItem(item);
+        if (item.state() == MarkerState.CANCELLED) {
+          remember(item.marker());
+        }
+      }
+    }
+    super.deletePacks(
+        packs().stream()
+            .filter(pack -> pack.expiry(packRetention).filter(now::isAfter).isPresent())
+            .toList());
+  }
+
+  private void remember(CancelMarker marker) {
+    effective.computeIfAbsent(marker.cancelKey(), _ -> new HashSet<>(2)).add(marker);
   }
 
   /** Returns all stored markers. */
@@ -85,7 +107,7 @@ public final class FakeMarkerStore extends InMemoryMarkerStore {
     CancelMarker single = CancelMarker.forSingleMessage(new CancelKey(topic, id), message);
     String subject = new CancelKey(topic, id).encoded();
     return Stream.concat(
-            packed.getOrDefault(subject, Set.of()).stream(),
+            effective.getOrDefault(subject, Set.of()).stream(),
             itemsOf(single.key(), subject)
                 .filter(item -> item.state() == MarkerState.CANCELLED)
                 .map(Item::marker))
@@ -117,6 +139,10 @@ public final class FakeMarkerStore extends InMemoryMarkerStore {
 
   @Override
   public synchronized List<SendOutcome> putPacks(List<MarkerPack> packs, Duration retention) {
+    packRetention =
+        packs.stream().anyMatch(pack -> pack.expiry(retention).isPresent())
+            ? retention
+            : packRetention;
     return batch(Call.PUT_PACKS, packs, () -> super.putPacks(packs, retention));
   }
 
@@ -126,9 +152,7 @@ public final class FakeMarkerStore extends InMemoryMarkerStore {
         Call.DECIDE_PACK,
         () -> {
           MarkerState state = super.decidePack(pack, decision);
-          for (CancelMarker marker : pack.withState(state).effectiveMarkers()) {
-            packed.computeIfAbsent(marker.cancelKey(), _ -> new HashSet<>(2)).add(marker);
-          }
+          pack.withState(state).effectiveMarkers().forEach(this::remember);
           return state;
         });
   }

@@ -101,9 +101,13 @@ public final class FakeParkedStore implements ParkedStore {
   }
 
   /** Deletes expired rows, as DynamoDB TTL does, and returns their number. */
-  public synchronized int deleteExpired() {
+  public int deleteExpired() {
+    return deleteExpired(clock.instant());
+  }
+
+  /** Like {@link #deleteExpired()}, at another time. */
+  public synchronized int deleteExpired(Instant now) {
     int before = size();
-    Instant now = clock.instant();
     items.values().forEach(rows -> rows.values().removeIf(item -> item.expiresAt().isBefore(now)));
     return before - size();
   }

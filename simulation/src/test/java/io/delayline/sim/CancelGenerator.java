@@ -1,7 +1,8 @@
 package io.delayline.sim;
 
+import static io.delayline.sim.SimEnvironment.seconds;
+
 import io.delayline.intake.SourcePartition;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,13 +32,17 @@ final class CancelGenerator {
   void generate(boolean enabled) {
     for (SimLedger.TrackedRecord entry : List.copyOf(env.ledger().entries())) {
       if (enabled && !entry.target.isEmpty() && random.nextInt(3) == 0) {
-        double at = Math.max(0, cancelTime(entry));
-        boolean replaces = random.nextInt(3) == 0;
-        cancel(entry, at, replaces);
-        if (random.nextInt(8) == 0) {
-          cancel(entry, at + between(0, 12), false); // the sender repeats the cancel
-        }
+        cancelAtAnyTime(entry);
       }
+    }
+  }
+
+  void cancelAtAnyTime(SimLedger.TrackedRecord entry) {
+    double at = Math.max(0, cancelTime(entry));
+    boolean replaces = random.nextInt(3) == 0;
+    cancel(entry, at, replaces);
+    if (random.nextInt(8) == 0) {
+      cancel(entry, at + between(0, 12), false); // the sender repeats the cancel
     }
   }
 
@@ -49,10 +54,6 @@ final class CancelGenerator {
       case 2 -> created + between(-0.01, 0.05);
       default -> between(created, Math.max(created, due) + 3);
     };
-  }
-
-  private static double seconds(Instant time) {
-    return InvariantChecker.seconds(Duration.between(EventScheduler.START, time));
   }
 
   private double between(double from, double to) {

@@ -1,250 +1,113 @@
 package io.delayline.sim;
 
-import io.delayline.purge.PurgeMonitor;
+import io.delayline.sim.CombinedSettings.Feature;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * Derives from a seed which features are on, which bulk loads arrive, which service hangs and when
- * replicas stop, join or leave. {@link CombinedWorkload} adds the records, and {@link
- * CombinedOracle} judges the run. All times are in seconds.
+ * Derives a whole run from a seed: the {@link CombinedSettings}, a {@link CombinedWorkload} and the
+ * faults of a {@link RandomFaultInjector}. {@link CombinedOracle} judges it. All times are in
+ * seconds.
  */
 final class CombinedRun {
-  enum Feature {
-    CANCELLATION,
-    ID_INDEX,
-    HISTORY,
-    S3_TIER,
-    BURST_QUEUE,
-    LARGE_RECORDS
-  }
+  /** How long a run goes on while work remains. The oracle checks the lateness of that work. */
+  private static final double OVERTIME = 400;
 
-  enum FleetChange {
-    RESTART,
-    JOIN,
-    LEAVE,
-    CRASH
-  }
-
-  record FleetEvent(FleetChange change, double at) {
-    @Override
-    public String toString() {
-      return "%s at %.1f".formatted(change, at);
-    }
-  }
-
-  record Hang(HangingService service, double from, double to) {}
-
-  static final String HANGING_TARGET = "t2";
-
-  /** One seed in this many has a long hang or outage. To save time, most have no bulk load. */
-  private static final int LONG_HANG_INTERVAL = 4;
-
-  private static final List<HangingService> SHORT_HANGS =
-      List.of(
-          HangingService.NOTHING,
-          HangingService.TABLE,
-          HangingService.BUCKET,
-          HangingService.BURST_QUEUE,
-          HangingService.TARGET);
-  private static final List<HangingService> LONG_HANGS =
-      List.of(
-          HangingService.TARGET,
-          HangingService.TABLE,
-          HangingService.BUCKET,
-          HangingService.QUEUE,
-          HangingService.BROKER);
+  /** Payloads and markers outlive rows and index entries by this time; see docs/storage.md. */
+  private static final Duration LONGER_TTL = Duration.ofDays(15);
 
   private final Random random;
-  private final Set<Feature> features = EnumSet.noneOf(Feature.class);
-  private final List<FleetEvent> events = new ArrayList<>();
-  private final boolean packs;
-  private final ScenarioConfig config;
+  private final CombinedSettings settings;
   private final Scenario scenario;
-  private final Hang hang;
+  private final SimEnvironment env;
   private final CombinedWorkload workload;
+  private final RandomFaultInjector faults;
   private final List<PurgeOracle.PlannedPurge> purges = new ArrayList<>();
 
   CombinedRun(long seed) {
-    this(seed, false);
-  }
-
-  /**
-   * @param prefetch adds a burst, and a record limit so low that most of the burst is prefetched
-   */
-  CombinedRun(long seed, boolean prefetch) {
     this.random = new Random(new SplittableRandom(seed).nextLong());
-    Arrays.stream(Feature.values()).filter(_ -> random.nextInt(5) < 3).forEach(features::add);
-    boolean longHang = !prefetch && seed % LONG_HANG_INTERVAL == LONG_HANG_INTERVAL - 1;
-    if (longHang && random.nextBoolean()) {
-      features.add(Feature.ID_INDEX);
+    this.settings = CombinedSettings.draw(random);
+    this.scenario = new Scenario(random.nextLong(), settings.config());
+    this.env = scenario.env();
+    env.faults().awsLatency(random.nextInt(10, 51));
+    if (settings.has(Feature.HUGE_RECORDS)) {
+      env.catalog().useHugeRecords(11, env.table());
+    } else if (settings.has(Feature.LARGE_RECORDS)) {
+      env.catalog().useLargeRecords(settings.has(Feature.BULK_LOAD) ? 37 : 11, env.table());
     }
-    if (features.contains(Feature.ID_INDEX)) {
-      features.add(Feature.CANCELLATION);
-    }
-    if (prefetch) {
-      features.add(Feature.BURST_QUEUE);
-    }
-    this.packs = features.contains(Feature.CANCELLATION) && seed % 3 != 2;
-    this.config = prefetch ? config().with("MAX_IN_FLIGHT_RECORDS", "1500") : config();
-    this.scenario = new Scenario(seed, config);
-    SimEnvironment env = scenario.env();
-    env.faults().awsLatency(30 + random.nextInt(21));
-    if (features.contains(Feature.LARGE_RECORDS)) {
-      env.catalog().useLargeRecords(37, env.table());
-    }
-    this.workload = new CombinedWorkload(scenario, features, random);
-    if (!longHang || random.nextInt(5) == 0) {
-      workload.writeBulkLoads(features, prefetch);
-    }
-    this.hang = longHang ? drawLongHang() : drawHang();
-    drawFleetEvents();
+    this.workload = new CombinedWorkload(scenario, settings, random);
+    this.faults = new RandomFaultInjector(scenario, settings, random);
+    double start =
+        settings.has(Feature.BULK_LOAD) && random.nextBoolean()
+            ? workload.bulk().start() + scenario.between(-2, 3)
+            : scenario.between(0.5, settings.has(Feature.REAL_PERIODS) ? 125 : 50);
+    faults.injectFrom(start);
+    workload.continueBeyond(faults.end());
     drawPurges();
-    if (random.nextBoolean()) {
-      scenario.at(scenario.between(15, 60), env.series()::loseSuccessors);
-    }
-    if (packs) {
-      workload.writeCancelGroups(features.contains(Feature.ID_INDEX));
-    }
-  }
-
-  private ScenarioConfig config() {
-    ScenarioConfig drawn =
-        ScenarioConfig.SCALED
-            .replicas(2 + random.nextInt(2))
-            .partitions(random.nextBoolean() ? 4 : 6)
-            .with(RetryingConsumer.VARIABLE, RetryingConsumer.SETTING)
-            .with("RETRY_SLOW", CombinedWorkload.SLOW_RETRY);
-    for (Feature feature : features) {
-      drawn =
-          switch (feature) {
-            case CANCELLATION -> drawn.with("CANCEL", packs ? "packed" : "on");
-            case ID_INDEX -> drawn.with("ID_INDEX", "on");
-            case HISTORY -> drawn.with("HISTORY", "on").with("EVENTS_TOPIC", "events");
-            case S3_TIER -> // Cheap objects send even a few small records through S3.
-                drawn
-                    .with("S3_BUCKET", "bucket")
-                    .with("PRICES", "sqs=0,fifo=0,write=1,read=0,s3put=0,s3get=0");
-            case BURST_QUEUE -> drawn.with("BURST_QUEUE", "bursts");
-            case LARGE_RECORDS -> drawn;
-          };
-    }
-    return drawn;
-  }
-
-  private Hang drawHang() {
-    HangingService service =
-        random.nextInt(3) == 0
-            ? HangingService.NOTHING
-            : SHORT_HANGS.get(random.nextInt(SHORT_HANGS.size()));
-    double from = scenario.between(6, 25);
-    double to = from + scenario.between(5, 15);
-    service.hang(scenario, from, to, HANGING_TARGET);
-    return new Hang(service, from, to);
-  }
-
-  /**
-   * Outlasts the five minutes for which a lease is kept. Some outlast the relay's longest period,
-   * the hour for which the sweep trusts an empty list.
-   */
-  private Hang drawLongHang() {
-    HangingService service = LONG_HANGS.get(random.nextInt(LONG_HANGS.size()));
-    double from = scenario.between(6, 45);
-    double to = from + (random.nextInt(10) == 0 ? 3_700 : scenario.between(320, 1_000));
-    if (random.nextInt(3) == 0) {
-      service.refuse(scenario, from, to, HANGING_TARGET);
-    } else {
-      service.hang(scenario, from, to, HANGING_TARGET);
-    }
-    workload.writeAroundHang(to, features.contains(Feature.ID_INDEX));
-    return new Hang(service, from, to);
-  }
-
-  /** The first change falls into the bulk load. Replica b stays, so that one is always running. */
-  private void drawFleetEvents() {
-    SimFleet fleet = scenario.env().fleet();
-    double at = workload.bulkStart() + scenario.between(0.2, 3);
-    for (int i = random.nextInt(4); i > 0; i--) {
-      FleetChange change =
-          random.nextInt(12) == 0 ? FleetChange.CRASH : FleetChange.values()[random.nextInt(3)];
-      List<String> others = fleet.names().stream().filter(name -> !name.equals("b")).toList();
-      String name = others.get(random.nextInt(others.size()));
-      String joining = "j" + i;
-      scenario.at(
-          at,
-          () -> {
-            switch (change) {
-              case RESTART -> fleet.stop(name, 1);
-              case LEAVE -> fleet.stop(name, 1e6);
-              case CRASH -> fleet.kill(name, 1);
-              case JOIN -> {
-                fleet.add(joining, config.scale().config(config.variables()), 0);
-                fleet.start(joining);
-              }
-            }
-          });
-      events.add(new FleetEvent(change, at));
-      at += scenario.between(1, 12);
+    if (settings.has(Feature.EXPIRING_ITEMS)) {
+      boolean sweeps = faults.kinds().contains(RandomFaultInjector.FaultKind.LOST_SUCCESSORS);
+      expireItems(
+          Duration.ofSeconds(
+              (long) (1.1 * (faults.end() - start) + 90 + (sweeps ? Guarantees.SWEEP : 0))));
     }
   }
 
   /** Leaves out t0, whose records the consumer and the id index oracle expect to arrive. */
   private void drawPurges() {
-    PurgeOracle oracle = scenario.env().purges();
     for (int i = random.nextInt(3); i > 0; i--) {
       double from = scenario.between(0, 15);
       double to = from + scenario.between(3, 15);
       double at = to + scenario.between(0, 3);
-      var purge = oracle.add(at, "t" + (1 + random.nextInt(2)), from, to);
+      purges.add(env.purges().add(at, "t" + (1 + random.nextInt(2)), from, to));
       if (random.nextBoolean()) {
-        oracle.undo(at + scenario.between(1, 30), purge);
+        env.purges().undo(at + scenario.between(1, 30), purges.getLast());
       }
-      // Only a replica that has read the purge before the table hangs can keep it.
-      boolean mayBeUnread =
-          hang.from() < at + PurgeMonitor.PROPAGATION_TIME.toSeconds()
-              || events.stream()
-                  .anyMatch(event -> event.change() != FleetChange.LEAVE && event.at() < hang.to());
-      if (hang.service() == HangingService.TABLE && mayBeUnread) {
-        purge.unreadableUntil(hang.to());
-      }
-      purges.add(purge);
     }
+  }
+
+  /**
+   * No run lasts for the days of a TTL. The table therefore deletes each item as if its documented
+   * retention were only as long as the run's faults need. An item with a shorter TTL goes at once.
+   */
+  private void expireItems(Duration retention) {
+    Instant rows =
+        env.scheduler()
+            .instant()
+            .plus(settings.replicaConfig().parking().ttlGrace())
+            .minus(retention);
+    Instant others = rows.plus(LONGER_TTL);
+    env.table().rows().deleteExpired(rows);
+    env.table().chunks().sweep(() -> others);
+    env.table().markers().expire(others);
+    env.table().idIndex().expire(rows);
+    env.at(env.now() + 10, () -> expireItems(retention));
   }
 
   /** Runs until all work is done or overdue, and returns the violations. */
   List<String> run() {
-    var oracle = new CombinedOracle(scenario.env(), workload, features, hang, events);
-    double end = workload.seriesEnd() + 15;
+    var oracle = new CombinedOracle(env, settings, workload, faults.kinds());
+    double end = workload.end() + 5;
     scenario.run(end);
-    if (!oracle.unfinished().isEmpty() || scenario.env().series().hasLostCopies()) {
-      scenario.run(end + 200);
+    if (env.series().hasLostCopies()) {
+      scenario.run(end + Guarantees.SWEEP);
     }
-    List<String> violations = oracle.violations();
-    // Overflow is stored twice for the moment in which the drain parks it.
-    if (violations.stream().anyMatch(CombinedOracle::isStoredTooOften)) {
-      scenario.run(scenario.env().now() + 5);
-      List<String> later = oracle.unfinished();
-      violations.removeIf(text -> CombinedOracle.isStoredTooOften(text) && !later.contains(text));
+    while (env.now() < end + OVERTIME && !oracle.unfinished().isEmpty()) {
+      scenario.run(env.now() + 5 + (env.now() - end) / 2);
     }
-    return violations;
+    return oracle.violations();
+  }
+
+  SimEnvironment env() {
+    return env;
   }
 
   @Override
   public String toString() {
-    return "%s%s, %s, %s hangs from %.1f to %.1f, %s, %s"
-        .formatted(
-            features,
-            packs ? " with packs" : "",
-            workload,
-            hang.service(),
-            hang.from(),
-            hang.to(),
-            events,
-            purges);
+    return "settings: %s%nbulk loads: %s%nfaults: %s%ndisruptions: %s%npurges: %s"
+        .formatted(settings, workload.bulk(), faults, env.disruptions(), purges);
   }
 }

@@ -11,30 +11,21 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the features in combination, as each seed draws them in a {@link CombinedRun}. To replay a
- * seed, set {@code simulation.first} to it and {@code simulation.combined.seeds} to 1.
+ * Runs the features and faults in combination, as each seed draws them in a {@link CombinedRun}.
  */
 class CombinedSimulationTest {
   static LongStream seeds() {
-    return Seeds.exploredOrFirst(4);
+    return Seeds.exploredOrFirst(100);
   }
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void keepsTheGuarantees(long seed) {
-    assertGuarantees(seed, new CombinedRun(seed));
-  }
-
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
-  void keepsTheGuaranteesWithAPrefetchedBurst(long seed) {
-    assertGuarantees(seed, new CombinedRun(seed, true));
-  }
-
-  private static void assertGuarantees(long seed, CombinedRun run) {
-    List<String> violations = SimulationRunner.withoutLogs(run::run);
-
-    assertThat(summary(violations)).as("seed %d: %s", seed, run).isEmpty();
+    var run = new CombinedRun(seed);
+    List<String> summary = summary(SimulationRunner.withoutLogs(run::run));
+    assertThat(summary)
+        .withFailMessage("%s%nseed: %d%n%s", String.join("\n", summary), seed, run)
+        .isEmpty();
   }
 
   /** The number of violations of each kind, with the first as an example. */

@@ -1,34 +1,39 @@
 package io.delayline.sim;
 
+import static io.delayline.Fuzz.pick;
 import static io.delayline.sim.IdIndexWorkload.Placement.on;
 
 import io.delayline.intake.SourcePartition;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
+import io.delayline.model.SourceLog;
 import io.delayline.model.Spread;
-import io.delayline.sim.CombinedRun.Feature;
+import io.delayline.sim.CombinedSettings.Feature;
 import io.delayline.sim.IdIndexWorkload.Placement;
 import io.delayline.sim.SeriesWorkload.Timetable;
 import io.delayline.sim.SimLedger.TrackedRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Draws steady traffic of many kinds and up to two bulk loads. All times are in seconds. */
+/** Draws the records of a {@link CombinedRun}. All times are in seconds. */
 final class CombinedWorkload {
   private enum RecordKind {
     HELD(null),
     QUEUED(null),
     PARKED(null),
+    OVERDUE(null),
+    ON_THE_BOUNDARY(null),
+    BEFORE_A_TICK(null),
+    WRONG_CLOCKS(Feature.PRODUCER_CLOCKS),
+    CANCEL_AT_ANY_TIME(Feature.CANCELLATION),
     DEAD_LETTER(null),
     CONSUMER_RETRY(null),
     REPEATED_MESSAGE(null),
@@ -48,95 +53,98 @@ final class CombinedWorkload {
     }
   }
 
-  private enum BulkKind {
-    /** Due in one to seven days, with ids. */
-    BACKFILL,
-    /** Due in the same second. */
-    BURST,
-    REPLACEMENTS_BY_ID,
-    CANCELS_BY_ID
-  }
-
   /** The policy with which a consumer retries an occurrence. */
   static final String SLOW_RETRY = "30s";
 
   private static final double TRAFFIC_START = 4;
   private static final double TRAFFIC_END = 40;
-  private static final double DAY = 86_400;
+
+  private static final double SERIES_END = 85;
+  private static final List<Double> PRODUCER_SKEWS =
+      List.of(0.0, 0.3, -0.3, 5.0, -5.0, 50.0, -7_200.0);
 
   private final Scenario scenario;
   private final SimEnvironment env;
+  private final CombinedSettings settings;
   private final Random random;
   private final int partitions;
   private final IdIndexWorkload ids;
-  private final IdIndexWorkload bulkIds;
+  private final IdIndexWorkload skewedIds;
   private final RetryingConsumer consumer;
-  private final double bulkStart;
-  private final List<String> bulkLoads = new ArrayList<>();
-  private final List<Long> burstSeconds = new ArrayList<>();
-  private final Set<TrackedRecord> bulk = new HashSet<>();
-  private final Set<TrackedRecord> moves = new HashSet<>();
+  private final BulkLoads bulk;
   private final Map<TrackedRecord, TrackedRecord> cancelRequests = new LinkedHashMap<>();
-  private double seriesEnd = 85;
+  private double end;
 
-  CombinedWorkload(Scenario scenario, Set<Feature> features, Random random) {
+  CombinedWorkload(Scenario scenario, CombinedSettings settings, Random random) {
     this.scenario = scenario;
     this.env = scenario.env();
+    this.settings = settings;
     this.random = random;
-    this.partitions = env.topics().partitions().size();
+    this.partitions = settings.config().partitions();
     this.ids = new IdIndexWorkload(env);
-    this.bulkIds = new IdIndexWorkload(env);
+    this.skewedIds = new IdIndexWorkload(env);
     this.consumer = new RetryingConsumer(env);
-    this.bulkStart = scenario.between(8, 20);
+    this.bulk = new BulkLoads(scenario, settings);
     env.targetTopics().create("refusing", 1);
     env.targetFaults().add(0, 1e6, "refusing", TargetFaultSchedule.TargetFault.PERMANENT, 1);
+    if (settings.has(Feature.PRODUCER_CLOCKS) || random.nextBoolean()) {
+      env.topics()
+          .reportLog(
+              new SourceLog(
+                  SimEnvironment.DELAY_TOPIC, "log", false, settings.has(Feature.PRODUCER_CLOCKS)));
+    }
     List<RecordKind> kinds =
         Arrays.stream(RecordKind.values())
-            .filter(kind -> kind.needs == null || features.contains(kind.needs))
+            .filter(kind -> kind.needs == null || settings.has(kind.needs))
             .filter(kind -> kind == RecordKind.QUEUED || random.nextInt(4) > 0)
             .toList();
-    for (double at = TRAFFIC_START; at < TRAFFIC_END; at += scenario.between(0, 0.15)) {
+    boolean smallReplicas = settings.has(Feature.TINY_LIMITS) || settings.has(Feature.HUGE_RECORDS);
+    double maxGap = smallReplicas ? 1.5 : pick(random, 0.15, 0.5, 0.5, 1.5);
+    for (double at = TRAFFIC_START; at < TRAFFIC_END; at += scenario.between(0, maxGap)) {
       write(kinds.get(random.nextInt(kinds.size())), at);
     }
-  }
-
-  void writeBulkLoads(Set<Feature> features, boolean largeBurst) {
-    int bulkKinds = features.contains(Feature.ID_INDEX) ? BulkKind.values().length : 2;
-    if (largeBurst) {
-      writeBulk(BulkKind.BURST, 8_000, "large-");
-      return;
+    if (settings.has(Feature.PACKS)) {
+      writeCancelGroups(settings.has(Feature.ID_INDEX), maxGap);
     }
-    for (int i = (random.nextInt(8) + 5) / 6; i > 0; i--) {
-      BulkKind kind = BulkKind.values()[random.nextInt(bulkKinds)];
-      int records =
-          kind == BulkKind.BURST ? random.nextInt(1_500, 3_000) : random.nextInt(4_000, 9_000);
-      writeBulk(kind, records, "bulk" + i + "-");
+    end = Math.max(SERIES_END, scenario.lastDue());
+    if (settings.has(Feature.BULK_LOAD)) {
+      bulk.write(random);
     }
   }
 
-  /** Adds series that outlast a long hang, and sparse traffic during and after it. */
-  void writeAroundHang(double hangEnd, boolean withSeries) {
-    seriesEnd = hangEnd + 150;
-    for (int i = 0; withSeries && i < 9; i++) {
+  /**
+   * Adds series that outlast the faults, and sparse traffic until the relay must have recovered.
+   */
+  void continueBeyond(double faultsEnd) {
+    double trafficEnd =
+        faultsEnd + Guarantees.AFTER_OUTAGE + (settings.has(Feature.EXPIRING_ITEMS) ? 70 : 5);
+    end = Math.max(end, trafficEnd + 30);
+    for (int i = 0; settings.has(Feature.ID_INDEX) && i < 6; i++) {
       Timetable times = Timetable.every(random.nextInt(10, 70), scenario.between(5, 40));
       env.series()
-          .define("lasting" + i, "t" + i % 3, anywhere(TRAFFIC_START), times.until(seriesEnd));
+          .define(
+              "lasting" + i, "t" + i % 3, anywhere(TRAFFIC_START), times.until(trafficEnd + 30));
     }
-    for (double at = TRAFFIC_END; at < seriesEnd - 45; at += scenario.between(0, 10)) {
-      env.produce(at, scenario.between(0, 45), target());
+    for (double at = TRAFFIC_END;
+        at < trafficEnd;
+        at += scenario.between(0, at < faultsEnd - 60 ? 20 : 3)) {
+      env.produce(at, scenario.between(0, 30), target());
     }
   }
 
   /** Adds requests that arrive together and early enough to share a pack. */
-  void writeCancelGroups(boolean byId) {
-    for (double at = TRAFFIC_START + 2; at < TRAFFIC_END; at += scenario.between(0.5, 3)) {
+  private void writeCancelGroups(boolean byId, double maxGap) {
+    double ahead = 2 * settings.scale().tickPeriod() + CancelGenerator.WINDOW;
+    for (double at = TRAFFIC_START + 2;
+        at < TRAFFIC_END;
+        at += scenario.between(0.5, 20 * maxGap)) {
       cancelRequests.putAll(
-          CancelGenerator.writeGroup(env, random, at, () -> scenario.between(21, 45)));
+          CancelGenerator.writeGroup(env, random, at, () -> ahead + scenario.between(1, 25)));
       Placement request = anywhere(at);
       for (int i = 0; byId && i < 6; i++) {
         String id = "id" + env.ledger().entries().size();
         cancelRequests.put(
-            ids.message(id, anywhere(at - 2), scenario.between(25, 45)),
+            ids.message(id, anywhere(at - 2), ahead + scenario.between(5, 25)),
             i % 3 == 0 ? ids.replace(id, request, 10) : ids.cancel(id, request));
       }
     }
@@ -146,13 +154,22 @@ final class CombinedWorkload {
     String id = "id" + env.ledger().entries().size();
     double later = at + scenario.between(0.01, 2);
     double cancellable = later - at + scenario.between(15, 30);
+    double longest = settings.scale().shortDelayMax();
     switch (kind) {
       case HELD -> env.produce(at, scenario.between(0, 2), target());
       case QUEUED -> env.produce(at, scenario.between(2, 18), target());
-      case PARKED -> env.produce(at, scenario.between(23, 45), target());
+      case PARKED -> env.produce(at, longest + scenario.between(3, 25), target());
+      case OVERDUE -> env.produce(at, pick(random, 0, -5, -3_000_000), target());
+      case ON_THE_BOUNDARY -> env.produce(at, longest + scenario.between(-4, 6), target());
+      case BEFORE_A_TICK -> scenario.produceAtFrontier(1, at, at + 1);
+      case WRONG_CLOCKS -> writeWithWrongClocks(id, at);
+      case CANCEL_AT_ANY_TIME ->
+          new CancelGenerator(env, random, SERIES_END)
+              .cancelAtAnyTime(env.produce(at, scenario.between(0, 40), target()));
       case DEAD_LETTER ->
-          env.produce(at, scenario.between(0, 25), random.nextBoolean() ? "" : "refusing");
-      case CONSUMER_RETRY -> consumer.scheduleFailures(at, 1 + random.nextInt(2));
+          env.produce(at, scenario.between(0, 25), pick(random, "", "refusing", "missing"));
+      case CONSUMER_RETRY ->
+          consumer.scheduleFailures(at, 1 + random.nextInt(RetryingConsumer.EXHAUSTING_FAILURES));
       case REPEATED_MESSAGE -> { // A producer's retry keeps the timestamp and the partition.
         Placement first = anywhere(at);
         ids.message(id, first, 6);
@@ -186,6 +203,30 @@ final class CombinedWorkload {
     }
   }
 
+  /**
+   * The records share a partition, so a request follows a message whatever their timestamps are.
+   */
+  private void writeWithWrongClocks(String id, double at) {
+    int partition = random.nextInt(partitions);
+    List<TrackedRecord> pending = new ArrayList<>();
+    for (int i = 0; i < 4; i++) {
+      double skew = PRODUCER_SKEWS.get(random.nextInt(PRODUCER_SKEWS.size()));
+      var placement = new Placement(partition, at + 0.251 * i + skew, -skew);
+      double delay = Math.max(0, -skew) + scenario.between(16, 30);
+      if (!settings.has(Feature.ID_INDEX) || random.nextBoolean()) {
+        pending.add(skewedIds.message(id, placement, delay));
+        continue;
+      }
+      TrackedRecord request =
+          random.nextBoolean()
+              ? skewedIds.cancel(id, placement)
+              : skewedIds.replace(id, placement, delay);
+      pending.forEach(message -> cancelRequests.put(message, request));
+      pending.clear();
+      pending.add(request);
+    }
+  }
+
   private void writeSpread(double at) {
     Duration window = Duration.ofSeconds(30);
     Duration delay = Duration.ofMillis(random.nextInt(10_000));
@@ -212,7 +253,7 @@ final class CombinedWorkload {
     Timetable times =
         Timetable.every(10 + random.nextInt(11), at + scenario.between(-20, 30))
             .spreadOver(random.nextInt(2) * 5)
-            .until(85);
+            .until(SERIES_END);
     env.series().define(id, target, anywhere(at), times);
     for (int i = random.nextInt(3); i > 0; i--) {
       Placement later = anywhere(at + scenario.between(0, 20));
@@ -233,7 +274,7 @@ final class CombinedWorkload {
     int period = 10 + random.nextInt(11);
     double start = Math.ceil(at) + 2;
     double movedFrom = start + 2 * period;
-    Timetable times = Timetable.every(period, start).until(Math.min(movedFrom + 15, 85));
+    Timetable times = Timetable.every(period, start).until(Math.min(movedFrom + 15, SERIES_END));
     SeriesWorkload.Request first = env.series().define(id, "t0", anywhere(at), times);
     boolean stops = random.nextInt(3) == 0;
     for (int restart = 1 + random.nextInt(3); restart > 0; restart--) {
@@ -250,7 +291,7 @@ final class CombinedWorkload {
         message -> stop.ifPresent(request -> cancelRequests.put(message, request));
     double movedTo = Math.floor(at + scenario.between(stops ? 36 : 4, 44)) + 0.5;
     TrackedRecord moved = messages.move(id, anywhere(at + 1), movedFrom, movedTo);
-    moves.add(moved);
+
     expect.accept(moved);
     Placement failure = anywhere(at + 7);
     env.at(
@@ -262,28 +303,6 @@ final class CombinedWorkload {
         });
   }
 
-  /** Most loads go to one partition, so that one replica gets all of the work. */
-  private void writeBulk(BulkKind kind, int records, String idPrefix) {
-    int spread = random.nextInt(3) > 0 ? 1 : partitions;
-    int first = random.nextInt(partitions);
-    double due = Math.floor(bulkStart + scenario.between(8, 40));
-    for (int i = 0; i < records; i++) {
-      Placement at = on((first + i % spread) % partitions, bulkStart + 0.5 * i / records);
-      double days = scenario.between(DAY, 7 * DAY);
-      bulk.add(
-          switch (kind) {
-            case BACKFILL -> bulkIds.message(idPrefix + i, at, days);
-            case BURST -> bulkIds.messageWithoutId(at, due + 0.5 - at.created());
-            case REPLACEMENTS_BY_ID -> bulkIds.replace(idPrefix + i, at, days);
-            case CANCELS_BY_ID -> bulkIds.cancel(idPrefix + i, at);
-          });
-    }
-    if (kind == BulkKind.BURST) {
-      burstSeconds.add(SimEnvironment.instant(due).getEpochSecond());
-    }
-    bulkLoads.add("%d %s on %d partitions".formatted(records, kind, spread));
-  }
-
   private Placement anywhere(double at) {
     return on(random.nextInt(partitions), at);
   }
@@ -292,24 +311,18 @@ final class CombinedWorkload {
     return "t" + random.nextInt(3);
   }
 
-  /** No occurrence is due at or after this time. */
-  double seriesEnd() {
-    return seriesEnd;
+  /** Only a backfill and retries are due after this time. */
+  double end() {
+    return end;
   }
 
-  double bulkStart() {
-    return bulkStart;
+  BulkLoads bulk() {
+    return bulk;
   }
 
-  /** A replica cannot tell a burst from other records with its target and due second. */
-  boolean isBulk(TrackedRecord record) {
-    return bulk.contains(record)
-        || (record.target.equals("t0") && burstSeconds.contains(record.due.getEpochSecond()));
-  }
-
-  /** A moved occurrence writes a cancel marker, however short its delay is. */
-  boolean isMove(TrackedRecord record) {
-    return moves.contains(record);
+  /** The records of producers with wrong clocks, in the order of writing. */
+  List<IdIndexWorkload.IdRecord> skewedIdRecords() {
+    return skewedIds.records();
   }
 
   /** The messages that are cancelled or replaced 15 s or more ahead, each with its request. */
@@ -324,10 +337,5 @@ final class CombinedWorkload {
 
   RetryingConsumer consumer() {
     return consumer;
-  }
-
-  @Override
-  public String toString() {
-    return "%s at %.1f".formatted(bulkLoads, bulkStart);
   }
 }

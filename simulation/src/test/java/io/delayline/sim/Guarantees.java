@@ -20,5 +20,17 @@ final class Guarantees {
   /** How early a replica with a fast clock can deliver, by AWS's clock: {@code MAX_CLOCK_SKEW}. */
   static final double CLOCK_SKEW = 2;
 
+  /** The time for promotion to cross one second of an outage, at a latency of up to 50 ms. */
+  static final double PROMOTION_PER_SECOND = 0.025;
+
+  /** The time within which a lost occurrence of a series is sent again. */
+  static final double SWEEP = 180;
+
+  /** A message with a shorter delay does not wait for DynamoDB. */
+  static final double UNCANCELLABLE_DELAY = 5;
+
+  /** The share of throttled calls that causes neither lateness nor duplicates. */
+  static final double HARMLESS_THROTTLING = 0.2;
+
   private Guarantees() {}
 }

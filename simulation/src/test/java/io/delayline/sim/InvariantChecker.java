@@ -23,12 +23,17 @@ final class InvariantChecker {
   List<String> lost() {
     Stream<String> missing =
         env.ledger().entries().stream()
-            .filter(entry -> !entry.delivered() && entry.rejectedBy.isEmpty())
-            .filter(
-                entry -> !CancelIntent.cancels(entry) && !env.cancelResults().isCancelled(entry))
-            .filter(entry -> !env.purges().mayDrop(entry))
+            .filter(entry -> !isFinished(entry))
             .map(entry -> "lost: " + entry);
     return Stream.concat(missing, env.deadLetters().violations().stream()).toList();
+  }
+
+  boolean isFinished(SimLedger.TrackedRecord entry) {
+    return entry.delivered()
+        || !entry.rejectedBy.isEmpty()
+        || CancelIntent.cancels(entry)
+        || env.cancelResults().isCancelled(entry)
+        || env.purges().mayDrop(entry);
   }
 
   /** Delivered and dead-lettered values equal the produced values. */
@@ -124,15 +129,18 @@ final class InvariantChecker {
     if (env.queue().size() > 0) {
       left.add("left in the queue: " + env.queue().size() + " messages");
     }
-    if (env.table().cursorRegressions() > 0) {
-      left.add("a cursor went back " + env.table().cursorRegressions() + " times");
-    }
+    left.addAll(cursorRegressions());
     int rows = env.table().unpromotedRows();
     if (rows > 0) {
       left.add("left in the table: " + rows + " rows");
     }
     left.addAll(uncommittedOffsets());
     return left;
+  }
+
+  List<String> cursorRegressions() {
+    int count = env.table().cursorRegressions();
+    return count == 0 ? List.of() : List.of("a cursor went back " + count + " times");
   }
 
   /** Every offset is committed. */

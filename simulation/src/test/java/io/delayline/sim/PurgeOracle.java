@@ -2,10 +2,12 @@ package io.delayline.sim;
 
 import io.delayline.purge.PurgeMonitor;
 import io.delayline.purge.PurgeRule;
+import io.delayline.sim.Disruption.Cause;
 import io.delayline.sim.SimLedger.TrackedRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -88,6 +90,27 @@ final class PurgeOracle {
         .toList();
   }
 
+  /** A replica that is new, or has not read the purge before the table fails, cannot keep it. */
+  private Instant effectiveAt(PlannedPurge purge) {
+    double propagation = PurgeMonitor.PROPAGATION_TIME.toSeconds();
+    double effective = SimEnvironment.seconds(purge.effectiveAt);
+    for (Disruption failure :
+        env.disruptions().stream()
+            .filter(each -> each.cause() == Cause.TABLE_OUTAGE)
+            .sorted(Comparator.comparingDouble(Disruption::from))
+            .toList()) {
+      boolean meetsAStart =
+          env.disruptions().stream()
+              .anyMatch(other ->
+                  other.cause() == Cause.HANDOVER
+                      && other.overlaps(failure.from() - 1, failure.to()));
+      if (failure.from() < effective || meetsAStart) {
+        effective = Math.max(effective, failure.to() + propagation);
+      }
+    }
+    return SimEnvironment.instant(effective);
+  }
+
   /** Whether any purge has covered the record, even one that was undone. */
   boolean covers(TrackedRecord record) {
     return purges.stream().anyMatch(purge -> purge.covers(record));
@@ -105,7 +128,7 @@ final class PurgeOracle {
     return purges.stream()
         .anyMatch(purge ->
             purge.covers(record)
-                && !record.due.isBefore(purge.effectiveAt)
+                && !record.due.isBefore(effectiveAt(purge))
                 && emittedAt.isBefore(purge.undoneAt));
   }
 
@@ -118,7 +141,7 @@ final class PurgeOracle {
             record.delivered()
                 ? record.firstDeliveredAt().isBefore(purge.undoneAt)
                 : !record.rejectedBy.isEmpty() && purge.undoneAt.equals(Instant.MAX);
-        if (emitted && purge.covers(record) && !record.due.isBefore(purge.effectiveAt)) {
+        if (emitted && purge.covers(record) && !record.due.isBefore(effectiveAt(purge))) {
           violations.add("not purged: %s by the %s".formatted(record, purge));
         }
       }

@@ -1,176 +1,258 @@
 package io.delayline.sim;
 
+import static io.delayline.Fuzz.pick;
+
+import io.delayline.intake.SourcePartition;
 import io.delayline.sim.CallFaultSchedule.CallFault;
+import io.delayline.sim.Disruption.Cause;
+import io.delayline.sim.RemoteOperation.RemoteService;
+import io.delayline.sim.TargetFaultSchedule.TargetFault;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 
-/** Schedules faults of a given kind at random times of a run. */
+/** Draws the faults of a {@link CombinedRun}, so that they overlap. All times are in seconds. */
 final class RandomFaultInjector {
+  enum FaultKind {
+    CRASH,
+    CRASH_IN_A_CALL,
+    CRASH_BETWEEN_STEPS,
+    ALL_CRASH,
+    FREEZE,
+    CLOCK_JUMP,
+    RESTART,
+    JOIN,
+    LEAVE,
+    REBALANCE,
+    SERVICE_OUTAGE,
+    FAILING_SERVICE,
+    FAILING_CALL,
+    FAILING_BATCH_ENTRIES,
+    FAILING_TARGET,
+    LOST_RESPONSES,
+    LIGHT_THROTTLING,
+    HANGING_BURST_QUEUE,
+    EARLY_REDELIVERY,
+    LOST_SUCCESSORS
+  }
+
+  static final String FAILING_TARGET = "t2";
+
+  private static final List<FaultKind> FREQUENT_KINDS =
+      List.of(FaultKind.SERVICE_OUTAGE, FaultKind.FAILING_CALL, FaultKind.RESTART);
+
+  private final Scenario scenario;
   private final SimEnvironment env;
-  private final SimTimeScale scale;
+  private final SimFleet fleet;
+  private final CombinedSettings settings;
   private final Random random;
-  private final double span;
-  private double faultsEnd;
+  private final Set<FaultKind> kinds = EnumSet.noneOf(FaultKind.class);
+  private final List<String> descriptions = new ArrayList<>();
+  private double end;
 
-  RandomFaultInjector(SimEnvironment env, SimTimeScale scale, Random random, double span) {
-    this.env = env;
-    this.scale = scale;
+  RandomFaultInjector(Scenario scenario, CombinedSettings settings, Random random) {
+    this.scenario = scenario;
+    this.env = scenario.env();
+    this.fleet = env.fleet();
+    this.settings = settings;
     this.random = random;
-    this.span = span;
-    this.faultsEnd = span;
   }
 
-  /** The end of the last fault, in seconds. */
-  double faultsEnd() {
-    return faultsEnd;
+  /** Injects mostly two or three faults. Each starts during the first, or just after its end. */
+  void injectFrom(double start) {
+    double firstEnd = start + duration();
+    end = start;
+    for (int i = 0, count = pick(random, 0, 1, 2, 2, 2, 2, 3, 3, 3, 3); i < count; i++) {
+      double from = i == 0 ? start : scenario.between(start, Math.min(firstEnd, end + 8) + 2);
+      FaultKind kind =
+          random.nextInt(3) == 0 ? any(FREQUENT_KINDS) : pick(random, FaultKind.values());
+      kinds.add(kind);
+      end = Math.max(end, from);
+      descriptions.add("%s at %.1f".formatted(kind, from));
+      inject(kind, from, i == 0 ? firstEnd : from + duration());
+    }
   }
 
-  void inject(FaultKind kind) {
+  /**
+   * A few faults outlast the five minutes for which a lease is kept, or even the relay's longest
+   * period, the hour for which the sweep trusts an empty list.
+   */
+  private double duration() {
+    int draw = random.nextInt(300);
+    if (draw < 12) {
+      return draw == 0 ? 3_700 : scenario.between(320, 1_000);
+    }
+    return draw < 70 ? scenario.between(20, 90) : scenario.between(1, 20);
+  }
+
+  private void inject(FaultKind kind, double from, double to) {
+    String name = any(fleet.names());
+    double downtime = pick(random, 0.1, 1.0, 5.0, 30.0);
     switch (kind) {
-      case KILL -> repeatUpTo(6, () -> env.at(randomTime(), this::kill));
-      case KILL_BY_STEP -> repeatUpTo(8, this::killByStep);
-      case STOP -> repeatUpTo(4, this::stop);
-      case PAUSE -> repeatUpTo(4, this::pause);
-      case REBALANCE -> repeatUpTo(6, this::rebalance);
-      case LOST -> {
-        failCalls(CallFault.LOST_RESPONSE, oneOf(0.02, 0.1, 0.5));
-        failCalls(CallFault.LOST_REQUEST, oneOf(0.02, 0.2));
+      case CRASH -> env.at(from, () -> fleet.kill(name, downtime));
+      case CRASH_IN_A_CALL -> {
+        for (int i = 0; i < 3; i++) {
+          scenario.on(
+              from,
+              pick(random, RemoteOperation.values()),
+              pick(random, CallPhase.values()),
+              1,
+              process -> env.now() < from + 20 && fleet.kill(process, downtime));
+        }
       }
-      case THROTTLE -> failCalls(CallFault.THROTTLE, oneOf(0.1, 0.7, 1));
-      case PARTIAL -> failBatchEntries();
-      case SLOW -> failCalls(CallFault.SLOW, oneOf(0.05, 0.5));
-      case TARGET -> {
-        failTarget(TargetFaultSchedule.TargetFault.RETRIABLE);
-        failTarget(TargetFaultSchedule.TargetFault.LOST_RESPONSE);
-        failTarget(TargetFaultSchedule.TargetFault.DENIED);
+      case CRASH_BETWEEN_STEPS ->
+          env.at(from, () -> fleet.killBefore(fleet.steps() + random.nextInt(1, 1_000)));
+      case ALL_CRASH -> during(from, to, () -> fleet.outage(to - from), () -> {});
+      case FREEZE -> during(from, to, () -> fleet.pause(name, to - from), () -> {});
+      case CLOCK_JUMP -> {
+        double jump = pick(random, 1, -1) * pick(random, 2.5, 4.0, 30.0, 600.0, 7_200.0);
+        describe("%s by %.1f", name, jump);
+        during(from, to, () -> fleet.skew(name, jump), () -> fleet.skew(name, 0));
       }
-      case BROKER -> {
-        double[] window = window(0.3);
-        env.targetFaults()
-            .add(
-                window[0],
-                window[1],
-                TargetFaultSchedule.ALL,
-                TargetFaultSchedule.TargetFault.LOST_REQUEST,
-                1);
+      case RESTART -> env.at(from, () -> fleet.stop(name, downtime));
+      case JOIN -> env.at(from, this::join);
+      // Replica a stays, so that the work gets done.
+      case LEAVE -> env.at(from, () -> fleet.stop(name, name.equals("a") ? downtime : 1e6));
+      case REBALANCE -> rebalance(from, from + scenario.between(0.05, 1));
+      case SERVICE_OUTAGE -> outage(from, to);
+      case FAILING_SERVICE ->
+          failCalls(pick(random, RemoteService.values()).operations(), from, to);
+      case FAILING_CALL -> failCalls(EnumSet.of(pick(random, RemoteOperation.values())), from, to);
+      case FAILING_BATCH_ENTRIES -> failBatchEntries(from, to);
+      case FAILING_TARGET -> failTarget(from, to);
+      case LOST_RESPONSES -> {
+        env.faults()
+            .add(from, from + 0.3, sqsOrDynamo().operations(), CallFault.LOST_RESPONSE, 0.5);
+        disrupt(Cause.LOST_RESPONSE, from, from + 0.3);
       }
-      case DUPLICATE -> env.redeliveryProbability(oneOf(0.01, 0.1));
-      case SKEW -> {} // applied when the fleet is created
-      case CLOCK -> repeatUpTo(2, this::jumpClock);
-      case OUTAGE -> outage();
+      case LIGHT_THROTTLING ->
+          env.faults()
+              .add(
+                  from,
+                  to,
+                  sqsOrDynamo().operations(),
+                  CallFault.THROTTLE,
+                  Guarantees.HARMLESS_THROTTLING);
+      case HANGING_BURST_QUEUE -> env.at(from, env::hangBurstQueue);
+      case EARLY_REDELIVERY ->
+          during(
+              from, to, () -> env.redeliveryProbability(0.1), () -> env.redeliveryProbability(0));
+      case LOST_SUCCESSORS -> env.at(from, env.series()::loseSuccessors);
     }
   }
 
-  private void repeatUpTo(int max, Runnable make) {
-    int count = 1 + random.nextInt(max);
-    for (int i = 0; i < count; i++) {
-      make.run();
+  private void join() {
+    String name = "j" + fleet.names().size();
+    fleet.add(name, settings.replicaConfig(), 0);
+    fleet.start(name);
+  }
+
+  private void rebalance(double from, double to) {
+    var partition =
+        new SourcePartition(
+            SimEnvironment.DELAY_TOPIC, random.nextInt(settings.config().partitions()));
+    during(from, to, () -> env.topics().withhold(partition), () -> env.topics().offer(partition));
+    during(from, to + 0.001, env::wakeAllPolls, env::wakeAllPolls);
+    disrupt(Cause.HANDOVER, from, to);
+  }
+
+  private void outage(double from, double to) {
+    var service =
+        pick(
+            random,
+            Map.entry(HangingService.TABLE, Cause.TABLE_OUTAGE),
+            Map.entry(HangingService.BUCKET, Cause.BUCKET_OUTAGE),
+            Map.entry(HangingService.QUEUE, Cause.QUEUE_OUTAGE),
+            Map.entry(HangingService.BROKER, Cause.BROKER_OUTAGE));
+    if (random.nextInt(3) == 0) {
+      describe("%s refuses", service.getKey());
+      service.getKey().refuse(scenario, from, to, FAILING_TARGET);
+    } else {
+      describe("%s hangs", service.getKey());
+      service.getKey().hang(scenario, from, to, FAILING_TARGET);
     }
+    disrupt(service.getValue(), from, to);
   }
 
-  private void kill() {
-    env.fleet().kill(randomReplica(), oneOf(0.1, 1, 5, 30));
+  private void failCalls(Set<RemoteOperation> operations, double from, double to) {
+    CallFault mode = any(EnumSet.complementOf(EnumSet.of(CallFault.NONE)));
+    double share = pick(random, 0.3, 0.7, 1.0, 1.0);
+    RemoteService service = operations.iterator().next().service();
+    describe("%s of %.1f of %s", mode, share, operations.size() == 1 ? operations : service);
+    env.faults().add(from, to, operations, mode, share);
+    disrupt(outageOf(service), from, to);
   }
 
-  /** Uniform over the gaps between any two steps of any replica. */
-  private void killByStep() {
-    env.fleet().killBefore(50 + random.nextInt(scale.equals(SimTimeScale.SCALED) ? 8_000 : 60_000));
+  private void failBatchEntries(double from, double to) {
+    RemoteService service = sqsOrDynamo();
+    env.faults().addPartial(from, to, service.operations(), 0.6);
+    disrupt(outageOf(service), from, to);
   }
 
-  private void stop() {
-    String name = randomReplica();
-    double restart = between(0, 40);
-    env.at(randomTime(), () -> env.fleet().stop(name, restart));
+  private void failTarget(double from, double to) {
+    var mode =
+        pick(
+            random,
+            TargetFault.RETRIABLE,
+            TargetFault.LOST_REQUEST,
+            TargetFault.LOST_RESPONSE,
+            TargetFault.DENIED);
+    double share = pick(random, 0.3, 1.0, 1.0);
+    describe("%s of %.1f", mode, share);
+    env.targetFaults().add(from, to, FAILING_TARGET, mode, share);
+    disrupt(Cause.TARGET_OUTAGE, from, to);
   }
 
-  private void pause() {
-    String name = randomReplica();
-    double start = randomTime();
-    double seconds = oneOf(1, 8, 15, 25, 70, 400);
-    faultsEnd = Math.max(faultsEnd, start + seconds);
-    env.at(start, () -> env.fleet().pause(name, seconds));
+  private static Cause outageOf(RemoteService service) {
+    return switch (service) {
+      case QUEUE, TICKS -> Cause.QUEUE_OUTAGE;
+      case TABLE -> Cause.TABLE_OUTAGE;
+      case BUCKET -> Cause.BUCKET_OUTAGE;
+      case KAFKA -> Cause.BROKER_OUTAGE;
+    };
   }
 
-  private void rebalance() {
-    double start = randomTime();
-    List<io.delayline.intake.SourcePartition> all =
-        env.topics().partitions().stream()
-            .sorted(java.util.Comparator.comparingInt(p -> p.partition()))
-            .toList();
-    var partition = all.get(random.nextInt(all.size()));
-    env.at(start, () -> env.topics().withhold(partition));
-    double offered = start + between(0.05, 5);
-    env.at(
-        offered,
-        () -> {
-          env.topics().offer(partition);
-          env.wakeAllPolls();
-        });
-    faultsEnd = Math.max(faultsEnd, offered);
+  private RemoteService sqsOrDynamo() {
+    RemoteService service =
+        pick(random, RemoteService.QUEUE, RemoteService.TICKS, RemoteService.TABLE);
+    describe("%s", service);
+    return service;
   }
 
-  private void failCalls(CallFault mode, double p) {
-    repeatUpTo(
-        3,
-        () -> {
-          RemoteOperation.RemoteService[] services =
-              EnumSet.complementOf(EnumSet.of(RemoteOperation.RemoteService.BUCKET))
-                  .toArray(RemoteOperation.RemoteService[]::new);
-          Set<RemoteOperation> operations = services[random.nextInt(services.length)].operations();
-          double[] window = window(0.4);
-          env.faults().add(window[0], window[1], operations, mode, p);
-        });
+  private void during(double from, double to, Runnable begin, Runnable finish) {
+    env.at(from, begin);
+    env.at(to, finish);
+    end = Math.max(end, to);
   }
 
-  private void failBatchEntries() {
-    double[] window = window(0.4);
-    Set<RemoteOperation> operations = EnumSet.of(RemoteOperation.SEND, RemoteOperation.PUT_ROWS);
-    env.faults().addPartial(window[0], window[1], operations, oneOf(0.1, 0.6));
+  private void disrupt(Cause cause, double from, double to) {
+    env.disruptions().add(new Disruption(cause, from, to));
+    end = Math.max(end, to);
   }
 
-  private void failTarget(TargetFaultSchedule.TargetFault mode) {
-    double[] window = window(0.4);
-    env.targetFaults().add(window[0], window[1], "t1", mode, oneOf(0.3, 0.5, 1));
+  private void describe(String format, Object... values) {
+    descriptions.add(descriptions.removeLast() + " (" + format.formatted(values) + ")");
   }
 
-  /** A clock jumps beyond the limit, and back later. */
-  private void jumpClock() {
-    String name = randomReplica();
-    double start = randomTime();
-    double jump = (random.nextBoolean() ? 1 : -1) * oneOf(4, 30, 600, 7200);
-    env.at(start, () -> env.fleet().skew(name, jump));
-    double back = Math.min(span, start + oneOf(1.5, 20, 200));
-    env.at(back, () -> env.fleet().skew(name, 0));
+  private <T> T any(Collection<T> choices) {
+    return List.copyOf(choices).get(random.nextInt(choices.size()));
   }
 
-  private void outage() {
-    double start = between(0.2, 1) * span;
-    double seconds = oneOf(0.2, 1, 3) * scale.shortDelayMax();
-    env.at(start, () -> env.fleet().outage(seconds));
-    faultsEnd = Math.max(faultsEnd, start + seconds + 10);
+  Set<FaultKind> kinds() {
+    return kinds;
   }
 
-  private double[] window(double longest) {
-    double start = between(0, span * 0.9);
-    return new double[] {start, Math.min(span, start + between(0.01, longest) * span)};
+  /** The end of the last fault. A replica can return up to a minute later. */
+  double end() {
+    return end;
   }
 
-  private double randomTime() {
-    return between(0, span);
-  }
-
-  private String randomReplica() {
-    List<String> names = List.copyOf(env.fleet().names());
-    return names.get(random.nextInt(names.size()));
-  }
-
-  private double oneOf(double... choices) {
-    return choices[random.nextInt(choices.length)];
-  }
-
-  private double between(double from, double to) {
-    return from + random.nextDouble() * (to - from);
+  @Override
+  public String toString() {
+    return descriptions.toString();
   }
 }

@@ -220,6 +220,7 @@ final class Scenario {
           }
           env.run(until);
           env.ledger().trace().forEach(System.out::println);
+          env.ledger().trace().clear();
           return this;
         });
   }

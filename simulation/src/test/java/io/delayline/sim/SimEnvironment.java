@@ -20,6 +20,7 @@ import io.delayline.queue.FakeDelayQueue;
 import io.delayline.tier.FakeObjectStore;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -59,6 +60,7 @@ final class SimEnvironment {
   private final SeriesWorkload series = new SeriesWorkload(this);
   private final DeadLetterOracle deadLetters = new DeadLetterOracle(this);
   private final WrittenRequests requests = new WrittenRequests();
+  private final List<Disruption> disruptions = new ArrayList<>();
   private final SimFleet fleet;
   private final int partitions;
   private final Map<RecordOrigin, Integer> numbers = new HashMap<>();
@@ -196,6 +198,11 @@ final class SimEnvironment {
 
   WrittenRequests requests() {
     return requests;
+  }
+
+  /** The changes of the fleet, and the faults that a {@link RandomFaultInjector} has drawn. */
+  List<Disruption> disruptions() {
+    return disruptions;
   }
 
   PurgeOracle purges() {

@@ -2,10 +2,12 @@ package io.delayline.sim;
 
 import io.delayline.config.Config;
 import io.delayline.intake.SourcePartition;
+import io.delayline.sim.Disruption.Cause;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -23,6 +25,7 @@ final class SimFleet {
   private final Set<Integer> killSteps = new TreeSet<>();
   private int steps;
   private long outageUntil;
+  private OptionalDouble withoutReplicaSince = OptionalDouble.empty();
 
   SimFleet(SimEnvironment env) {
     this.env = env;
@@ -65,6 +68,7 @@ final class SimFleet {
     running.put(name, member);
     all.add(member);
     member.start();
+    note(Cause.HANDOVER);
   }
 
   private SimWallClock clock(String name) {
@@ -105,6 +109,7 @@ final class SimFleet {
         .addTrace(member.inFlight().all(), member.process(), "killed with the record in flight");
     member.process().end();
     running.remove(member.process().name());
+    note(Cause.CRASH);
     env.scheduler().after(SESSION_TIMEOUT, member.source()::evict);
     env.at(env.now() + restartAfter, () -> start(member.process().name()));
   }
@@ -117,6 +122,8 @@ final class SimFleet {
     }
     env.ledger().allowDuplicate(member.inFlight().all(), "process paused");
     member.process().pauseUntil(env.scheduler().now() + SimEnvironment.nanos(seconds));
+    note(Cause.CRASH);
+    env.scheduler().at(member.process().pausedUntil(), () -> note(Cause.HANDOVER));
     if (seconds > SESSION_TIMEOUT.toSeconds()) {
       env.scheduler().after(SESSION_TIMEOUT, member.source()::evict);
     }
@@ -137,6 +144,7 @@ final class SimFleet {
       running.remove(name);
       env.at(env.now() + restartAfter, () -> start(name));
     });
+    note(Cause.HANDOVER);
   }
 
   /** Sets the config for the replica's next start. */
@@ -146,7 +154,7 @@ final class SimFleet {
 
   /** Kills all replicas and keeps them down for the given time. */
   void outage(double seconds) {
-    outageUntil = env.scheduler().now() + SimEnvironment.nanos(seconds);
+    outageUntil = Math.max(outageUntil, env.scheduler().now() + SimEnvironment.nanos(seconds));
     for (SimReplica member : List.copyOf(running.values())) {
       kill(member, seconds + env.scheduler().random().nextDouble() * 5);
     }
@@ -155,15 +163,31 @@ final class SimFleet {
   /** Sets the offset of a machine's wall clock from true time. */
   void skew(String name, double seconds) {
     clock(name).skew(Duration.ofNanos(SimEnvironment.nanos(seconds)));
+    note(Cause.CRASH); // The replica pauses until AWS has confirmed its clock.
+  }
+
+  /** Notes a change of the fleet, and the end of a time in which no replica could work. */
+  private void note(Cause change) {
+    double now = env.now();
+    env.disruptions().add(new Disruption(change, now, now));
+    if (running.values().stream().map(SimReplica::process).anyMatch(this::canWork)) {
+      withoutReplicaSince.ifPresent(
+          from -> env.disruptions().add(new Disruption(Cause.NO_REPLICA, from, now)));
+      withoutReplicaSince = OptionalDouble.empty();
+    } else if (withoutReplicaSince.isEmpty()) {
+      withoutReplicaSince = OptionalDouble.of(now);
+    }
+  }
+
+  private boolean canWork(SimProcess process) {
+    return !process.stopping()
+        && process.pausedUntil() <= env.scheduler().now()
+        && InvariantChecker.seconds(process.clock().skew().abs()) <= Guarantees.CLOCK_SKEW;
   }
 
   /** Kills the replica that is about to take this step. Steps are counted across all replicas. */
   void killBefore(int step) {
     killSteps.add(step);
-  }
-
-  void cancelScheduledKills() {
-    killSteps.clear();
   }
 
   void step(SimProcess process) {

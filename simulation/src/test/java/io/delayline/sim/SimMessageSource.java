@@ -141,12 +141,19 @@ final class SimMessageSource implements MessageSource {
         env.ledger().fuzzLedger().isActive() ? List.<SourceRecord>of() : records) {
       int number = env.number(record);
       inFlight.polled(record, number);
-      if (!env.ledger().entries().get(number).target.isEmpty()) {
+      if (schedulesMessage(env.ledger().entries().get(number))) {
         observed.accept();
       }
       commitEarly(record);
       env.ledger().addTrace(List.of(number), process, "polled from " + record.origin());
     }
+  }
+
+  private boolean schedulesMessage(SimLedger.TrackedRecord record) {
+    return record.cancelsById
+        ? env.series().requests().stream()
+            .anyMatch(request -> request.tracked == record && request.startsSeries())
+        : !record.target.isEmpty();
   }
 
   private boolean brokerResponds() {

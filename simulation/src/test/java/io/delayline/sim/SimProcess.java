@@ -43,7 +43,7 @@ final class SimProcess {
 
   /** SIGSTOP now, and SIGCONT at the given scheduler time. */
   void pauseUntil(long when) {
-    pausedUntil = when;
+    pausedUntil = Math.max(pausedUntil, when);
   }
 
   long pausedUntil() {

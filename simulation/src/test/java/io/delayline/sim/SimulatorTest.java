@@ -37,4 +37,14 @@ class SimulatorTest {
 
     assertThat(s.run(35).violations()).singleElement().asString().startsWith("lost");
   }
+
+  @ScenarioTest
+  void aSeedReplaysIdentically(ScenarioRun run) {
+    var first = new CombinedRun(run.seed());
+    var second = new CombinedRun(run.seed());
+
+    assertThat(second.run()).isEqualTo(first.run());
+    assertThat(second.env().ledger().digest()).isEqualTo(first.env().ledger().digest());
+    assertThat(second.env().fleet().steps()).isEqualTo(first.env().fleet().steps());
+  }
 }

@@ -6,9 +6,11 @@ import io.delayline.sim.SimLedger.TrackedRecord;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -26,6 +28,8 @@ final class WrittenRequests {
 
   private final Map<Subject, List<WrittenRequest>> requests = new HashMap<>();
 
+  private final Set<Integer> numbers = new HashSet<>();
+
   void add(TrackedRecord record, List<Header> headers) {
     Function<String, Optional<String>> header = name -> Header.lastText(headers, name);
     boolean cancels = header.apply(HeaderNames.CANCEL).isPresent();
@@ -42,10 +46,16 @@ final class WrittenRequests {
           new Subject(
               header.apply(HeaderNames.TOPIC).orElse(""),
               withoutAttempt(header.apply(HeaderNames.ID).orElse("")));
+      numbers.add(record.number);
       requests
           .computeIfAbsent(subject, _ -> new ArrayList<>())
           .add(new WrittenRequest(record, due));
     }
+  }
+
+  /** Whether the record is a request, or an occurrence of a definition. */
+  boolean includes(TrackedRecord record) {
+    return numbers.contains(record.number);
   }
 
   /** Whether a request names the message, and follows it by its timestamp or by its offset. */

@@ -1,0 +1,29 @@
+package io.delayline.sim;
+
+/**
+ * Something for which docs/guarantees.md allows lateness, between two times in seconds. A run's
+ * disruptions are what was done to the relay, never what the relay made of it.
+ */
+record Disruption(Cause cause, double from, double to) {
+  /** The rows of the manual's table of failures. */
+  enum Cause {
+    HANDOVER,
+    CRASH,
+    LOST_RESPONSE,
+    NO_REPLICA,
+    TABLE_OUTAGE,
+    BUCKET_OUTAGE,
+    QUEUE_OUTAGE,
+    BROKER_OUTAGE,
+    TARGET_OUTAGE
+  }
+
+  boolean overlaps(double start, double end) {
+    return from <= end && start <= to;
+  }
+
+  @Override
+  public String toString() {
+    return "%s %.1f..%.1f".formatted(cause, from, to);
+  }
+}
