@@ -41,6 +41,13 @@
       <artifactId>delayline-loadtest</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
+      <!-- Only the cost model is used. The local environment would bring a broker and a second logback.xml. -->
+      <exclusions>
+        <exclusion>
+          <groupId>io.delayline</groupId>
+          <artifactId>delayline-localstack</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
