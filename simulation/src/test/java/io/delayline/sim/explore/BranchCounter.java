@@ -53,7 +53,7 @@ final class BranchCounter {
   }
 
   /** Ignores tests without a seed, because those that disable a safeguard are among them. */
-  synchronized void add(RunResult result) throws IOException {
+  synchronized void add(WorkerResult result) throws IOException {
     if (result.seeded()) {
       var reader =
           new ExecutionDataReader(

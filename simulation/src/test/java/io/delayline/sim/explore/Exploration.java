@@ -43,7 +43,7 @@ record Exploration(
         SeededRun run = next.get();
         long start = System.nanoTime();
         try {
-          RunResult result = worker.execute(run);
+          WorkerResult result = worker.execute(run);
           schedule.finished(run, result);
           report.add(run, result, Duration.ofNanos(System.nanoTime() - start));
           branches.add(result);

@@ -33,8 +33,8 @@ final class ExplorationReport {
     methods.forEach(method -> tallies(method).forEach(tally -> tally.notRun.add(method)));
   }
 
-  synchronized void add(SeededRun run, RunResult result, Duration time) {
-    if (result.status() == RunResult.Status.SKIPPED) {
+  synchronized void add(SeededRun run, WorkerResult result, Duration time) {
+    if (result.status() == WorkerResult.Status.SKIPPED) {
       return;
     }
     for (Tally tally : tallies(run.method())) {

@@ -94,10 +94,10 @@ class ExploreCommandTest {
   void aDeadWorkerFailsItsRunAndIsReplaced() throws Exception {
     try (WorkerProcess worker = worker(Duration.ofMinutes(5))) {
       assertThat(worker.execute(run("dies")))
-          .matches(RunResult::failed)
+          .matches(WorkerResult::failed)
           .asString()
           .contains("The worker died: exit code 0");
-      assertThat(worker.execute(run("takesNoSeed")).status()).isEqualTo(RunResult.Status.PASSED);
+      assertThat(worker.execute(run("takesNoSeed")).status()).isEqualTo(WorkerResult.Status.PASSED);
     }
   }
 
@@ -105,7 +105,7 @@ class ExploreCommandTest {
   void aHungWorkerFailsItsRun() throws Exception {
     try (WorkerProcess worker = worker(Duration.ofMillis(200))) {
       assertThat(worker.execute(run("hangs")))
-          .matches(RunResult::failed)
+          .matches(WorkerResult::failed)
           .asString()
           .contains("The worker hung");
     }

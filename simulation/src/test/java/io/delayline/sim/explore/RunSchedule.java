@@ -10,7 +10,7 @@ interface RunSchedule {
   /** Returns the next run, or nothing if the worker is done. */
   Optional<SeededRun> next();
 
-  default void finished(SeededRun run, RunResult result) {}
+  default void finished(SeededRun run, WorkerResult result) {}
 
   /** Runs each method once with the seed. */
   static RunSchedule replay(List<TestMethod> methods, long seed) {

@@ -70,7 +70,7 @@ final class TimeSharingSchedule implements RunSchedule {
   }
 
   @Override
-  public synchronized void finished(SeededRun run, RunResult result) {
+  public synchronized void finished(SeededRun run, WorkerResult result) {
     chargeRunningMethods();
     Usage usage = usage(run.method());
     usage.running--;

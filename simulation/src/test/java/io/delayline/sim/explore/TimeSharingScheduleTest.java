@@ -43,7 +43,8 @@ class TimeSharingScheduleTest {
       runs.add(method);
       now += Duration.ofSeconds(method.equals(SLOW) ? 10 : 1).toNanos();
       schedule.finished(
-          next.get(), new RunResult(RunResult.Status.PASSED, !method.equals(UNSEEDED), "", ""));
+          next.get(),
+          new WorkerResult(WorkerResult.Status.PASSED, !method.equals(UNSEEDED), "", ""));
     }
     return runs;
   }

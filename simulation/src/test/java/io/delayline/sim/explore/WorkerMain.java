@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A worker's JVM. It reads a {@link SeededRun} from each line of its input, and answers with a line
- * that holds {@link #RESULT_PREFIX} and the {@link RunResult}. Both are JSON.
+ * that holds {@link #RESULT_PREFIX} and the {@link WorkerResult}. Both are JSON.
  */
 final class WorkerMain {
   static final String RESULT_PREFIX = "explore-result:";
@@ -49,12 +49,12 @@ final class WorkerMain {
     Launcher launcher = LauncherFactory.create();
     var input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
     for (String line = input.readLine(); line != null; line = input.readLine()) {
-      RunResult result = execute(launcher, JSON.readValue(line, SeededRun.class));
+      WorkerResult result = execute(launcher, JSON.readValue(line, SeededRun.class));
       System.out.println(RESULT_PREFIX + JSON.writeValueAsString(result));
     }
   }
 
-  private static RunResult execute(Launcher launcher, SeededRun run) {
+  private static WorkerResult execute(Launcher launcher, SeededRun run) {
     System.setProperty(Seeds.PROPERTY, Long.toString(run.seed()));
     long requests = Seeds.requests();
     var listener = new SummaryGeneratingListener();
@@ -69,16 +69,16 @@ final class WorkerMain {
             .limit(MAX_FAILURES)
             .map(WorkerMain::describe)
             .collect(Collectors.joining("\n"));
-    return new RunResult(status(summary), Seeds.requests() > requests, failure, takeProbes());
+    return new WorkerResult(status(summary), Seeds.requests() > requests, failure, takeProbes());
   }
 
-  private static RunResult.Status status(TestExecutionSummary summary) {
+  private static WorkerResult.Status status(TestExecutionSummary summary) {
     if (summary.getTotalFailureCount() > 0) {
-      return RunResult.Status.FAILED;
+      return WorkerResult.Status.FAILED;
     }
     return summary.getTestsSucceededCount() > 0
-        ? RunResult.Status.PASSED
-        : RunResult.Status.SKIPPED;
+        ? WorkerResult.Status.PASSED
+        : WorkerResult.Status.SKIPPED;
   }
 
   private static String takeProbes() {

@@ -55,26 +55,26 @@ final class WorkerProcess implements AutoCloseable {
     this.settings = settings;
   }
 
-  RunResult execute(SeededRun run) throws IOException, InterruptedException {
+  WorkerResult execute(SeededRun run) throws IOException, InterruptedException {
     Process worker = process == null ? start() : process;
     process = worker;
     long start = System.nanoTime();
     var answer = new FutureTask<>(() -> exchange(worker, run));
     Thread.ofPlatform().daemon().start(answer);
     try {
-      RunResult result = answer.get(settings.timeout().toMillis(), TimeUnit.MILLISECONDS);
+      WorkerResult result = answer.get(settings.timeout().toMillis(), TimeUnit.MILLISECONDS);
       if (result.failed() && System.nanoTime() - start > SUSPECTED_HANG.toNanos()) {
         close();
       }
       return result;
     } catch (TimeoutException e) {
       close();
-      return RunResult.ofLostWorker(
+      return WorkerResult.ofLostWorker(
           "The worker hung: no result within %d s.".formatted(settings.timeout().toSeconds()));
     } catch (ExecutionException e) {
       close();
       Thread.sleep(SIGNAL_DELAY);
-      return RunResult.ofLostWorker(
+      return WorkerResult.ofLostWorker(
           "The worker died: " + Objects.requireNonNull(e.getCause()).getMessage());
     }
   }
@@ -90,7 +90,7 @@ final class WorkerProcess implements AutoCloseable {
     return new ProcessBuilder(command).redirectErrorStream(true).start();
   }
 
-  private RunResult exchange(Process worker, SeededRun run)
+  private WorkerResult exchange(Process worker, SeededRun run)
       throws IOException, InterruptedException {
     worker.outputWriter(UTF_8).append(WorkerMain.JSON.writeValueAsString(run)).append('\n').flush();
     BufferedReader output = worker.inputReader(UTF_8);
@@ -99,7 +99,7 @@ final class WorkerProcess implements AutoCloseable {
       int prefix = line.indexOf(WorkerMain.RESULT_PREFIX); // a test may not have ended its line
       if (prefix >= 0) {
         return WorkerMain.JSON.readValue(
-            line.substring(prefix + WorkerMain.RESULT_PREFIX.length()), RunResult.class);
+            line.substring(prefix + WorkerMain.RESULT_PREFIX.length()), WorkerResult.class);
       }
       settings.output().accept(line);
       lastLines.addLast(line);

@@ -7,7 +7,7 @@ package io.delayline.sim.explore;
  * @param failure what went wrong, or empty
  * @param probes JaCoCo's execution data in Base64, or empty
  */
-record RunResult(Status status, boolean seeded, String failure, String probes) {
+record WorkerResult(Status status, boolean seeded, String failure, String probes) {
   enum Status {
     PASSED,
     FAILED,
@@ -15,8 +15,8 @@ record RunResult(Status status, boolean seeded, String failure, String probes) {
     SKIPPED
   }
 
-  static RunResult ofLostWorker(String failure) {
-    return new RunResult(Status.FAILED, true, failure, "");
+  static WorkerResult ofLostWorker(String failure) {
+    return new WorkerResult(Status.FAILED, true, failure, "");
   }
 
   boolean failed() {
