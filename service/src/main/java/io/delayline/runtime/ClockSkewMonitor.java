@@ -166,7 +166,8 @@ public final class ClockSkewMonitor {
 
   /**
    * Lowers a reading of the wall clock until it is certainly no further ahead of AWS than the
-   * limit. A right clock is unaffected, because the limit is at least the resolution of the dates.
+   * limit. A right clock is unaffected if the limit covers the resolution of the dates and one
+   * call.
    */
   public Instant capped(Instant localNow) {
     return serverTime().map(time -> time.plus(maxSkew)).filter(localNow::isAfter).orElse(localNow);
