@@ -8,6 +8,7 @@ import io.delayline.sim.RemoteOperation.RemoteService;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -40,20 +41,27 @@ class LivenessSimulationTest {
     return operations;
   }
 
+  static Stream<RemoteOperation> awsOperationsAtScaledTimes() {
+    return Seeds.isExploring() ? chosenBySeed(awsOperations()) : awsOperations().stream();
+  }
+
   /**
-   * A run at default times is slow, so only an exploration has one for each operation.
-   * CHANGE_TICK_VISIBILITY is left out: at default times a replica finishes a tick before it would
-   * extend it.
+   * A run at default times is slow, so a build has only one. CHANGE_TICK_VISIBILITY is left out: at
+   * default times a replica finishes a tick before it would extend it.
    */
   static Stream<RemoteOperation> awsOperationsAtDefaultTimes() {
-    return Seeds.isExploring()
-        ? awsOperations().stream()
-            .filter(operation -> operation != RemoteOperation.CHANGE_TICK_VISIBILITY)
-        : Stream.of(RemoteOperation.READ_ROWS);
+    Set<RemoteOperation> operations = awsOperations();
+    operations.remove(RemoteOperation.CHANGE_TICK_VISIBILITY);
+    return Seeds.isExploring() ? chosenBySeed(operations) : Stream.of(RemoteOperation.READ_ROWS);
+  }
+
+  private static Stream<RemoteOperation> chosenBySeed(Set<RemoteOperation> operations) {
+    int index = new SplittableRandom(Seeds.exploredOr(0)).nextInt(operations.size());
+    return operations.stream().skip(index).limit(1);
   }
 
   @ParameterizedTest
-  @MethodSource("awsOperations")
+  @MethodSource("awsOperationsAtScaledTimes")
   void staysOnTimeWithOneOperationThrottledAtScaledTimes(RemoteOperation operation) {
     check(seed -> throttleOne(seed, LivenessTiming.SCALED, operation));
   }
