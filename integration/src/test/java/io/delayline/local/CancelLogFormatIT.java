@@ -130,7 +130,7 @@ class CancelLogFormatIT {
    * Another zstd version may write a different frame. That changes the hash in the sort key of a
    * copy, and the shard of a window.
    */
-  private static String decompressed(Map<String, AttributeValue> item) {
+  static String decompressed(Map<String, AttributeValue> item) {
     byte[] pack = Objects.requireNonNull(item.get("pack")).b().asByteArray();
     byte[] frame = Arrays.copyOfRange(pack, 1, pack.length);
     byte[] raw = Zstd.decompress(frame, (int) Zstd.getFrameContentSize(frame));

@@ -14,7 +14,9 @@ import io.delayline.cancel.CancelKey;
 import io.delayline.cancel.CancelMarker;
 import io.delayline.cancel.CancelMarker.MarkerState;
 import io.delayline.cancel.CancelStatusQuery;
+import io.delayline.cancel.DelayTopicLog;
 import io.delayline.cancel.FixtureMarkers;
+import io.delayline.cancel.MarkerPack;
 import io.delayline.cancel.MarkerRange;
 import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.checkpoint.Cursor;
@@ -29,6 +31,7 @@ import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexEntry.EntryKind;
 import io.delayline.index.IndexKey;
 import io.delayline.index.IndexRange;
+import io.delayline.journal.JournalEntry;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryTarget;
 import io.delayline.model.Header;
@@ -55,6 +58,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -433,6 +437,89 @@ class ReleasedItemsIT {
     assertThat(released.decide(undecided, MarkerState.TOO_LATE)).isEqualTo(MarkerState.TOO_LATE);
   }
 
+  @Test
+  void packsAreCompatible() throws IOException {
+    var position = new RecordWriteOrder(CREATED, new RecordOrigin("delay", 3, 12_345_678_901L));
+    MarkerPack undecided = FixtureMarkers.logPack(markersOfEachForm("undecided", position), 1);
+    MarkerPack tooLate = FixtureMarkers.logPack(markersOfEachForm("too-late", position), 2);
+    MarkerPack inLog = FixtureMarkers.logPack(markersOfEachForm("größe 😀@#", position), 3);
+    MarkerPack inWindow = FixtureMarkers.windowPack(markersOfEachForm("window", position));
+    MarkerPack inSecond = FixtureMarkers.secondPack(markersOfEachForm("second", position));
+
+    assertWrites(
+        "0.5.0/packs",
+        table -> {
+          var store = table.markerStore();
+          List.of(undecided, tooLate, inLog).forEach(store::appendToLog);
+          store.decidePack(tooLate, MarkerState.TOO_LATE);
+          store.decidePack(inLog, MarkerState.CANCELLED);
+          store.putPacks(List.of(inWindow, inSecond), Duration.ofDays(14));
+        });
+
+    var released = load("0.5.0/packs").markerStore();
+    List<String> ids = List.of("undecided", "too-late", "größe 😀@#", "window", "second");
+    var status = new CancelStatusQuery(released, Sleeper::real);
+    assertThat(ids)
+        .filteredOn(id -> status.isCancelled(subject(id), position))
+        .containsExactly("größe 😀@#", "window", "second");
+    assertThat(FixtureMarkers.readPacks(released, MarkerRange.all(inSecond.place())))
+        .flatMap(MarkerPack::effectiveMarkers)
+        .containsExactlyInAnyOrderElementsOf(markersOfEachForm("second", position));
+    released.decidePack(undecided, MarkerState.CANCELLED);
+    released.decidePack(tooLate, MarkerState.CANCELLED);
+    var afterwards = new CancelStatusQuery(released, Sleeper::real);
+    assertThat(ids)
+        .filteredOn(id -> !afterwards.isCancelled(subject(id), position))
+        .containsExactly("too-late");
+  }
+
+  private static List<CancelMarker> markersOfEachForm(String id, RecordWriteOrder position) {
+    return List.of(
+        FixtureMarkers.cancelling(subject(id), position),
+        FixtureMarkers.tagged(subject(id), position, ""),
+        FixtureMarkers.cancellingOnly(subject(id), position));
+  }
+
+  private static CancelKey subject(String id) {
+    return new CancelKey("orders", new MessageId(id, DUE));
+  }
+
+  @Test
+  void delayTopicLogsAreCompatible() throws IOException {
+    List<DelayTopicLog> logs =
+        List.of(
+            new DelayTopicLog("delay", "MkU3OEVBNTcwNTJENDM2Qg/b8tRS7h4TJ2Vt43Dp85v2A", CREATED),
+            new DelayTopicLog("delay.eu", "MkU3OEVBNTcwNTJENDM2Qg/Zq0c_1XhQ-u9kLw3nE7aPg", DUE));
+
+    assertWrites("0.5.0/delay-topic-logs", table -> logs.forEach(table.markerStore()::putLog));
+
+    assertThat(load("0.5.0/delay-topic-logs").markerStore().readLogs())
+        .containsExactlyInAnyOrderElementsOf(logs);
+  }
+
+  @Test
+  void journalIsCompatible() throws IOException {
+    var settings = Map.of("DELAYLINE_CANCEL", "packed", "DELAYLINE_RETRY_SLOW", "5s,7m");
+    List<JournalEntry> entries =
+        List.of(
+            new JournalEntry.Settings(CREATED, Map.of(), true),
+            new JournalEntry.Settings(DUE, settings, false),
+            new JournalEntry.Lag(DUE, CREATED),
+            new JournalEntry.Overflow(DUE),
+            new JournalEntry.Regrouped(DUE, Set.of("0123abcd".repeat(4), "fedc9876".repeat(4))),
+            new JournalEntry.PurgesRestored(DUE));
+
+    assertWrites("0.5.0/journal", table -> entries.forEach(table.journal()::put));
+
+    var released = load("0.5.0/journal").journal();
+    assertThat(
+            entries.stream()
+                .map(JournalEntry::getClass)
+                .distinct()
+                .<JournalEntry>flatMap(kind -> released.read(kind, Instant.EPOCH).stream()))
+        .containsExactlyElementsOf(entries);
+  }
+
   private static IndexEntry definition(long offset, Map<String, String> schedule) {
     IndexKey key = new IndexKey("orders", "größe 😀@#");
     return new IndexEntry(
@@ -483,7 +570,10 @@ class ReleasedItemsIT {
       if (item.get("bundle") instanceof ObjectNode bundle) {
         bundle.put("B", BundleDump.of(bundle.required("B").asText()));
       }
-      result.add(item.toString());
+      result.add(
+          item.has("pack")
+              ? CancelLogFormatIT.decompressed(DynamoJson.parse(text))
+              : item.toString());
     }
     return result;
   }

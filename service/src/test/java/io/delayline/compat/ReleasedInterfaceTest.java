@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.delayline.app.ReplicaFixture;
 import io.delayline.config.Config;
+import io.delayline.config.RecordedSettings;
 import io.delayline.events.LifecycleEvent;
 import io.delayline.model.RejectReason;
 import io.delayline.telemetry.DeclaredMeters;
@@ -83,6 +84,17 @@ class ReleasedInterfaceTest {
     assertThat(script).isRegularFile().isExecutable();
     String code = Files.readString(script).replaceAll("(?m)^\\s*#.*", "");
     assertThat(row.subList(1, row.size())).allMatch(code::contains, "used by " + script);
+  }
+
+  /** A recovery judges old records by the settings in the journal. */
+  @Test
+  void keepsTheSettingsOfTheJournal() {
+    Released.assertStillOffered(
+        "interface/journal-settings.txt",
+        settings()
+            .map(row -> "DELAYLINE_" + row.getFirst())
+            .filter(RecordedSettings::includes)
+            .toList());
   }
 
   @Test

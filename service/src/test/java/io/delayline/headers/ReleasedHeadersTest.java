@@ -36,6 +36,19 @@ class ReleasedHeadersTest {
             .toList());
   }
 
+  /** Released clients compare the trace with a record's topic, to ignore inherited headers. */
+  @Test
+  void aFirstDeliveryKeepsItsTrace() {
+    DecodedRecord decoded = DECODER.decode(record(TIMESTAMP, toOrders("delay-for", "5s")), NOW);
+
+    Released.assertIdentical(
+        "0.5.0/kafka/first-trace.txt",
+        OutgoingHeaders.delivered(decoded.messageToDeliver().orElseThrow()).stream()
+            .filter(header -> header.name().equals("delayed-trace"))
+            .map(Header::text)
+            .toList());
+  }
+
   /** The releases reserved only names that start with exactly {@code delay-}. */
   @Test
   void newHeadersTakeNoNameThatWasTheUsers() throws IllegalAccessException {
@@ -57,8 +70,12 @@ class ReleasedHeadersTest {
     }
   }
 
+  /** A cell without "=" is a header with a null value. */
   private static List<Header> headers(List<String> row) {
-    return row.stream().map(cell -> cell.split("=", 2)).map(h -> header(h[0], h[1])).toList();
+    return row.stream()
+        .map(cell -> cell.split("=", 2))
+        .map(h -> h.length == 1 ? new Header(h[0], null) : header(h[0], h[1]))
+        .toList();
   }
 
   private static String meaning(List<Header> headers) {
