@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.delayline.local.drill.Fault.Call;
 import io.delayline.local.drill.Fault.Reply;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +43,25 @@ class RequestBreakpointTest {
   void blocksBeforeOrAfterTheRequestTakesEffect() throws InterruptedException {
     assertThat(effects(RequestBreakpoint.before("BatchWriteItem"))).isZero();
     assertThat(effects(RequestBreakpoint.after("BatchWriteItem"))).isEqualTo(1);
+  }
+
+  @Test
+  void blocksTheLaterRequestsOfTheSameReplica() throws InterruptedException {
+    RequestBreakpoint breakpoint = RequestBreakpoint.after("BatchWriteItem");
+    Fault fault = breakpoint.faultFor("relay-1");
+    Thread held = startBlockedRequest(fault, WRITE);
+    breakpoint.await(Duration.ofSeconds(10));
+    release(held);
+
+    for (Call later : List.of(WRITE, READ)) {
+      Thread.currentThread().interrupt(); // ends a blocked request at once
+      try {
+        assertInterrupted(() -> fault.answer(later, any -> reply("{}")));
+      } finally {
+        var _ = Thread.interrupted();
+      }
+    }
+    assertForwarded(breakpoint.faultFor("relay-2"), WRITE, "{}");
   }
 
   private static int effects(RequestBreakpoint breakpoint) throws InterruptedException {

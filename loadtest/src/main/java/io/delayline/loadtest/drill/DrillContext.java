@@ -224,6 +224,13 @@ final class DrillContext implements AutoCloseable {
   void kill(ProxiedReplica victim) {
     WrittenRecordCounter sent = new WrittenRecordCounter();
     victim.injectFault(sent);
+    kill(victim, sent);
+  }
+
+  /**
+   * Kills a replica whose calls already pass through the counter, and leaves its faults in place.
+   */
+  void kill(ProxiedReplica victim, WrittenRecordCounter sent) {
     Sleep.forDuration(CALL_COMPLETION_TIME);
     long read = System.nanoTime() - CALL_COMPLETION_TIME.toNanos() / 2;
     Counters last = victim.counters();

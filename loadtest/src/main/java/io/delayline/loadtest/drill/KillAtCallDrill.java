@@ -3,7 +3,10 @@ package io.delayline.loadtest.drill;
 import io.delayline.local.drill.Fault;
 import io.delayline.local.drill.RequestBreakpoint;
 import io.delayline.local.drill.ScaledTimes;
+import io.delayline.local.drill.WrittenRecordCounter;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Function;
 
 /**
@@ -23,6 +26,7 @@ record KillAtCallDrill(
   private static final Duration TRAP_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration DRAIN_TIMEOUT = Duration.ofMinutes(2);
   private static final int RECORDS = 300;
+  private static final int MAX_ROUNDS = 10;
 
   @Override
   public boolean supportsTier() {
@@ -50,12 +54,32 @@ record KillAtCallDrill(
     context.fillTier();
     context.send(RECORDS, fromMillis, toMillis);
     RequestBreakpoint armed = trap.apply(context);
-    context.replicas().forEach(replica -> replica.injectFault(armed.faultFor(replica.name())));
-    context.send(RECORDS, fromMillis, toMillis);
-    String caught = armed.await(TRAP_TIMEOUT);
-    context.replicas().stream()
-        .filter(replica -> replica.name().equals(caught))
-        .forEach(context::kill);
+    Map<ProxiedReplica, WrittenRecordCounter> writes = new HashMap<>();
+    context.replicas().forEach(replica -> writes.put(replica, arm(replica, armed)));
+    String caught = sendUntilCaught(context, armed);
+    writes.forEach((replica, written) -> {
+      if (replica.name().equals(caught)) {
+        context.kill(replica, written);
+      }
+    });
     context.replicas().forEach(replica -> replica.injectFault(Fault.NONE));
+  }
+
+  /** Counts from now on, because a slow write may start before the point and end after the kill. */
+  private static WrittenRecordCounter arm(ProxiedReplica replica, RequestBreakpoint breakpoint) {
+    WrittenRecordCounter written = new WrittenRecordCounter();
+    Fault blocking = breakpoint.faultFor(replica.name());
+    replica.injectFault(
+        (call, api) -> blocking.answer(call, passed -> written.answer(passed, api)));
+    return written;
+  }
+
+  /** Records that a busy replica reads late take a shorter path, and never reach the point. */
+  private String sendUntilCaught(DrillContext context, RequestBreakpoint breakpoint) {
+    int rounds = 0;
+    do {
+      context.send(RECORDS, fromMillis, toMillis);
+    } while (++rounds < MAX_ROUNDS && !breakpoint.isHitWithin(Duration.ofMillis(toMillis)));
+    return breakpoint.await(TRAP_TIMEOUT);
   }
 }

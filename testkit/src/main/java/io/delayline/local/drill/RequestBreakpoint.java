@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Blocks the first matching AWS request from any replica indefinitely, so that a test can kill that
- * replica at an exact step of a protocol.
+ * replica at an exact step of a protocol. That replica's later requests are blocked too, or it
+ * would time out and complete the step before a slow test kills it.
  */
 public final class RequestBreakpoint {
   private final String action;
@@ -59,13 +60,16 @@ public final class RequestBreakpoint {
   public Fault faultFor(String replica) {
     AtomicBoolean ready = new AtomicBoolean(priorResponseText.isEmpty());
     return (call, api) -> {
+      if (replica.equals(blockedReplica.get())) {
+        blockForever();
+      }
       boolean wanted = matches(call);
       if (wanted && ready.get() && blockedReplica.compareAndSet(null, replica)) {
         if (hasEffect) {
           api.answer(call);
         }
         hit.countDown();
-        new CountDownLatch(1).await();
+        blockForever();
       }
       Fault.Reply reply = api.answer(call);
       if (!priorResponseText.isEmpty() && (wanted || reply.text().contains(priorResponseText))) {
@@ -75,20 +79,29 @@ public final class RequestBreakpoint {
     };
   }
 
+  private static void blockForever() throws InterruptedException {
+    new CountDownLatch(1).await();
+  }
+
   private boolean matches(Fault.Call call) {
     return call.action().equals(action) && call.text().contains(requestText);
   }
 
   /** Waits until a request is blocked and returns the name of its replica. */
   public String await(Duration timeout) {
+    if (!isHitWithin(timeout)) {
+      throw new AssertionError("No replica sent a matching request within " + timeout);
+    }
+    return String.valueOf(blockedReplica.get());
+  }
+
+  /** Waits until a request is blocked, and returns false if none is by the timeout. */
+  public boolean isHitWithin(Duration timeout) {
     try {
-      if (!hit.await(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-        throw new AssertionError("No replica sent a matching request within " + timeout);
-      }
+      return hit.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("Interrupted", e);
     }
-    return String.valueOf(blockedReplica.get());
   }
 }
