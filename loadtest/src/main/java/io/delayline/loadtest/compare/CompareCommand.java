@@ -9,6 +9,7 @@ import io.delayline.loadtest.result.RunResult;
 import io.delayline.local.process.RelayJar;
 import io.delayline.local.process.RelayProcessBuilder;
 import io.delayline.ops.terminal.CommandRunner;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -48,7 +50,7 @@ public final class CompareCommand implements Callable<Integer> {
       paramLabel = "SYSTEM",
       description =
           "producer (a bare Kafka producer), released (0.1.0), previous (0.2.0), latest (0.3.0),"
-              + " 0.4.0, or artemis (build with -Partemis first).")
+              + " 0.4.0, 0.5.0, or artemis (build with -Partemis first).")
   private List<SystemName> others = new ArrayList<>();
 
   @Option(names = "--repeat", paramLabel = "N", description = "Runs per system. Default: 5.")
@@ -187,33 +189,21 @@ public final class CompareCommand implements Callable<Integer> {
           return name + "-" + suffix;
         });
     Map<String, String> jvm = relayJvmOptions();
+    BiFunction<String, Path, ComparedSystem> relay =
+        (site, jar) ->
+            new ComparedRelay(new TestDeployment(testbed, site, withBurstQueue, targets), jar, jvm);
 
     return switch (name) {
-      case DELAYLINE ->
-          new ComparedRelay(
-              new TestDeployment(testbed, "current", withBurstQueue, targets),
-              RelayJar.find(),
-              jvm);
+      case DELAYLINE -> relay.apply("current", RelayJar.find());
       case RELEASED ->
           new ComparedRelay(
               new TestDeployment(testbed, "released", settings, targets),
               ReleasedJar.V0_1_0.find(),
               jvm);
-      case PREVIOUS ->
-          new ComparedRelay(
-              new TestDeployment(testbed, "previous", withBurstQueue, targets),
-              ReleasedJar.V0_2_0.find(),
-              jvm);
-      case LATEST ->
-          new ComparedRelay(
-              new TestDeployment(testbed, "latest", withBurstQueue, targets),
-              ReleasedJar.V0_3_0.find(),
-              jvm);
-      case V0_4_0 ->
-          new ComparedRelay(
-              new TestDeployment(testbed, "v040", withBurstQueue, targets),
-              ReleasedJar.V0_4_0.find(),
-              jvm);
+      case PREVIOUS -> relay.apply("previous", ReleasedJar.V0_2_0.find());
+      case LATEST -> relay.apply("latest", ReleasedJar.V0_3_0.find());
+      case V0_4_0 -> relay.apply("v040", ReleasedJar.V0_4_0.find());
+      case V0_5_0 -> relay.apply("v050", ReleasedJar.V0_5_0.find());
       case PRODUCER -> new KafkaProducerBaseline(testbed.world(), "bare");
       case ARTEMIS -> new ArtemisBroker(testbed.directory().resolve("artemis"));
     };

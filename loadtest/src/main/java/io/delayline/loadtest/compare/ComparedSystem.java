@@ -14,12 +14,17 @@ interface ComparedSystem extends AutoCloseable {
     PREVIOUS,
     LATEST,
     V0_4_0,
+    V0_5_0,
     PRODUCER,
     ARTEMIS;
 
     @Override
     public String toString() {
-      return this == V0_4_0 ? "0.4.0" : name().toLowerCase(Locale.ROOT);
+      return switch (this) {
+        case V0_4_0 -> "0.4.0";
+        case V0_5_0 -> "0.5.0";
+        default -> name().toLowerCase(Locale.ROOT);
+      };
     }
   }
 

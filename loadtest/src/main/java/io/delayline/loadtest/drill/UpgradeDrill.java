@@ -20,9 +20,10 @@ import java.util.function.ToDoubleFunction;
  * records behind an unfinished index call at a handover, so replacing one of its replicas counts as
  * a fault, and the duplicates must be among the records that were in flight.
  *
- * <p>The current replicas start with {@code DELAYLINE_CANCEL=packed}, and may write packs only once
- * the released ones have left. Before a rollback, they return to {@code on}, and the drill waits
- * until the packed cancels are due.
+ * <p>The current replicas start with {@code DELAYLINE_CANCEL=packed}. From 0.5.0 on, both versions
+ * write packs throughout. Replicas of an earlier release must have left before the first pack.
+ * Before a rollback to one, the replicas return to {@code on}, and the drill waits until the packed
+ * cancels are due.
  *
  * <p>From 0.1.0, the drill follows the S3 tier's documented rollout and way back: replicas write to
  * S3 only while no released replica runs. From 0.2.0, both versions use the tier and the id index.
@@ -75,7 +76,12 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
 
   @Override
   public int run(DrillContext context) {
-    Version released = new Version(release.find(), "on", tierWrites());
+    return run(context, LoadTurn.alone());
+  }
+
+  /** Starts in the given turn, and releases it whenever the drill only waits. */
+  int run(DrillContext context, LoadTurn turn) {
+    Version released = new Version(release.find(), hasPacks() ? "packed" : "on", tierWrites());
     boolean rollsOutTier = context.hasTier() && isFirstRelease();
     start(context, released);
     start(context, released);
@@ -83,17 +89,21 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
         hasSeries() ? Optional.of(new SeriesAndPurge(context)) : Optional.empty();
     context.awaitServing();
     boolean rollsBack = rollsBack(context.scale());
-    upgrade(context, features, rollsBack);
+    Instant stored = upgrade(context, features, rollsBack);
     if (rollsOutTier) {
       setTierWrites(context, "on");
     }
     if (rollsBack) {
+      turn.release();
+      awaitDue("the stored records", stored);
+      turn.take();
       if (rollsOutTier) {
         setTierWrites(context, "off");
         DrillContext.await("the S3 tier is drained", TIMEOUT, context::isDrained);
       }
       rollBack(context, features, released);
     }
+    turn.release();
     features.ifPresent(SeriesAndPurge::stopAndCheck);
     return release == ReleasedJar.V0_2_0 ? REPLICAS : 0;
   }
@@ -111,13 +121,23 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
     return release.compareTo(ReleasedJar.V0_3_0) >= 0;
   }
 
+  private boolean hasPacks() {
+    return release.compareTo(ReleasedJar.V0_5_0) >= 0;
+  }
+
   /** The value of {@code DELAYLINE_S3_WRITES} while a released replica runs. */
   private String tierWrites() {
     return isFirstRelease() ? "off" : "on";
   }
 
-  /** Turns on packs in the same step as the upgrade, and turns them off before a rollback. */
-  private void upgrade(DrillContext context, Optional<SeriesAndPurge> features, boolean rollsBack) {
+  /**
+   * If the release lacks packs, turns them on in the same step as the upgrade, and off before a
+   * rollback.
+   *
+   * @return the due time of the records that only the release stored
+   */
+  private Instant upgrade(
+      DrillContext context, Optional<SeriesAndPurge> features, boolean rollsBack) {
     PackWrites packs = new PackWrites();
     Version packed = new Version(RelayJar.find(), "packed", tierWrites());
     try (UpgradeTraffic traffic = startTraffic(context, features)) {
@@ -130,24 +150,28 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
               () -> {
                 start(context, packed).dynamo().fault(packs);
                 context.awaitServing();
-                if (packs.last().isPresent()) {
+                if (!hasPacks() && packs.last().isPresent()) {
                   context.reportProblem(
                       "a pack was written while a released replica was in the group");
                 }
               });
       DrillContext.await("a pack is written", TIMEOUT, () -> packs.last().isPresent());
       traffic.cancelTogether(false);
-      if (rollsBack) {
+      if (rollsBack && !hasPacks()) {
         replaceBoth(context, new Version(RelayJar.find(), "on", tierWrites()));
         Instant written = packs.last().orElseThrow();
         awaitDue("the packed cancels", written.plusMillis(UpgradeTraffic.CANCELLED_DELAY_MILLIS));
+      }
+      if (context.scale() == DrillScale.FULL) {
         awaitDue("the stored records", stored);
       }
+      return stored;
     }
   }
 
   private void rollBack(DrillContext context, Optional<SeriesAndPurge> features, Version released) {
     try (UpgradeTraffic traffic = startTraffic(context, features)) {
+      traffic.cancelTogether(hasPacks());
       Instant stored =
           deploy(
               context,
@@ -181,6 +205,9 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
       UpgradeTraffic traffic,
       Optional<SeriesAndPurge> features,
       Runnable addReplica) {
+    if (hasPacks()) {
+      awaitPacks(context);
+    }
     // The outgoing version stores these records, and only the incoming one can deliver them.
     Instant afterDeployment = Instant.now().plus(context.scale().seconds(100, 120));
     traffic.sendOneOfEachKind(afterDeployment);
@@ -201,6 +228,16 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
           "the deployment outlasted the records stored before it; rerun on a less busy machine");
     }
     return afterDeployment;
+  }
+
+  /** Waits until each replica has written a pack. Replaces the faults of their table proxies. */
+  private static void awaitPacks(DrillContext context) {
+    Map<ProxiedReplica, PackWrites> writes = new HashMap<>();
+    context.replicas().forEach(replica -> writes.put(replica, new PackWrites()));
+    writes.forEach((replica, packs) -> replica.dynamo().fault(packs));
+    writes.forEach((replica, packs) ->
+        DrillContext.await(
+            replica.name() + " should write a pack", TIMEOUT, () -> packs.last().isPresent()));
   }
 
   private static void awaitDue(String what, Instant due) {
@@ -245,7 +282,11 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
   private void runSideBySide(DrillContext context) {
     Map<ProxiedReplica, Counters> before = new HashMap<>();
     context.replicas().forEach(replica -> before.put(replica, replica.counters()));
-    Sleep.forDuration(context.scale().seconds(15, 40));
+    Instant end = Instant.now().plus(context.scale().seconds(15, 40));
+    if (hasPacks()) {
+      awaitPacks(context);
+    }
+    DrillContext.await("both versions have run", TIMEOUT, () -> Instant.now().isAfter(end));
     var paths = new HashMap<>(PATHS);
     if (context.hasTier() && !isFirstRelease()) {
       paths.remove(CHUNKED); // large records are in S3

@@ -88,12 +88,15 @@ final class UpgradeTraffic implements AutoCloseable {
     }
   }
 
-  /** Sends a small, a chunked, a cancelled and a replaced record, and waits for the broker. */
+  /** Sends each kind of record and cancel that the load has, and waits for the broker. */
   void sendOneOfEachKind(Instant due) {
     context.sender().sendRandom(context.target(), due, SMALL_BYTES, random);
     context.sender().sendRandom(context.target(), due, CHUNKED_BYTES, random);
     context.sender().flush();
     sendCancelledAndReplaced(due.toEpochMilli());
+    if (cancelsTogether) {
+      sendCancelledTogether(due.toEpochMilli());
+    }
   }
 
   /** The originals stay out of the ledger, so delivering one fails the drill. */

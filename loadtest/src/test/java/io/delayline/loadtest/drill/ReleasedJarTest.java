@@ -49,8 +49,9 @@ class ReleasedJarTest {
     Path third = jar(directory.resolve("c.jar"), "io/delayline/purge/PurgeStore.class");
     Path fourth =
         jar(directory.resolve("d.jar"), "io/delayline/adapter/aws/dynamodb/DefinitionItem.class");
+    Path fifth = jar(directory.resolve("e.jar"), "io/delayline/journal/JournalStore.class");
     String paths =
-        Stream.of(second, fourth, third, first)
+        Stream.of(second, fourth, fifth, third, first)
             .map(Path::toString)
             .collect(Collectors.joining(File.pathSeparator));
 
@@ -59,7 +60,8 @@ class ReleasedJarTest {
             Map.entry(ReleasedJar.V0_1_0, first),
             Map.entry(ReleasedJar.V0_2_0, second),
             Map.entry(ReleasedJar.V0_3_0, third),
-            Map.entry(ReleasedJar.V0_4_0, fourth));
+            Map.entry(ReleasedJar.V0_4_0, fourth),
+            Map.entry(ReleasedJar.V0_5_0, fifth));
     assertThatThrownBy(() -> ReleasedJar.supplied(directory.toString()))
         .hasMessageContainingAll("DELAYLINE_RELEASED_JAR", "not a jar");
   }

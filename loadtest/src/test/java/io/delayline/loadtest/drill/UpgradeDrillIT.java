@@ -3,8 +3,8 @@ package io.delayline.loadtest.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.loadtest.deployment.LocalTestbed;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
@@ -18,31 +18,38 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("Several replicas run at once, and the jars may have to be built")
 class UpgradeDrillIT {
   /**
-   * Two loads at once overload two cores, so each drill starts when the previous one only waits for
-   * its last records.
+   * Two loads at once overload two cores, so a drill starts when the others only wait. The newest
+   * release is first, so that another drill runs while it waits to roll back.
    */
   @Test
-  void upgradesFromEveryReleaseAndRollsBackToTheNewest() throws InterruptedException {
+  void upgradesFromEveryReleaseAndRollsBackToTheNewest() {
     Stream.of(ReleasedJar.values())
         .parallel()
         .filter(ReleasedJar::isSelected)
         .forEach(ReleasedJar::find);
     assertThat(Drills.upgrades()).isNotEmpty();
-    Semaphore turn = new Semaphore(1);
+    Semaphore machine = new Semaphore(1, true);
+    List<Future<DrillResult>> results = new ArrayList<>();
     try (LocalTestbed testbed = DrillTestSupport.startTestbed();
         var threads = Executors.newCachedThreadPool()) {
-      List<Callable<DrillResult>> drills =
-          Drills.upgrades().stream()
-              .<Callable<DrillResult>>map(drill ->
-                  () -> DrillResult.of(new InTurn(drill, turn), testbed, DrillScale.SHORT, false))
-              .toList();
-      assertThat(threads.invokeAll(drills))
-          .map(Future::get)
-          .allSatisfy(DrillTestSupport::assertPassed);
+      for (Drill drill : Drills.upgrades().reversed()) {
+        LoadTurn turn = new LoadTurn(machine);
+        turn.take();
+        results.add(threads.submit(() -> new InTurn((UpgradeDrill) drill, turn).result(testbed)));
+      }
     }
+    assertThat(results).map(Future::get).allSatisfy(DrillTestSupport::assertPassed);
   }
 
-  private record InTurn(Drill drill, Semaphore turn) implements Drill {
+  private record InTurn(UpgradeDrill drill, LoadTurn turn) implements Drill {
+    DrillResult result(LocalTestbed testbed) {
+      try {
+        return DrillResult.of(this, testbed, DrillScale.SHORT, false);
+      } finally {
+        turn.release();
+      }
+    }
+
     @Override
     public String name() {
       return drill.name();
@@ -55,12 +62,7 @@ class UpgradeDrillIT {
 
     @Override
     public int run(DrillContext context) {
-      turn.acquireUninterruptibly();
-      try {
-        return drill.run(context);
-      } finally {
-        turn.release();
-      }
+      return drill.run(context, turn);
     }
 
     @Override
