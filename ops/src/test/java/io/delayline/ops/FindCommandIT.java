@@ -17,10 +17,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -40,6 +43,15 @@ class FindCommandIT {
 
   private static final Duration LEAD = Duration.ofSeconds(19);
   private static final String SERVERS = "DELAYLINE_KAFKA_BOOTSTRAP_SERVERS";
+
+  /** Only detects a hang. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+  /** How the command says that it gave up on a source, which it does after two to five seconds. */
+  private static final Pattern INCOMPLETE =
+      Pattern.compile(
+          "Cannot reach Kafka|Could not check|could not be read|failed: no response|is"
+              + " rebalancing");
 
   private static Site site;
   private static String target;
@@ -89,7 +101,13 @@ class FindCommandIT {
     return find(arguments, environment);
   }
 
+  /** Returns the output of the first search that all sources have answered in time. */
   private static String find(String arguments, Map<String, String> settings) {
+    return eventually(arguments)
+        .until(() -> findOnce(arguments, settings), out -> !INCOMPLETE.matcher(out).find());
+  }
+
+  private static String findOnce(String arguments, Map<String, String> settings) {
     return new InProcessCli(settings).run("find " + arguments).withoutProgress();
   }
 
@@ -103,30 +121,43 @@ class FindCommandIT {
     return target + " --id " + id + " --due " + due;
   }
 
-  /** Repeats the command until its output has this prefix. */
-  private static String await(String arguments, String prefix) {
-    return Awaitility.await(arguments)
-        .atMost(Duration.ofSeconds(60))
-        .until(() -> find(arguments), out -> out.startsWith(prefix));
+  /**
+   * Repeats the command until its output has this prefix and these events. A replica publishes an
+   * event after the change that it reports.
+   */
+  private static String await(String arguments, String prefix, String... events) {
+    return eventually(arguments)
+        .until(
+            () -> find(arguments),
+            out -> out.startsWith(prefix) && Stream.of(events).allMatch(out::contains));
+  }
+
+  /** Other test classes run in this JVM, so an uncaught exception may be theirs. */
+  private static ConditionFactory eventually(String description) {
+    return Awaitility.await(description)
+        .atMost(TIMEOUT)
+        .pollDelay(Duration.ZERO)
+        .pollInSameThread()
+        .dontCatchUncaughtExceptions();
   }
 
   @Test
   void reportsHeldThenDelivered() {
     List<String> outputs = new ArrayList<>();
     String position;
-    int messages = 0;
+    Instant deadline = Instant.now().plus(TIMEOUT);
     do { // On a busy machine, one search can last until the message is due.
       Instant due = Instant.now().plus(LEAD).truncatedTo(ChronoUnit.MILLIS);
       position = send("soon", due, Map.of());
       do {
         outputs.add(find(byId("soon", due)));
       } while (!outputs.getLast().startsWith("HELD") && Instant.now().isBefore(due));
-    } while (!outputs.getLast().startsWith("HELD") && ++messages < 3);
+    } while (!outputs.getLast().startsWith("HELD") && Instant.now().isBefore(deadline));
     assertThat(outputs)
         .last(STRING)
         .as("the last of %s", outputs.stream().distinct().toList())
         .containsPattern("^HELD by the replica at 127\\.0\\.0\\.1:\\d+ until it is due\n$");
-    assertThat(await(position + " --history", "DELIVERED"))
+    assertThat(await(position + " --history", "DELIVERED", "Z  accepted", "Z  delivered"))
         .containsPattern("Z  accepted   " + position + "\n")
         .containsPattern("Z  delivered  " + position + ", \\d+ ms after it was due\n$");
   }
@@ -138,11 +169,11 @@ class FindCommandIT {
     send("twice", LATER, Map.of("delay-cancel", "true"));
     assertThat(await(byId("twice", LATER), "CANCELLED")).contains("that record is unaffected");
     String second = send("twice", LATER, Map.of());
-    assertThat(await(byId("twice", LATER) + " --history", "PARKED"))
-        .contains("written to " + second)
-        .containsPattern("accepted   " + first)
-        .containsPattern("cancelled  records written up to")
-        .containsPattern("accepted   " + second);
+    String[] events = {
+      "accepted   " + first, "cancelled  records written up to", "accepted   " + second
+    };
+    assertThat(await(byId("twice", LATER) + " --history", "PARKED", events))
+        .contains("written to " + second);
     assertThat(find(first)).startsWith("CANCELLED: the record at " + first);
   }
 
@@ -163,7 +194,7 @@ class FindCommandIT {
     try (Socket notListening = new Socket()) {
       notListening.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
       wrong.put(SERVERS, "127.0.0.1:" + notListening.getLocalPort());
-      assertThat(find(nobody, wrong))
+      assertThat(findOnce(nobody, wrong))
           .contains("NOT FOUND in the table\n", "replicas were not checked: Cannot reach Kafka at");
     }
   }
