@@ -1,11 +1,13 @@
 package io.delayline.local.e2e;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.local.BrokerOptions;
 import io.delayline.local.KafkaBroker;
 import io.delayline.local.RelayProcess;
+import io.delayline.local.Timing;
 import io.delayline.local.Topics;
 import io.delayline.local.World;
 import io.delayline.local.WorldOptions;
@@ -13,10 +15,13 @@ import io.delayline.local.drill.Counters;
 import io.delayline.local.drill.Site;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -29,6 +34,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -53,12 +59,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("drill")
 class OutputTopicsIT {
   private static final long MAX_LATENESS_MS = 2_000;
+  private static final int MAX_ATTEMPTS = 10;
 
   /** Longer than the relay's producers keep topic metadata. */
   private static final Duration METADATA_REFRESH = Duration.ofSeconds(2);
 
-  /** The broker applies a change shortly after the controller acknowledges it. */
-  private static final Duration PROPAGATION = Duration.ofMillis(500);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
   private static World world;
   private static Site site;
@@ -114,10 +120,14 @@ class OutputTopicsIT {
 
   @Test
   void deliversToAPartitionAddedWhileTheRecordIsInTheQueue() throws Exception {
-    String target = site.target("growing", 1);
-    RecordMetadata sent =
-        send(TestRecordBuilder.to(target, "delay-for", "3s").header("delay-partition", "1"));
-    grow(target, 2);
+    String target;
+    RecordMetadata sent;
+    int attempts = 0;
+    do { // On a busy machine, the record can be due before the partition exists.
+      target = site.target("growing" + attempts, 1);
+      sent = send(TestRecordBuilder.to(target, "delay-for", "3s").header("delay-partition", "1"));
+      grow(target, 2);
+    } while (now() >= sent.timestamp() + 3_000 && ++attempts < MAX_ATTEMPTS);
 
     assertThat(await(target, sent).record().partition()).isEqualTo(1);
   }
@@ -158,7 +168,7 @@ class OutputTopicsIT {
   void aMissingTargetIsLoggedDelaysNoOtherTargetAndIsUsedOnceCreated() {
     RecordMetadata waiting = send(dueNow("output-late"));
     assertOnTime(List.of(deliver("output-warm-up", dueNow("output-warm-up"))));
-    Awaitility.await().until(() -> relay.log().contains("output-late does not exist"));
+    awaitLog("output-late does not exist");
     await(site.target("late", 1), waiting);
   }
 
@@ -168,8 +178,7 @@ class OutputTopicsIT {
     String target = usedTarget("acl-" + onlyAllowed.code(), 1);
     AclBinding acl = allowOnly(onlyAllowed, target);
     RecordMetadata denied = send(dueNow(target));
-    Awaitility.await()
-        .until(() -> relay.log().contains("not authorized to write to target topic " + target));
+    awaitLog("not authorized to write to target topic " + target);
     remove(acl);
     await(target, denied);
     assertOnTime(List.of(deliver(target, dueNow(target))));
@@ -228,6 +237,9 @@ class OutputTopicsIT {
           .alterPartitionReassignments(Map.of(new TopicPartition(belowMinIsr, 0), onFirst))
           .all()
           .get();
+      awaitThat(
+          "the partition is reassigned",
+          () -> partitions(belowMinIsr).getFirst().replicas().size() == 1);
       configure(belowMinIsr, "min.insync.replicas", "2");
       second.stop();
       List<String> targets = List.of(offline, belowMinIsr);
@@ -235,9 +247,8 @@ class OutputTopicsIT {
       sendRounds(6, 8, i -> dueNow(targets.get(i % 2)).value(random(40_000)));
       second.start();
       try (TestConsumer mailbox = new TestConsumer(site.kafka(), targets)) {
-        Awaitility.await()
-            .atMost(Duration.ofMinutes(1))
-            .until(() -> mailbox.readFor(PROPAGATION).size() >= 240);
+        awaitThat(
+            "all records arrive", () -> mailbox.readFor(Duration.ofMillis(500)).size() >= 240);
         List<ObservedRecord> all = mailbox.await(240);
         assertOnTime(
             all.stream()
@@ -284,49 +295,67 @@ class OutputTopicsIT {
         TestRecordBuilder.to("output-warm-up", "delay-until", Long.toString(now() + 600_000))
             .header("delay-id", id)
             .header("delay-cancel", "true");
-    sendAndWait(cancel);
+    awaitResult(send(cancel));
     AclBinding acl = allowOnly(AclOperation.READ, events);
-    sendAndWait(cancel);
+    sendAndAwaitLostEvent(cancel);
     remove(acl);
     delete(List.of(events));
     Thread.sleep(METADATA_REFRESH);
-    sendAndWait(cancel);
+    sendAndAwaitLostEvent(cancel);
     site.target("events", 1);
-    Thread.sleep(PROPAGATION);
-    RecordMetadata afterRecreation = sendAndWait(cancel);
+    assertThat(awaitResult(send(cancel)).record().partition()).isZero();
     grow(events, 3);
     Thread.sleep(METADATA_REFRESH);
-    RecordMetadata afterGrowth = send(cancel);
-
-    // The event of the missing topic may arrive too, because its send waits for metadata.
-    try (TestConsumer mailbox = new TestConsumer(site.kafka(), List.of(events))) {
-      assertThat(awaitResult(mailbox, afterRecreation).record().partition()).isZero();
-      assertThat(awaitResult(mailbox, afterGrowth).record().partition()).isEqualTo(2);
-    }
+    assertThat(awaitResult(send(cancel)).record().partition()).isEqualTo(2);
   }
 
-  private static ObservedRecord awaitResult(TestConsumer mailbox, RecordMetadata request) {
+  /** Until this event has failed, the open circuit breaker would drop the next one. */
+  private static void sendAndAwaitLostEvent(TestRecordBuilder cancel) {
+    sendAndAwaitCount(cancel, "delayline.events.lost");
+  }
+
+  private static ObservedRecord awaitResult(RecordMetadata request) {
     String field = "\"createdUpTo\":" + request.timestamp();
-    return mailbox.await(field, each -> String.valueOf(each.value()).contains(field));
+    try (TestConsumer mailbox = new TestConsumer(site.kafka(), List.of(events))) {
+      return mailbox.await(field, each -> String.valueOf(each.value()).contains(field));
+    }
   }
 
   @Test
   void retriesThatKeepAnOldTimestampWaitOrAreReported() throws Exception {
     String target = site.target("retried", 1);
-    long created = now();
-    ObservedRecord first = deliver(target, retry(target, created));
-    TestRecordBuilder again = retry(target, created);
-    first.record().headers().forEach(header -> again.header(header.key(), header.value()));
-    assertThat(deliver(target, again).due()).isEqualTo(created + 5_000);
+    long created;
+    double overdue;
+    boolean readInTime;
+    int attempts = 0;
+    do { // A retry that a busy relay reads after its due time is overdue too.
+      overdue = count("delayline.retries.overdue");
+      created = now();
+      readInTime = retryTwice(target, created);
+    } while (!readInTime && ++attempts < MAX_ATTEMPTS);
 
     deliver(target, retry(target, created - 60_000));
-    assertThat(Counters.of(List.of(relay)).count("delayline.retries.overdue")).isEqualTo(1);
+    assertThat(count("delayline.retries.overdue") - overdue).isEqualTo(1);
     assertThat(relay.log()).contains("was already overdue");
 
     configure(site.delayTopic(), "message.timestamp.type", "LogAppendTime");
     long sent = now();
     assertThat(deliver(target, retry(target, created - 60_000)).record().timestamp())
         .isGreaterThanOrEqualTo(sent + 2_000);
+  }
+
+  /** Returns whether the relay has read both retries before they were due. */
+  private static boolean retryTwice(String target, long created) {
+    RecordMetadata sent = sendAndAwaitCount(retry(target, created), "delayline.records.accepted");
+    long firstRead = now();
+    ObservedRecord first = await(target, sent);
+    TestRecordBuilder again = retry(target, created);
+    first.record().headers().forEach(header -> again.header(header.key(), header.value()));
+    sent = sendAndAwaitCount(again, "delayline.records.accepted");
+    long secondRead = now();
+    ObservedRecord second = await(target, sent);
+    assertThat(second.due()).isEqualTo(created + 5_000);
+    return firstRead < first.due() && secondRead < second.due();
   }
 
   private static TestRecordBuilder retry(String target, long timestamp) {
@@ -352,6 +381,34 @@ class OutputTopicsIT {
     RecordMetadata sent = send(draft);
     Thread.sleep(METADATA_REFRESH);
     return sent;
+  }
+
+  private static RecordMetadata sendAndAwaitCount(TestRecordBuilder draft, String meter) {
+    double before = count(meter);
+    RecordMetadata sent = send(draft);
+    awaitThat(meter + " increases", () -> count(meter) > before);
+    return sent;
+  }
+
+  private static double count(String meter) {
+    return Counters.of(List.of(relay)).count(meter);
+  }
+
+  private static void awaitLog(String text) {
+    awaitThat("the relay logs " + text, () -> relay.log().contains(text));
+  }
+
+  /**
+   * A broker applies a change after the controller has acknowledged it, and may fail a request for
+   * a new topic until then.
+   */
+  private static void awaitThat(String description, Callable<Boolean> condition) {
+    Awaitility.await(description)
+        .atMost(Timing.TIMEOUT)
+        .pollDelay(Duration.ZERO)
+        .pollInterval(POLL_INTERVAL)
+        .ignoreException(ExecutionException.class)
+        .until(condition);
   }
 
   private static void sendRounds(int rounds, int perRound, IntFunction<TestRecordBuilder> draft)
@@ -405,18 +462,31 @@ class OutputTopicsIT {
 
   private static void grow(String topic, int partitions) throws Exception {
     admin.createPartitions(Map.of(topic, NewPartitions.increaseTo(partitions))).all().get();
+    awaitThat(topic + " has grown", () -> partitions(topic).size() == partitions);
+  }
+
+  private static List<TopicPartitionInfo> partitions(String topic) throws Exception {
+    var described = admin.describeTopics(List.of(topic)).allTopicNames().get();
+    return requireNonNull(described.get(topic)).partitions();
   }
 
   private static void delete(List<String> topics) throws Exception {
     admin.deleteTopics(topics).all().get();
-    Thread.sleep(PROPAGATION);
+    awaitThat(
+        topics + " are deleted",
+        () -> Collections.disjoint(admin.listTopics().names().get(), topics));
   }
 
   private static void configure(String topic, String name, String value) throws Exception {
     var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
     var set = new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET);
     admin.incrementalAlterConfigs(Map.of(resource, List.of(set))).all().get();
-    Thread.sleep(PROPAGATION);
+    awaitThat(
+        name + " is " + value,
+        () -> {
+          var described = admin.describeConfigs(List.of(resource)).all().get();
+          return value.equals(requireNonNull(described.get(resource)).get(name).value());
+        });
   }
 
   private static AclBinding allowOnly(AclOperation operation, String topic) throws Exception {
@@ -425,13 +495,17 @@ class OutputTopicsIT {
             new ResourcePattern(ResourceType.TOPIC, topic, PatternType.LITERAL),
             new AccessControlEntry("User:*", "*", operation, AclPermissionType.ALLOW));
     admin.createAcls(List.of(acl)).all().get();
-    Thread.sleep(PROPAGATION);
+    awaitThat(acl + " is in effect", () -> exists(acl));
     return acl;
   }
 
   private static void remove(AclBinding acl) throws Exception {
     admin.deleteAcls(List.of(acl.toFilter())).all().get();
-    Thread.sleep(PROPAGATION);
+    awaitThat(acl + " is removed", () -> !exists(acl));
+  }
+
+  private static boolean exists(AclBinding acl) throws Exception {
+    return !admin.describeAcls(acl.toFilter()).values().get().isEmpty();
   }
 
   /** Returns a key that Kafka's default partitioner assigns to this partition. */
