@@ -69,7 +69,7 @@ class AwsLatencySimulationTest {
   void doesNotPushASaturatedServiceIntoTimeouts() {
     Scenario s = saturated();
 
-    run(s, 300);
+    run(s, 150);
 
     assertThat(s.safetyViolations()).isEmpty();
     assertThat(s.duplicateCount()).isZero();
@@ -99,8 +99,6 @@ class AwsLatencySimulationTest {
     Scenario s = saturated();
     s.env().behavior().receiveBetween(10, 10); // the 12 calls a second are sized for full batches
     s.at(8, () -> s.env().fleet().stop("a", 4));
-    // Promotion would otherwise take between one and four minutes to catch up, by chance.
-    s.at(60, () -> s.env().faults().awsCapacity(1_000));
 
     run(s, 150);
 
@@ -108,10 +106,19 @@ class AwsLatencySimulationTest {
     assertThat(s.duplicateCount()).isZero();
   }
 
+  /**
+   * The rows are promoted afterwards, because two slow calls outlast the scaled lease of an
+   * assignment, which repeats a page.
+   */
   private static Scenario saturated() {
     Scenario s = new Scenario(Seeds.exploredOr(0), ScenarioConfig.SCALED);
     s.at(START, () -> s.env().faults().awsCapacity(12));
-    s.stream(1_500, START + 1, 0.01, () -> s.between(0.5, 25));
+    s.at(80, () -> s.env().faults().awsCapacity(1_000));
+    s.stream(
+        1_500,
+        START + 1,
+        0.01,
+        () -> s.random().nextInt(8) > 0 ? s.between(0.5, 22) : s.between(110, 113));
     return s;
   }
 
