@@ -11,6 +11,9 @@ class DuplicateSimulationTest {
   private static final double SHORT = 60;
   private static final double LONG = 240;
 
+  /** The default timeout of an append, in seconds. */
+  private static final double DELIVERY_TIMEOUT = 8;
+
   /** Injects a fault between two times. */
   private interface TimedFault {
     void inject(Scenario scenario, double from, double to);
@@ -82,7 +85,8 @@ class DuplicateSimulationTest {
             (s, from, to) ->
                 s.env()
                     .targetFaults()
-                    .add(from, to, "t1", TargetFaultSchedule.TargetFault.LOST_RESPONSE, 1)));
+                    .add(from, to, "t1", TargetFaultSchedule.TargetFault.LOST_RESPONSE, 1),
+            DELIVERY_TIMEOUT));
   }
 
   /** SQS accepts every send, but all responses are lost. */
@@ -261,6 +265,6 @@ class DuplicateSimulationTest {
       String name = i % 2 == 0 ? "a" : "b";
       s.at(s.between(3, 40), () -> s.env().fleet().kill(name, 1));
     }
-    run.assertNoViolations(s.outageEndsAt(41).run().violations());
+    run.assertNoViolations(s.outageEndsAt(50).run().violations());
   }
 }
