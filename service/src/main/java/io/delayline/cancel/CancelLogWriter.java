@@ -100,7 +100,8 @@ final class CancelLogWriter extends LingeringBatcher<CancelLogWriter.Write, Canc
   }
 
   @Override
-  protected List<SendOutcome> call(List<CancelMarker> markers) {
+  protected List<SendOutcome> call(List<BatchEntry<Write, CancelMarker>> batch) {
+    List<CancelMarker> markers = contents(batch);
     long earliest = markers.stream().mapToLong(each -> each.key().second()).min().orElseThrow();
     SendOutcome outcome;
     try {

@@ -60,7 +60,8 @@ final class MarkerBatcher extends DeadlineBatcher<MarkerBatcher.Write> {
   }
 
   @Override
-  protected List<SendOutcome> call(List<Write> writes) {
+  protected List<SendOutcome> call(List<BatchEntry<Write, Write>> batch) {
+    List<Write> writes = contents(batch);
     List<CancelMarker> markers = writes.stream().map(Write::marker).toList();
     List<SendOutcome> outcomes = store.putAll(markers, policy.markerRetention());
     long watermark = outcomes.contains(SendOutcome.ACKNOWLEDGED) ? readWatermark() : Long.MAX_VALUE;

@@ -71,8 +71,8 @@ public final class BundleDeleter extends LingeringBatcher<BundleDeleter.Deletion
   }
 
   @Override
-  protected List<SendOutcome> call(List<ReceivedMessage> messages) {
-    return queue.delete(messages);
+  protected List<SendOutcome> call(List<BatchEntry<Deletion, ReceivedMessage>> batch) {
+    return queue.delete(contents(batch));
   }
 
   @Override

@@ -81,7 +81,8 @@ public final class IdIndexer {
     }
 
     @Override
-    protected List<SendOutcome> call(List<ScheduledBatch> group) {
+    protected List<SendOutcome> call(List<BatchEntry<ScheduledBatch, ScheduledBatch>> batch) {
+      List<ScheduledBatch> group = contents(batch);
       start(group);
       return Collections.nCopies(group.size(), SendOutcome.ACKNOWLEDGED);
     }

@@ -13,6 +13,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** Packs intake's records and sends them to one sink, the earliest due first. Thread-safe. */
@@ -121,8 +122,13 @@ final class BatchAccumulator<T> extends LingeringBatcher<InFlightRecord, T> {
   }
 
   @Override
-  protected List<SendOutcome> call(List<T> contents) {
-    return pool.limit().measure(() -> sink.send(contents));
+  protected List<SendOutcome> call(List<BatchEntry<InFlightRecord, T>> batch) {
+    BooleanSupplier isOwned =
+        () ->
+            batch.stream()
+                .flatMap(entry -> entry.items().stream())
+                .allMatch(InFlightRecord::isOwned);
+    return pool.limit().measure(() -> sink.send(contents(batch), isOwned));
   }
 
   @Override

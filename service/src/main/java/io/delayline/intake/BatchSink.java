@@ -9,6 +9,7 @@ import io.delayline.park.RowPacker;
 import io.delayline.park.RowParker;
 import io.delayline.queue.QueueWriter;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * Packs messages for SQS or DynamoDB and sends them in batches.
@@ -28,8 +29,12 @@ interface BatchSink<T> {
   /** The size of the content in a request, where both services take it as base64. */
   long bytes(T content);
 
-  /** Makes one call and returns an outcome per item, in order. Never throws. */
-  List<SendOutcome> send(List<T> batch);
+  /**
+   * Stores a batch and returns an outcome per item, in order. Never throws.
+   *
+   * @param isOwned turns false once a handover waits for the batch
+   */
+  List<SendOutcome> send(List<T> batch, BooleanSupplier isOwned);
 
   record QueueSink(BundlePacker packer, QueueWriter queue)
       implements BatchSink<QueueWriter.QueueEntry> {
@@ -51,7 +56,7 @@ interface BatchSink<T> {
     }
 
     @Override
-    public List<SendOutcome> send(List<QueueWriter.QueueEntry> batch) {
+    public List<SendOutcome> send(List<QueueWriter.QueueEntry> batch, BooleanSupplier isOwned) {
       return queue.send(batch);
     }
   }
@@ -81,8 +86,8 @@ interface BatchSink<T> {
     }
 
     @Override
-    public List<SendOutcome> send(List<ParkedRow> batch) {
-      return overflows ? parker.overflow(batch) : parker.park(batch);
+    public List<SendOutcome> send(List<ParkedRow> batch, BooleanSupplier isOwned) {
+      return overflows ? parker.overflow(batch, isOwned) : parker.park(batch, isOwned);
     }
   }
 }

@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,9 +90,19 @@ public final class RowParker {
    * permanently rejected. Never throws.
    */
   public List<SendOutcome> park(List<ParkedRow> batch) {
+    return park(batch, () -> true);
+  }
+
+  /**
+   * Like {@link #park(List)}. A batch takes several calls, but a handover waits only as long as
+   * one.
+   *
+   * @param isOwned once it is false, rows that are stored nowhere fail instead of overflowing
+   */
+  public List<SendOutcome> park(List<ParkedRow> batch, BooleanSupplier isOwned) {
     List<ParkAttempt> attempts = batch.stream().map(ParkAttempt::new).toList();
     write(attempts.stream().filter(this::admit).toList());
-    enqueue(attempts.stream().filter(attempt -> attempt.outcome == null).toList());
+    enqueue(attempts.stream().filter(attempt -> attempt.outcome == null).toList(), isOwned);
     return attempts.stream().map(ParkAttempt::outcome).toList();
   }
 
@@ -101,11 +112,16 @@ public final class RowParker {
    * {@link #park} does.
    */
   public List<SendOutcome> overflow(List<ParkedRow> batch) {
+    return overflow(batch, () -> true);
+  }
+
+  /** Like {@link #overflow(List)}, and ends early as {@link #park(List, BooleanSupplier)} does. */
+  public List<SendOutcome> overflow(List<ParkedRow> batch, BooleanSupplier isOwned) {
     if (batch.stream().anyMatch(row -> row.bundle().isReference())) {
-      return park(batch);
+      return park(batch, isOwned);
     }
     List<ParkAttempt> attempts = batch.stream().map(ParkAttempt::new).toList();
-    enqueue(attempts);
+    enqueue(attempts, isOwned);
     return attempts.stream().map(ParkAttempt::outcome).toList();
   }
 
@@ -181,9 +197,22 @@ public final class RowParker {
     return result.frontierRead();
   }
 
-  private void enqueue(List<ParkAttempt> attempts) {
+  private void enqueue(List<ParkAttempt> attempts, BooleanSupplier isOwned) {
+    for (List<ParkAttempt> call : queue.batches(attempts, attempt -> attempt.row.bundle())) {
+      // A row that may be in the table can be rolled back only after its send.
+      if (isOwned.getAsBoolean()
+          || call.stream().anyMatch(attempt -> attempt.state == WriteState.UNKNOWN)) {
+        send(call);
+      } else {
+        call.forEach(
+            attempt -> attempt.outcome = SendOutcome.notApplied("the partition is revoked"));
+      }
+    }
+  }
+
+  private void send(List<ParkAttempt> attempts) {
     List<SendOutcome> outcomes =
-        queue.sendAll(attempts.stream().map(each -> entry(each.row)).toList());
+        queue.send(attempts.stream().map(each -> entry(each.row)).toList());
     for (int i = 0; i < attempts.size(); i++) {
       ParkAttempt attempt = attempts.get(i);
       SendOutcome sent = outcomes.get(i);

@@ -47,7 +47,11 @@ public abstract class LingeringBatcher<T, C> {
   protected abstract List<List<BatchEntry<T, C>>> pack(List<T> items);
 
   /** Makes one call and returns an outcome per entry, in order. */
-  protected abstract List<SendOutcome> call(List<C> contents);
+  protected abstract List<SendOutcome> call(List<BatchEntry<T, C>> batch);
+
+  protected final List<C> contents(List<BatchEntry<T, C>> batch) {
+    return batch.stream().map(BatchEntry::content).toList();
+  }
 
   protected abstract void onOutcome(List<T> items, SendOutcome outcome);
 
@@ -147,7 +151,7 @@ public abstract class LingeringBatcher<T, C> {
     List<SendOutcome> outcomes = new ArrayList<>();
     try {
       if (!batch.isEmpty()) {
-        outcomes.addAll(call(batch.stream().map(BatchEntry::content).toList()));
+        outcomes.addAll(call(batch));
       }
     } finally { // Report every outcome even after an Error.
       while (outcomes.size() < batch.size()) {

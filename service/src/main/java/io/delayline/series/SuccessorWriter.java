@@ -58,8 +58,8 @@ public final class SuccessorWriter extends LingeringBatcher<SuccessorWriter.Succ
   }
 
   @Override
-  protected List<SendOutcome> call(List<QueueEntry> entries) {
-    return queue.send(entries);
+  protected List<SendOutcome> call(List<BatchEntry<Successor, QueueEntry>> batch) {
+    return queue.send(contents(batch));
   }
 
   @Override

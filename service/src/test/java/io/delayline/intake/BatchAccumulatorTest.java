@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -43,7 +44,7 @@ class BatchAccumulatorTest {
     }
 
     @Override
-    public List<SendOutcome> send(List<Object> batch) {
+    public List<SendOutcome> send(List<Object> batch, BooleanSupplier isOwned) {
       return List.of(SendOutcome.ACKNOWLEDGED);
     }
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import io.delayline.sim.SimLedger.TrackedRecord;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -70,6 +71,23 @@ class HandoverSimulationTest {
     restartInTurn(s, 5);
 
     assertNoDuplicates(s, 60);
+  }
+
+  /** A batch of rows takes three sends to overflow, which together outlast the handover. */
+  @ScenarioTest
+  void aJoinStartsNoFurtherSendOfOverflowingRows(ScenarioRun run) {
+    Scenario s = run.scenario(ScenarioConfig.SCALED.replicas(1));
+    s.stream(200, 3, 0, () -> s.between(60, 80));
+    s.failCalls(3, 10, RemoteOperation.PUT_ROWS, CallFault.THROTTLE, 1);
+    s.failCalls(3, 20, RemoteOperation.SEND, CallFault.SLOW, 1);
+    s.at(
+        4.5,
+        () -> {
+          s.env().fleet().add("b", SimTimeScale.SCALED.config(Map.of()), 0);
+          s.env().fleet().start("b");
+        });
+
+    run.assertNoViolations(s.allowedLateness(Guarantees.SLOW_HANDOVER).run(100).violations());
   }
 
   /** The writes take effect but time out, so the rows are also sent to the queue. */
