@@ -286,7 +286,9 @@ final class RecoveryWorkload {
     boolean promotedAgain =
         incident.damages.contains(Incident.Damage.ITEMS_DELETED)
             && due <= incident.stoppedAt + shortDelay + SimTimeScale.LEAD;
-    return (overflowed ? 1 : 0) + (promotedAgain ? 1 : 0);
+    // More than the manual's "twice": a regrouped message in S3 has two kept rows.
+    int keptRows = env.bucket().puts() > 0 ? 2 : 1;
+    return (overflowed ? 1 : 0) + (promotedAgain ? keptRows : 0);
   }
 
   private Optional<String> violation(
