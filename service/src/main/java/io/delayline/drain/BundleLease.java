@@ -292,6 +292,10 @@ final class BundleLease {
     return begins;
   }
 
+  synchronized boolean isRenewing() {
+    return renewing;
+  }
+
   /** Returns the visibility timeout to set if the lease was released during the renewal. */
   synchronized Optional<Duration> endRenewal() {
     renewing = false;

@@ -10,6 +10,8 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Renewal, expiry, loss and release of leases. */
 @Timeout(20)
@@ -196,10 +198,12 @@ class LeaseLifecycleTest {
     assertThat(fixture.delivered()).containsExactly(1L);
   }
 
-  @Test
-  void aRenewalInFlightDoesNotUndoARelease() throws Exception {
+  @ParameterizedTest
+  @ValueSource(ints = {12, 14})
+  void aRenewalInFlightDoesNotUndoARelease(int frozenSeconds) throws Exception {
     receive(0);
-    fixture.advance(Duration.ofSeconds(12)); // too late for a send, so the bundle is released
+    // It is too late for a send, so the bundle is released.
+    fixture.advance(Duration.ofSeconds(frozenSeconds));
     fixture.timer.runOnce();
     fixture.queue.during(QueueCall.CHANGE_VISIBILITY, fixture.batches::runAll);
 
