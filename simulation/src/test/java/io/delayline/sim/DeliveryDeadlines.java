@@ -116,7 +116,7 @@ final class DeliveryDeadlines {
     double delay = InvariantChecker.seconds(Duration.between(record.created, record.due));
     boolean cancellable =
         settings.has(Feature.CANCELLATION)
-            && (delay < 0 || delay >= Guarantees.UNCANCELLABLE_DELAY);
+            && (delay < 0 || delay + slowestClock() >= Guarantees.UNCANCELLABLE_DELAY);
     return cancellable || env.requests().includes(record) || env.purges().covers(record);
   }
 

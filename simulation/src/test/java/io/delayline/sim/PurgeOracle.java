@@ -116,11 +116,13 @@ final class PurgeOracle {
     return purges.stream().anyMatch(purge -> purge.covers(record));
   }
 
-  /** Whether the record is due, and became due before its purge was undone. */
+  /** Whether the record is due, and became due on a replica's clock before its purge was undone. */
   boolean mayDrop(TrackedRecord record) {
     return !record.due.isAfter(env.scheduler().instant())
         && purges.stream()
-            .anyMatch(purge -> purge.covers(record) && !record.due.isAfter(purge.undoneAt));
+            .anyMatch(purge ->
+                purge.covers(record)
+                    && !record.due.minus(env.fleet().fastestClock()).isAfter(purge.undoneAt));
   }
 
   /** Whether a purge was in effect from the record's due time until it reached a topic. */

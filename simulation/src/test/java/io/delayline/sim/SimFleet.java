@@ -25,6 +25,7 @@ final class SimFleet {
   private final Set<Integer> killSteps = new TreeSet<>();
   private int steps;
   private long outageUntil;
+  private double highestSkew;
   private OptionalDouble withoutReplicaSince = OptionalDouble.empty();
 
   SimFleet(SimEnvironment env) {
@@ -36,6 +37,12 @@ final class SimFleet {
     clocks.put(
         name, new SimWallClock(env.scheduler(), Duration.ofNanos(SimEnvironment.nanos(skew))));
     configs.put(name, config);
+    highestSkew = Math.max(highestSkew, skew);
+  }
+
+  /** How far ahead the clock of a working replica can have been. */
+  Duration fastestClock() {
+    return Duration.ofNanos(SimEnvironment.nanos(Math.min(highestSkew, Guarantees.CLOCK_SKEW)));
   }
 
   Set<String> names() {
@@ -162,6 +169,7 @@ final class SimFleet {
 
   /** Sets the offset of a machine's wall clock from true time. */
   void skew(String name, double seconds) {
+    highestSkew = Math.max(highestSkew, seconds);
     clock(name).skew(Duration.ofNanos(SimEnvironment.nanos(seconds)));
     note(Cause.CRASH); // The replica pauses until AWS has confirmed its clock.
   }
