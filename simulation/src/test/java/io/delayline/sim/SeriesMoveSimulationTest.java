@@ -4,6 +4,9 @@ import static io.delayline.sim.IdIndexWorkload.Placement.on;
 import static io.delayline.sim.SeriesWorkload.Timetable.every;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.intake.SourcePartition;
+import io.delayline.runtime.MeterNames;
+import io.delayline.sim.CallFaultSchedule.CallFault;
 import io.delayline.sim.SeriesWorkload.Request;
 import io.delayline.sim.SimLedger.TrackedRecord;
 import java.util.ArrayList;
@@ -111,5 +114,20 @@ class SeriesMoveSimulationTest {
     SimulationRunner.withoutLogs(() -> s.run(80));
 
     assertThat(again.delivered()).containsOnly(70.0);
+  }
+
+  /** The move has its index entry when its partition is revoked, and is read again very late. */
+  @Test
+  void theResultOfAnInterruptedMoveIsTrue() {
+    defineAt(5);
+    move(20, 190, 220);
+    var partition = new SourcePartition(SimEnvironment.DELAY_TOPIC, 0);
+    s.failCalls(19, 30, RemoteOperation.PUT_MARKER, CallFault.THROTTLE, 1);
+    s.at(25, () -> s.env().topics().withhold(partition));
+    s.env().series().define("a", "t0", on(1, 40), every(60, 10));
+    s.at(184, () -> s.env().topics().offer(partition));
+
+    assertOccurrences(10.0, 70.0, 250.0, 310.0);
+    assertThat(s.counterSum(MeterNames.CANCEL_RESULTS, "answer", "too-late")).isZero();
   }
 }

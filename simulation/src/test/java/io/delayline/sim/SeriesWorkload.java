@@ -241,6 +241,14 @@ final class SeriesWorkload {
   }
 
   void onEvent(LifecycleEvent event) {
+    if (env.ledger().tracing()) {
+      List<Integer> sameId =
+          requests.stream()
+              .filter(request -> request.id.equals(event.delayId()))
+              .map(request -> request.tracked.number)
+              .toList();
+      env.ledger().addTrace(sameId, null, "event " + event.kind() + " " + event.properties());
+    }
     if (event.kind() == LifecycleEvent.EventType.STOPPED
         || event.kind() == LifecycleEvent.EventType.ENDED) {
       events.add(event);
