@@ -32,10 +32,12 @@ import java.util.function.Consumer;
  * series cannot end.
  */
 public final class OccurrenceHandler {
-  /** Repeating only the send is worth a wait, because repeating the occurrence is a duplicate. */
-  private static final Duration SEND_RETRY_TIME = Duration.ofSeconds(10);
+  /**
+   * Repeating only the last step is worth a wait, because repeating the occurrence is a duplicate.
+   */
+  private static final Duration RETRY_TIME = Duration.ofSeconds(10);
 
-  private static final Duration SEND_RETRY_DELAY = Duration.ofMillis(500);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(500);
   private static final int MAX_UNSETTLED = 20_000;
 
   /** Writes that can wait may use the budget of waiting claims divided by this. */
@@ -291,7 +293,7 @@ public final class OccurrenceHandler {
 
     void onDelivery(SendOutcome outcome) {
       if (outcome instanceof SendOutcome.Settled) {
-        retryUntilNanos = host.nanos().getAsLong() + SEND_RETRY_TIME.toNanos();
+        retryUntilNanos = host.nanos().getAsLong() + RETRY_TIME.toNanos();
         advance();
       } else {
         callback.accept(outcome);
@@ -302,9 +304,11 @@ public final class OccurrenceHandler {
       // A clock that has jumped ahead would suspend the series for as long.
       Instant wall = host.wall().instant();
       Instant now = clock.isTrusted() ? wall : step.due();
-      Consumer<SendOutcome> settle = outcome -> settle(outcome, now);
+      Consumer<SendOutcome> settle = outcome -> settleOrRetry(outcome, now);
       switch (step.next(now)) {
-        case OccurrenceStep.Next.Successor(Instant due) -> sendSuccessor(due, settle);
+        // A failed attempt may have taken effect, so each has its own token.
+        case OccurrenceStep.Next.Successor(Instant due) ->
+            successors.send(occurrence.newCopy(due, host.random()), settle);
         case OccurrenceStep.Next.Stopped() -> settle.accept(SendOutcome.ACKNOWLEDGED);
         case OccurrenceStep.Next.End(String reason) ->
             callTable(
@@ -317,21 +321,7 @@ public final class OccurrenceHandler {
       }
     }
 
-    /** A failed attempt may have taken effect, so each has its own token. */
-    private void sendSuccessor(Instant due, Consumer<SendOutcome> settle) {
-      successors.send(
-          occurrence.newCopy(due, host.random()),
-          outcome -> {
-            if (outcome instanceof SendOutcome.Settled
-                || host.nanos().getAsLong() - retryUntilNanos > 0) {
-              settle.accept(outcome);
-            } else {
-              host.delayedExecutor(SEND_RETRY_DELAY, host.threads()).execute(this::advance);
-            }
-          });
-    }
-
-    private void settle(SendOutcome outcome, Instant now) {
+    private void settleOrRetry(SendOutcome outcome, Instant now) {
       if (outcome instanceof SendOutcome.Settled) {
         callback.accept(outcome);
         long missed = step.missed(now);
@@ -339,9 +329,11 @@ public final class OccurrenceHandler {
         if (missed > 0) {
           skipUpTo(occurrence, now);
         }
+      } else if (host.nanos().getAsLong() - retryUntilNanos <= 0) {
+        host.delayedExecutor(RETRY_DELAY, host.threads()).execute(this::advance);
       } else {
         rememberDelivery(occurrence.message());
-        callback.accept(SendOutcome.unknownOutcome("the next occurrence could not be stored"));
+        callback.accept(SendOutcome.unknownOutcome("the series could not be continued or ended"));
       }
     }
   }

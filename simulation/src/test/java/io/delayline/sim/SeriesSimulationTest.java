@@ -206,6 +206,34 @@ class SeriesSimulationTest {
     run.assertNoViolations(violations(s.run(75), outageUntil(31)));
   }
 
+  /** The occurrences are claimed before the table fails, and end their series afterwards. */
+  @Test
+  void aFailedEndRepeatsNoOccurrence() {
+    once(
+        SETUP.replicas(5),
+        s -> {
+          IntStream.range(0, 12)
+              .forEach(i ->
+                  s.env()
+                      .series()
+                      .define(
+                          "s" + i, "t" + i % 3, on(0, 5), every(10, 10 + i * 5).until(15 + i * 5)));
+          IntStream.range(0, 12)
+              .forEach(i ->
+                  s.failCalls(
+                      9.99 + i * 5,
+                      11.5 + i * 5,
+                      RemoteOperation.PUT_INDEX_ENTRY,
+                      CallFault.THROTTLE,
+                      1));
+          s.withSteadyServices().run(90);
+
+          assertThat(s.env().series().requests())
+              .allSatisfy(series -> assertThat(series.delivered()).hasSize(1));
+          assertThat(eventProperty(s, "reason")).hasSize(12).containsOnly("finished");
+        });
+  }
+
   /** No offset is committed, so the next owner reads all definitions again. */
   @ScenarioTest
   void readingADefinitionAgainRestartsNothing(ScenarioRun run) {
