@@ -79,7 +79,10 @@ final class OffsetCommitter {
       next.computeIfPresent(
           SourcePartition.of(origin),
           (_, offsets) ->
-              new PartitionOffsets(offsets.next(), Math.min(offsets.readAhead(), origin.offset())));
+              new PartitionOffsets(
+                  offsets.next(),
+                  Math.min(offsets.readAhead(), origin.offset()),
+                  offsets.settled()));
     }
     if (!next.isEmpty()) {
       source.commit(next, false);

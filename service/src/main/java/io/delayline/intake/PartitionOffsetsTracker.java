@@ -43,11 +43,14 @@ final class PartitionOffsetsTracker {
     inherited = positions.settled().end() > 0 ? positions.settled() : inherited;
   }
 
-  /** Empty until a position is known. */
+  /** Empty until a position is known. Repeats the inherited ranges, which a commit would erase. */
   Optional<PartitionOffsets> committable() {
     long readAhead = others.committable().orElse(-1);
     long next = Math.min(readAhead, deferrable.committable().orElse(-1));
-    return next < 0 ? Optional.empty() : Optional.of(new PartitionOffsets(next, readAhead));
+    SettledRanges settled = inherited.end() > next ? inherited : SettledRanges.NONE;
+    return next < 0
+        ? Optional.empty()
+        : Optional.of(new PartitionOffsets(next, readAhead, settled));
   }
 
   /**

@@ -49,6 +49,22 @@ class HandoverSimulationTest {
     assertNoDuplicates(s, 50);
   }
 
+  /** The second owner commits regularly, but cannot pass the first message either. */
+  @Test
+  void aCrashRepeatsNoRecordThatThePreviousOwnerSettled() {
+    Scenario s = scenario(INDEXED.partitions(1));
+    var load = new IdIndexWorkload(s.env());
+    load.message("a", on(0, 3), 15);
+    for (int i = 0; i < 20; i++) {
+      load.messageWithoutId(on(0, 4), 1);
+    }
+    s.failCalls(0, 40, RemoteOperation.PUT_INDEX_ENTRY, CallFault.THROTTLE, 1);
+    restartInTurn(s, 8);
+    s.at(30, () -> s.env().fleet().kill("a", 1));
+
+    assertNoDuplicates(s, 70);
+  }
+
   @Test
   void restartsRepeatNoRecordWhileLargePayloadsWaitForTheTable() {
     Scenario s = scenario(INDEXED.replicas(2).partitions(4));
