@@ -109,7 +109,7 @@ public final class IndexOperation {
   }
 
   /** Returns whether the operation has read nothing, so that it will see every completed write. */
-  public boolean isBeforeLookup() {
+  boolean isBeforeLookup() {
     return progress != Progress.REQUESTS_READ;
   }
 

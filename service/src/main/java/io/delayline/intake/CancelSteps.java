@@ -32,6 +32,9 @@ record CancelSteps(
   }
 
   private void onCancelResult(InFlightRecord record, SendOutcome outcome) {
+    if (outcome instanceof SendOutcome.Retriable) {
+      memory.onTableFailure(record);
+    }
     if (outcome instanceof SendOutcome.Acknowledged && record.acceptReplacement()) {
       next.accept(record);
     } else {

@@ -66,7 +66,7 @@ final class InFlightRecord {
   private boolean deliveryFailed;
   private boolean possibleDuplicate;
   private boolean isolated;
-  private boolean stalledByIndex;
+  private boolean stalledByTable;
   private boolean definitionStored;
 
   InFlightRecord(
@@ -122,15 +122,15 @@ final class InFlightRecord {
     }
   }
 
-  /** Notes a failed index attempt. Returns true the first time that the index itself failed. */
-  boolean markIfStalledByIndex() {
-    boolean first = !stalledByIndex && indexOperation != null && indexOperation.isBeforeLookup();
-    stalledByIndex |= first;
+  /** Notes a failed step that needs the table. Returns true the first time. */
+  boolean markStalledByTable() {
+    boolean first = !stalledByTable;
+    stalledByTable = true;
     return first;
   }
 
-  boolean wasStalledByIndex() {
-    return stalledByIndex;
+  boolean wasStalledByTable() {
+    return stalledByTable;
   }
 
   /** Moves on from the id index; returns false if the record has nothing left to do. */

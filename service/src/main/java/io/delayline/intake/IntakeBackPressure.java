@@ -35,7 +35,7 @@ final class IntakeBackPressure {
   private static final int LAGGING_RECORDS = 500;
 
   /**
-   * Replaces the limit per partition while records wait for an unavailable id index, so that the
+   * Replaces the limit per partition while records wait for an unavailable table, so that the
    * records behind them stay on time. Each uncommitted offset takes about 64 bytes.
    */
   private static final int MAX_UNCOMMITTED_WHILE_STALLED = 500_000;
@@ -45,7 +45,7 @@ final class IntakeBackPressure {
   private final int maxUncommitted;
   private final BooleanSupplier parkingFull;
   private final BooleanSupplier indexFull;
-  private final BooleanSupplier stalledByIndex;
+  private final BooleanSupplier stalledByTable;
   private final LongSupplier nanos;
   private final Set<SourcePartition> heldBack = new HashSet<>();
   private final List<InFlightRecord> oversized = new ArrayList<>();
@@ -57,14 +57,14 @@ final class IntakeBackPressure {
       int maxUncommitted,
       BooleanSupplier parkingFull,
       BooleanSupplier indexFull,
-      BooleanSupplier stalledByIndex,
+      BooleanSupplier stalledByTable,
       LongSupplier nanos) {
     this.partitions = partitions;
     this.budget = budget;
     this.maxUncommitted = maxUncommitted;
     this.parkingFull = parkingFull;
     this.indexFull = indexFull;
-    this.stalledByIndex = stalledByIndex;
+    this.stalledByTable = stalledByTable;
     this.nanos = nanos;
     this.parkingFreeNanos = nanos.getAsLong();
   }
@@ -126,7 +126,7 @@ final class IntakeBackPressure {
     if (budget.isFilledTo(share, excessBytes())) {
       return partitions.all();
     }
-    return stalledByIndex.getAsBoolean()
+    return stalledByTable.getAsBoolean()
             && partitions.uncommitted() < MAX_UNCOMMITTED_WHILE_STALLED * share
         ? Set.of()
         : partitions.withUncommitted((int) (maxUncommitted * share));

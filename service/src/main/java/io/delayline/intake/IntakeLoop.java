@@ -120,7 +120,7 @@ public final class IntakeLoop implements LoopStep {
             maxUncommitted,
             dispatcher::isParkingFull,
             indexer::isFull,
-            dispatcher::isStalledByIndex,
+            dispatcher::isStalledByTable,
             nanos);
     this.lastReadAheadNanos = nanos.getAsLong();
     this.caughtUpNanos = lastReadAheadNanos;

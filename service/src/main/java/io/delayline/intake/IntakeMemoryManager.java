@@ -20,7 +20,7 @@ public final class IntakeMemoryManager {
   private final InFlightBudget replacementQuota;
   private final RecordReader reader;
   private final AtomicInteger evictedCount = new AtomicInteger();
-  private final AtomicInteger stalledByIndex = new AtomicInteger();
+  private final AtomicInteger stalledByTable = new AtomicInteger();
 
   public IntakeMemoryManager(InFlightBudget budget, RecordReader reader) {
     this.budget = budget;
@@ -49,13 +49,18 @@ public final class IntakeMemoryManager {
     }
   }
 
+  /** Counts a record that cannot be settled without the table, until it is released. */
+  void onTableFailure(InFlightRecord inFlight) {
+    stalledByTable.addAndGet(inFlight.markStalledByTable() ? 1 : 0);
+  }
+
   void onIndexFailure(InFlightRecord inFlight) {
-    stalledByIndex.addAndGet(inFlight.markIfStalledByIndex() ? 1 : 0);
+    onTableFailure(inFlight);
     admitWaitingForTable(inFlight);
   }
 
-  boolean hasRecordsStalledByIndex() {
-    return stalledByIndex.get() > 0;
+  boolean hasRecordsStalledByTable() {
+    return stalledByTable.get() > 0;
   }
 
   void evict(InFlightRecord inFlight) {
@@ -87,8 +92,8 @@ public final class IntakeMemoryManager {
     inFlight.releaseQuota();
     budget.release(loaded, inFlight.footprint());
     evictedCount.addAndGet(loaded - 1);
-    if (inFlight.wasStalledByIndex()) {
-      stalledByIndex.decrementAndGet();
+    if (inFlight.wasStalledByTable()) {
+      stalledByTable.decrementAndGet();
     }
   }
 

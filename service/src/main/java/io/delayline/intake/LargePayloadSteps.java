@@ -70,6 +70,9 @@ record LargePayloadSteps(
       if (outcome instanceof SendOutcome.Acknowledged) {
         next.accept(record);
       } else {
+        if (outcome instanceof SendOutcome.Retriable) {
+          memory.onTableFailure(record);
+        }
         record.onWriteFailure(outcome, false);
         outcomes.retry(record);
       }

@@ -164,9 +164,9 @@ public final class RecordDispatcher {
     return batchRouter.isParkingFull();
   }
 
-  /** Returns whether a record that found the id index unavailable is still unsettled. */
-  boolean isStalledByIndex() {
-    return memory.hasRecordsStalledByIndex();
+  /** Returns whether a record that found the table unavailable is still unsettled. */
+  boolean isStalledByTable() {
+    return memory.hasRecordsStalledByTable();
   }
 
   /** Returns the number of records whose payload is evicted. */

@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.delayline.runtime.MeterNames;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import io.delayline.sim.RemoteOperation.RemoteService;
+import io.delayline.sim.SimLedger.TrackedRecord;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /** Records that DynamoDB does not accept overflow to SQS, and are delivered once. */
 class TableOutageSimulationTest {
+  private static final ScenarioConfig FEW_UNCOMMITTED =
+      ScenarioConfig.SCALED.replicas(1).partitions(1).with("MAX_UNCOMMITTED", "100");
+
   /** The rows written before the outage become due for promotion during it. */
   @ScenarioTest
   void overflowsWhileTheTableIsUnreachableAndParksAgainAfterwards(ScenarioRun run) {
@@ -67,6 +72,35 @@ class TableOutageSimulationTest {
 
     run.assertNoViolations(
         s.recoveredAt(2_000).catchUpWithin(Guarantees.AFTER_OUTAGE).run().violations());
+  }
+
+  @ScenarioTest
+  void aWaitingCancelDelaysNoRecordBehindIt(ScenarioRun run) {
+    Scenario s = run.scenario(FEW_UNCOMMITTED.with("CANCEL", "on"));
+    TrackedRecord message = s.env().produce(3, 90, "t0");
+    CancelGenerator.write(
+        s.env(), message.partition, 11, message.due, new CancelIntent(message, false));
+
+    assertOnTimeDuringAnOutage(s);
+  }
+
+  @ScenarioTest
+  void aWaitingLargeRecordDelaysNoRecordBehindIt(ScenarioRun run) {
+    Scenario s = run.scenario(FEW_UNCOMMITTED);
+    s.env().catalog().useLargeRecords(1, s.env().table());
+    s.env().produce(11, 90, "t0");
+
+    assertOnTimeDuringAnOutage(s);
+  }
+
+  private static void assertOnTimeDuringAnOutage(Scenario s) {
+    HangingService.TABLE.refuse(s, 10, 60, "t0");
+    List<TrackedRecord> others =
+        IntStream.range(0, 300).mapToObj(i -> s.env().produce(12 + 0.1 * i, 1, "t1")).toList();
+    others.forEach(record -> s.env().catalog().keepSmall(record.number));
+
+    assertThat(s.run(130).violationsExceptLateness()).isEmpty();
+    assertThat(Scenario.maxLateness(others)).isLessThan(Guarantees.ON_TIME);
   }
 
   private static void assertOverflowedAndCommitted(Scenario s) {
