@@ -152,6 +152,9 @@ public final class QueueDrainer implements LoopStep {
       return ReceiveResult.COMPLETED;
     }
     boolean prompt = processor.process(received, before + lease.toNanos());
+    if (!fast && received.size() < DelayQueue.MAX_BATCH) {
+      processor.lag().pollWaited();
+    }
     boolean behind = !prompt || received.size() == DelayQueue.MAX_BATCH;
     if (!fast) {
       return behind ? ReceiveResult.SLOW_BACKLOG : ReceiveResult.COMPLETED;

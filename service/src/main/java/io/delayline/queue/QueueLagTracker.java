@@ -66,6 +66,14 @@ public final class QueueLagTracker {
     return lag.abs().compareTo(PROMPT_LAG) <= 0;
   }
 
+  /**
+   * Notes a long poll that had to wait for its messages, so the queue had no backlog. Their lag can
+   * only show that the clocks of the sender and this replica differ.
+   */
+  public synchronized void pollWaited() {
+    behind = false;
+  }
+
   /** Whether the latest sample is recent and above the threshold. */
   public synchronized boolean isBehind() {
     return behind && nanos.getAsLong() - measuredAt < MAX_SAMPLE_AGE.toNanos();

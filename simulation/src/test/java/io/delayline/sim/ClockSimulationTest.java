@@ -183,4 +183,29 @@ class ClockSimulationTest {
     s.at(200, () -> s.env().fleet().outage(2_705 - 200));
     run.assertNoViolations(s.recoveredAt(2_715).catchUpWithin(30).run().violations());
   }
+
+  /** Overdue records yield to a queue that lags, and a wrong clock must not look like lag. */
+  @ParameterizedTest
+  @CsvSource({"1.2, 1.2", "0, -1.8", "1.5, -1.5"})
+  void toleratedSkewDoesNotSlowTheRecoveryFromAnOutage(double first, double second) {
+    var s =
+        new Scenario(
+            Seeds.exploredOr(0),
+            ScenarioConfig.SCALED
+                .skewed(List.of(first, second))
+                .with("BUNDLE_BYTES", "1024")
+                .with("S3_BUCKET", "bucket")
+                .with("PRICES", "sqs=0,fifo=0,write=1,read=0,s3put=0,s3get=0"));
+    s.stream(1_000, 4, 0.02, () -> s.between(55, 150));
+    s.at(30, () -> s.env().fleet().outage(150));
+    s.stream(400, 180, 0.15, () -> s.between(3, 5));
+
+    SimulationRunner.withoutLogs(() -> s.run(260));
+
+    assertThat(
+            s.outageEndsAt(180)
+                .allowedLateness(Guarantees.ON_TIME + Guarantees.CLOCK_SKEW)
+                .violations())
+        .isEmpty();
+  }
 }
