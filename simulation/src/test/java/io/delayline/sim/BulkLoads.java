@@ -25,6 +25,9 @@ final class BulkLoads {
 
   private static final double DAY = 86_400;
 
+  /** The producer's timeout. Until then, a send without a response counts against the limits. */
+  private static final double UNANSWERED_SEND = 8;
+
   private final Scenario scenario;
   private final CombinedSettings settings;
   private final IdIndexWorkload ids;
@@ -91,7 +94,10 @@ final class BulkLoads {
         Math.min(
             settings.inFlightRecords(),
             Integer.parseInt(settings.config().variables().getOrDefault("MAX_UNCOMMITTED", "")));
-    double duration = bursts.stream().mapToInt(Burst::records).sum() / (limit / 2.0);
+    double work = bursts.stream().mapToInt(Burst::records).sum() / (limit / 2.0);
+    boolean targetFails =
+        scenario.env().isDisrupted(Disruption.Cause.TARGET_OUTAGE, start, start + work);
+    double duration = work + (targetFails ? UNANSWERED_SEND : 0);
     double due = seconds(record.deliverableAt());
     boolean behindInTheTopic = seconds(record.written) >= start && due < start + duration;
     boolean behindInTheQueue =
@@ -103,7 +109,7 @@ final class BulkLoads {
                     // second.
                     ? record.target.equals("t0") && Math.floor(due) == burst.second()
                     : due >= burst.second() - SimTimeScale.LEAD && due < burst.second() + duration);
-    return duration > Guarantees.ON_TIME && (behindInTheTopic || behindInTheQueue) ? duration : 0;
+    return work > Guarantees.ON_TIME && (behindInTheTopic || behindInTheQueue) ? duration : 0;
   }
 
   @Override

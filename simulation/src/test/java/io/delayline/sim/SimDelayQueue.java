@@ -149,6 +149,11 @@ final class SimDelayQueue implements DelayQueue {
       wakePollsAfter(lease);
       taken.forEach(
           message -> traceMessage(message, "received, " + message.receiveCount() + " times"));
+      if (!calls.process().alive()
+          && taken.stream().anyMatch(message -> message.receiveCount() > 1)) {
+        // The open poll of a crashed replica meets messages that an earlier failure has delayed.
+        env.disruptions().add(new Disruption(Disruption.Cause.CRASH, env.now(), env.now()));
+      }
       taken.forEach(message -> env.maybeRedeliver(message, queue, polls));
       if (env.isDisabled(Safeguard.DELETE_AFTER_SETTLE)) {
         queue.delete(taken);
@@ -238,17 +243,23 @@ final class SimDelayQueue implements DelayQueue {
    * an SQS failure or a clock jump.
    */
   private void allowDuplicateOfSettled(ReceivedMessage message) {
-    if (calls.failedWithin(RECENT_FAULT_WINDOW, RemoteOperation.RemoteService.QUEUE)
-        || calls.process().clock().setWithin(RECENT_FAULT_WINDOW)) {
+    boolean cannotSend =
+        calls.failedWithin(RECENT_FAULT_WINDOW, RemoteOperation.RemoteService.QUEUE)
+            || calls.process().clock().setWithin(RECENT_FAULT_WINDOW);
+    if (cannotSend) {
       List<Integer> settled =
           numbers(message).stream()
               .filter(number -> env.ledger().settledBy(number, calls.process()))
               .toList();
       env.ledger().allowDuplicate(settled, "partly settled bundle released");
+    }
+    if (cannotSend
+        || env.isDisrupted(
+            Disruption.Cause.TABLE_OUTAGE, env.now() - Guarantees.FAILOVER, env.now())) {
       env.ledger()
           .allowDuplicate(
               env.series().deliveredIn(bodies.getOrDefault(message.messageId(), message.body())),
-              "released without a successor");
+              "released without a successor or an end");
     }
   }
 

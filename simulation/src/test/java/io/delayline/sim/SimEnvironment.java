@@ -205,6 +205,10 @@ final class SimEnvironment {
     return disruptions;
   }
 
+  boolean isDisrupted(Disruption.Cause cause, double from, double to) {
+    return disruptions.stream().anyMatch(each -> each.cause() == cause && each.overlaps(from, to));
+  }
+
   PurgeOracle purges() {
     return purges;
   }
