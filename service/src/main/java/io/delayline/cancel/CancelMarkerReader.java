@@ -305,9 +305,12 @@ public final class CancelMarkerReader implements CancellationCheck {
   }
 
   private void complete(PendingCheck check, List<CancelMarker> markers, OffsetOrder order) {
-    boolean cancelled =
-        new CancelledMessages(check.subject(), markers, order).contains(check.position());
-    if (!cancelled && check.isOccurrence() && !markers.isEmpty()) {
+    var cancels = new CancelledMessages(check.subject(), markers, order);
+    boolean cancelled = cancels.contains(check.position());
+    if (check.isOccurrence() && cancels.upTo() == null) {
+      // The markers for later definitions count only with the move's own, which decides its result.
+      check.callback().accept(CancelVerdict.NOT_CANCELLED);
+    } else if (check.isOccurrence() && !cancelled) {
       readIndividually(
           check,
           () -> verdict(resolver.isExtendedTo(check.subject(), check.position())),

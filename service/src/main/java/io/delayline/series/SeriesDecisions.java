@@ -95,15 +95,12 @@ final class SeriesDecisions {
     return result;
   }
 
-  /**
-   * The move's own marker covers only the definitions that were written before it. The move is
-   * decided first, because its own record may still be waiting, and its result must agree.
-   */
+  /** The move's own marker covers only the definitions that were written before it. */
   private Optional<LifecycleEvent> skipNow(IndexEntry definition, IndexEntry moved) {
     Instant due = moved.movedFrom().orElseThrow();
     var occurrence = new CancelKey(entry.key().topic(), new MessageId(entry.key().delayId(), due));
-    if (decider.cancel(occurrence, moved.position()) != null
-        && !decider.cancelMessage(occurrence, definition.position(), definition.position())) {
+    if (!decider.cancelMessage(occurrence, definition.position(), definition.position())
+        && decider.cancelMessage(occurrence, moved.position(), moved.position())) {
       // The move was in time, but this marker is not.
       Instant expiresAt = due.plus(retention).plus(PayloadWriter.EXTRA_RETENTION);
       decider.extendToDefinition(occurrence, definition.position(), expiresAt);

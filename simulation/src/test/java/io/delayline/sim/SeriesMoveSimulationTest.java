@@ -5,8 +5,8 @@ import static io.delayline.sim.SeriesWorkload.Timetable.every;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.intake.SourcePartition;
-import io.delayline.runtime.MeterNames;
 import io.delayline.sim.CallFaultSchedule.CallFault;
+import io.delayline.sim.IdIndexWorkload.Placement;
 import io.delayline.sim.SeriesWorkload.Request;
 import io.delayline.sim.SimLedger.TrackedRecord;
 import java.util.ArrayList;
@@ -127,7 +127,34 @@ class SeriesMoveSimulationTest {
     s.env().series().define("a", "t0", on(1, 40), every(60, 10));
     s.at(184, () -> s.env().topics().offer(partition));
 
-    assertOccurrences(10.0, 70.0, 250.0, 310.0);
-    assertThat(s.counterSum(MeterNames.CANCEL_RESULTS, "answer", "too-late")).isZero();
+    assertResultIsTrue();
+  }
+
+  /** The move is read after a later definition, and its replica crashes between their markers. */
+  @Test
+  void theResultOfAnInterruptedLateMoveIsTrue() {
+    defineAt(5);
+    defineAt(15);
+    moves.add(new IdIndexWorkload(s.env()).move("a", new Placement(1, 14, 126), 190, 220));
+    var partition = new SourcePartition(SimEnvironment.DELAY_TOPIC, 1);
+    s.on(
+        140,
+        RemoteOperation.DECIDE_MARKER,
+        CallPhase.AFTER_EFFECT,
+        1,
+        process -> {
+          s.env().topics().withhold(partition);
+          return s.env().fleet().kill(process, 1);
+        });
+    s.at(200, () -> s.env().topics().offer(partition));
+
+    assertResultIsTrue();
+  }
+
+  /** The oracle expects the occurrence unless the move has reported success. */
+  private void assertResultIsTrue() {
+    SimulationRunner.withoutLogs(() -> s.run(320));
+    assertThat(moves).allMatch(TrackedRecord::delivered);
+    assertThat(new SeriesOracle(s.env()).violations()).isEmpty();
   }
 }
