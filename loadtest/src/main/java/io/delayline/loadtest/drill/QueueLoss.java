@@ -47,7 +47,7 @@ record QueueLoss(DrillContext context, SeriesTraffic series) {
     replicas.forEach(replica -> replica.sqs().fault(EMPTY_RECEIVES));
     series.define(SERIES);
     int records = context.scale().choose(50, 1_000);
-    context.send(records, 12_000, 14_000);
+    context.send(records, 17_000, 19_000);
     context.send(records, 5_000, 9_000);
     Cancelled cancelled = sendCancelled(cancelledTarget);
     context.awaitAccepted();

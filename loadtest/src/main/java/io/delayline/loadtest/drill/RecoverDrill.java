@@ -40,7 +40,8 @@ record RecoverDrill(String name, String description) implements Drill {
 
   @Override
   public int run(DrillContext context) {
-    Map<String, String> settings = new HashMap<>(ScaledTimes.EIGHT_SECONDS);
+    // Shorter times would leave the queue's recovery under two minutes before its rows are deleted.
+    Map<String, String> settings = new HashMap<>(ScaledTimes.THIRTEEN_SECONDS);
     settings.putAll(context.enableCancellation());
     settings.put("DELAYLINE_ID_INDEX", "on");
     Instant launched = Instant.now();
