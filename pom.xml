@@ -83,8 +83,14 @@
     <lint.main>-Xplugin:ErrorProne ${null-away}</lint.main>
     <lint.tests>-Xplugin:ErrorProne ${error-prone.tests} ${null-away}</lint.tests>
 
+    <!-- For every JVM that the build starts. With the default size, each collects its whole heap several times while it loads classes. -->
+    <jvm.metaspace>-XX:MetaspaceSize=256m</jvm.metaspace>
+    <!-- The profile "huge-pages" replaces this option, which is the JVM's default. -->
+    <jvm.pages>-XX:-UseLargePages</jvm.pages>
+    <jvm.memory>${jvm.metaspace} ${jvm.pages} -Xlog:pagesize=off</jvm.memory>
+
     <!-- Unit tests are too short to benefit from the optimizing compiler. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+    <argLine>${jvm.memory} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
 
     <!-- Integration tests by tag. "slow" tests take minutes. "drill" and "timing" tests need an idle machine.
          "ground" trains the AOT cache, which only pays for the many replicas that those tests start. -->
@@ -398,6 +404,10 @@
               <!-- javac is short-lived: disabling the optimizing compiler halves its CPU time. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
+              <arg>-J-Xms1g</arg>
+              <arg>-J${jvm.metaspace}</arg>
+              <arg>-J${jvm.pages}</arg>
+              <arg>-J-Xlog:pagesize=off</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -486,7 +496,7 @@
           <configuration>
             <executable>java</executable>
             <workingDirectory>${maven.multiModuleProjectDirectory}</workingDirectory>
-            <commandlineArgs>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -cp "${maven.home}/boot/*" "-Dclassworlds.conf=${maven.home}/bin/m2.conf" "-Dmaven.home=${maven.home}" "-Dmaven.multiModuleProjectDirectory=${maven.multiModuleProjectDirectory}" org.codehaus.plexus.classworlds.launcher.Launcher -B -q -T 1C "-Dmaven.repo.local=${settings.localRepository}" ${gate.goals}</commandlineArgs>
+            <commandlineArgs>${jvm.memory} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -cp "${maven.home}/boot/*" "-Dclassworlds.conf=${maven.home}/bin/m2.conf" "-Dmaven.home=${maven.home}" "-Dmaven.multiModuleProjectDirectory=${maven.multiModuleProjectDirectory}" org.codehaus.plexus.classworlds.launcher.Launcher -B -q -T 1C "-Dmaven.repo.local=${settings.localRepository}" ${gate.goals}</commandlineArgs>
           </configuration>
         </plugin>
       </plugins>
@@ -635,6 +645,18 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Page faults are expensive in a virtual machine. Only JVMs for Linux know this option. -->
+      <id>huge-pages</id>
+      <activation>
+        <file>
+          <exists>/sys/kernel/mm/transparent_hugepage/enabled</exists>
+        </file>
+      </activation>
+      <properties>
+        <jvm.pages>-XX:+UseTransparentHugePages</jvm.pages>
+      </properties>
+    </profile>
     <profile>
       <!-- `mvn -Paudit` scans runtime dependencies for known vulnerabilities, and fails without data. -->
       <id>audit</id>

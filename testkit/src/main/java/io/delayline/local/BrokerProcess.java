@@ -1,5 +1,6 @@
 package io.delayline.local;
 
+import io.delayline.local.process.InheritedJvmOptions;
 import io.delayline.local.process.ProcessReaper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,17 +34,20 @@ public final class BrokerProcess {
   /** Starts the broker with its previous ports and data, without waiting for it. */
   public void start() {
     try {
-      process =
+      var builder =
           new ProcessBuilder(
-                  Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                  "-Xmx384m",
-                  "-XX:+UseSerialGC",
-                  "-XX:TieredStopAtLevel=1",
-                  "-Ddelayline.log=" + log,
-                  "-cp",
-                  System.getProperty("java.class.path"),
-                  "kafka.Kafka",
-                  config.toString())
+              Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+              "-Xmx384m",
+              "-XX:+UseSerialGC",
+              "-XX:TieredStopAtLevel=1",
+              "-Ddelayline.log=" + log,
+              "-cp",
+              System.getProperty("java.class.path"),
+              "kafka.Kafka",
+              config.toString());
+      builder.command().addAll(1, InheritedJvmOptions.forMemory());
+      process =
+          builder
               .redirectErrorStream(true)
               .redirectOutput(ProcessBuilder.Redirect.appendTo(Path.of(log + ".out").toFile()))
               .start();

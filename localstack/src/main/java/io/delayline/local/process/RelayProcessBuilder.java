@@ -47,6 +47,7 @@ public final class RelayProcessBuilder {
     List<String> line = new ArrayList<>();
     line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     line.addAll(JVM_OPTIONS);
+    line.addAll(InheritedJvmOptions.forMemory());
     line.addAll(cache);
     line.addAll(List.of("-jar", jar.toAbsolutePath().toString()));
     line.addAll(List.of(arguments));

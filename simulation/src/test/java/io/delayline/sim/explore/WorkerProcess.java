@@ -35,7 +35,7 @@ final class WorkerProcess implements AutoCloseable {
   private static final List<String> JVM_FLAGS =
       List.of(
           "-ea",
-          "-Xms512m",
+          "-Xms1g",
           "-Xmx3g",
           "-XX:+ExitOnOutOfMemoryError",
           "--enable-native-access=ALL-UNNAMED",
