@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Isolated("A build would delay the replicas of the drills")
 class ReleasedJarIT {
   static Stream<ReleasedJar> releases() {
-    return Stream.of(ReleasedJar.values()).filter(ReleasedJar::isSelected);
+    return DrillTestSupport.releases().stream();
   }
 
   @ParameterizedTest

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -22,20 +21,19 @@ class UpgradeDrillIT {
    * release is first, so that another drill runs while it waits to roll back.
    */
   @Test
-  void upgradesFromEveryReleaseAndRollsBackToTheNewest() {
-    Stream.of(ReleasedJar.values())
-        .parallel()
-        .filter(ReleasedJar::isSelected)
-        .forEach(ReleasedJar::find);
-    assertThat(Drills.upgrades()).isNotEmpty();
+  void upgradesAndRollsBackToTheNewestRelease() {
+    List<ReleasedJar> releases = DrillTestSupport.releases();
+    releases.parallelStream().forEach(ReleasedJar::find);
+    assertThat(Drills.upgrades()).containsAll(releases.stream().map(UpgradeDrill::new).toList());
     Semaphore machine = new Semaphore(1, true);
     List<Future<DrillResult>> results = new ArrayList<>();
     try (LocalTestbed testbed = DrillTestSupport.startTestbed();
         var threads = Executors.newCachedThreadPool()) {
-      for (Drill drill : Drills.upgrades().reversed()) {
+      for (ReleasedJar release : releases.reversed()) {
         LoadTurn turn = new LoadTurn(machine);
         turn.take();
-        results.add(threads.submit(() -> new InTurn((UpgradeDrill) drill, turn).result(testbed)));
+        results.add(
+            threads.submit(() -> new InTurn(new UpgradeDrill(release), turn).result(testbed)));
       }
     }
     assertThat(results).map(Future::get).allSatisfy(DrillTestSupport::assertPassed);
