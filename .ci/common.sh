@@ -8,12 +8,17 @@ readonly LOCALSTACK_IMAGE=localstack/localstack:4.14.0
 # lane share the checkout's local environment.
 readonly LANES=(
   "clients tutorial console kubernetes"
-  "archive example reproducible shellcheck explore"
+  "archive example shellcheck"
 )
-# These run alone. They assert lateness, or their replicas and providers time out when they get little CPU time.
-readonly SERIAL_CHECKS=(terraform localstack image slow timing drills every-test)
+# These only compute and have no deadlines. They run beside all other checks, whenever a core is idle.
+readonly BACKGROUND_CHECKS=(simulation reproducible explore)
+# These run one at a time. They assert lateness, or their replicas and providers time out when they get little CPU time.
+readonly SERIAL_CHECKS=(terraform localstack image slow timing drills)
 # shellcheck disable=SC2034 # the scripts that source this file use it
-read -ra ALL_CHECKS <<<"verify ${LANES[*]} ${SERIAL_CHECKS[*]}"
+read -ra ALL_CHECKS <<<"verify ${LANES[*]} ${BACKGROUND_CHECKS[*]} ${SERIAL_CHECKS[*]} every-test"
+
+# shellcheck disable=SC2034 # the checks "verify" and "simulation" use it
+readonly SIMULATIONS='**/sim/*Test.java,**/IdCostModelTest.java'
 
 # The directory of this run. It has each check's output in NAME.log, and its result in NAME.result.
 if [[ ! -v CI_WORK ]]; then

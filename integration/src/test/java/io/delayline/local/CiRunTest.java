@@ -102,6 +102,17 @@ class CiRunTest {
     assertThat(builds()).extracting(call -> call.contains("timing")).containsExactly(false, true);
   }
 
+  @Test
+  void leavesTheSimulationsToTheirCheckOnlyIfThatRuns() throws Exception {
+    run("verify");
+    run("verify", "simulation");
+
+    assertThat(builds())
+        .extracting(call -> call.contains("excludes=**/sim/"))
+        .containsExactly(false, true);
+    assertThat(root.resolve("maven-calls")).content().containsOnlyOnce("includes=**/sim/");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "UntaggedIT, class UntaggedIT {}",
@@ -130,6 +141,8 @@ class CiRunTest {
     "shellcheck, bin/shellcheck",
     "terraform, terraform/check-providers",
     "kubernetes, kubernetes/check",
+    "simulation, bin/mvn",
+    "explore, simulation/explore",
     "slow, bin/mvn",
     "timing, bin/mvn",
     "drills, bin/mvn",

@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
 
 /** Runs simulations on virtual threads, and detects hangs. */
 final class SimulationRunner {
-  /** A run takes a fraction of a second; the largest scenario some seconds. */
-  private static final Duration HANG_TIMEOUT = Duration.ofMinutes(5);
+  /** How long simulated time may stand still. A whole run can take longer on a busy machine. */
+  private static final Duration HANG_TIMEOUT = Duration.ofMinutes(10);
 
   private static final Logger REPLICA_LOGGER = replicaLogger();
 
@@ -73,7 +73,11 @@ final class SimulationRunner {
 
   private static void await(EventScheduler scheduler, Thread thread) {
     try {
-      if (!thread.join(HANG_TIMEOUT)) {
+      long seen = scheduler.now();
+      while (!thread.join(HANG_TIMEOUT) && scheduler.now() > seen) {
+        seen = scheduler.now();
+      }
+      if (thread.isAlive()) {
         SimThread current = scheduler.current();
         throw new AssertionError(
             "hangs at "
