@@ -61,7 +61,10 @@ public record OperatorShell(Map<String, String> environment, Path directory) {
       try {
         return script.get();
       } catch (IllegalStateException e) {
-        if (attempt == ATTEMPTS || !String.valueOf(e.getMessage()).contains("is unavailable")) {
+        String output = String.valueOf(e.getMessage());
+        boolean timedOut =
+            output.contains("is unavailable") || output.contains("no broker answered");
+        if (attempt == ATTEMPTS || !timedOut) {
           throw e;
         }
       }
