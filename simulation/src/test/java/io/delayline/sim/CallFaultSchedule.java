@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Decides the fault and the latency of each remote call, from time windows with probabilities. */
 final class CallFaultSchedule {
@@ -86,6 +87,16 @@ final class CallFaultSchedule {
       double from, double to, Set<RemoteOperation> operations, CallFault mode, double p) {
     return new CallFaultWindow(
         SimEnvironment.nanos(from), SimEnvironment.nanos(to), EnumSet.copyOf(operations), mode, p);
+  }
+
+  /** Returns each window of faults as an outage of its services. */
+  Stream<Disruption> outages() {
+    return Stream.concat(calls.stream(), entries.stream())
+        .flatMap(window ->
+            window.operations().stream()
+                .map(operation -> Disruption.Cause.outageOf(operation.service()))
+                .distinct()
+                .map(cause -> new Disruption(cause, window.from() / 1e9, window.to() / 1e9)));
   }
 
   /** Throttles the next call of the operation, so that a rare operation fails at least once. */

@@ -33,8 +33,7 @@ class CancelLogSimulationTest {
   }
 
   private static List<String> violations(Scenario s) {
-    List<String> violations =
-        new ArrayList<>(s.recoveredAt(360).catchUpWithin(90).run().violations());
+    List<String> violations = new ArrayList<>(s.run().violationsOfTheManual());
     if (s.env().table().markers().calls(Call.DELETE_PACKS) == 0
         || s.env().cancelResults().count(EventType.CANCELLED) == 0) {
       violations.add("the log was not used");

@@ -47,8 +47,7 @@ class CancelSimulationTest {
       SimLedger.TrackedRecord message = s.env().produce(created, delay, "t0");
       cancel(s, message, created + delay - CancelGenerator.WINDOW - s.between(0, 2), i % 3 == 0);
     }
-    run.assertNoViolations(
-        requireBothResults(s, s.recoveredAt(200).catchUpWithin(90).run().violations()));
+    run.assertNoViolations(requireBothResults(s, s.run().violationsOfTheManual()));
   }
 
   /** Each call takes seconds, so delivering replicas read markers that are still undecided. */
@@ -67,7 +66,7 @@ class CancelSimulationTest {
       cancel(
           s, message, created + delay - CancelGenerator.WINDOW - s.between(0.1, 0.6), i % 3 == 0);
     }
-    run.assertNoViolations(s.recoveredAt(200).catchUpWithin(90).run().violations());
+    run.assertNoViolations(s.run().violationsOfTheManual());
   }
 
   /** A message's partition lags while its cancel is read from another partition. */
@@ -142,8 +141,7 @@ class CancelSimulationTest {
       SimLedger.TrackedRecord message = s.env().produce(created, delay, "t0");
       cancel(s, message, created + delay - s.between(5, 14), i % 3 == 0);
     }
-    run.assertNoViolations(
-        requireBothResults(s, s.recoveredAt(160).catchUpWithin(90).run().violations()));
+    run.assertNoViolations(requireBothResults(s, s.run().violationsOfTheManual()));
   }
 
   /**
@@ -163,9 +161,7 @@ class CancelSimulationTest {
     int shorts = s.env().ledger().entries().size();
     s.stream(100, 10, 0.8, () -> s.between(0.5, 4.5));
     List<String> violations =
-        new ArrayList<>(
-            requireBothResults(
-                s, s.recoveredAt(95).catchUpWithin(Guarantees.AFTER_OUTAGE).run().violations()));
+        new ArrayList<>(requireBothResults(s, s.recoveredAt(95).run().violations()));
     double late = Scenario.maxLateness(s.env().ledger().entries().subList(shorts, shorts + 100));
     if (late > Guarantees.ON_TIME) {
       violations.add("short delays were %.1f s late".formatted(late));

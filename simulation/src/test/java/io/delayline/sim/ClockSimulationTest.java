@@ -29,7 +29,7 @@ class ClockSimulationTest {
       s.at(tick + 1.5, () -> s.env().fleet().skew("a", 0));
       s.at(tick + 3, () -> injectTick(s, id, tick + 86_400));
     }
-    List<String> violations = s.recoveredAt(110).run().violationsExceptLateness();
+    List<String> violations = s.run().violationsOfTheManual();
     double frontier =
         s.env().table().checkpoints().frontier().orElseThrow().second()
             - EventScheduler.START.getEpochSecond();
@@ -51,7 +51,7 @@ class ClockSimulationTest {
       String id = "old-" + i;
       s.at(at, () -> injectTick(s, id, old));
     }
-    run.assertNoViolations(s.recoveredAt(150).run().violations());
+    run.assertNoViolations(s.run().violationsOfTheManual());
   }
 
   private static void injectTick(Scenario s, String id, double tick) {
@@ -72,7 +72,7 @@ class ClockSimulationTest {
       s.at(at, () -> s.env().fleet().skew("a", 12));
       s.at(at + s.between(0.2, 0.8), () -> s.env().fleet().skew("a", 0));
     }
-    run.assertNoViolations(s.recoveredAt(100).run().violations());
+    run.assertNoViolations(s.run().violationsOfTheManual());
   }
 
   /**
@@ -89,7 +89,7 @@ class ClockSimulationTest {
         s.at(at + 1.2, () -> s.env().fleet().skew(name, 0));
       }
     }
-    run.assertNoViolations(s.recoveredAt(80).run(300).violations());
+    run.assertNoViolations(s.run(300).violationsOfTheManual());
   }
 
   /**
@@ -106,7 +106,7 @@ class ClockSimulationTest {
       s.at(at, () -> s.env().fleet().skew(name, 600));
       s.at(at + 4, () -> s.env().fleet().skew(name, 0));
     }
-    run.assertNoViolations(s.recoveredAt(130).run().violations());
+    run.assertNoViolations(s.run().violationsOfTheManual());
   }
 
   @ParameterizedTest
@@ -181,7 +181,7 @@ class ClockSimulationTest {
     Scenario s = run.scenario(ScenarioConfig.DEFAULT);
     s.stream(20, 10, 5, () -> s.between(1_000, 1_500));
     s.at(200, () -> s.env().fleet().outage(2_705 - 200));
-    run.assertNoViolations(s.recoveredAt(2_715).catchUpWithin(30).run().violations());
+    run.assertNoViolations(s.recoveredAt(2_715).run().violations());
   }
 
   /** Overdue records yield to a queue that lags, and a wrong clock must not look like lag. */

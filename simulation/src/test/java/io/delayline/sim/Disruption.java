@@ -10,12 +10,22 @@ record Disruption(Cause cause, double from, double to) {
     HANDOVER,
     CRASH,
     LOST_RESPONSE,
+    SLOW_CALLS,
     NO_REPLICA,
     TABLE_OUTAGE,
     BUCKET_OUTAGE,
     QUEUE_OUTAGE,
     BROKER_OUTAGE,
-    TARGET_OUTAGE
+    TARGET_OUTAGE;
+
+    static Cause outageOf(RemoteOperation.RemoteService service) {
+      return switch (service) {
+        case QUEUE, TICKS -> QUEUE_OUTAGE;
+        case TABLE -> TABLE_OUTAGE;
+        case BUCKET -> BUCKET_OUTAGE;
+        case KAFKA -> BROKER_OUTAGE;
+      };
+    }
   }
 
   boolean overlaps(double start, double end) {

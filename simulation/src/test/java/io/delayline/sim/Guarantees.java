@@ -14,6 +14,9 @@ final class Guarantees {
   /** The lateness when a replica crashes or freezes, or when a response is lost. */
   static final double FAILOVER = 15;
 
+  /** A call that takes longer can make a record late, if the record needs several in a row. */
+  static final double SLOW_CALL = 0.5;
+
   /** The lateness beyond the end of an outage. */
   static final double AFTER_OUTAGE = 30;
 

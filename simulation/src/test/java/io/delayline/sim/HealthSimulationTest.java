@@ -46,7 +46,7 @@ class HealthSimulationTest {
     s.env().targetFaults().add(5, 30, "t0", TargetFaultSchedule.TargetFault.SLOW, 1);
     s.stream(2_000, 10, 0.001, () -> s.between(0, 5));
     ReadinessSampler monitor = new ReadinessSampler(s, 60);
-    List<String> violations = new ArrayList<>(s.recoveredAt(60).run().violations());
+    List<String> violations = new ArrayList<>(s.run().violationsOfTheManual());
     violations.addAll(monitor.expectReadiness(4, 60, true));
     if (monitor.paused == 0) {
       violations.add("health: there was no back-pressure");
@@ -62,7 +62,7 @@ class HealthSimulationTest {
     s.at(19.9, () -> s.env().fleet().skew("a", 30));
     s.at(40, () -> s.env().fleet().skew("a", 0));
     ReadinessSampler monitor = new ReadinessSampler(s, 80);
-    List<String> violations = new ArrayList<>(s.recoveredAt(60).run().violationsExceptLateness());
+    List<String> violations = new ArrayList<>(s.run().violationsOfTheManual());
     violations.addAll(monitor.expectReadiness(4, 19.5, true));
     violations.addAll(monitor.expectReadiness(20, 40, false));
     violations.addAll(monitor.expectReadiness(50, 80, true));
@@ -105,7 +105,7 @@ class HealthSimulationTest {
     s.stream(60, 3, 1, () -> s.between(0, 12));
     s.env().faults().add(20, 90, operations, mode, 1);
     ReadinessSampler monitor = new ReadinessSampler(s, 130);
-    List<String> violations = new ArrayList<>(s.recoveredAt(110).run().violationsExceptLateness());
+    List<String> violations = new ArrayList<>(s.run().violationsOfTheManual());
     violations.addAll(monitor.expectReadiness(4, 19.5, true));
     violations.addAll(monitor.expectReadiness(80, 89, false));
     violations.addAll(monitor.expectReadiness(115, 130, true));

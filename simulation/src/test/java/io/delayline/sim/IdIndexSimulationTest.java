@@ -317,7 +317,7 @@ class IdIndexSimulationTest {
               load.cancel("id" + i, on(0, at + 1));
             }
           }
-          s.recoveredAt(65).catchUpWithin(Guarantees.AFTER_OUTAGE).run(140);
+          s.recoveredAt(65).run(140);
           assertThat(Scenario.maxLateness(withoutId)).isLessThan(Guarantees.ON_TIME);
           assertThat(delivered(s)).hasSize(120 + 90);
         });

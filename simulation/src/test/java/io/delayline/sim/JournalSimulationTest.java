@@ -155,8 +155,7 @@ class JournalSimulationTest {
     assertThat(mixed).isNotEmpty();
     assertThat(entries(s, Regrouped.class)).isEmpty();
 
-    run.assertNoViolations(
-        s.recoveredAt(40).catchUpWithin(Guarantees.AFTER_OUTAGE).run(110).violations());
+    run.assertNoViolations(s.recoveredAt(40).run(110).violations());
     assertThat(entries(s, Regrouped.class))
         .flatMap(Regrouped::checksums)
         .containsExactlyInAnyOrderElementsOf(mixed);

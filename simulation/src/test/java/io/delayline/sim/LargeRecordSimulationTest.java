@@ -20,7 +20,7 @@ class LargeRecordSimulationTest {
   void toleratesACrashBetweenChunksAndBundle(ScenarioRun run) {
     Scenario s = large(run);
     s.killOn(5, RemoteOperation.PUT_CHUNK, CallPhase.ON_RESPONSE, 5, 0.3);
-    run.assertNoViolations(s.recoveredAt(130).run().violations());
+    run.assertNoViolations(s.run().violationsOfTheManual());
   }
 
   /** SQS redelivers a delivered bundle. Deleted chunks reveal that; otherwise it is a duplicate. */
@@ -29,7 +29,7 @@ class LargeRecordSimulationTest {
     Scenario s = large(run);
     s.failCalls(5, 60, RemoteOperation.DELETE, CallFault.SLOW_WITHIN_TIMEOUT, 0.7);
     s.killOn(5, RemoteOperation.DELETE_CHUNK, CallPhase.AFTER_EFFECT, 5, 0.3);
-    run.assertNoViolations(s.recoveredAt(130).run().violations());
+    run.assertNoViolations(s.run().violationsOfTheManual());
   }
 
   /** Some payloads are only partly deleted while duplicates of their bundles are in flight. */
@@ -80,8 +80,7 @@ class LargeRecordSimulationTest {
         CallPhase.AFTER_EFFECT,
         1_000,
         process -> reads.incrementAndGet() > 0);
-    List<String> violations =
-        s.recoveredAt(70).catchUpWithin(Guarantees.AFTER_OUTAGE).run().violations();
+    List<String> violations = s.recoveredAt(70).run().violations();
     List<SimLedger.TrackedRecord> small =
         s.env().ledger().entries().stream()
             .filter(entry -> !s.env().catalog().isLarge(entry.number))

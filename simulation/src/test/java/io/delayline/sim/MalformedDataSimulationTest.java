@@ -148,7 +148,7 @@ class MalformedDataSimulationTest {
         2,
         process -> s.env().fleet().kill(process, 20));
     s.killOn(30, RemoteOperation.READ_ROWS, CallPhase.ON_RESPONSE, 2, 0.3);
-    List<String> violations = s.recoveredAt(110).run().violations();
+    List<String> violations = s.run().violationsOfTheManual();
     double late = Scenario.maxLateness(s.env().ledger().entries());
     if (late > Guarantees.FAILOVER) {
       violations.add("late: by %.1f s".formatted(late));

@@ -14,7 +14,7 @@ class OutageEndSimulationTest {
       Scenario s = new Scenario(seed, ScenarioConfig.SCALED.replicas(3).with("CANCEL", "on"));
       s.stream(120, 5, 0.5, () -> s.between(6, 18));
       service.hang(s, 10, END, "t0");
-      return s.recoveredAt(END).catchUpWithin(Guarantees.AFTER_OUTAGE).run(END + 70).violations();
+      return s.recoveredAt(END).run(END + 70).violations();
     });
   }
 }

@@ -21,7 +21,7 @@ class ParkingSimulationTest {
     s.failCalls(0, 110, RemoteOperation.PUT_ROWS, CallFault.SLOW_WITHIN_TIMEOUT, 0.7);
     s.failCalls(0, 110, RemoteOperation.RAISE_FRONTIER, CallFault.SLOW, 0.2);
     s.killOn(20, RemoteOperation.READ_ROWS, CallPhase.ON_RESPONSE, 2, 0.05);
-    run.assertNoViolations(s.recoveredAt(150).run().violations());
+    run.assertNoViolations(s.run().violationsOfTheManual());
   }
 
   /**
@@ -68,7 +68,7 @@ class ParkingSimulationTest {
     s.produceAtFrontier(40, 5, 80);
     s.failCalls(0, 90, RemoteOperation.PUT_ROWS, CallFault.SLOW_WITHIN_TIMEOUT, 0.7);
     s.killOn(5, RemoteOperation.PUT_ROWS, CallPhase.ON_RESPONSE, 5, 0.3);
-    run.assertNoViolations(s.recoveredAt(150).run().violations());
+    run.assertNoViolations(s.run().violationsOfTheManual());
   }
 
   /**
@@ -106,7 +106,7 @@ class ParkingSimulationTest {
     Scenario s = run.scenario(ScenarioConfig.SCALED.replicas(3).shards(1).pageRows(2));
     s.stream(3_000, 1, 0.02, () -> 40 + s.between(0, 60));
     s.failCalls(25, 120, RemoteOperation.MOVE_CURSOR, CallFault.SLOW, 0.6);
-    run.assertNoViolations(s.recoveredAt(160).run().violations());
+    run.assertNoViolations(s.run().violationsOfTheManual());
   }
 
   /**
@@ -245,9 +245,7 @@ class ParkingSimulationTest {
     Scenario s = run.scenario(ScenarioConfig.SCALED);
     s.stream(40, 1, 1, () -> s.between(60, 100));
     s.failCalls(5, 45, RemoteOperation.READ_FRONTIER, CallFault.THROTTLE, 1);
-    List<String> violations =
-        new ArrayList<>(
-            s.recoveredAt(45).catchUpWithin(Guarantees.AFTER_OUTAGE).run().violations());
+    List<String> violations = new ArrayList<>(s.recoveredAt(45).run().violations());
     if (s.duplicateCount() > 0) {
       violations.add("duplicates: " + s.duplicateCount() + " without crash or lost response");
     }

@@ -125,8 +125,7 @@ class PurgeSimulationTest {
     PurgeOracle purges = scenario.env().purges();
     purges.undo(16, purges.add(5, "t0", 0, 5));
     failTable(scenario, 16, 35);
-    run.assertNoViolations(
-        scenario.recoveredAt(35).catchUpWithin(Guarantees.AFTER_OUTAGE).run(120).violations());
+    run.assertNoViolations(scenario.recoveredAt(35).run(120).violations());
     assertThat(dropped(scenario)).isEmpty();
   }
 

@@ -184,13 +184,13 @@ final class RandomFaultInjector {
     RemoteService service = operations.iterator().next().service();
     describe("%s of %.1f of %s", mode, share, operations.size() == 1 ? operations : service);
     env.faults().add(from, to, operations, mode, share);
-    disrupt(outageOf(service), from, to);
+    disrupt(Cause.outageOf(service), from, to);
   }
 
   private void failBatchEntries(double from, double to) {
     RemoteService service = sqsOrDynamo();
     env.faults().addPartial(from, to, service.operations(), 0.6);
-    disrupt(outageOf(service), from, to);
+    disrupt(Cause.outageOf(service), from, to);
   }
 
   private void failTarget(double from, double to) {
@@ -205,15 +205,6 @@ final class RandomFaultInjector {
     describe("%s of %.1f", mode, share);
     env.targetFaults().add(from, to, FAILING_TARGET, mode, share);
     disrupt(Cause.TARGET_OUTAGE, from, to);
-  }
-
-  private static Cause outageOf(RemoteService service) {
-    return switch (service) {
-      case QUEUE, TICKS -> Cause.QUEUE_OUTAGE;
-      case TABLE -> Cause.TABLE_OUTAGE;
-      case BUCKET -> Cause.BUCKET_OUTAGE;
-      case KAFKA -> Cause.BROKER_OUTAGE;
-    };
   }
 
   private RemoteService sqsOrDynamo() {

@@ -76,7 +76,7 @@ class ReadAheadSimulationTest {
       s.failCalls(3, 30, RemoteOperation.POLL, CallFault.THROTTLE, 0.02);
       s.at(s.between(5, 12), () -> s.env().fleet().kill("a", 1));
       s.at(s.between(5, 20), () -> s.env().fleet().pause("b", 12));
-      return s.recoveredAt(60).run(1_100).violations();
+      return s.run(1_100).violationsOfTheManual();
     });
   }
 

@@ -57,10 +57,12 @@ final class RemoteCallSimulator {
   private final Map<RemoteOperation.RemoteService, Long> failedAt =
       new EnumMap<>(RemoteOperation.RemoteService.class);
 
+  private final SlowCallChains slowCalls;
   private long slowWritesUntil = -1;
 
   RemoteCallSimulator(SimEnvironment env, SimProcess process, ClockSkewMonitor monitor) {
     this.env = env;
+    this.slowCalls = new SlowCallChains(env);
     this.process = process;
     this.monitor = monitor;
   }
@@ -100,6 +102,9 @@ final class RemoteCallSimulator {
     if (plan.takesEffect()) {
       long arrives = sent + (long) (plan.nanos() * scheduler.random().nextDouble());
       scheduler.at(arrives, () -> applyEffect(operation, call, effect));
+    }
+    if (plan.mode() == CallFault.NONE) {
+      slowCalls.onCall(plan.nanos() / 1e9);
     }
     long deadline = sent + operation.timeout().toNanos();
     if (plan.mode() != CallFault.NONE && WRITES.contains(operation)) {

@@ -24,9 +24,7 @@ class RereadSimulationTest {
     s.stream(6_000, 3, 0.001, () -> s.between(8, 14));
     s.failCalls(3, 25, RemoteOperation.COMMIT, CallFault.THROTTLE, 1);
     s.at(8, () -> s.env().fleet().kill("a", 1));
-    List<String> violations =
-        new ArrayList<>(
-            s.recoveredAt(26).catchUpWithin(Guarantees.AFTER_OUTAGE).run().violations());
+    List<String> violations = new ArrayList<>(s.recoveredAt(26).run().violations());
     if (s.duplicateCount() > LIMIT + FakeMessageSource.MAX_POLL) {
       violations.add(
           "duplicates: " + s.duplicateCount() + " by the crash of the owner of one partition");

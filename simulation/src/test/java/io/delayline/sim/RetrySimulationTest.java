@@ -29,9 +29,9 @@ class RetrySimulationTest {
     s.killOn(3, RemoteOperation.SEND, CallPhase.AFTER_EFFECT, 4, 0.2);
     s.failCalls(5, 60, RemoteOperation.DELETE, CallFault.LOST_RESPONSE, 0.3);
     s.env().targetFaults().add(5, 60, "t0", TargetFaultSchedule.TargetFault.LOST_RESPONSE, 0.2);
-    s.recoveredAt(130).run(320);
+    s.run(320);
     List<String> violations = consumer.violations(); // first, as only a few are shown
-    violations.addAll(s.violations());
+    violations.addAll(s.violationsOfTheManual());
     run.assertNoViolations(violations);
   }
 

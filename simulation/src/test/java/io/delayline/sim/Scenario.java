@@ -25,8 +25,8 @@ final class Scenario {
   private final Random random;
   private final SimEnvironment env;
   private double recovered;
-  private double catchUp = 60;
-  private double allowedLateness = 2;
+  private double catchUp = Guarantees.AFTER_OUTAGE;
+  private double allowedLateness = Guarantees.ON_TIME;
   private double allowedEarly;
   private boolean started;
 
@@ -229,6 +229,13 @@ final class Scenario {
   List<String> violations() {
     List<String> violations = violationsExceptLateness();
     violations.addAll(new InvariantChecker(env).late(recovered, catchUp, allowedLateness));
+    return violations;
+  }
+
+  /** Like {@link #violations}, but allows the lateness that the manual states for each fault. */
+  List<String> violationsOfTheManual() {
+    List<String> violations = violationsExceptLateness();
+    violations.addAll(new InvariantChecker(env).laterThanDocumented(setup.scale()));
     return violations;
   }
 

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  */
 record SeriesOracle(SimEnvironment env, Duration clockError) {
   /** A copy is received, and so claimed, at most this long before it is due. */
-  private static final Duration CLAIM_AHEAD = Duration.ofSeconds(3);
+  static final Duration CLAIM_AHEAD = Duration.ofSeconds(3);
 
   private static final BiFunction<Request, Instant, Double> ANY_LATENESS =
       (_, _) -> Double.POSITIVE_INFINITY;
@@ -183,10 +183,19 @@ record SeriesOracle(SimEnvironment env, Duration clockError) {
     TreeMap<Instant, Instant> arrivals = firstArrivals(definition);
     arrivals.forEach((due, at) -> {
       Instant next = arrivals.higherKey(due);
-      if (next != null && next.plus(CLAIM_AHEAD).plus(clockError).isBefore(at)) {
+      if (next != null
+          && next.plus(CLAIM_AHEAD).plus(clockError).isBefore(at)
+          && !mayHaveTwoSuccessors(definition, due)) {
         violations.add("both overdue: %s, due at %s and %s".formatted(definition, due, next));
       }
     });
+  }
+
+  /** The previous occurrence sends another successor if SQS has not confirmed the first. */
+  private boolean mayHaveTwoSuccessors(Request definition, Instant due) {
+    double time = SeriesWorkload.seconds(due);
+    return definition.tracked.allowedDuplicates > 0
+        && env.isDisrupted(Disruption.Cause.QUEUE_OUTAGE, time - Guarantees.FAILOVER, time);
   }
 
   private static TreeMap<Instant, Instant> firstArrivals(Request definition) {
@@ -288,15 +297,18 @@ record SeriesOracle(SimEnvironment env, Duration clockError) {
       Request definition,
       Instant due,
       BiFunction<Request, Instant, Double> allowed) {
-    return lastDues(LifecycleEvent.REQUEST, definition).stream()
+    return Stream.concat(
+                lastDues(LifecycleEvent.REQUEST, definition).stream(),
+                lastDues(LifecycleEvent.ORIGIN, earlier).stream())
             .anyMatch(lastDue -> !lastDue.isBefore(due))
         && earlier.timetable != null
         && (!earlier.dueBefore(due.plusMillis(1)).contains(due) || mayOmit(earlier, due, allowed));
   }
 
   /**
-   * Whether the occurrence is purged, or an earlier one still waited at its due time, or it waited
-   * so long itself that the sweep continued the series with the next one.
+   * Whether the occurrence is purged, or SQS lost it after a failed attempt, or an earlier one
+   * still waited at its due time, or it waited so long itself that the sweep continued the series
+   * with the next one.
    */
   private boolean mayOmit(
       Request definition, Instant due, BiFunction<Request, Instant, Double> allowed) {
@@ -304,6 +316,7 @@ record SeriesOracle(SimEnvironment env, Duration clockError) {
         due.plusSeconds(Objects.requireNonNull(definition.timetable).period())
             .plus(SeriesContinuer.OVERDUE_AFTER);
     return env.purges().mayDrop(definition.occurrence(due))
+        || definition.lostRetries.contains(due)
         || definition.settled.headMap(due).keySet().stream()
             .anyMatch(earlier -> waitedUntil(due, definition, earlier, allowed))
         || waitedUntil(swept, definition, due, allowed);

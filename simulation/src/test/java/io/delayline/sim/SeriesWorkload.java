@@ -69,6 +69,9 @@ final class SeriesWorkload {
     /** The due times of the stored copies that SQS has lost. */
     final Set<Instant> lostCopies = new HashSet<>();
 
+    /** Those of them that were queued again after an attempt to deliver them. */
+    final Set<Instant> lostRetries = new HashSet<>();
+
     String origin = "";
 
     private Request(String id, TrackedRecord tracked, @Nullable Timetable timetable) {
@@ -93,6 +96,13 @@ final class SeriesWorkload {
               due -> due.plusSeconds(times.period()))
           .filter(due -> !due.isBefore(tracked.created))
           .toList();
+    }
+
+    private void loseCopy(Instant due) {
+      lostCopies.add(due);
+      if (settled.getOrDefault(due, Instant.MIN).isAfter(due.minus(SeriesOracle.CLAIM_AHEAD))) {
+        lostRetries.add(due);
+      }
     }
 
     /** Whether this is a definition whose end leaves it an occurrence. */
@@ -291,7 +301,7 @@ final class SeriesWorkload {
         .lose(stored ->
             stored.receives() == 0
                 && env.catalog().messagesInBody(stored.body()).stream().allMatch(this::isSuccessor))
-        .forEach(body -> forEachCopy(body, (definition, due) -> definition.lostCopies.add(due)));
+        .forEach(body -> forEachCopy(body, Request::loseCopy));
   }
 
   private boolean isSuccessor(DelayedMessage copy) {

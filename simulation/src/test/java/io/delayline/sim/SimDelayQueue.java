@@ -225,13 +225,16 @@ final class SimDelayQueue implements DelayQueue {
   @Override
   public List<SendOutcome> changeVisibility(List<ReceivedMessage> messages, Duration visibility) {
     boolean renewal = visibility.equals(requestedLease);
+    if (!renewal) { // The replica may not live to see the response.
+      messages.forEach(this::allowDuplicateOfSettled);
+    }
     List<SendOutcome> outcomes =
         calls.batch(
             RemoteOperation.CHANGE_VISIBILITY,
             messages,
             entries -> applyVisibility(entries, visibility));
     for (int i = 0; i < messages.size(); i++) {
-      if (!renewal || !(outcomes.get(i) instanceof SendOutcome.Acknowledged)) {
+      if (!(outcomes.get(i) instanceof SendOutcome.Acknowledged)) {
         allowDuplicateOfSettled(messages.get(i));
       }
     }

@@ -28,8 +28,7 @@ class TableOutageSimulationTest {
     double parked = s.run(45).counterSum(MeterNames.PARKED);
     assertThat(s.run(55).counterSum(MeterNames.PARKED)).isGreaterThan(parked + 100);
 
-    run.assertNoViolations(
-        s.recoveredAt(45).catchUpWithin(Guarantees.AFTER_OUTAGE).run().violations());
+    run.assertNoViolations(s.recoveredAt(45).run().violations());
     assertThat(s.duplicateCount()).isZero();
   }
 
@@ -70,8 +69,7 @@ class TableOutageSimulationTest {
     IntStream.range(1, 20).forEach(i -> s.produce(0, 4, 100 * i));
     s.at(10, () -> s.env().fleet().outage(1_990));
 
-    run.assertNoViolations(
-        s.recoveredAt(2_000).catchUpWithin(Guarantees.AFTER_OUTAGE).run().violations());
+    run.assertNoViolations(s.recoveredAt(2_000).run().violations());
   }
 
   @ScenarioTest

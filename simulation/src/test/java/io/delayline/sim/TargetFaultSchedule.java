@@ -2,6 +2,7 @@ package io.delayline.sim;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Decides the fault of each send to a target topic, from time windows with probabilities. */
 final class TargetFaultSchedule {
@@ -42,6 +43,13 @@ final class TargetFaultSchedule {
     windows.addFirst(
         new TargetFaultWindow(
             SimEnvironment.nanos(from), SimEnvironment.nanos(to), target, mode, p));
+  }
+
+  /** Returns each window of faults as an outage. */
+  Stream<Disruption> outages() {
+    return windows.stream()
+        .map(window ->
+            new Disruption(Disruption.Cause.TARGET_OUTAGE, window.from() / 1e9, window.to() / 1e9));
   }
 
   /** Limits each replica to this many records per second. By default there is no limit. */

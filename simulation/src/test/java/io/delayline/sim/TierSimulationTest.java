@@ -77,7 +77,7 @@ class TierSimulationTest {
     s.killOn(20, step, CallPhase.AFTER_EFFECT, 1, 1);
     s.killOn(20, step, CallPhase.AFTER_EFFECT, 2, 0.5);
 
-    assertThat(s.recoveredAt(90).run(140).violations()).isEmpty();
+    assertThat(s.run(140).violationsOfTheManual()).isEmpty();
     assertThat(s.env().fleet().all()).hasSizeGreaterThan(3);
   }
 

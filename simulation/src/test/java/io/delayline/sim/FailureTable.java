@@ -1,0 +1,64 @@
+package io.delayline.sim;
+
+import io.delayline.sim.Disruption.Cause;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * The lateness that the table of failures in docs/guarantees.md allows. All times are in seconds.
+ */
+record FailureTable(List<Disruption> disruptions) {
+  FailureTable {
+    disruptions =
+        disruptions.stream().sorted(Comparator.comparingDouble(Disruption::from)).toList();
+  }
+
+  /** A failure counts only if it begins while the record may still be pending. */
+  double deadline(double due, double extra, Predicate<Disruption> affects, boolean parked) {
+    double deadline = due + Guarantees.ON_TIME;
+    for (Disruption disruption : disruptions) {
+      if (disruption.from() <= deadline + extra && affects.test(disruption)) {
+        deadline = Math.max(deadline, deadlineAfter(disruption, due, parked));
+      }
+    }
+    return deadline + extra;
+  }
+
+  private double deadlineAfter(Disruption disruption, double due, boolean parked) {
+    double promotion =
+        parked ? (disruption.to() - disruption.from()) * Guarantees.PROMOTION_PER_SECOND : 0;
+    return switch (disruption.cause()) {
+      case HANDOVER ->
+          lateBy(
+              isAwsSlow(disruption) ? Guarantees.SLOW_HANDOVER : Guarantees.HANDOVER,
+              disruption,
+              due);
+      // A record that was received when already due is delivered only after a whole lease.
+      case CRASH, LOST_RESPONSE ->
+          lateBy(Guarantees.FAILOVER, disruption, due)
+              + (due < disruption.from() ? Guarantees.ON_TIME : 0);
+      case SLOW_CALLS -> disruption.to() + Guarantees.ON_TIME;
+      case NO_REPLICA, TABLE_OUTAGE, QUEUE_OUTAGE ->
+          disruption.to() + Guarantees.AFTER_OUTAGE + promotion;
+      case BUCKET_OUTAGE, BROKER_OUTAGE, TARGET_OUTAGE -> disruption.to() + Guarantees.AFTER_OUTAGE;
+    };
+  }
+
+  /** Records that become due within the bound after an event may be late by that bound. */
+  private static double lateBy(double bound, Disruption event, double due) {
+    return due > event.to() + bound ? due : Math.max(due, event.from()) + bound;
+  }
+
+  private boolean isAwsSlow(Disruption handover) {
+    var slow =
+        EnumSet.of(
+            Cause.TABLE_OUTAGE, Cause.QUEUE_OUTAGE, Cause.BUCKET_OUTAGE, Cause.LOST_RESPONSE);
+    return disruptions.stream()
+        .anyMatch(other ->
+            slow.contains(other.cause())
+                && other.overlaps(
+                    handover.from() - Guarantees.HANDOVER, handover.to() + Guarantees.HANDOVER));
+  }
+}
