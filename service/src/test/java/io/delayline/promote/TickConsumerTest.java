@@ -146,6 +146,20 @@ class TickConsumerTest {
   }
 
   @Test
+  void retriesWithinFiveSecondsAfterManyFailures() {
+    post(new Assignment(SampleMessages.NOON, 0));
+    for (int failures = 0; failures < 8; failures++) {
+      fixture.checkpoints.fail(FakeCheckpointStore.CheckpointCall.FRONTIER, CallFault.THROTTLED);
+      pollAndRun();
+      fixture.advance(Duration.ofSeconds(5));
+    }
+
+    pollAndRun();
+
+    assertThat(fixture.ticks.size()).as("the assignment finally succeeded").isZero();
+  }
+
+  @Test
   void runsAtMostFourTasks() {
     for (int shard = 0; shard < 6; shard++) {
       fixture.checkpoints.createCursor(shard, Cursor.at(NOON));
