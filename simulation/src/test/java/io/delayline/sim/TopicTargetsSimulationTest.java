@@ -82,13 +82,13 @@ class TopicTargetsSimulationTest {
     }
   }
 
-  /** Polling is behind a backfill, so only the read-ahead sees the requests in time. */
+  /** Polling is behind a backfill, so only the read-ahead sees the requests in time. The limit is the lowest at which the manual leaves room for the read-ahead. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void theReadAheadAppliesOnlyAllowedRequests(boolean allowed) {
     ScenarioConfig setup =
         withLists(ScenarioConfig.DEFAULT.replicas(1).partitions(1))
-            .with("MAX_IN_FLIGHT_RECORDS", "400")
+            .with("MAX_IN_FLIGHT_RECORDS", "2001")
             .with("TOPIC_TARGETS", allowed ? "delay=t0; other=t0,t1" : "delay=t0; other=t1");
     Scenario s = new Scenario(Seeds.exploredOr(0), setup);
     s.failCalls(4, 30, RemoteOperation.PUT_ROWS, CallFault.SLOW_WITHIN_TIMEOUT, 1);
@@ -97,7 +97,7 @@ class TopicTargetsSimulationTest {
     var other = new IdIndexWorkload(s.env(), OTHER);
     List<TrackedRecord> messages =
         List.of(owner.message("a", on(0, 1), 25), owner.message("b", on(0, 1), 25));
-    IntStream.range(0, 3_000)
+    IntStream.range(0, 15_000)
         .forEach(_ -> s.env().produce(partition(0), 4, s.between(DAY, 7 * DAY), "t1"));
     TrackedRecord cancel = other.cancel("a", on(0, 5));
     other.replace("b", on(0, 5), DAY);
