@@ -99,10 +99,15 @@ class TierSimulationTest {
     assertThat(s.duplicateCount()).isZero();
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void regroupedRowsNeedTheLateWriteCheck(boolean enabled) {
-    Scenario s = new Scenario(Seeds.exploredOr(4), TIERED);
+  @Test
+  void regroupedRowsNeedTheLateWriteCheck() {
+    ScenarioAssertions.assertDetected(
+        Safeguard.LATE_WRITE_CHECK, this::losesNoRowThatIsRegroupedLate, "lost");
+  }
+
+  @ScenarioTest
+  void losesNoRowThatIsRegroupedLate(ScenarioRun run) {
+    Scenario s = run.scenario(TIERED);
     s.stream(300, 5, 0.01, () -> s.between(30, 70));
     s.on(
         10,
@@ -113,11 +118,8 @@ class TierSimulationTest {
           process.pauseUntil(s.env().scheduler().now() + SimEnvironment.nanos(14));
           return true;
         });
-    if (!enabled) {
-      s.env().disable(Safeguard.LATE_WRITE_CHECK);
-    }
 
-    assertThat(new InvariantChecker(s.run(120).env()).lost().isEmpty()).isEqualTo(enabled);
+    run.assertNoViolations(new InvariantChecker(s.run(120).env()).lost());
   }
 
   @Test
