@@ -102,6 +102,10 @@ public record BundleRerouter(
     for (int i = 0; i < bundles.size(); i++) {
       BundleLease lease = bundles.get(i).lease();
       recordOutcome(lease, outcomes.get(i));
+      if (lease.isPossibleDuplicate() && outcomes.get(i) instanceof SendOutcome.Acknowledged) {
+        // The new message does not show that its records were received before.
+        metrics.possibleDuplicates.increment(bundles.get(i).records().size());
+      }
       lease.completeAll(asRetriable(outcomes.get(i)));
     }
   }

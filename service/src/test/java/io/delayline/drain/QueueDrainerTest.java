@@ -10,6 +10,7 @@ import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.queue.FakeDelayQueue.CallFault;
 import io.delayline.queue.FakeDelayQueue.QueueCall;
+import io.delayline.runtime.MeterNames;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -141,6 +142,22 @@ class QueueDrainerTest {
     assertThat(fixture.emitter.delivered())
         .singleElement()
         .satisfies(e -> assertThat(e.at()).isEqualTo(e.message().due()));
+  }
+
+  /** The replica that receives the new message cannot know of the earlier receive. */
+  @Test
+  void countsPossibleDuplicatesWhenItRequeuesARedeliveredEarlyBundle() throws Exception {
+    var possibleDuplicates = fixture.registry.counter(MeterNames.REDELIVERED);
+    fixture.put(DrainFixture.dueAfter(1, 3_000));
+    fixture.drain();
+    assertThat(possibleDuplicates.count()).isZero();
+
+    fixture.put(DrainFixture.dueAfter(2, 3_000), DrainFixture.dueAfter(3, 3_000));
+    assertThat(fixture.queue.receive(1, Duration.ZERO, Duration.ZERO)).hasSize(1);
+    fixture.drain();
+
+    assertThat(fixture.bundles("rerouted")).isEqualTo(2);
+    assertThat(possibleDuplicates.count()).isEqualTo(2);
   }
 
   @Test

@@ -82,7 +82,10 @@ class TopicTargetsSimulationTest {
     }
   }
 
-  /** Polling is behind a backfill, so only the read-ahead sees the requests in time. The limit is the lowest at which the manual leaves room for the read-ahead. */
+  /**
+   * Polling is behind a backfill, so only the read-ahead sees the requests in time. The limit is
+   * the lowest at which the manual leaves room for the read-ahead.
+   */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void theReadAheadAppliesOnlyAllowedRequests(boolean allowed) {
