@@ -13,11 +13,12 @@ import io.delayline.runtime.Sleeper;
 import io.delayline.runtime.Tuning;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -32,7 +33,9 @@ public final class LeaseManager implements LoopStep {
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
   private static final Duration SKEW_CHECK_INTERVAL = Duration.ofSeconds(2);
 
-  private final Set<BundleLease> open = ConcurrentHashMap.newKeySet();
+  /** The oldest come first, because they expire first. */
+  private final Set<BundleLease> open = Collections.synchronizedSet(new LinkedHashSet<>());
+
   private final DelayQueue queue;
   private final ClockSkewMonitor clock;
   private final Host host;
@@ -85,7 +88,8 @@ public final class LeaseManager implements LoopStep {
   private void timeOutStalledLeases() {
     Duration maxAge = times.maxAge();
     long now = nanos.getAsLong();
-    long count = open.stream().filter(lease -> lease.timeOutAfter(maxAge, now)).count();
+    long count =
+        List.copyOf(open).stream().filter(lease -> lease.timeOutAfter(maxAge, now)).count();
     if (count > 0) {
       log.warn(
           "{} bundles made no progress for {} s. They return to SQS and are retried.",
@@ -97,7 +101,7 @@ public final class LeaseManager implements LoopStep {
   /** Does not wait for the calls, so that one that hangs delays no other renewal. */
   private void renew() {
     List<BundleLease> expiring =
-        open.stream()
+        List.copyOf(open).stream()
             .filter(lease -> !lease.covers(times.renewBelow()) && lease.beginRenewal())
             .toList();
     for (List<BundleLease> batch : batches(expiring)) {

@@ -7,7 +7,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -103,7 +102,8 @@ public final class EarlyRequests {
     var request = new Request(entry, offered++, wall.instant(), deadlines.register(entry));
     if (requests.size() - applied.size() < MAX_REQUESTS * request.limitFactor()
         && requests.putIfAbsent(entry, request) == null) {
-      byId.computeIfAbsent(entry.key().hashCode(), _ -> HashSet.newHashSet(1)).add(request);
+      byId.computeIfAbsent(entry.key().hashCode(), _ -> LinkedHashSet.newLinkedHashSet(1))
+          .add(request);
       ready.add(request);
       holdCommitIfUrgent(request);
     }

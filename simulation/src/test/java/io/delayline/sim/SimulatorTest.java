@@ -47,4 +47,18 @@ class SimulatorTest {
     assertThat(second.env().ledger().digest()).isEqualTo(first.env().ledger().digest());
     assertThat(second.env().fleet().steps()).isEqualTo(first.env().fleet().steps());
   }
+
+  /** The leases fill several batches, whose contents must not depend on identity hash codes. */
+  @ScenarioTest
+  void renewalsReplayIdentically(ScenarioRun run) {
+    assertThat(digestWithManyRenewals(run)).isEqualTo(digestWithManyRenewals(run));
+  }
+
+  private static Object digestWithManyRenewals(ScenarioRun run) {
+    Scenario s = run.scenario(ScenarioConfig.SCALED.replicas(1));
+    s.stream(200, 1, 0.05, () -> s.between(8, 15));
+    HangingService.TARGET.hang(s, 10, 30, "t0");
+    s.env().faults().addPartial(12, 40, RemoteOperation.RemoteService.QUEUE.operations(), 0.9);
+    return s.run(70).env().ledger().digest();
+  }
 }
