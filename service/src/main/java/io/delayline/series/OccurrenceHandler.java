@@ -176,6 +176,10 @@ public final class OccurrenceHandler {
       writeInBackground(message, () -> store.putDefinition(message));
     }
     var step = OccurrenceStep.of(message, claim.get());
+    if (!step.delivers() && now.isAfter(message.due())) {
+      // This copy skips nothing, but the stored time of its claim could refuse its own successor.
+      store.claim(occurrence.definition(), message.due(), occurrence.token());
+    }
     var claimed = new ClaimedOccurrence(occurrence, step, callback);
     if (step.delivers() && !wasDelivered(message)) {
       delivery.start(occurrence.asSingleMessage(), claimed::onDelivery);
@@ -303,7 +307,7 @@ public final class OccurrenceHandler {
     private void advance() {
       // A clock that has jumped ahead would suspend the series for as long.
       Instant wall = host.wall().instant();
-      Instant now = clock.isTrusted() ? wall : step.due();
+      Instant now = clock.isTrusted() ? wall : step.state().continuation().claimedAt();
       Consumer<SendOutcome> settle = outcome -> settleOrRetry(outcome, now);
       switch (step.next(now)) {
         // A failed attempt may have taken effect, so each has its own token.

@@ -75,7 +75,8 @@ public record SeriesContinuer(
     Optional<Instant> next = times.after(passed);
     Instant overdueAt = overdueAt(next.orElse(passed), state.continuation().continuedAt(), now);
     if (now.isBefore(overdueAt)) {
-      return new Result.CheckAt(overdueAt);
+      // During the pause after a copy, the series can go on and lose another occurrence.
+      return new Result.CheckAt(next.orElse(passed).plus(OVERDUE_AFTER));
     }
     Optional<DelayedMessage> copy =
         store()

@@ -12,6 +12,7 @@ import io.delayline.runtime.MeterNames;
 import io.delayline.series.InMemoryIdIndexStore.Item;
 import io.delayline.series.SeriesState;
 import io.delayline.sim.CallFaultSchedule.CallFault;
+import io.delayline.sim.IdIndexWorkload.Placement;
 import io.delayline.sim.RemoteOperation.RemoteService;
 import io.delayline.sim.SeriesWorkload.Request;
 import io.delayline.sim.SeriesWorkload.Timetable;
@@ -529,5 +530,51 @@ class SeriesSweepSimulationTest {
     assertThat(all.stream().filter(series -> series.delivered().equals(List.of(due))).count())
         .isEqualTo(1_000);
     assertThat(continued()).isEqualTo(1_000);
+  }
+
+  /** The new definition's first copy delivers nothing, so its late claim must not skip 130. */
+  @Test
+  void aReplacementThatTheSweepFoundOverdueKeepsItsNextOccurrence() {
+    define(every(60, 10));
+    Request again = s.env().series().define("a", "t0", new Placement(0, 65, 10), every(60, 10));
+    s.failCalls(74, 400, RemoteOperation.SEND, CallFault.THROTTLE, 1);
+
+    s.run(500);
+
+    assertThat(index().allSeries())
+        .anyMatch(state -> state.continuation().continuedAt().isAfter(Instant.EPOCH));
+    assertThat(again.delivered()).containsExactly(130.0, 430.0, 490.0);
+  }
+
+  /** The pause between two copies of one occurrence has grown to a quarter of an hour. */
+  @Test
+  void aLossAfterALongOutageIsRepairedInTime() {
+    Request series = define(every(60, 10));
+    s.failCalls(0, 1_300, RemoteOperation.SEND, CallFault.THROTTLE, 1);
+    purgeQueueAt(1_420);
+
+    s.run(1_450 + TARGET_SECONDS);
+
+    assertThat(series.delivered()).contains(1_390.0, 1_450.0);
+  }
+
+  /** The replica cannot use its clock for the successor, but its claim has already skipped 70. */
+  @Test
+  void aClockJumpAfterALateClaimKeepsTheSuccessor() {
+    Request series = define(every(60, 10));
+    s.failCalls(0, 200, RemoteOperation.SEND, CallFault.THROTTLE, 1);
+    s.at(200, () -> jumpAfterTheDeliveryOf(series));
+
+    s.run(260);
+
+    assertThat(series.delivered()).containsOnly(10.0, 250.0);
+  }
+
+  private void jumpAfterTheDeliveryOf(Request series) {
+    if (series.delivered().isEmpty()) {
+      s.at(s.env().now() + 0.000_5, () -> jumpAfterTheDeliveryOf(series));
+    } else {
+      s.env().fleet().skew("a", -1.5);
+    }
   }
 }
