@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -23,7 +24,8 @@ public final class ParallelCalls {
   /**
    * Returns one result per input, in order.
    *
-   * @param aborted the result of a call that threw or was interrupted
+   * @param aborted the result of a call that threw, was interrupted, or could not start during a
+   *     shutdown
    */
   public static <T, R> List<R> map(
       Host host, int concurrency, List<T> inputs, BlockingCall<T, R> call, R aborted)
@@ -42,17 +44,23 @@ public final class ParallelCalls {
 
     for (int i = 0; i < inputs.size(); i++) {
       int index = i;
-      executor.execute(() -> {
-        try {
-          results.set(index, call.apply(inputs.get(index)));
-        } catch (InterruptedException e) {
-          Thread.currentThread().interrupt();
-        } finally {
-          if (remaining.decrementAndGet() == 0) {
-            sleeper.wake();
-          }
-        }
-      });
+      Runnable task =
+          () -> {
+            try {
+              results.set(index, call.apply(inputs.get(index)));
+            } catch (InterruptedException e) {
+              Thread.currentThread().interrupt();
+            } finally {
+              if (remaining.decrementAndGet() == 0) {
+                sleeper.wake();
+              }
+            }
+          };
+      try {
+        executor.execute(task);
+      } catch (RejectedExecutionException e) {
+        remaining.decrementAndGet();
+      }
     }
     while (remaining.get() > 0) {
       sleeper.sleep(MAX_SLEEP);
