@@ -105,7 +105,7 @@ class IdIndexSimulationTest {
   @ParameterizedTest
   @CsvSource({"false, 1.2", "true, 2.2"})
   void idsShareTheirWrites(boolean halfCancelled, double maxCallsPerMessage) {
-    int messages = 1_000;
+    int messages = 3_000;
     Scenario s =
         new Scenario(
             Seeds.exploredOr(0),
@@ -124,13 +124,13 @@ class IdIndexSimulationTest {
       s.on(7, call, CallPhase.BEFORE_REQUEST, Integer.MAX_VALUE, _ -> calls.incrementAndGet() > 0);
     }
 
-    SimulationRunner.withoutLogs(() -> s.run(12));
+    SimulationRunner.withoutLogs(() -> s.run(22));
     double callsPerMessage = calls.doubleValue() / messages;
-    SimulationRunner.withoutLogs(() -> s.run(15));
+    SimulationRunner.withoutLogs(() -> s.run(26));
 
     assertThat(callsPerMessage).isBetween(1.0, maxCallsPerMessage);
     assertThat(resultCounts(s))
-        .isEqualTo(halfCancelled ? Map.of(EventType.CANCELLED, 800L) : Map.of());
+        .isEqualTo(halfCancelled ? Map.of(EventType.CANCELLED, 1_800L) : Map.of());
   }
 
   /** A write can arrive after its timeout, when a second write has decided the same cancel. */

@@ -22,6 +22,7 @@ class ReadAheadSimulationTest {
   @Test
   void deliversAndCancelsShortDelaysOnTime() {
     Scenario s = backfill(Seeds.exploredOr(0));
+    s.stream(BACKFILL / 2, 3, 0, () -> s.between(960, 1_060));
     List<TrackedRecord> soon = shortDelays(s);
     TrackedRecord cancelled = s.env().produce(FIRST, 4, 14, "t1");
     CancelGenerator.write(s.env(), FIRST, 6, cancelled.due, new CancelIntent(cancelled, false));

@@ -109,7 +109,11 @@ class RolloutSimulationTest {
   void withoutTheFirstStepCancelledMessagesAreDelivered() {
     Scenario s = running(OFF);
     var load = new IdIndexWorkload(s.env());
-    writeAndCancel(s, load, 15);
+    for (int delay = 11;
+        delay < 20;
+        delay++) { // Enough bundles for the old replica to receive one.
+      writeAndCancel(s, load, delay);
+    }
 
     deploy(s, INDEX_ON);
 
