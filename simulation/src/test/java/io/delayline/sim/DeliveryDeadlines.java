@@ -30,7 +30,10 @@ final class DeliveryDeadlines {
   double allowedLateness(TrackedRecord record, boolean lostCopy) {
     double due = seconds(record.deliverableAt());
     double extra =
-        (lostCopy ? Guarantees.SWEEP : 0) + workload.bulk().overload(record) + slowestClock();
+        (lostCopy ? Guarantees.SWEEP : 0)
+            + workload.bulk().overload(record)
+            + env.ledger().delayBySlowSend(record)
+            + slowestClock();
     return failures.deadline(
             due, extra, disruption -> affects(disruption, record), isParked(record))
         - due;

@@ -17,6 +17,9 @@ final class Guarantees {
   /** A call that takes longer can make a record late, if the record needs several in a row. */
   static final double SLOW_CALL = 0.5;
 
+  /** SQS counts a delay from its receipt of the message, so a send adds its time beyond this. */
+  static final double SLOW_SEND = 1;
+
   /** The lateness beyond the end of an outage. */
   static final double AFTER_OUTAGE = 30;
 

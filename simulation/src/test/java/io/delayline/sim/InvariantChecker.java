@@ -116,7 +116,8 @@ final class InvariantChecker {
     for (SimLedger.TrackedRecord entry : env.ledger().entries()) {
       double due = SimEnvironment.seconds(entry.deliverableAt());
       boolean parked = due - SimEnvironment.seconds(entry.written) > scale.shortDelayMax();
-      double allowed = failures.deadline(due, 0, _ -> true, parked) - due;
+      double allowed =
+          failures.deadline(due, env.ledger().delayBySlowSend(entry), _ -> true, parked) - due;
       if (entry.delivered() && seconds(entry.lateness()) > allowed) {
         late.add(
             "late: %s by %s, and %.2f s are allowed".formatted(entry, entry.lateness(), allowed));

@@ -105,13 +105,13 @@ final class LateWriteTracker {
     }
   }
 
-  /** A promoter has read the row. */
-  void read(RowKey key) {
-    read.add(key);
+  /** A promoter has read the row. Returns whether it is the first to do so. */
+  boolean read(RowKey key) {
     ParkedRow row = lateRows.remove(key);
     if (row != null) {
       allowDuplicate(row);
     }
+    return read.add(key);
   }
 
   private void allowDuplicate(ParkedRow row) {

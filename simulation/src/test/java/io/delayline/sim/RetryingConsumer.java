@@ -73,10 +73,13 @@ final class RetryingConsumer implements SimLedger.OutputListener {
   void scheduleFailures(double at, int failures) {
     RetriedOrder order = new RetriedOrder(failures);
     orders.add(order);
-    env.at(at, () -> writeBack(order, List.of()));
+    env.at(at, () -> writeBack(order, List.of(), Instant.MIN));
   }
 
-  private void writeBack(RetriedOrder order, List<Header> received) {
+  /**
+   * A step counts from the previous due time if a fast clock has delivered the record before it.
+   */
+  private void writeBack(RetriedOrder order, List<Header> received, Instant previousDue) {
     SourcePartition partition =
         new SourcePartition(
             SimEnvironment.DELAY_TOPIC,
@@ -96,8 +99,8 @@ final class RetryingConsumer implements SimLedger.OutputListener {
         env.now() + FAILS_AFTER,
         () -> {
           SourceRecord record = env.write(entry, headers);
-          entry.due =
-              last ? created : created.plus(POLICY.delay(order.retries + 1, record.origin()));
+          Instant start = previousDue.isAfter(created) ? previousDue : created;
+          entry.due = last ? created : start.plus(POLICY.delay(order.retries + 1, record.origin()));
         });
   }
 
@@ -121,7 +124,7 @@ final class RetryingConsumer implements SimLedger.OutputListener {
     check(number, headers, "delayed-attempt", Integer.toString(order.retries));
     check(number, headers, "delayed-first-failure", "failure 1");
     if (order.retries < order.failures) {
-      writeBack(order, number % 2 == 0 ? headers : rewritten(headers));
+      writeBack(order, number % 2 == 0 ? headers : rewritten(headers), message.due());
     }
   }
 

@@ -66,7 +66,8 @@ final class SimDelayQueue implements DelayQueue {
       return Collections.nCopies(entries.size(), SendOutcome.ACKNOWLEDGED);
     }
     double start = env.now();
-    List<SendOutcome> outcomes = calls.batch(RemoteOperation.SEND, entries, this::applySend);
+    List<SendOutcome> outcomes =
+        calls.batch(RemoteOperation.SEND, entries, taken -> applySend(taken, env.now() - start));
     if (queue == env.burstQueue() && env.now() - start > 2) {
       entries.forEach(entry ->
           env.ledger().allowDuplicate(env.catalog().recordsIn(entry.bundle()), "abandoned send"));
@@ -81,7 +82,13 @@ final class SimDelayQueue implements DelayQueue {
             message -> HeaderNormalizer.contains(message.source().headers(), HeaderNames.TOKEN));
   }
 
-  private List<SendOutcome> applySend(List<OutgoingBundle> entries) {
+  private List<SendOutcome> applySend(List<OutgoingBundle> entries, double transit) {
+    if (transit > Guarantees.SLOW_SEND) {
+      entries.stream()
+          .flatMap(entry -> env.catalog().messages(entry.bundle()).stream())
+          .forEach(
+              message -> env.ledger().noteSlowSend(message.due(), transit - Guarantees.SLOW_SEND));
+    }
     return entries.stream().anyMatch(entry -> env.refuses(entry.bundle()))
         ? entries.stream().map(this::acceptOrReject).toList()
         : take(entries);

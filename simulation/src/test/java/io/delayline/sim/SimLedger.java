@@ -11,7 +11,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -104,6 +106,8 @@ final class SimLedger {
   /**
    * @param traced the numbers of the records to trace
    */
+  private final Map<Long, Double> slowSends = new HashMap<>();
+
   SimLedger(EventScheduler scheduler, RecordCatalog contents, Set<Integer> traced) {
     this.scheduler = scheduler;
     this.contents = contents;
@@ -240,5 +244,14 @@ final class SimLedger {
   /** A hash of all deliveries and dead letters with their times, for comparing runs. */
   long digest() {
     return digest;
+  }
+
+  /** A slow send to SQS has delayed the message with this due time by some seconds. */
+  void noteSlowSend(Instant due, double seconds) {
+    slowSends.merge(due.toEpochMilli(), seconds, Math::max);
+  }
+
+  double delayBySlowSend(TrackedRecord record) {
+    return slowSends.getOrDefault(record.due.toEpochMilli(), 0.0);
   }
 }

@@ -130,7 +130,10 @@ final class SimTableClient implements ParkedStore, CheckpointStore {
     for (StoredItem stored : page.rows()) {
       if (stored instanceof StoredRow(String sortKey, Bundle bundle)) {
         inFlight.read(key.shard(), new Cursor(key.second(), sortKey), bundle);
-        env.lateWrites().read(new RowKey(key, sortKey));
+        boolean again = !env.lateWrites().read(new RowKey(key, sortKey));
+        if (again && SimTickQueue.hasExpiringAssignments(env)) {
+          env.ledger().allowDuplicate(env.catalog().recordsIn(bundle), "assignment expired");
+        }
         trace(bundle, "read from the table, " + key);
       }
     }

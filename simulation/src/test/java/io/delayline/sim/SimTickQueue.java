@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** One process's tick queue client, with simulated latency and faults. */
 final class SimTickQueue implements TickQueue {
@@ -72,14 +73,23 @@ final class SimTickQueue implements TickQueue {
 
   /**
    * A redelivered assignment means that the previous promoter lost the shard, so its page may be
-   * sent again. The receive count cannot show this if retention has removed the old assignment.
+   * sent again.
    */
   private void detectLostShard(ReceivedTick received) {
     Matcher shard = SHARD.matcher(received.body());
-    boolean lost = received.receiveCount() > 1 || env.now() > RETENTION;
+    boolean lost = received.receiveCount() > 1;
     if (lost && shard.find()) {
       env.fleet().lostShard(Integer.parseInt(shard.group(1)));
     }
+  }
+
+  /**
+   * Whether an outage has kept assignments so long that they can expire while a promoter has them.
+   */
+  static boolean hasExpiringAssignments(SimEnvironment env) {
+    return env.now() > RETENTION
+        && Stream.concat(env.disruptions().stream(), env.faults().outages())
+            .anyMatch(outage -> outage.to() - outage.from() >= RETENTION);
   }
 
   private void wakePollsAfter(Duration visibility) {
