@@ -14,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -103,8 +102,6 @@ final class PackMover {
       return ParallelCalls.map(sleepers.get(), threads, ranges, this::readFirstPage, aborted);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      return List.of(aborted);
-    } catch (RejectedExecutionException _) {
       return List.of(aborted);
     }
   }
