@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -41,8 +42,11 @@ public final class CallFailureMonitor {
    */
   public CallFailureMonitor(LongSupplier nanos) {
     this.nanos = nanos;
+    Map<String, AtomicLong> successes = new HashMap<>();
     for (ExternalCall call : ExternalCall.values()) {
-      trackers.put(call, new Tracker(call));
+      AtomicLong succeededAt =
+          successes.computeIfAbsent(call.action(), _ -> new AtomicLong(nanos.getAsLong()));
+      trackers.put(call, new Tracker(call, succeededAt));
     }
   }
 
@@ -112,7 +116,11 @@ public final class CallFailureMonitor {
       synchronized (tracker) {
         if (!ended) {
           ended = true;
-          history.end(result, begunAt, nanos.getAsLong());
+          long now = nanos.getAsLong();
+          history.end(result, begunAt, now);
+          if (result.failedEntries() < result.entries()) {
+            tracker.actionSucceededAt.lazySet(now);
+          }
         }
       }
     }
@@ -126,8 +134,12 @@ public final class CallFailureMonitor {
     private final Deque<Long> warningTimes = new ArrayDeque<>();
     private final Map<MonitoredResource, Long> warnedAt = new HashMap<>();
 
-    Tracker(ExternalCall call) {
+    /** The latest success of this API action, for any purpose. */
+    private final AtomicLong actionSucceededAt;
+
+    Tracker(ExternalCall call, AtomicLong actionSucceededAt) {
       this.call = call;
+      this.actionSucceededAt = actionSucceededAt;
     }
 
     synchronized Attempt begin(MonitoredResource resource) {
@@ -153,6 +165,7 @@ public final class CallFailureMonitor {
               entry
                   .getValue()
                   .persistentFailure(now)
+                  .filter(_ -> !entry.getValue().wasThrottledOnceBefore(actionSucceededAt.get()))
                   .map(failure -> report(entry.getKey(), failure))
                   .stream())
           .limit(MAX_REPORTED)

@@ -143,6 +143,15 @@ final class PersistentFailureDetector {
         : Optional.empty();
   }
 
+  /** Whether the only sign of a failure is one throttled call, which ended before this time. */
+  boolean wasThrottledOnceBefore(long time) {
+    return consecutiveFailures == 1
+        && inFlight == 0
+        && badWindows == 0
+        && time - lastFailureAt > 0
+        && FailureAdvice.of(cause) == FailureAdvice.THROTTLED;
+  }
+
   boolean failedWithin(long period, long now) {
     return consecutiveFailures > 0 && now - lastFailureAt < period;
   }

@@ -103,6 +103,19 @@ class CallFailureMonitorTest {
   }
 
   @Test
+  void ignoresOneThrottledCallOnceItsActionHasSucceededForAnotherPurpose() {
+    Runnable other =
+        () -> queue.batch(ExternalCall.ENQUEUE_PROMOTED, () -> List.of(SendOutcome.ACKNOWLEDGED));
+    send(THROTTLED);
+    everySecond(30, other);
+    assertThat(log).isEmpty();
+
+    queue.batch(ExternalCall.REQUEUE, () -> List.of(SendOutcome.notApplied("AccessDenied")));
+    everySecond(30, other);
+    assertThat(monitor.problems()).singleElement().asString().contains("requeue");
+  }
+
+  @Test
   void aSingleFailureExpiresButASecondOneLastsLongEnoughForTheAlarm() {
     send(THROTTLED);
     idle(90);
