@@ -140,6 +140,9 @@ class CancelSimulationTest {
       double delay = s.between(15, 60);
       SimLedger.TrackedRecord message = s.env().produce(created, delay, "t0");
       cancel(s, message, created + delay - s.between(5, 14), i % 3 == 0);
+      if (i % 10 == 0) { // The crashes can make all the others too late.
+        cancel(s, s.env().produce(created, 120, "t0"), created + 1, false);
+      }
     }
     run.assertNoViolations(requireBothResults(s, s.run().violationsOfTheManual()));
   }
