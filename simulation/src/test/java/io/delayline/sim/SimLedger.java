@@ -144,7 +144,15 @@ final class SimLedger {
     entry.appends.add(new TargetAppend(scheduler.instant(), by, by.clock().skew()));
     entry.altered |= !Arrays.equals(message.source().value(), contents.value(entry.number));
     updateDigest(entry.number, 1);
-    addTrace(List.of(entry.number), by, "appended, " + entry.lateness() + " after due");
+    if (tracing()) {
+      addTrace(
+          List.of(entry.number),
+          by,
+          "delivered, %d ms %s due"
+              .formatted(
+                  entry.lateness().abs().toMillis(),
+                  entry.lateness().isNegative() ? "before" : "after"));
+    }
     if (listener != null) {
       listener.delivered(message);
     }

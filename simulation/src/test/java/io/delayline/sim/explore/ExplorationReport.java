@@ -77,7 +77,7 @@ final class ExplorationReport {
       out.printf("%d of %d runs passed.%n", total.runs, total.runs);
     } else {
       out.printf(
-          "%d of %d runs FAILED. Replay them, and add --trace 17 to follow record r17:%n",
+          "%d of %d runs FAILED. Replay them, and add --trace N to follow the record rN:%n",
           total.failures, total.runs);
       failures.forEach(run -> out.println("  " + replayCommand(run)));
     }
