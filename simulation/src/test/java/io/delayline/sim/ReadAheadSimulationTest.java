@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Short delays behind a backfill that takes over 20 s to park, because the limits are small. */
+/** Short delays behind a backfill that takes over 10 s to park, because the limits are small. */
 class ReadAheadSimulationTest {
   private static final ScenarioConfig SMALL_LIMITS =
       ScenarioConfig.DEFAULT
@@ -17,19 +17,23 @@ class ReadAheadSimulationTest {
           .with("MAX_IN_FLIGHT_RECORDS", "2400")
           .with("CANCEL", "on");
   private static final int BACKFILL = 8_000;
+
+  /** The backfill must last until this time, at which the last short delay is written. */
+  private static final double LAST_SHORT_DELAY = 13;
+
   private static final SourcePartition FIRST = new SourcePartition(SimEnvironment.DELAY_TOPIC, 0);
 
   @Test
   void deliversAndCancelsShortDelaysOnTime() {
     Scenario s = backfill(Seeds.exploredOr(0));
-    s.stream(BACKFILL / 2, 3, 0, () -> s.between(960, 1_060));
     List<TrackedRecord> soon = shortDelays(s);
     TrackedRecord cancelled = s.env().produce(FIRST, 4, 14, "t1");
     CancelGenerator.write(s.env(), FIRST, 6, cancelled.due, new CancelIntent(cancelled, false));
 
+    SimulationRunner.withoutLogs(() -> s.run(LAST_SHORT_DELAY));
+    assertThat(s.env().topics().committed(FIRST)).isLessThan(cancelled.offset);
     SimulationRunner.withoutLogs(() -> s.run(20));
 
-    assertThat(s.env().topics().committed(FIRST)).isLessThan(cancelled.offset);
     assertThat(Scenario.maxLateness(soon)).isLessThan(Guarantees.ON_TIME);
     assertThat(cancelled.delivered()).isFalse();
     assertThat(s.env().cancelResults().isCancelled(cancelled)).isTrue();
@@ -48,9 +52,10 @@ class ReadAheadSimulationTest {
     startBackfill(s);
     List<TrackedRecord> soon = shortDelays(s);
 
+    s.run(LAST_SHORT_DELAY);
+    assertThat(s.env().topics().committed(FIRST)).isLessThan(soon.getFirst().offset);
     s.run(20);
 
-    assertThat(s.env().topics().committed(FIRST)).isLessThan(soon.getFirst().offset);
     assertThat(soon).allMatch(TrackedRecord::delivered);
     assertThat(Scenario.maxLateness(soon)).isLessThan(Guarantees.ON_TIME);
   }
