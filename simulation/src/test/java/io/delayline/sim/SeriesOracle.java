@@ -326,8 +326,11 @@ record SeriesOracle(SimEnvironment env, Duration clockError) {
   private boolean waitedUntil(
       Instant time, Request definition, Instant due, BiFunction<Request, Instant, Double> allowed) {
     Instant earliest = time.minus(clockError);
+    // A definition can reach Kafka after its first occurrence is due.
+    Instant deliverable =
+        due.isAfter(definition.tracked.written) ? due : definition.tracked.written;
     return !definition.settled.getOrDefault(due, Instant.MIN).isBefore(earliest)
-        && InvariantChecker.seconds(Duration.between(due, earliest))
+        && InvariantChecker.seconds(Duration.between(deliverable, earliest))
             <= allowed.apply(definition, due);
   }
 }

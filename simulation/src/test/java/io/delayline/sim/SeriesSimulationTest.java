@@ -634,4 +634,15 @@ class SeriesSimulationTest {
           assertThat(s.env().queue().size()).isLessThan(100);
         });
   }
+
+  @Test
+  void aDefinitionThatReachesKafkaLateSkipsWhatItHasMissed() {
+    once(
+        SETUP,
+        s -> {
+          Request late = s.env().series().define("a", "t0", new Placement(0, 19, 15), TENS);
+          s.run(55);
+          assertThat(late.delivered()).containsExactly(20.0, 40.0, 50.0);
+        });
+  }
 }
