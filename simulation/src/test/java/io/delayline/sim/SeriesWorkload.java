@@ -284,14 +284,18 @@ final class SeriesWorkload {
 
   /** Returns the record numbers of the definitions whose occurrence in this body has an output. */
   List<Integer> deliveredIn(String body) {
+    return definitions.isEmpty() ? List.of() : delivered(env.catalog().messagesInBody(body));
+  }
+
+  List<Integer> delivered(List<DelayedMessage> copies) {
     List<Integer> numbers = new ArrayList<>();
-    forEachCopy(
-        body,
-        (definition, due) -> {
-          if (definition.outputs.stream().anyMatch(output -> output.due().equals(due))) {
-            numbers.add(definition.tracked.number);
-          }
-        });
+    for (DelayedMessage copy : copies) {
+      Request definition = definitions.get(copy.source().origin().toString());
+      if (definition != null
+          && definition.outputs.stream().anyMatch(output -> output.due().equals(copy.due()))) {
+        numbers.add(definition.tracked.number);
+      }
+    }
     return numbers;
   }
 

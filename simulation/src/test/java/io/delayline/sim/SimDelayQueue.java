@@ -65,6 +65,13 @@ final class SimDelayQueue implements DelayQueue {
           .after(Duration.ofSeconds(1), () -> take(calls.process().alive() ? entries : List.of()));
       return Collections.nCopies(entries.size(), SendOutcome.ACKNOWLEDGED);
     }
+    if (tableHasFailed()) {
+      entries.forEach(entry ->
+          env.ledger()
+              .allowDuplicate(
+                  env.series().delivered(env.catalog().messages(entry.bundle())),
+                  "requeued without an end"));
+    }
     double start = env.now();
     List<SendOutcome> outcomes =
         calls.batch(RemoteOperation.SEND, entries, taken -> applySend(taken, env.now() - start));
@@ -263,14 +270,17 @@ final class SimDelayQueue implements DelayQueue {
               .toList();
       env.ledger().allowDuplicate(settled, "partly settled bundle released");
     }
-    if (cannotSend
-        || env.isDisrupted(
-            Disruption.Cause.TABLE_OUTAGE, env.now() - Guarantees.FAILOVER, env.now())) {
+    if (cannotSend || tableHasFailed()) {
       env.ledger()
           .allowDuplicate(
               env.series().deliveredIn(bodies.getOrDefault(message.messageId(), message.body())),
               "released without a successor or an end");
     }
+  }
+
+  private boolean tableHasFailed() {
+    return env.isDisrupted(
+        Disruption.Cause.TABLE_OUTAGE, env.now() - Guarantees.FAILOVER, env.now());
   }
 
   private List<SendOutcome> applyVisibility(List<ReceivedMessage> messages, Duration visibility) {
