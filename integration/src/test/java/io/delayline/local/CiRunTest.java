@@ -33,6 +33,7 @@ class CiRunTest {
       echo 'Tests run: 3, Skipped: 0' >loadtest/target/surefire-reports/BrowserTest.txt
       echo 'Tests run: 3, Failures: 0, Errors: 0, Skipped: 0, Time elapsed: 1 s -- in a.DrillIT'
       echo 'Tests run: 3, Failures: 0, Errors: 0, Skipped: 3, Time elapsed: 1 s -- in a.SkippedIT'
+      echo 'Tests run: 3, Skipped: 0, Time elapsed: 1 s -- in io.delayline.sim.CombinedSimulationTest'
       """;
 
   private final Map<String, String> environment = new HashMap<>();
@@ -83,6 +84,12 @@ class CiRunTest {
                 .map(name -> name + ": passed")
                 .toList());
     assertThat(result.exitCode()).isZero();
+  }
+
+  @Test
+  void failsWhenTheSimulationCheckRunsNoCombinedSeed() throws Exception {
+    fake("bin/mvn", "");
+    assertThat(run("simulation").output()).contains("Correct the pattern", "simulation: FAILED");
   }
 
   @Test
