@@ -209,17 +209,18 @@ class OutputTopicsIT {
   @ValueSource(ints = {20, 500})
   void keylessRecordsDoNotDelayKeyedOnesOnACompactedTarget(int perRound) throws Exception {
     String target = site.target("compact" + perRound, 1, Map.of("cleanup.policy", "compact"));
-    assertValidOnTime(target, perRound, i -> dueNow(target).key(isInvalid(i) ? null : key(i)));
+    sendRounds(10, perRound, i -> dueNow(target).key(i % 20 == 7 ? null : key(i)));
+    assertAllOnTime(target, 10 * perRound * 19 / 20);
   }
 
-  /** About seven records fit the target's batches, so a round of 500 needs 150 requests. */
+  /** About seven records fit the target's batches, so the producer needs 300 requests a second. */
   @ParameterizedTest
   @ValueSource(ints = {20, 500})
   @ResourceLock(TestLocks.CPU)
   void oversizedRecordsDoNotDelaySmallOnes(int perRound) throws Exception {
     String target = site.target("small" + perRound, 1, Map.of("max.message.bytes", "2000"));
-    assertValidOnTime(
-        target, perRound, i -> dueNow(target).value(random(isInvalid(i) ? 5_000 : 100)));
+    sendRounds(10, perRound, i -> dueNow(target).value(random(i % 20 == 7 ? 5_000 : 100)));
+    assertAllOnTime(target, 10 * perRound * 19 / 20);
   }
 
   @Test
@@ -436,23 +437,9 @@ class OutputTopicsIT {
     assertThat(deliver(site.deadLetterTopic(), draft).error()).isEqualTo(error);
   }
 
-  private static boolean isInvalid(int number) {
-    return number % 20 == 7;
-  }
-
-  /**
-   * A round starts only after the previous one has arrived. Otherwise a slow machine would build up
-   * a backlog, and the lateness would measure its throughput.
-   */
-  private static void assertValidOnTime(
-      String target, int perRound, IntFunction<TestRecordBuilder> draft)
-      throws InterruptedException {
+  private static void assertAllOnTime(String target, int count) {
     try (TestConsumer mailbox = new TestConsumer(site.kafka(), List.of(target))) {
-      List<ObservedRecord> all = List.of();
-      for (int round = 1; round <= 10; round++) {
-        sendRounds(1, perRound, draft);
-        all = mailbox.await(round * perRound * 19 / 20);
-      }
+      List<ObservedRecord> all = mailbox.await(count);
       assertThat(all).extracting(each -> each.header("delayed-id")).doesNotHaveDuplicates();
       assertOnTime(all);
     }
