@@ -248,7 +248,7 @@ final class SimDelayQueue implements DelayQueue {
             messages,
             entries -> applyVisibility(entries, visibility));
     for (int i = 0; i < messages.size(); i++) {
-      if (!(outcomes.get(i) instanceof SendOutcome.Acknowledged)) {
+      if (renewal && !(outcomes.get(i) instanceof SendOutcome.Acknowledged)) {
         allowDuplicateOfSettled(messages.get(i));
       }
     }

@@ -101,13 +101,13 @@ final class SimLedger {
   private @Nullable OutputListener listener;
   private int unknownDeadLetters;
 
+  private final Map<Long, Double> slowSends = new HashMap<>();
+
   private long digest = 17;
 
   /**
    * @param traced the numbers of the records to trace
    */
-  private final Map<Long, Double> slowSends = new HashMap<>();
-
   SimLedger(EventScheduler scheduler, RecordCatalog contents, Set<Integer> traced) {
     this.scheduler = scheduler;
     this.contents = contents;
