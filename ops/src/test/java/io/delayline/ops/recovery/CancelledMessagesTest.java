@@ -1,0 +1,54 @@
+package io.delayline.ops.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.delayline.cancel.FakeMarkerStore;
+import io.delayline.config.Config.CancelMode;
+import io.delayline.model.DelayedMessage;
+import io.delayline.model.DeliveryTarget;
+import io.delayline.model.Header;
+import io.delayline.model.MessageId;
+import io.delayline.model.RecordOrigin;
+import io.delayline.model.SourceRecord;
+import io.delayline.runtime.Sleeper;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class CancelledMessagesTest {
+  private static final Instant NOON = Instant.parse("2026-06-01T12:00:00Z");
+  private static final RecordOrigin ORIGIN = new RecordOrigin("delay", 0, 7);
+
+  private final FakeMarkerStore store = new FakeMarkerStore();
+
+  private boolean containsAfterCancel(CancelMode mode, String id, Header... headers) {
+    var message =
+        new DelayedMessage(
+            new SourceRecord(ORIGIN, NOON, null, null, List.of(headers)),
+            new DeliveryTarget("orders", null),
+            new MessageId(id, NOON.plusSeconds(60)));
+    store.cancel(message);
+    return new CancelledMessages(mode, store, Long.MAX_VALUE, Sleeper::real).contains(message);
+  }
+
+  @ParameterizedTest
+  @EnumSource(CancelMode.class)
+  void readsMarkersUnlessCancellationIsOff(CancelMode mode) {
+    assertThat(containsAfterCancel(mode, "a")).isEqualTo(mode != CancelMode.OFF);
+    assertThat(store.calls(FakeMarkerStore.Call.READ_LOG))
+        .isEqualTo(mode == CancelMode.OFF ? 0 : 4);
+  }
+
+  @Test
+  void readsNothingForAMessageWithoutAnId() {
+    assertThat(containsAfterCancel(CancelMode.ON, ORIGIN.toString())).isFalse();
+    assertThat(store.calls(FakeMarkerStore.Call.READ_LOG)).isZero();
+  }
+
+  @Test
+  void neverContainsAnOccurrence() {
+    assertThat(containsAfterCancel(CancelMode.ON, "a", Header.of("delay-every", "1m"))).isFalse();
+  }
+}
