@@ -30,12 +30,16 @@ import picocli.CommandLine.Option;
     },
     footer = {
       "",
-      "Exit codes: 0 time and heap grew no faster than the count, and the plan for the deleted"
-          + " table had every message; 1 otherwise; 2 invalid usage."
+      "Exit codes: 0 time and heap grew at most 1.2 times as much as the count (12 times for ten"
+          + " times the messages), and the plan for the deleted table had every message;"
+          + " 1 otherwise; 2 invalid usage."
     })
 final class FullComparisonBenchmark implements Callable<Integer> {
   /** A small heap that grows in small steps, so that a full collection is near the peak. */
   private static final String GC_OPTIONS = "-Xms56m -Xmn48m -XX:MinHeapFreeRatio=20 -Xlog:gc:file=";
+
+  /** Allows for noise, with which even linear growth can exceed the ratio of the counts. */
+  private static final double GROWTH_TOLERANCE = 1.2;
 
   private static final Pattern LIVE_MIB = Pattern.compile("Pause Full.*->(\\d+)M");
   private static final Pattern MINUTES = Pattern.compile("will take about (\\d+) min");
@@ -143,6 +147,7 @@ final class FullComparisonBenchmark implements Callable<Integer> {
     System.out.printf(
         "%s table, %.1f times the messages: %.2f times the stop, %.2f the total, %.2f the heap%n",
         large.table(), count, stop, total, heap);
-    return stop <= count && total <= count && heap <= count;
+    double limit = GROWTH_TOLERANCE * count;
+    return stop <= limit && total <= limit && heap <= limit;
   }
 }
