@@ -17,6 +17,7 @@ import io.delayline.park.ParkedRowFactory;
 import io.delayline.park.ParkedStore;
 import io.delayline.park.RowParker;
 import io.delayline.park.RowRollback;
+import io.delayline.payload.BundleShrinker;
 import io.delayline.payload.ChunkStore;
 import io.delayline.payload.PayloadChunker;
 import io.delayline.payload.PayloadDeleter;
@@ -26,8 +27,10 @@ import io.delayline.payload.PayloadOffloader;
 import io.delayline.payload.PayloadStorage;
 import io.delayline.payload.PayloadWriter;
 import io.delayline.queue.BurstRouter;
+import io.delayline.queue.DelayQueue;
 import io.delayline.queue.QueueLagTracker;
 import io.delayline.queue.QueueWriter;
+import io.delayline.queue.ShrinkingDelayQueue;
 import io.delayline.runtime.CallPurpose;
 import io.delayline.runtime.Host;
 import io.delayline.runtime.InFlightBudget;
@@ -36,6 +39,7 @@ import io.delayline.runtime.MeterNames;
 import io.delayline.runtime.Sleeper;
 import io.delayline.runtime.Tuning;
 import io.delayline.runtime.WorkerLoop;
+import io.delayline.series.Occurrence;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
@@ -82,14 +86,6 @@ final class StorageFactory {
       ReplicaContext context, LifecycleEventRecorder history, ScalingForecast forecast) {
     Config config = context.config();
     var packer = new BundlePacker(CODEC, config.shortDelay().bundleBytes());
-    var queue =
-        new QueueWriter(
-            context.ports().queue(),
-            createBurstRouter(context),
-            context.wall(),
-            context.clock(),
-            context.limits(),
-            context.host().random());
     var queueLag = new QueueLagTracker(context.wall(), context.nanos(), context.limits().lead());
     var shards = new ShardCountCache();
     CheckpointStore checkpoints =
@@ -97,11 +93,12 @@ final class StorageFactory {
     var journal =
         new JournalWriter(
             context.ports().journal(), config.recordedValues(), shards::isKnown, context.host());
-    Parking parking = createParking(context, queue, checkpoints, shards, history, journal);
     Optional<TierFactory> tier =
         config.tier().bucket().map(_ -> TierFactory.of(context, shards, history));
     InFlightBudget drainBudget = context.newBudget("drain");
     PayloadStorage payloads = createPayloadStorage(context, packer, tier, drainBudget);
+    QueueWriter queue = createQueueWriter(context, payloads.writer());
+    Parking parking = createParking(context, queue, checkpoints, shards, history, journal);
     var backlog =
         new BacklogCounter(context.ports().backlog(), forecast, context.wall(), context.nanos())
             .withGauges(context.registry());
@@ -125,14 +122,32 @@ final class StorageFactory {
         workers);
   }
 
-  private static Optional<BurstRouter> createBurstRouter(ReplicaContext context) {
-    ServicePorts ports = context.ports();
-    return ports
+  /** What the burst queue refuses goes to the delay queue, so only that one shrinks bundles. */
+  private static QueueWriter createQueueWriter(ReplicaContext context, PayloadWriter payloads) {
+    var budget =
+        new InFlightBudget(
+            Tuning.QUEUE_CALLS / 2,
+            context.config().inFlight().bytesPerSide() / Tuning.PAYLOAD_BUDGET_DIVISOR);
+    var shrinker = new BundleShrinker(CODEC, payloads, Occurrence::is, budget);
+    var queue = new ShrinkingDelayQueue(context.ports().queue(), shrinker, context.nanos());
+    return new QueueWriter(
+        queue,
+        createBurstRouter(context, queue),
+        context.wall(),
+        context.clock(),
+        context.limits(),
+        context.host().random());
+  }
+
+  private static Optional<BurstRouter> createBurstRouter(
+      ReplicaContext context, DelayQueue delayQueue) {
+    return context
+        .ports()
         .burstQueue()
         .filter(_ -> context.config().burst().writes())
         .map(burstQueue ->
             new BurstRouter(
-                ports.queue(),
+                delayQueue,
                 burstQueue,
                 context.config().inFlight().recordsPerSide(),
                 context.config().inFlight().bytesPerSide(),

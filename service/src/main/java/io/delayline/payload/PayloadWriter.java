@@ -54,7 +54,12 @@ public record PayloadWriter(
    * no duplicate.
    */
   public PayloadWriteResult store(DelayedMessage message) {
-    Optional<Bundle> tooLarge = packer.bundleIfOversized(message, limits.inlineBytes());
+    return store(message, limits.inlineBytes());
+  }
+
+  /** Like {@link #store(DelayedMessage)}, with another size threshold. */
+  PayloadWriteResult store(DelayedMessage message, int inlineBytes) {
+    Optional<Bundle> tooLarge = packer.bundleIfOversized(message, inlineBytes);
     if (tooLarge.isEmpty()) {
       return new PayloadWriteResult(SendOutcome.ACKNOWLEDGED, message);
     }

@@ -96,6 +96,7 @@ public class FakeDelayQueue implements DelayQueue {
   private final NavigableSet<StoredMessage> byVisibility = new TreeSet<>(BY_VISIBILITY);
   private final FaultScript<QueueCall> script = new FaultScript<>();
   private long nextNumber;
+  private int acceptedBytes = Integer.MAX_VALUE;
 
   /** A queue with the limits of AWS: 1 MiB. */
   public FakeDelayQueue(InstantSource clock) {
@@ -120,6 +121,11 @@ public class FakeDelayQueue implements DelayQueue {
   /** Keeps message ids unique across queues, as they are in SQS. */
   public synchronized void numberMessagesFrom(long first) {
     nextNumber = first;
+  }
+
+  /** Lowers the queue's MaximumMessageSize without changing the {@link #limits} that it reports. */
+  public synchronized void refuseAbove(int messageBytes) {
+    acceptedBytes = messageBytes;
   }
 
   /** Clears the queued faults. */
@@ -210,6 +216,9 @@ public class FakeDelayQueue implements DelayQueue {
         QueueCall.SEND,
         entries,
         entry -> {
+          if (BundleBase64.size(entry.bundle().size()) > acceptedBytes) {
+            return FaultScript.permanentFailure("InvalidParameterValue");
+          }
           put(BundleBase64.of(entry.bundle()), Duration.ofSeconds(entry.delaySeconds()));
           return SendOutcome.ACKNOWLEDGED;
         });

@@ -106,8 +106,8 @@ class MalformedDataSimulationTest {
   }
 
   /**
-   * SQS permanently rejects two parked records, as after lowering MaximumMessageSize. Their rows
-   * are dead-lettered, and the shard's other rows are on time.
+   * SQS permanently rejects two parked records, whatever their size. Their rows are dead-lettered,
+   * and the shard's other rows are on time.
    */
   @ScenarioTest
   void deadLettersRowsThatSqsPermanentlyRejects(ScenarioRun run) {

@@ -15,7 +15,7 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 record DelayQueueDescription(String url, DelayQueue.QueueLimits limits, List<String> warnings) {
   /**
    * The SQS maximum, assumed when an emulator reports no limit. If the real limit is lower, an
-   * oversized record is rejected and dead-lettered, not lost.
+   * oversized record is refused and then stored as a large one.
    */
   private static final int ASSUMED_MESSAGE_BYTES = BatchSplitter.MAX_BATCH_BYTES;
 
