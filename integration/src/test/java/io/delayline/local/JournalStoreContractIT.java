@@ -71,6 +71,7 @@ class JournalStoreContractIT extends JournalStoreContract {
             .replace("\"newTable\":{\"N\":\"1\"}", "\"newTable\":{\"S\":\"1\"}")
             .replace("\"oldest\"", "\"other\"")
             .replace("\"checksums\"", "\"other\"")
+            .replace("\"queue\"", "\"other\"")
             .replaceAll("((?:overflow|purges)\"},\"sk\":\\{\"S\":\")", "$1x");
 
     assertThat(read(damaged)).containsExactly(ENTRIES.get(1));

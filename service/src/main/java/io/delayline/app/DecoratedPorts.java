@@ -65,6 +65,10 @@ final class DecoratedPorts {
         new ResilientBacklogStore(ports.backlog(), ResourceCaller.monitored(host, table)),
         new ResilientPurgeStore(ports.purges(), ResourceCaller.monitored(host, table)),
         new ResilientJournalStore(ports.journal(), ResourceCaller.monitored(host, table)),
+        queue ->
+            monitor
+                .resource("SQS queue", queue)
+                .get(ExternalCall.READ_QUEUE_SETTINGS, () -> ports.queueSettings().read(queue)),
         new ResilientTickQueue(ports.ticks(), ResourceCaller.monitored(host, tickQueue)),
         ports.clock(),
         ports.closeProducers(),

@@ -2,6 +2,7 @@ package io.delayline.app;
 
 import io.delayline.adapter.aws.dynamodb.DynamoStores;
 import io.delayline.adapter.aws.sqs.SqsDelayQueue;
+import io.delayline.adapter.aws.sqs.SqsQueueSettingsReader;
 import io.delayline.adapter.aws.sqs.SqsTickQueue;
 import io.delayline.adapter.kafka.admin.TopicValidator;
 import io.delayline.adapter.kafka.producer.KafkaDeadLetterSink;
@@ -14,6 +15,8 @@ import io.delayline.runtime.StartupConnector;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,7 +25,7 @@ import org.slf4j.LoggerFactory;
 record ServiceAdapters(
     AwsResources aws,
     SqsDelayQueue queue,
-    Optional<DelayQueue> burstQueue,
+    Optional<SqsDelayQueue> burstQueue,
     SqsTickQueue ticks,
     DynamoStores table,
     KafkaAdapters kafka,
@@ -52,7 +55,7 @@ record ServiceAdapters(
     ClockSkewMonitor clock = config.newSkewMonitor();
     AwsResources aws = AwsResources.create(clock, config, registry);
     Optional<SqsDelayQueue> queue = connector.connect("SQS", aws::delayQueue);
-    Optional<DelayQueue> burstQueue =
+    Optional<SqsDelayQueue> burstQueue =
         config.burst().queue().isPresent()
             ? connector.connect("SQS", aws::burstQueue)
             : Optional.empty();
@@ -96,11 +99,15 @@ record ServiceAdapters(
   }
 
   ServicePorts ports(Config config) {
+    Map<String, String> urls = new HashMap<>();
+    urls.put(config.shortDelay().delayQueue(), queue.url());
+    urls.put(config.parking().tickQueue(), ticks.url());
+    burstQueue.ifPresent(burst -> urls.put(config.burst().queue().orElseThrow(), burst.url()));
     return new ServicePorts(
         kafka.source(),
         kafka.reader(),
         queue,
-        burstQueue,
+        burstQueue.map(DelayQueue.class::cast),
         new KafkaEmitter(kafka.targets(), config.kafka().partitioners()),
         new KafkaDeadLetterSink(kafka.deadLetters(), config.topics().inOrder()),
         kafka.topics(),
@@ -114,6 +121,7 @@ record ServiceAdapters(
         table.backlog(),
         table.purges(),
         table.journal(),
+        new SqsQueueSettingsReader(aws.sqs(), urls, aws.registry()),
         ticks,
         clock,
         kafka::closeSenders,

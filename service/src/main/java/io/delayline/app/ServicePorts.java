@@ -10,6 +10,7 @@ import io.delayline.events.EventSink;
 import io.delayline.intake.MessageSource;
 import io.delayline.intake.RecordReader;
 import io.delayline.journal.JournalStore;
+import io.delayline.journal.QueueSettingsReader;
 import io.delayline.park.ParkedStore;
 import io.delayline.payload.ChunkStore;
 import io.delayline.promote.TickQueue;
@@ -45,6 +46,7 @@ record ServicePorts(
     BacklogStore backlog,
     PurgeStore purges,
     JournalStore journal,
+    QueueSettingsReader queueSettings,
     TickQueue ticks,
     ClockSkewMonitor clock,
     Replica.CloseAction closeProducers,

@@ -11,6 +11,7 @@ import io.delayline.codec.BundlePacker;
 import io.delayline.config.Config;
 import io.delayline.events.LifecycleEventRecorder;
 import io.delayline.journal.JournalWriter;
+import io.delayline.journal.QueueSettingsRecorder;
 import io.delayline.park.AdaptiveRateLimiter;
 import io.delayline.park.ParkMetrics;
 import io.delayline.park.ParkedRowFactory;
@@ -42,6 +43,7 @@ import io.delayline.runtime.WorkerLoop;
 import io.delayline.series.Occurrence;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -105,7 +107,7 @@ final class StorageFactory {
     List<WorkerLoop> workers =
         List.of(
             checkpointLoop(context, checkpoints, shards, journal),
-            backlogLoop(context.host(), backlog, journal),
+            backlogLoop(context, backlog, journal),
             parking.rollback());
     return new Storage(
         packer,
@@ -258,9 +260,21 @@ final class StorageFactory {
     return new WorkerLoop("control", monitor, sleeper, context.host());
   }
 
-  private static WorkerLoop backlogLoop(Host host, BacklogCounter backlog, JournalWriter journal) {
+  private static WorkerLoop backlogLoop(
+      ReplicaContext context, BacklogCounter backlog, JournalWriter journal) {
+    Config config = context.config();
+    Host host = context.host();
+    List<String> queues =
+        new ArrayList<>(List.of(config.shortDelay().delayQueue(), config.parking().tickQueue()));
+    config.burst().queue().ifPresent(queues::add);
+    var recorder =
+        new QueueSettingsRecorder(
+            queues, context.ports().queueSettings(), context.ports().journal(), host);
     LoopStep step =
         () -> {
+          if (recorder.recordIfDue()) {
+            return true; // The timeouts of all these calls together would look like a stall.
+          }
           journal.flush();
           backlog.flushAndRefresh();
           return false;

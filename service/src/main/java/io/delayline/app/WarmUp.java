@@ -14,6 +14,7 @@ import io.delayline.health.CallFailureMonitor;
 import io.delayline.intake.MessageSource;
 import io.delayline.intake.RecordReader;
 import io.delayline.journal.JournalStore;
+import io.delayline.journal.QueueSettingsReader;
 import io.delayline.park.ParkedStore;
 import io.delayline.payload.ChunkStore;
 import io.delayline.promote.TickQueue;
@@ -155,6 +156,7 @@ final class WarmUp {
             unavailable(BacklogStore.class),
             new InMemoryPurgeStore(LifecycleEventRecorder.NONE),
             unavailable(JournalStore.class),
+            unavailable(QueueSettingsReader.class),
             unavailable(TickQueue.class),
             config.newSkewMonitor(),
             _ -> {},

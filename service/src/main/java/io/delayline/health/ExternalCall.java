@@ -14,6 +14,7 @@ public enum ExternalCall {
   CHANGE_BUNDLE_VISIBILITY(
       "ChangeMessageVisibilityBatch", "renew or release bundles", "sqs:ChangeMessageVisibility"),
   CHECK_CLOCK("GetQueueAttributes", "check the clock", "sqs:GetQueueAttributes"),
+  READ_QUEUE_SETTINGS("GetQueueAttributes", "record the attributes", "sqs:GetQueueAttributes"),
   SEND_TICK("SendMessage", "send ticks and assignments", "sqs:SendMessage"),
   RECEIVE_TICK("ReceiveMessage", "receive ticks", "sqs:ReceiveMessage"),
   DELETE_TICK("DeleteMessage", "delete ticks", "sqs:DeleteMessage"),
@@ -117,7 +118,7 @@ public enum ExternalCall {
       // The replica keeps its last copy of the rules.
       case READ_PURGES, WRITE_PURGES -> false;
       // Only a recovery needs the journal.
-      case WRITE_JOURNAL, READ_JOURNAL -> false;
+      case WRITE_JOURNAL, READ_JOURNAL, READ_QUEUE_SETTINGS -> false;
       // Only the producer can end its transaction, and other partitions are unaffected.
       case READ_COMMITTED -> false;
       // ClockSkewMonitor and ClusterHealthProbe already make the replica unready.

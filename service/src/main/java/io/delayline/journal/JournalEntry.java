@@ -1,6 +1,7 @@
 package io.delayline.journal;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -16,6 +17,26 @@ public sealed interface JournalEntry {
    */
   record Settings(Instant at, Map<String, String> values, boolean isNewTable)
       implements JournalEntry {}
+
+  /**
+   * A replica has found a queue with other attributes than were last recorded.
+   *
+   * @param queue its name, not its URL
+   * @param attributes by their names in SQS; only those that can be set
+   */
+  record QueueSettings(Instant at, String queue, Map<String, String> attributes)
+      implements JournalEntry {
+    /** Returns the entries of one queue, oldest first. */
+    public static List<QueueSettings> history(JournalStore journal, String nameOrUrl) {
+      return journal.read(QueueSettings.class, Instant.EPOCH).stream()
+          .filter(entry -> entry.queue.equals(nameOf(nameOrUrl)))
+          .toList();
+    }
+
+    public static String nameOf(String nameOrUrl) {
+      return List.of(nameOrUrl.split("/")).getLast();
+    }
+  }
 
   /** Intake has read a record with this timestamp, which was more than a minute old. */
   record Lag(Instant at, Instant oldest) implements JournalEntry {}

@@ -60,6 +60,7 @@ class ExternalCallsTest {
       queue.delete               | DeleteMessageBatch           | bundles        | sqs:DeleteMessage           | unready
       queue.changeVisibility     | ChangeMessageVisibilityBatch | bundles        | sqs:ChangeMessageVisibility | ready
       queue.probeClock                  | GetQueueAttributes           | bundles        | sqs:GetQueueAttributes      | ready
+      queueSettings.read         | GetQueueAttributes           | orders         | sqs:GetQueueAttributes      | ready
       ticks.send                 | SendMessage                  | ticks.fifo     | sqs:SendMessage             | unready
       ticks.receive              | ReceiveMessage               | ticks.fifo     | sqs:ReceiveMessage          | unready
       ticks.delete               | DeleteMessage                | ticks.fifo     | sqs:DeleteMessage           | unready

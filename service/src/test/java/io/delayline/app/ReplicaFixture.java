@@ -86,6 +86,7 @@ public final class ReplicaFixture {
             services.backlog(),
             services.purges(),
             services.journal(),
+            _ -> Map.of(),
             services.ticks(),
             services.clock(),
             services.flush()::flush,

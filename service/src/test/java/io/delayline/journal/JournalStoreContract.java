@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.delayline.journal.JournalEntry.Lag;
 import io.delayline.journal.JournalEntry.Overflow;
 import io.delayline.journal.JournalEntry.PurgesRestored;
+import io.delayline.journal.JournalEntry.QueueSettings;
 import io.delayline.journal.JournalEntry.Regrouped;
 import io.delayline.journal.JournalEntry.Settings;
 import java.time.Instant;
@@ -32,7 +33,11 @@ public abstract class JournalStoreContract {
           new Overflow(AT),
           new Regrouped(
               AT, Set.of("00112233445566778899aabbccddeeff", "ffeeddccbbaa99887766554433221100")),
-          new PurgesRestored(AT));
+          new PurgesRestored(AT),
+          new QueueSettings(
+              AT,
+              "delay",
+              Map.of("KmsMasterKeyId", "alias/delay", "MaximumMessageSize", "1048576")));
 
   protected abstract JournalStore newStore();
 
@@ -75,6 +80,8 @@ public abstract class JournalStoreContract {
             new Settings(AT, Map.of("DELAYLINE_S3_BUCKET", ""), false),
             new Lag(AT, AT.minusSeconds(100)),
             new Lag(AT, AT.minusSeconds(200)),
+            new QueueSettings(AT, "delay", Map.of()),
+            new QueueSettings(AT, "burst", Map.of()),
             new Regrouped(AT, Set.of("a")),
             new Regrouped(AT, Set.of("b")));
 

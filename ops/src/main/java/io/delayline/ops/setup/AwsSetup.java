@@ -5,6 +5,7 @@ import io.delayline.adapter.aws.AwsClientLimits;
 import io.delayline.adapter.aws.AwsErrorClassifier;
 import io.delayline.adapter.aws.s3.S3ObjectStore;
 import io.delayline.config.Config;
+import io.delayline.journal.JournalStore;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.setup.QueueCreator.Role;
 import io.delayline.ops.setup.ResourceCreator.Feature;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -31,10 +33,15 @@ public final class AwsSetup {
   private static final Set<String> UNSUPPORTED =
       Set.of("UnknownOperationException", "NotImplemented");
 
+  private static final BiFunction<String, Role, QueueTemplate> DEFAULT_QUEUES =
+      (_, role) -> new QueueTemplate(role.attributes(), List.of());
+
+  private final BiFunction<String, Role, QueueTemplate> queues;
   private final Consumer<String> output;
   private final List<String> problems = new ArrayList<>();
 
-  private AwsSetup(Consumer<String> output) {
+  private AwsSetup(BiFunction<String, Role, QueueTemplate> queues, Consumer<String> output) {
+    this.queues = queues;
     this.output = output;
   }
 
@@ -44,28 +51,41 @@ public final class AwsSetup {
    * @throws ConfigurationException with one line for each problem
    */
   public static void run(Config config, Consumer<String> output) {
-    AwsSetup setup = new AwsSetup(output);
-    forEachResource(config, setup::createIfMissing);
-    if (!setup.problems.isEmpty()) {
-      throw new ConfigurationException(
-          String.join("\n", setup.problems.stream().distinct().toList()));
+    new AwsSetup(DEFAULT_QUEUES, output).createAll(config);
+  }
+
+  /**
+   * Like {@link #run}, but a queue gets the attributes that it had before it was deleted.
+   *
+   * @param journals those of the table and its copy, as far as they exist
+   */
+  public static void restore(Config config, List<JournalStore> journals, Consumer<String> output) {
+    new AwsSetup((queue, role) -> QueueTemplate.ofDeleted(queue, role, journals), output)
+        .createAll(config);
+  }
+
+  private void createAll(Config config) {
+    forEachResource(config, this::createIfMissing);
+    if (!problems.isEmpty()) {
+      throw new ConfigurationException(String.join("\n", problems.stream().distinct().toList()));
     }
   }
 
   /** Returns the kind and name of each missing resource, such as {@code table delayline}. */
   public static List<String> missing(Config config) {
     List<String> labels = new ArrayList<>();
-    forEachResource(
-        config,
-        resource -> {
-          if (!resource.exists()) {
-            labels.add(resource.label());
-          }
-        });
+    new AwsSetup(DEFAULT_QUEUES, _ -> {})
+        .forEachResource(
+            config,
+            resource -> {
+              if (!resource.exists()) {
+                labels.add(resource.label());
+              }
+            });
     return labels;
   }
 
-  private static void forEachResource(Config config, Consumer<ResourceCreator> action) {
+  private void forEachResource(Config config, Consumer<ResourceCreator> action) {
     var clock = config.newSkewMonitor();
     var limits = new AwsClientLimits(1, CALL_TIMEOUT, CALL_TIMEOUT);
     try (AwsClientFactory clients = AwsClientFactory.fromEnvironment();
@@ -73,12 +93,16 @@ public final class AwsSetup {
         DynamoDbClient dynamo = clients.client(DynamoDbClient.builder(), clock, limits);
         S3Client s3 = clients.client(S3ObjectStore.clientBuilder(), clock, limits)) {
       List<ResourceCreator> resources = new ArrayList<>();
-      resources.add(new QueueCreator(sqs, clock, config.shortDelay().delayQueue(), Role.DELAY));
+      resources.add(
+          new QueueCreator(
+              sqs, clock, config.shortDelay().delayQueue(), Role.DELAY, queues, output));
       config
           .burst()
           .queue()
-          .ifPresent(queue -> resources.add(new QueueCreator(sqs, clock, queue, Role.BURST)));
-      resources.add(new QueueCreator(sqs, clock, config.parking().tickQueue(), Role.TICKS));
+          .ifPresent(queue ->
+              resources.add(new QueueCreator(sqs, clock, queue, Role.BURST, queues, output)));
+      resources.add(
+          new QueueCreator(sqs, clock, config.parking().tickQueue(), Role.TICKS, queues, output));
       resources.add(new TableCreator(dynamo, clock, config.parking().table()));
       config.tier().bucket().ifPresent(name -> resources.add(new BucketCreator(s3, clock, name)));
       resources.forEach(action);

@@ -9,14 +9,20 @@ import static software.amazon.awssdk.services.sqs.model.QueueAttributeName.VISIB
 import io.delayline.adapter.aws.sqs.SqsClients;
 import io.delayline.adapter.aws.sqs.SqsDelayQueue;
 import io.delayline.adapter.aws.sqs.SqsTickQueue;
+import io.delayline.journal.JournalEntry.QueueSettings;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.ConfigurationException;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
+import software.amazon.awssdk.services.sqs.model.QueueDeletedRecentlyException;
 import software.amazon.awssdk.services.sqs.model.QueueDoesNotExistException;
 
 /** Creates a queue of terraform/queues.tf. None of them may have a redrive policy. */
@@ -48,20 +54,33 @@ final class QueueCreator implements ResourceCreator {
     }
   }
 
+  /** SQS refuses the name of a deleted queue for 60 s. */
+  private static final int MAX_WAIT_SECONDS = 70;
+
   private final SqsClient sqs;
   private final ClockSkewMonitor clock;
   private final String queue;
   private final Role role;
   private final SetupCaller caller;
+  private final BiFunction<String, Role, QueueTemplate> templates;
+  private final Consumer<String> output;
 
   /**
    * @param queue a name or a URL
    */
-  QueueCreator(SqsClient sqs, ClockSkewMonitor clock, String queue, Role role) {
+  QueueCreator(
+      SqsClient sqs,
+      ClockSkewMonitor clock,
+      String queue,
+      Role role,
+      BiFunction<String, Role, QueueTemplate> templates,
+      Consumer<String> output) {
     this.sqs = sqs;
     this.clock = clock;
     this.queue = queue;
     this.role = role;
+    this.templates = templates;
+    this.output = output;
     this.caller = new SetupCaller(label(), sqs.serviceClientConfiguration().region().id());
   }
 
@@ -91,19 +110,31 @@ final class QueueCreator implements ResourceCreator {
 
   @Override
   public void create() {
-    String name = List.of(queue.split("/")).getLast();
-    String url =
-        caller
-            .call(
-                "sqs:CreateQueue",
-                () ->
-                    sqs.createQueue(
-                        request -> request.queueName(name).attributes(role.attributes())))
-            .queueUrl();
+    QueueTemplate template = templates.apply(queue, role);
+    String url = caller.call("sqs:CreateQueue", () -> createWhenAllowed(template));
+    template.warnings().forEach(warning -> output.accept("warning  " + warning));
     if (isUrl() && !accountAndName(url).equals(accountAndName(queue))) {
       throw new ConfigurationException(
           "The queue %s does not exist. These credentials belong to another account, where the queue is now %s. Use that URL in the settings, or the credentials of the other account."
               .formatted(queue, url));
+    }
+  }
+
+  private String createWhenAllowed(QueueTemplate template) {
+    for (int seconds = 0; ; seconds++) {
+      try {
+        return sqs.createQueue(request ->
+                request.queueName(QueueSettings.nameOf(queue)).attributes(template.attributes()))
+            .queueUrl();
+      } catch (QueueDeletedRecentlyException e) {
+        if (seconds == MAX_WAIT_SECONDS) {
+          throw e;
+        }
+        if (seconds == 0) {
+          output.accept(label() + ": waiting up to a minute until SQS allows the name again");
+        }
+        LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+      }
     }
   }
 

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -24,6 +25,7 @@ final class JournalItem extends AbstractKeyedItem {
   static final TableSchema<JournalItem> SCHEMA =
       new ItemSchemaBuilder<>(JournalItem.class, JournalItem::new)
           .add(TEXT_MAP, "settings", it -> it.settings, (it, v) -> it.settings = v)
+          .add(TEXT, "queue", it -> it.queue, (it, v) -> it.queue = v)
           .add(NUMBER, "newTable", it -> it.newTable, (it, v) -> it.newTable = v)
           .add(NUMBER, "oldest", it -> it.oldest, (it, v) -> it.oldest = v)
           .add(TEXT, "checksums", it -> it.checksums, (it, v) -> it.checksums = v)
@@ -36,12 +38,14 @@ final class JournalItem extends AbstractKeyedItem {
   private static final Map<Class<?>, String> KINDS =
       Map.of(
           JournalEntry.Settings.class, "settings",
+          JournalEntry.QueueSettings.class, "queue",
           JournalEntry.Lag.class, "lag",
           JournalEntry.Overflow.class, "overflow",
           JournalEntry.Regrouped.class, "regrouped",
           JournalEntry.PurgesRestored.class, "purges");
 
   private @Nullable Map<String, String> settings;
+  private @Nullable String queue;
   private @Nullable Long newTable;
   private @Nullable Long oldest;
   private @Nullable String checksums;
@@ -56,13 +60,19 @@ final class JournalItem extends AbstractKeyedItem {
         item.newTable = it.isNewTable() ? 1L : 0L;
         item.expiresAt = null;
       }
+      case JournalEntry.QueueSettings it -> {
+        item.queue = it.queue();
+        item.settings = new TreeMap<>(it.attributes());
+        item.expiresAt = null;
+      }
       case JournalEntry.Lag it -> item.oldest = Math.max(0, it.oldest().toEpochMilli());
       case JournalEntry.Regrouped it ->
           item.checksums = String.join(" ", new TreeSet<>(it.checksums()));
       case JournalEntry.Overflow _, JournalEntry.PurgesRestored _ -> {}
     }
     String content =
-        "%s %s %s %s".formatted(item.settings, item.newTable, item.oldest, item.checksums);
+        "%s %s %s %s".formatted(item.settings, item.newTable, item.oldest, item.checksums)
+            + Objects.toString(item.queue, "");
     byte[] hash = Sha256.newDigest().digest(content.getBytes(UTF_8));
     item.partitionKey = partitionKey(entry.getClass());
     item.sortKey = sortKeyPrefix(entry.at()) + HexFormat.of().formatHex(hash, 0, 8);
@@ -89,6 +99,10 @@ final class JournalItem extends AbstractKeyedItem {
               settings == null || newTable == null
                   ? null
                   : new JournalEntry.Settings(at, settings, newTable == 1);
+          case "queue" ->
+              settings == null || queue == null
+                  ? null
+                  : new JournalEntry.QueueSettings(at, queue, settings);
           case "lag" ->
               oldest == null ? null : new JournalEntry.Lag(at, Instant.ofEpochMilli(oldest));
           case "regrouped" ->

@@ -1,12 +1,14 @@
 package io.delayline.adapter.aws.sqs;
 
 import io.delayline.adapter.aws.AwsAction;
+import io.delayline.adapter.aws.AwsErrorClassifier;
 import io.delayline.adapter.aws.AwsResourceProbe;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.runtime.ConfigurationException;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
+import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
@@ -53,6 +55,25 @@ record QueueAttributes(String name, String url, Map<QueueAttributeName, String> 
             () ->
                 sqs.getQueueAttributes(r -> r.queueUrl(url).attributeNames(QueueAttributeName.ALL))
                     .attributes()));
+  }
+
+  /**
+   * Makes one call for a running replica.
+   *
+   * @throws ServiceUnavailableException if it fails for any reason
+   */
+  static Map<String, String> readOnce(
+      SqsClient sqs, SqsMetrics metrics, String url, QueueAttributeName wanted) {
+    metrics.calls().called(SqsAction.GET_QUEUE_ATTRIBUTES);
+    metrics.billed(SqsAction.GET_QUEUE_ATTRIBUTES, 0);
+    try {
+      return sqs.getQueueAttributes(r -> r.queueUrl(url).attributeNames(wanted))
+          .attributesAsStrings();
+    } catch (SdkException e) {
+      metrics.calls().failed(SqsAction.GET_QUEUE_ATTRIBUTES, e);
+      throw new ServiceUnavailableException(
+          "GetQueueAttributes on " + url + " failed: " + AwsErrorClassifier.describe(e), e);
+    }
   }
 
   private static <T> T billedCall(

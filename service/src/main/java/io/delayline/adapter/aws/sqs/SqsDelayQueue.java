@@ -3,7 +3,6 @@ package io.delayline.adapter.aws.sqs;
 import io.delayline.adapter.aws.AwsAction;
 import io.delayline.adapter.aws.AwsBatchExecutor;
 import io.delayline.adapter.aws.AwsClientLimits;
-import io.delayline.adapter.aws.AwsErrorClassifier;
 import io.delayline.codec.BundleBase64;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
@@ -13,7 +12,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
-import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.ChangeMessageVisibilityBatchRequestEntry;
 import software.amazon.awssdk.services.sqs.model.ChangeMessageVisibilityBatchResponse;
@@ -86,20 +84,7 @@ public final class SqsDelayQueue implements DelayQueue {
 
   @Override
   public void probeClock() {
-    metrics.calls().called(SqsAction.GET_QUEUE_ATTRIBUTES);
-    metrics.billed(SqsAction.GET_QUEUE_ATTRIBUTES, 0);
-    try {
-      calls.getQueueAttributes(request ->
-          request.queueUrl(description.url()).attributeNames(QueueAttributeName.QUEUE_ARN));
-    } catch (SdkException e) {
-      metrics.calls().failed(SqsAction.GET_QUEUE_ATTRIBUTES, e);
-      throw new ServiceUnavailableException(
-          "GetQueueAttributes on "
-              + description.url()
-              + " failed: "
-              + AwsErrorClassifier.describe(e),
-          e);
-    }
+    QueueAttributes.readOnce(calls, metrics, description.url(), QueueAttributeName.QUEUE_ARN);
   }
 
   @Override
