@@ -47,6 +47,9 @@ final class InstallationCheck {
   private final Set<String> problems = new LinkedHashSet<>();
   private String groupId;
 
+  /** Empty unless the delay queue could be opened. */
+  private Optional<QueueSizeCheck> queueSize = Optional.empty();
+
   InstallationCheck(Config config, Consumer<CheckFinding> findings) {
     this.config = config;
     this.findings = findings;
@@ -111,7 +114,12 @@ final class InstallationCheck {
 
   private void checkAws() {
     try (AwsResources aws = AwsResources.create(clock, config, new SimpleMeterRegistry())) {
-      runCheck(() -> checkDelayQueue(aws, config.shortDelay().delayQueue(), aws.delayQueue()));
+      runCheck(() -> {
+        String name = config.shortDelay().delayQueue();
+        SqsDelayQueue queue = aws.delayQueue();
+        queueSize = Optional.of(new QueueSizeCheck(name, queue.limits().messageBytes()));
+        checkDelayQueue(aws, name, queue);
+      });
       config
           .burst()
           .queue()
@@ -166,7 +174,11 @@ final class InstallationCheck {
         new DynamoPermissionChecker(aws.dynamo(), aws.registry()).missing(table.name());
     if (missing.isEmpty()) {
       checkCheckpoint(table);
-      ConsumerGroupCheck.newGroupWarnings(config, groupId, table.withRetries().checkpoints())
+      DynamoStores stores = table.withRetries();
+      queueSize
+          .flatMap(check -> check.problem(stores.journal(), stores.idIndex()))
+          .ifPresent(problems::add);
+      ConsumerGroupCheck.newGroupWarnings(config, groupId, stores.checkpoints())
           .forEach(this::warning);
     }
     problems.addAll(missing);
