@@ -68,6 +68,7 @@ final class SimEnvironment {
   private final Set<Integer> refused = new HashSet<>();
   private double redeliveryProbability;
   private boolean burstQueueHangs;
+  private Consumer<DelayedMessage> occurrenceListener = _ -> {};
   private Consumer<DeadLetter> deadLetterListener = _ -> {};
 
   SimEnvironment(long seed, int partitions, Set<Integer> traced) {
@@ -338,7 +339,9 @@ final class SimEnvironment {
   }
 
   void append(DelayedMessage message, SimProcess by) {
-    if (!series.onDelivery(message)) {
+    if (series.onDelivery(message)) {
+      occurrenceListener.accept(message);
+    } else {
       ledger.appended(message, by);
     }
   }
@@ -349,6 +352,11 @@ final class SimEnvironment {
     if (!series.onDeadLetter(letter)) {
       ledger.rejected(letter, by);
     }
+  }
+
+  /** Gets the delivered occurrences, which the ledger does not track. */
+  void onOccurrence(Consumer<DelayedMessage> listener) {
+    occurrenceListener = listener;
   }
 
   /** Unlike the ledger's listener, this one also gets the dead letters of series. */

@@ -44,6 +44,7 @@ final class SimRecoveryKafka implements RecoveryKafka, SimLedger.OutputListener 
   SimRecoveryKafka(SimEnvironment env) {
     this.env = env;
     env.ledger().listener(this);
+    env.onOccurrence(this::delivered);
     env.onDeadLetter(letter ->
         append("delay.dlt", letter.key(), letter.value(), OutgoingHeaders.rejected(letter)));
   }

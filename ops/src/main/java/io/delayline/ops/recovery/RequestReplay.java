@@ -15,14 +15,12 @@ import io.delayline.headers.DecodedRecord;
 import io.delayline.index.IdIndexer;
 import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexOperation;
-import io.delayline.index.IndexRange;
 import io.delayline.model.MessageId;
 import io.delayline.model.SendOutcome;
 import io.delayline.resilience.CallRetrier;
 import io.delayline.runtime.BoundedExecutor;
 import io.delayline.runtime.MeterNames;
 import io.delayline.runtime.RateLimitedLogger;
-import io.delayline.series.Occurrence;
 import io.delayline.series.Redefinition;
 import io.delayline.series.SeriesState;
 import io.delayline.series.SeriesStopper;
@@ -32,7 +30,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -51,12 +48,11 @@ final class RequestReplay {
   private final RecoveryTable table;
   private final RequestSurvey requests;
   private final PastResults results;
-  private final SeriesStore index;
   private final SeriesStopper stopper;
   private final ReplayedMarkerWriter markers;
   private final CancelHandler cancels;
   private final IdIndexer indexer;
-  private final PositionSet unsettledDefinitions = new PositionSet();
+  private final SeriesProgress progress;
   private final AtomicReference<Instant> firstToReplay = new AtomicReference<>(Instant.MAX);
 
   RequestReplay(
@@ -80,7 +76,8 @@ final class RequestReplay {
     this.table = table;
     this.requests = requests;
     this.results = results;
-    this.index = table.stores().idIndex();
+    this.progress = new SeriesProgress(context, table, inventory, requests);
+    SeriesStore index = table.stores().idIndex();
     this.stopper = SeriesStopper.of(index, wall, ttlGrace);
     MarkerStore store = table.stores().markerStore();
     this.markers =
@@ -150,7 +147,7 @@ final class RequestReplay {
             .filter(SeriesState::hasEnded)
             .ifPresent(
                 ended -> CallRetrier.forBulkCommand(() -> stopper.end(entry, ended.endsAt())));
-        series.ifPresent(copied -> skipUpTo(entry, copied.lastClaimed()));
+        series.ifPresent(copied -> progress.skipUpTo(entry, copied.lastClaimed()));
       }
       default -> {}
     }
@@ -181,17 +178,19 @@ final class RequestReplay {
     if (decoded instanceof DecodedRecord.Indexed(IndexEntry entry, var next)) {
       restore(entry);
       if (entry.isSeries() && !record.settled()) {
-        unsettledDefinitions.add(entry.position());
+        progress.onUnsettledDefinition(entry);
       }
       if (next.orElse(null) instanceof DecodedRecord.Indexed(IndexEntry unquoted, _)) {
         write(unquoted); // The inventory cannot tell it from the entry at the same position.
       }
       decoded = next.orElse(decoded);
     }
-    if (decoded instanceof DecodedRecord.Cancellation(CancelRequest cancel, var replacement)
-        && (replacement.isPresent() || !inventory.markers.contains(cancel.position()))) {
-      CallRetrier.runForBulkCommand(
-          () -> cancels.decider().cancel(cancel.subject(), cancel.position()));
+    if (decoded instanceof DecodedRecord.Cancellation(CancelRequest cancel, var replacement)) {
+      progress.onCancel(cancel.subject());
+      if (replacement.isPresent() || !inventory.markers.contains(cancel.position())) {
+        CallRetrier.runForBulkCommand(
+            () -> cancels.decider().cancel(cancel.subject(), cancel.position()));
+      }
     }
   }
 
@@ -240,38 +239,7 @@ final class RequestReplay {
       });
     }
     if (entry.isSeries()) {
-      CallRetrier.forBulkCommand(() -> index.state(entry))
-          .ifPresent(state ->
-              skipUpTo(entry, Collections.max(List.of(state.lastClaimed(), deliveredUpTo(entry)))));
+      progress.restore(entry);
     }
-  }
-
-  /**
-   * The table may have lost the claims that show which occurrences were delivered. Those before the
-   * cutoff count as delivered, unless one still waits in the table or the series has yet to start.
-   */
-  private Instant deliveredUpTo(IndexEntry definition) {
-    if (unsettledDefinitions.contains(definition.position()) && !hasPredecessor(definition)) {
-      return Instant.EPOCH;
-    }
-    Instant waiting = inventory.occurrences.getOrDefault(definition.position(), Instant.MAX);
-    return Collections.min(List.of(context.cutoff(), waiting)).minusMillis(1);
-  }
-
-  private boolean hasPredecessor(IndexEntry definition) {
-    IndexRange earlier = IndexRange.all(definition.key(), definition.kind()).before(definition);
-    return !CallRetrier.forBulkCommand(() -> index.states(earlier, 1)).isEmpty();
-  }
-
-  /** Writes only if the series would otherwise deliver an occurrence that is due by this time. */
-  private void skipUpTo(IndexEntry definition, Instant delivered) {
-    CallRetrier.runForBulkCommand(() ->
-        index
-            .state(definition)
-            .flatMap(state ->
-                Occurrence.recurrenceOf(definition)
-                    .flatMap(times -> times.after(state.lastClaimed())))
-            .filter(due -> !due.isAfter(delivered))
-            .ifPresent(_ -> index.startAfter(definition, delivered)));
   }
 }

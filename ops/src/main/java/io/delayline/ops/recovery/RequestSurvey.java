@@ -5,6 +5,7 @@ import io.delayline.cancel.CancelRequest;
 import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.headers.DecodedRecord;
 import io.delayline.index.IndexEntry;
+import io.delayline.index.IndexKey;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the requests by id that a {@link RequestReplay} cannot take from the delay topics, so
@@ -27,14 +29,18 @@ final class RequestSurvey {
 
   final CancellableIds cancellable;
 
+  private final RecoveryContext context;
   private final TableInventory inventory;
   private final Instant deletedBefore;
   private final Map<RecordWriteOrder, IndexEntry> definitions = new ConcurrentHashMap<>();
+  private final Set<IndexKey> seriesIds = ConcurrentHashMap.newKeySet();
   private final Set<IndexEntry> oldRequests = ConcurrentHashMap.newKeySet();
   private final AtomicLong lacking = new AtomicLong();
   private volatile boolean topicsHaveRequests;
+  private @Nullable DeliveredOccurrences delivered;
 
   RequestSurvey(RecoveryContext context, TableInventory inventory, PromotionStart start) {
+    this.context = context;
     this.inventory = inventory;
     this.cancellable =
         new CancellableIds(
@@ -47,6 +53,7 @@ final class RequestSurvey {
     cancellable.onItem(item);
     if (item instanceof ScannedItem.Entry(IndexEntry entry, var series)) {
       if (series.isPresent()) {
+        seriesIds.add(entry.key());
         definitions.put(entry.position(), entry);
       } else if (entry.kind() == IndexEntry.EntryKind.REQUEST
           && !entry.position().timestamp().isAfter(deletedBefore)
@@ -62,6 +69,7 @@ final class RequestSurvey {
       case DecodedRecord.Indexed(IndexEntry entry, _) -> {
         count(inventory.indexEntries.contains(entry.position()));
         if (entry.isSeries()) {
+          seriesIds.add(entry.key());
           definitions.putIfAbsent(entry.position(), entry);
         }
       }
@@ -89,6 +97,18 @@ final class RequestSurvey {
   /** The definitions of series, and the requests that the delay topics may have deleted. */
   Stream<IndexEntry> collected() {
     return Stream.concat(definitions.values().stream(), oldRequests.stream());
+  }
+
+  boolean hasSeries(IndexKey id) {
+    return seriesIds.contains(id);
+  }
+
+  /** The first call reads the targets of the series, so all sources must be surveyed by then. */
+  synchronized DeliveredOccurrences delivered() {
+    if (delivered == null) {
+      delivered = DeliveredOccurrences.read(context, definitions.values());
+    }
+    return delivered;
   }
 
   boolean hasCollected(IndexEntry request) {

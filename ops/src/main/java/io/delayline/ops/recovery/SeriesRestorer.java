@@ -9,7 +9,9 @@ import io.delayline.series.Occurrence;
 import io.delayline.series.SeriesState;
 import io.delayline.series.SeriesStore;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -19,8 +21,8 @@ record SeriesRestorer(
 
   /**
    * Stores the last occurrence before the damage, which may have been late, and the first one after
-   * it. The delay queue may have a copy of either, but only one copy gets the claim. Call it after
-   * the {@link RequestReplay}.
+   * it that the series has not passed. The delay queue may have a copy of either, but only one copy
+   * gets the claim. Call it after the {@link RequestReplay}.
    *
    * @param any an occurrence of the series
    */
@@ -36,23 +38,27 @@ record SeriesRestorer(
     if (!state.hasEnded()) {
       CallRetrier.runForBulkCommand(() -> index.putDefinition(any));
     }
-    Instant waiting = inventory.occurrences.getOrDefault(definition.position(), Instant.MAX);
+    Instant waiting =
+        Optional.ofNullable(inventory.occurrences.get(definition.position()))
+            .filter(state.lastClaimed()::isBefore)
+            .orElse(Instant.MAX);
     if (waiting.isBefore(context.cutoff())) {
       return; // A later copy could take the claim from that one.
     }
-    aroundDamage(times.get())
+    aroundDamage(times.get(), state.passedUpTo(context.startedAt()))
         .filter(due -> due.isAfter(state.lastClaimed()) && due.isBefore(state.endsAt()))
         .filter(due -> waiting.equals(Instant.MAX) || due.isAfter(waiting))
         .forEach(due -> rows.add(occurrence.newCopy(due, context.host().random())));
   }
 
-  private Stream<Instant> aroundDamage(Recurrence times) {
+  private Stream<Instant> aroundDamage(Recurrence times, Instant passed) {
     Instant damagedAt = context.damagedAt();
     Optional<Instant> before =
         times
             .allAfter(context.cutoff().minusMillis(1))
             .takeWhile(damagedAt::isAfter)
             .max(Comparator.naturalOrder());
-    return Stream.concat(before.stream(), times.after(damagedAt.minusMillis(1)).stream());
+    Instant from = Collections.max(List.of(damagedAt.minusMillis(1), passed));
+    return Stream.concat(before.stream(), times.after(from).stream());
   }
 }

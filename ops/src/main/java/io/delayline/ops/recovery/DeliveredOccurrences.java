@@ -1,0 +1,119 @@
+package io.delayline.ops.recovery;
+
+import io.delayline.index.IndexEntry;
+import io.delayline.index.IndexKey;
+import io.delayline.model.Header;
+import io.delayline.model.HeaderNames;
+import io.delayline.model.HeaderNormalizer;
+import io.delayline.model.ServiceUnavailableException;
+import io.delayline.model.SourceRecord;
+import io.delayline.model.WholeNumberParser;
+import io.delayline.ops.terminal.ProgressReporter;
+import io.delayline.runtime.ConfigurationException;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
+import org.apache.kafka.common.KafkaException;
+
+/**
+ * How far each series had got, according to its target and the dead-letter topics. This replaces
+ * the claims that a table has lost. Thread-safe.
+ */
+final class DeliveredOccurrences {
+  private static final BinaryOperator<Instant> LATER =
+      BinaryOperator.maxBy(Comparator.naturalOrder());
+
+  /** The origin alone is not enough, because a recreated or truncated topic reuses offsets. */
+  private record DefinitionName(String origin, String delayId) {
+    static DefinitionName of(IndexEntry definition) {
+      return new DefinitionName(
+          definition.position().origin().toString(), definition.key().delayId());
+    }
+  }
+
+  private final RecoveryContext context;
+  private final Map<DefinitionName, Instant> lastDue = new ConcurrentHashMap<>();
+  private final Set<String> unreadTopics = new TreeSet<>();
+
+  private DeliveredOccurrences(RecoveryContext context) {
+    this.context = context;
+  }
+
+  /** Reads the topics since the cutoff, and none if there are no definitions. */
+  static DeliveredOccurrences read(RecoveryContext context, Collection<IndexEntry> definitions) {
+    var found = new DeliveredOccurrences(context);
+    if (definitions.isEmpty()) {
+      return found;
+    }
+    definitions.forEach(each -> found.lastDue.put(DefinitionName.of(each), Instant.EPOCH));
+    definitions.stream()
+        .map(each -> each.key().topic())
+        .distinct()
+        .forEach(target -> found.readTopic(target, found::onDelivery));
+    context.config().deadLetterTopics().forEach(each -> found.readTopic(each, found::onDeadLetter));
+    found.passToLaterDefinitions(definitions);
+    return found;
+  }
+
+  private void readTopic(String topic, Consumer<SourceRecord> visitor) {
+    try (var _ = ProgressReporter.start("Reading past occurrences in the topic " + topic)) {
+      context.kafka().read(topic, Optional.of(context.cutoff()), visitor);
+    } catch (KafkaException | ConfigurationException | ServiceUnavailableException _) {
+      unreadTopics.add(topic);
+    }
+  }
+
+  private void onDelivery(SourceRecord record) {
+    String id = text(record.headers(), HeaderNames.DELAYED_ID);
+    int separator = id.lastIndexOf('@');
+    note(record, id.substring(0, Math.max(0, separator)), id.substring(separator + 1));
+  }
+
+  private void onDeadLetter(SourceRecord letter) {
+    List<Header> headers = HeaderNormalizer.normalize(letter.headers());
+    note(letter, text(headers, HeaderNames.ID), text(headers, HeaderNames.UNTIL));
+  }
+
+  private void note(SourceRecord output, String delayId, String dueMillis) {
+    var name = new DefinitionName(text(output.headers(), HeaderNames.DELAYED_ORIGIN), delayId);
+    Instant due = Instant.ofEpochMilli(WholeNumberParser.parse(dueMillis).orElse(0));
+
+    lastDue.computeIfPresent(name, (_, last) -> LATER.apply(last, due));
+  }
+
+  private static String text(List<Header> headers, String name) {
+    return Header.lastText(headers, name).orElse("");
+  }
+
+  /** A definition skips what its predecessors have claimed. */
+  private void passToLaterDefinitions(Collection<IndexEntry> definitions) {
+    Map<IndexKey, Instant> byId = new HashMap<>();
+    definitions.stream()
+        .sorted(Comparator.comparing(IndexEntry::order))
+        .forEachOrdered(each ->
+            lastDue.put(DefinitionName.of(each), byId.merge(each.key(), lastDue(each), LATER)));
+  }
+
+  /** Returns the due time of the latest occurrence that was found, or else the epoch. */
+  Instant lastDue(IndexEntry definition) {
+    return lastDue.getOrDefault(DefinitionName.of(definition), Instant.EPOCH);
+  }
+
+  /** Describes the topics that could not be read. */
+  Optional<String> warning() {
+    return unreadTopics.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "The past occurrences in %s cannot be read. If the table has lost the progress of a series, it continues from --damaged-at, and may repeat an occurrence instead of the first that it missed."
+                .formatted(String.join(", ", unreadTopics)));
+  }
+}

@@ -1,0 +1,105 @@
+package io.delayline.ops.recovery;
+
+import io.delayline.cancel.CancelKey;
+import io.delayline.cancel.CancelStatusQuery;
+import io.delayline.index.IndexEntry;
+import io.delayline.index.IndexKey;
+import io.delayline.index.IndexRange;
+import io.delayline.model.MessageId;
+import io.delayline.resilience.CallRetrier;
+import io.delayline.series.Occurrence;
+import io.delayline.series.SeriesStore;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Makes series skip the occurrences whose claims the table has lost. Thread-safe. */
+final class SeriesProgress {
+  private final RecoveryContext context;
+  private final SeriesStore index;
+  private final CancelStatusQuery cancels;
+  private final TableInventory inventory;
+  private final RequestSurvey requests;
+  private final PositionSet unsettledDefinitions = new PositionSet();
+
+  /** Saves looking up the markers of the other occurrences. */
+  private final Set<CancelKey> requestedCancels = ConcurrentHashMap.newKeySet();
+
+  SeriesProgress(
+      RecoveryContext context,
+      RecoveryTable table,
+      TableInventory inventory,
+      RequestSurvey requests) {
+    this.context = context;
+    this.index = table.stores().idIndex();
+    this.cancels = new CancelStatusQuery(table.stores().markerStore(), context.host()::newSleeper);
+    this.inventory = inventory;
+    this.requests = requests;
+  }
+
+  void onUnsettledDefinition(IndexEntry definition) {
+    unsettledDefinitions.add(definition.position());
+  }
+
+  void onCancel(CancelKey subject) {
+    if (requests.hasSeries(new IndexKey(subject.topic(), subject.id().delayId()))) {
+      requestedCancels.add(subject);
+    }
+  }
+
+  /** Call it after all markers are stored. */
+  void restore(IndexEntry definition) {
+    Instant delivered =
+        Collections.max(
+            List.of(requests.delivered().lastDue(definition), presumedDelivered(definition)));
+    // An overdue occurrence skips the following ones, so a cancelled one must not come first.
+    skipUpTo(
+        definition,
+        Occurrence.recurrenceOf(definition)
+            .map(times ->
+                times
+                    .allAfter(delivered)
+                    .takeWhile(due -> wasCancelled(definition, due))
+                    .reduce(delivered, (_, later) -> later))
+            .orElse(delivered));
+  }
+
+  private boolean wasCancelled(IndexEntry definition, Instant due) {
+    IndexKey key = definition.key();
+    var subject = new CancelKey(key.topic(), new MessageId(key.delayId(), due));
+    return due.isBefore(context.startedAt())
+        && requestedCancels.contains(subject)
+        && CallRetrier.forBulkCommand(() -> cancels.isCancelled(subject, definition.position()));
+  }
+
+  /**
+   * The occurrences before the cutoff count as delivered, unless one still waits in the table or
+   * the series has yet to start.
+   */
+  private Instant presumedDelivered(IndexEntry definition) {
+    if (unsettledDefinitions.contains(definition.position()) && !hasPredecessor(definition)) {
+      return Instant.EPOCH;
+    }
+    Instant waiting = inventory.occurrences.getOrDefault(definition.position(), Instant.MAX);
+    return Collections.min(List.of(context.cutoff(), waiting)).minusMillis(1);
+  }
+
+  private boolean hasPredecessor(IndexEntry definition) {
+    IndexRange earlier = IndexRange.all(definition.key(), definition.kind()).before(definition);
+    return !CallRetrier.forBulkCommand(() -> index.states(earlier, 1)).isEmpty();
+  }
+
+  /** Writes only if the series would otherwise deliver an occurrence that is due by this time. */
+  void skipUpTo(IndexEntry definition, Instant delivered) {
+    CallRetrier.runForBulkCommand(() ->
+        index
+            .state(definition)
+            .flatMap(state ->
+                Occurrence.recurrenceOf(definition)
+                    .flatMap(times -> times.after(state.lastClaimed())))
+            .filter(due -> !due.isAfter(delivered))
+            .ifPresent(_ -> index.startAfter(definition, delivered)));
+  }
+}
