@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /** Collects the series of all sources, with one occurrence of each as its content. Thread-safe. */
 final class SeriesSurvey {
@@ -69,10 +70,15 @@ final class SeriesSurvey {
 
   /** Describes the running series of which the sources have only an index entry. */
   Optional<String> withoutContent(TableInventory inventory) {
-    List<String> names =
+    return describeWithoutContent(
         running().stream()
             .filter(entry -> !occurrences.containsKey(entry.position()))
-            .filter(entry -> !inventory.occurrences.containsKey(entry.position()))
+            .filter(entry -> !inventory.occurrences.containsKey(entry.position())));
+  }
+
+  static Optional<String> describeWithoutContent(Stream<IndexEntry> series) {
+    List<String> names =
+        series
             .map(entry ->
                 PrintableText.quoted(entry.key().delayId()) + " for " + entry.key().topic())
             .sorted()

@@ -1,0 +1,142 @@
+package io.delayline.ops.recovery;
+
+import io.delayline.codec.BundleCodec;
+import io.delayline.codec.BundlePacker;
+import io.delayline.index.IndexEntry;
+import io.delayline.model.DelayedMessage;
+import io.delayline.model.SendOutcome;
+import io.delayline.model.ServiceUnavailableException;
+import io.delayline.queue.DelayQueue;
+import io.delayline.queue.QueueWriter;
+import io.delayline.queue.QueueWriter.QueueEntry;
+import io.delayline.resilience.CallRetrier;
+import io.delayline.series.Occurrence;
+import io.delayline.series.SeriesState;
+import io.delayline.series.SeriesStore;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+
+/**
+ * Gives every series its next occurrence back after a queue was lost, while the replicas run.
+ *
+ * <p>Each successor passes through the queue, however distant it is, so no series counts as safe. A
+ * needless copy is harmless, because it has its own token and only one copy gets the claim. The
+ * copies go to the queue, because a row would wait for the next tick.
+ */
+final class LostOccurrences {
+  private static final int PAGE_SIZE = 100;
+
+  private record NextOccurrence(IndexEntry definition, Instant due) {}
+
+  private final RecoveryContext context;
+  private final SeriesStore index;
+  private final SourceReader reader;
+  private final Collection<NextOccurrence> occurrences = new ConcurrentLinkedQueue<>();
+  private final Collection<IndexEntry> withoutContent = new ConcurrentLinkedQueue<>();
+
+  private LostOccurrences(RecoveryContext context, SeriesStore index, SourceReader reader) {
+    this.context = context;
+    this.index = index;
+    this.reader = reader;
+  }
+
+  /** Reads the list of series, and the state of each. Changes nothing. */
+  static LostOccurrences find(RecoveryContext context, SeriesStore index, SourceReader reader) {
+    var lost = new LostOccurrences(context, index, reader);
+    reader.forEach(
+        "Listing the series",
+        IntStream.range(0, SeriesStore.LIST_SHARDS).mapToObj(lost::list).flatMap(List::stream),
+        listed -> CallRetrier.forBulkCommand(() -> index.state(listed)).ifPresent(lost::add));
+    return lost;
+  }
+
+  private List<IndexEntry> list(int shard) {
+    List<IndexEntry> listed = new ArrayList<>();
+    List<IndexEntry> page;
+    do {
+      Optional<IndexEntry> after = listed.reversed().stream().findFirst();
+      page = CallRetrier.forBulkCommand(() -> index.listShard(shard, after, PAGE_SIZE));
+      listed.addAll(page);
+    } while (page.size() == PAGE_SIZE);
+    return listed;
+  }
+
+  private void add(SeriesState state) {
+    IndexEntry definition = state.definition();
+    Optional<Instant> due =
+        Occurrence.recurrenceOf(definition)
+            .flatMap(times -> times.after(state.passedUpTo(context.host().wall().instant())))
+            .filter(state.endsAt()::isAfter);
+    if (due.isEmpty()) {
+      return;
+    }
+    if (state.continuation().definitionStored()) {
+      occurrences.add(new NextOccurrence(definition, due.get()));
+    } else if (definition.position().timestamp().isBefore(context.damagedAt())) {
+      withoutContent.add(definition); // A replica is still storing a later definition.
+    }
+  }
+
+  /** The number of series that {@link #restore} continues. */
+  int count() {
+    return occurrences.size();
+  }
+
+  /** Describes the series that cannot be continued, because 0.3.0 stored no definitions. */
+  Optional<String> withoutContent() {
+    return SeriesSurvey.describeWithoutContent(withoutContent.stream());
+  }
+
+  /** Sends the copies, earliest first. It can be repeated. */
+  void restore(DelayQueue queue) {
+    var packer = new BundlePacker(new BundleCodec(), context.config().shortDelay().bundleBytes());
+    reader.forEach(
+        "Continuing the series",
+        occurrences.stream()
+            .sorted(Comparator.comparing(NextOccurrence::due))
+            .gather(Gatherers.windowFixed(DelayQueue.MAX_BATCH)),
+        batch -> {
+          List<DelayedMessage> copies = new ArrayList<>();
+          batch.forEach(next -> copyOf(next).ifPresent(copies::add));
+          CallRetrier.runForBulkCommand(() -> send(queue, packer, copies));
+        });
+  }
+
+  /** Empty if the series has ended since it was listed. */
+  private Optional<DelayedMessage> copyOf(NextOccurrence next) {
+    return CallRetrier.forBulkCommand(() -> index.definition(next.definition()))
+        .map(stored -> withNewToken(stored, next.due()));
+  }
+
+  private DelayedMessage withNewToken(DelayedMessage any, Instant due) {
+    return new Occurrence(any).newCopy(due, context.host().random());
+  }
+
+  /** A failed attempt may have taken effect, so each has its own tokens. */
+  private void send(DelayQueue queue, BundlePacker packer, List<DelayedMessage> copies) {
+    var writer =
+        new QueueWriter(
+            queue,
+            Optional.empty(),
+            context.host().wall(),
+            context.clock(),
+            context.config().shortDelay().limits(),
+            context.host().random());
+    List<DelayedMessage> attempt =
+        copies.stream().map(copy -> withNewToken(copy, copy.due())).toList();
+    List<QueueEntry> entries = packer.pack(attempt).stream().map(QueueEntry::of).toList();
+    for (SendOutcome outcome : writer.sendAll(entries)) {
+      if (!(outcome instanceof SendOutcome.Acknowledged)) {
+        throw new ServiceUnavailableException(
+            "Sending occurrences to the delay queue failed: " + outcome);
+      }
+    }
+  }
+}
