@@ -36,12 +36,15 @@ public record ReplayedMarkerWriter(
 
   @Override
   public boolean tryWrite(CancelKey subject, CancelMarker marker, Instant requested) {
-    boolean inTime =
-        !CancelDecider.isPastDeadline(subject, marker)
-            && reportedInTime
-                .apply(subject, marker.position())
-                .orElse(requested.isBefore(subject.due().minus(policy.window())));
-    return inTime && write(marker, MarkerState.CANCELLED) == MarkerState.CANCELLED;
+    return wasInTime(subject, marker, requested)
+        && write(marker, MarkerState.CANCELLED) == MarkerState.CANCELLED;
+  }
+
+  boolean wasInTime(CancelKey subject, CancelMarker marker, Instant requested) {
+    return !CancelDecider.isPastDeadline(subject, marker)
+        && reportedInTime
+            .apply(subject, marker.position())
+            .orElse(requested.isBefore(subject.due().minus(policy.window())));
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.delayline.ops.recovery;
 
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
 import io.delayline.cancel.CancelRequest;
+import io.delayline.cancel.MarkerSet;
 import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.headers.DecodedRecord;
 import io.delayline.index.IndexEntry;
@@ -28,6 +29,7 @@ final class RequestSurvey {
   private static final int MAX_OLD_REQUESTS = 100_000;
 
   final CancellableIds cancellable;
+  final MarkerSet tableMarkers;
 
   private final RecoveryContext context;
   private final TableInventory inventory;
@@ -41,12 +43,20 @@ final class RequestSurvey {
 
   RequestSurvey(RecoveryContext context, TableInventory inventory, PromotionStart start) {
     this.context = context;
+    this.tableMarkers = new MarkerSet(context.cutoff());
     this.inventory = inventory;
     this.cancellable =
         new CancellableIds(
             inventory, Collections.min(List.of(context.cutoff(), start.lowestCursor())));
     // A recreated topic has never deleted a record, but has none of its predecessor's.
     this.deletedBefore = context.kafka().completeSince().orElse(Instant.MAX);
+  }
+
+  /** Takes an item of the installation's table, never of a copy, in addition to {@link #onItem}. */
+  void onTableItem(ScannedItem item) {
+    if (item instanceof ScannedItem.Marker(var marker, var state)) {
+      tableMarkers.add(marker, state);
+    }
   }
 
   void onItem(ScannedItem item) {
