@@ -79,6 +79,28 @@ class KafkaTargetsIT {
     batching.close(Duration.ZERO);
   }
 
+  /** If the broker accepted the second batch first, it would refuse the halves of the first. */
+  @Test
+  void deliversAnOversizedFirstBatchThatHasAValidOneBehindIt() {
+    String topic = KAFKA.createTopic("overtaken", 2, Map.of("max.message.bytes", "2000"));
+    Map<String, String> twoPerBatch = Map.of("linger.ms", "0", "batch.size", "4000");
+    RecordSender batching = RecordSender.forTargets(KAFKA.settings(twoPerBatch), LONG_TIMEOUT, 0);
+    var emitter = new KafkaEmitter(batching);
+    List<OutcomeCaptor> callbacks = Stream.generate(OutcomeCaptor::new).limit(3).toList();
+    DelayedMessage opener = message(new DeliveryTarget(topic, 0), null, new byte[1]);
+    DelayedMessage large = message(new DeliveryTarget(topic, 1), null, random(1_500));
+
+    // A callback occupies the producer's I/O thread, which then finds both batches ready.
+    EmitterContract.emit(
+        emitter,
+        opener,
+        _ -> callbacks.forEach(each -> EmitterContract.emit(emitter, large, each)));
+
+    assertThat(callbacks).extracting(OutcomeCaptor::await).containsOnly(SendOutcome.ACKNOWLEDGED);
+    assertThat(KAFKA.written(topic)).hasSize(4);
+    batching.close(Duration.ZERO);
+  }
+
   /** The keys are not text. Decoding them would change their bytes and their partition. */
   @Test
   void partitionsBinaryKeysLikeADirectSend() {
@@ -204,14 +226,17 @@ class KafkaTargetsIT {
 
   private static OutcomeCaptor send(
       RecordSender sender, String topic, byte @Nullable [] key, byte[] value) {
-    SourceRecord source =
-        new SourceRecord(new RecordOrigin("delay", 0, 0), DUE, key, value, List.of());
     OutcomeCaptor callback = new OutcomeCaptor();
     EmitterContract.emit(
-        new KafkaEmitter(sender),
-        new DelayedMessage(source, new DeliveryTarget(topic, null), new MessageId("a", DUE)),
-        callback);
+        new KafkaEmitter(sender), message(new DeliveryTarget(topic, null), key, value), callback);
     return callback;
+  }
+
+  private static DelayedMessage message(
+      DeliveryTarget target, byte @Nullable [] key, byte[] value) {
+    SourceRecord source =
+        new SourceRecord(new RecordOrigin("delay", 0, 0), DUE, key, value, List.of());
+    return new DelayedMessage(source, target, new MessageId("a", DUE));
   }
 
   private static byte[] bytes(String text) {

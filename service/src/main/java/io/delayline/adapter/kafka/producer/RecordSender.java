@@ -4,6 +4,7 @@ import io.delayline.adapter.kafka.KafkaClientFactory;
 import io.delayline.adapter.kafka.KafkaErrorClassifier;
 import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.adapter.kafka.internals.KeyPartitioner;
+import io.delayline.adapter.kafka.internals.PipeliningGate;
 import io.delayline.adapter.kafka.internals.ProducerWithMetadata;
 import io.delayline.model.DeliveryTarget;
 import io.delayline.model.Header;
@@ -158,8 +159,9 @@ public final class RecordSender {
       Map<String, Object> config,
       String fallbackCompression,
       Duration deliveryTimeout) {
+    var clients = new KafkaClientFactory(settings);
     return new RecordSender(
-        new KafkaClientFactory(settings)::producer,
+        each -> PipeliningGate.install(clients.producer(each)),
         config,
         fallbackCompression,
         deliveryTimeout,
