@@ -59,7 +59,7 @@ public final class MarkerSnapshot {
 
   /** Returns true only if a decided marker is known to suppress the message. */
   public boolean cancels(DelayedMessage message) {
-    if (!CancelMarkerReader.mustBeChecked(message, message.due())) {
+    if (!CancelMarkerReader.canBeCancelled(message)) {
       return false;
     }
     CancelKey subject = CancelKey.of(message);

@@ -9,7 +9,6 @@ import io.delayline.runtime.CircuitBreaker;
 import io.delayline.runtime.Sleeper;
 import io.micrometer.core.instrument.Counter;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,7 +59,6 @@ public final class CancelMarkerReader implements CancellationCheck {
   private final CancelMarkerResolver resolver;
   private final CancelWatermark watermark;
   private final CancelLog log;
-  private final InstantSource wall;
   private final Supplier<Sleeper> sleepers;
   private final BoundedExecutor executor;
   private final Counter suppressed;
@@ -76,7 +74,6 @@ public final class CancelMarkerReader implements CancellationCheck {
       MarkerStore store,
       CancelWatermark watermark,
       CancelLog log,
-      InstantSource wall,
       Supplier<Sleeper> sleepers,
       BoundedExecutor executor,
       Counter suppressed) {
@@ -84,7 +81,6 @@ public final class CancelMarkerReader implements CancellationCheck {
     this.resolver = new CancelMarkerResolver(store);
     this.watermark = watermark;
     this.log = log;
-    this.wall = wall;
     this.sleepers = sleepers;
     this.executor = executor;
     this.suppressed = suppressed;
@@ -92,7 +88,7 @@ public final class CancelMarkerReader implements CancellationCheck {
 
   @Override
   public void check(DelayedMessage message, Consumer<CancelVerdict> callback) {
-    if (mustBeChecked(message, wall.instant())) {
+    if (canBeCancelled(message)) {
       lookUp(message, /* isOccurrence= */ false, counting(callback));
     } else {
       callback.accept(CancelVerdict.NOT_CANCELLED);
@@ -153,20 +149,15 @@ public final class CancelMarkerReader implements CancellationCheck {
                 key, new MarkerCache(store, MarkerRange.all(key), resolver::resolve, sleepers)));
   }
 
-  /** Cancelling requires a producer-assigned id and a delay of at least the minimum window. */
-  public static boolean canBeCancelled(DelayedMessage message) {
-    Instant latest = message.due().minus(CancelDecider.MIN_WINDOW);
-    return !message.source().timestamp().isAfter(latest) && message.hasProducerId();
-  }
-
   /**
-   * Also includes a message whose producer's clock is ahead by more than the delay. Unlike a
-   * message that was overdue when it was written, it has a timestamp in the future.
+   * Cancelling requires a producer-assigned id and a delay of at least the minimum window. A
+   * timestamp after the due time can hide such a delay, because the producer's clock may be fast.
+   * The result must not depend on the current time, or a late copy could escape its cancel.
    */
-  public static boolean mustBeChecked(DelayedMessage message, Instant now) {
+  public static boolean canBeCancelled(DelayedMessage message) {
     Instant written = message.source().timestamp();
-    return canBeCancelled(message)
-        || (written.isAfter(message.due()) && written.isAfter(now) && message.hasProducerId());
+    Instant latest = message.due().minus(CancelDecider.MIN_WINDOW);
+    return (!written.isAfter(latest) || written.isAfter(message.due())) && message.hasProducerId();
   }
 
   private static void execute(Executor reads, Runnable call, Consumer<String> onRejected) {

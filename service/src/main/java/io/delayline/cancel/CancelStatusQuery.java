@@ -91,7 +91,7 @@ public final class CancelStatusQuery {
    * @throws io.delayline.model.ServiceUnavailableException if the table is unavailable
    */
   public boolean isCancelled(DelayedMessage message) {
-    return CancelMarkerReader.mustBeChecked(message, message.due())
+    return CancelMarkerReader.canBeCancelled(message)
         && isCancelled(CancelKey.of(message), RecordWriteOrder.of(message.source()));
   }
 

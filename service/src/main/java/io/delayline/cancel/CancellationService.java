@@ -48,7 +48,7 @@ public final class CancellationService {
         new CancelLogWriter(store, writes, lingerTimer, wall, random, policy, writesPacks);
     var reader =
         new CancelMarkerReader(
-            store, watermark, log, wall, sleepers, reads, registry.counter(MeterNames.CANCELLED));
+            store, watermark, log, sleepers, reads, registry.counter(MeterNames.CANCELLED));
     this.check = reader;
     this.handler =
         new CancelHandler(

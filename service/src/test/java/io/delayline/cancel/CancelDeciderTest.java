@@ -275,6 +275,10 @@ class CancelDeciderTest {
     advanceTo(BEFORE_DELIVERY);
     assertThat(verdict(fixture.service, byDueTime)).isEqualTo(CancelVerdict.CANCELLED);
     assertThat(verdict(fixture.service, byId)).isEqualTo(CancelVerdict.CANCELLED);
+
+    clock.advance(Duration.ofHours(3));
+    assertThat(verdict(fixture.newReplica(), byDueTime)).isEqualTo(CancelVerdict.CANCELLED);
+    assertThat(verdict(fixture.newReplica(), byId)).isEqualTo(CancelVerdict.CANCELLED);
   }
 
   private static RecordWriteOrder at(long millis, int partition, long offset) {

@@ -66,6 +66,9 @@ class CancelMarkerReaderTest {
   @Test
   void skipsTableForUncancellableMessages() {
     check("id", NOON, NOON.plusMillis(4_999));
+    check("id", NOON, NOON);
+    check("id", EARLIER, EARLIER);
+    check("delay-0-7", NOON, EARLIER);
     check("delay-0-7", EARLIER, NOON.plusSeconds(1));
     assertThat(fixture.store.calls(Call.READ) + fixture.store.calls(Call.CLOSE)).isZero();
   }
