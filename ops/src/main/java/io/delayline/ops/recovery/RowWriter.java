@@ -24,7 +24,6 @@ import io.delayline.payload.PayloadWriter;
 import io.delayline.resilience.CallRetrier;
 import io.delayline.runtime.ConfigurationException;
 import io.delayline.series.Occurrence;
-import io.delayline.tier.SliceSchedule;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,13 +33,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Stores messages in rows that promotion will read. Nothing goes to the delay queue, so a repeated
- * recovery finds what this one has stored. Replicas may run, so a row is stored again if the
- * frontier has passed it meanwhile. Thread-safe.
+ * Stores messages in rows that promotion will read, with slices of the S3 tier where those are
+ * cheaper. Nothing goes to the delay queue, so a repeated recovery finds what this one has stored.
+ * Replicas may run, so a row is stored again if the frontier has passed it meanwhile. Thread-safe.
  */
 final class RowWriter {
 
@@ -50,25 +50,27 @@ final class RowWriter {
   /** Rows that are written just as a tick promotes them are duplicates, so they avoid that tick. */
   private static final Duration WRITE_TIME = Duration.ofSeconds(3);
 
+  /** The size limit of a queue that was created again can be this low, whatever it was before. */
+  private static final int MAX_BUNDLE_BYTES = 256 << 10;
+
   private final RecoveryContext context;
   private final ParkedStore store;
   private final CheckpointStore checkpoints;
   private final TableInventory inventory;
   private final PayloadWriter payloads;
-  private final SliceSchedule schedule;
-  private final RowPacker inline;
+  private final BurstSpreader bursts;
+  private final RowPacker sharded;
 
   /** For seconds below the frontier. Their rows get another key, so no lookup needs their shard. */
   private final RowPacker unsharded;
 
-  private final RowPacker cheapest;
   private List<DelayedMessage> buffer = new ArrayList<>();
   private long bufferBytes;
 
   RowWriter(RecoveryContext context, RecoveryTable table, TableInventory inventory) {
     this.checkpoints = table.stores().checkpoints();
     Duration ttlGrace = context.config().parking().ttlGrace();
-    int bundleBytes = context.config().shortDelay().bundleBytes();
+    int bundleBytes = Math.min(context.config().shortDelay().bundleBytes(), MAX_BUNDLE_BYTES);
     ChunkStore chunks = table.stores().chunkStore();
     var codec = new BundleCodec();
     var packer = new BundlePacker(codec, bundleBytes);
@@ -79,7 +81,7 @@ final class RowWriter {
     this.store = table.stores().parkedStore();
 
     this.inventory = inventory;
-    this.schedule = context.sliceSchedule();
+    this.bursts = new BurstSpreader(context.config(), context.host().wall());
     // Every queue accepts the size of a bundle, so a larger message is stored in chunks.
     int inlineBytes = (int) Math.min(bundleBytes, BundleBase64.size(chunks.chunkBytes()));
     this.payloads =
@@ -90,11 +92,11 @@ final class RowWriter {
             new PayloadWriter.PayloadLimits(inlineBytes, ttlGrace),
             context.host().wall(),
             new PayloadMetrics(new SimpleMeterRegistry()));
-    this.inline = ParkedRowFactory.forTable(bundleBytes, shards, ttlGrace, context.host().random());
+    RandomGenerator random = context.host().random();
+    this.sharded = tier.regrouper(ParkedRowFactory.forTable(bundleBytes, shards, ttlGrace, random));
     this.unsharded =
-        ParkedRowFactory.forTable(
-            bundleBytes, new ShardCountCache(), ttlGrace, context.host().random());
-    this.cheapest = tier.regrouper(inline);
+        tier.regrouper(
+            ParkedRowFactory.forTable(bundleBytes, new ShardCountCache(), ttlGrace, random));
   }
 
   /** Blocks while a full buffer is written. */
@@ -136,12 +138,12 @@ final class RowWriter {
     if (messages.isEmpty()) {
       return;
     }
-    long frontier = frontier().second();
+    Frontier frontier = frontier();
     List<ParkedRow> rows =
         messages.stream()
             .collect(
                 Collectors.groupingBy(
-                    message -> packerFor(message, frontier),
+                    message -> message.dueSecond() < frontier.second() ? unsharded : sharded,
                     LinkedHashMap::new,
                     Collectors.toList()))
             .entrySet()
@@ -149,14 +151,7 @@ final class RowWriter {
             .flatMap(group -> group.getKey().of(group.getValue()).stream())
             .map(ParkedRowFactory.PackedRow::row)
             .toList();
-    batches(rows, row -> row.bundle().size()).forEach(this::put);
-  }
-
-  private RowPacker packerFor(DelayedMessage message, long frontier) {
-    if (schedule.windowOf(message.due()) >= frontier) {
-      return cheapest;
-    }
-    return message.dueSecond() < frontier ? unsharded : inline;
+    batches(bursts.spread(rows, frontier.shards()), row -> row.bundle().size()).forEach(this::put);
   }
 
   private void put(List<ParkedRow> batch) {
