@@ -65,10 +65,20 @@ final class Incident {
   /** Stands for Ctrl-C. No code of a recovery catches it. */
   private static final class Interruption extends Error {}
 
-  final SimRecoveryKafka kafka;
+  /** ECS then kills a replica that is frozen. */
+private static final double STOP_TIMEOUT = 45;
+
+final SimRecoveryKafka kafka;
   final Set<Damage> damages;
   final double damagedAt;
-  Copy copy = Copy.NONE;
+  
+/** The last time at which deliveries were punctual, which the operator passes to the command. */
+double punctualAt;
+
+/** The end of any other faults. */
+double faultsEndAt;
+
+Copy copy = Copy.NONE;
   double copiedAt;
   double stoppedAt;
   double recoveredAt;
@@ -109,6 +119,7 @@ final class Incident {
     this.kafka = new SimRecoveryKafka(env);
     this.damages = damages;
     this.damagedAt = damagedAt;
+this.punctualAt = damagedAt;
     this.stoppedAt = damagedAt + 60;
     this.recoveredAt = damagedAt + 200;
     this.restartedAt = damagedAt + 260;
@@ -179,6 +190,8 @@ final class Incident {
     env.at(damagedAt, () -> damages.forEach(this::damage));
     if (stopsReplicas) {
       env.at(stoppedAt, this::stopReplicas);
+env.at(stoppedAt, () -> env.fleet().postponeStarts(restartedAt - stoppedAt));
+env.at(stoppedAt + STOP_TIMEOUT, () -> env.fleet().names().forEach(name -> env.fleet().kill(name, 1e6)));
       env.at(restartedAt, env.fleet()::startAll);
     }
     scenario.run(recoveredAt);
@@ -188,7 +201,7 @@ final class Incident {
       tableExists = true;
     }
     if (damages.contains(Damage.OFFSETS_EXPIRED)) {
-      kafka.expireOffsets(SimEnvironment.instant(damagedAt));
+      kafka.expireOffsets(SimEnvironment.instant(punctualAt));
     }
     beforeRecovery.run();
   }
@@ -232,7 +245,7 @@ final class Incident {
     Optional<RecoveryTable> other =
         Optional.of(observed("copy", restored.open("restored")))
             .filter(_ -> copy == Copy.UNDER_ANOTHER_NAME);
-    Instant damage = SimEnvironment.instant(damagedAt);
+    Instant damage = SimEnvironment.instant(punctualAt);
     var settings =
         new ReplicaSettings(
             own.filter(_ -> copy != Copy.IN_PLACE).map(each -> each.stores().journal()),

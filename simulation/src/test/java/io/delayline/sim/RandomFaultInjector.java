@@ -52,7 +52,8 @@ final class RandomFaultInjector {
   private final Random random;
   private final Set<FaultKind> kinds = EnumSet.noneOf(FaultKind.class);
   private final List<String> descriptions = new ArrayList<>();
-  private double end;
+  private double longestFault = 3_700;
+private double end;
 
   RandomFaultInjector(Scenario scenario, CombinedSettings settings, Random random) {
     this.scenario = scenario;
@@ -62,9 +63,19 @@ final class RandomFaultInjector {
     this.random = random;
   }
 
-  /** Injects mostly two or three faults. Each starts during the first, or just after its end. */
+  /** For runs of a fixed length. No drawn fault then lasts over 1,000 s. */
+RandomFaultInjector withoutHourLongFaults() {
+longestFault = 1_000;
+return this;
+}
+
+/** Injects mostly two or three faults. Each starts during the first, or just after its end. */
   void injectFrom(double start) {
-    double firstEnd = start + duration();
+injectDuring(start, start + duration());
+}
+
+/** Like {@link #injectFrom}, with a given end of the first fault. */
+void injectDuring(double start, double firstEnd) {
     end = start;
     for (int i = 0, count = pick(random, 0, 1, 2, 2, 2, 2, 3, 3, 3, 3); i < count; i++) {
       double from = i == 0 ? start : scenario.between(start, Math.min(firstEnd, end + 8) + 2);
@@ -82,9 +93,7 @@ final class RandomFaultInjector {
    * period, the hour for which the sweep trusts an empty list.
    */
   private double duration() {
-    int draw = random.nextInt(300);
-    if (draw < 12) {
-      return draw == 0 ? 3_700 : scenario.between(320, 1_000);
+    int draw = random.nextInt(300); if (draw < 12) { return draw == 0 ? longestFault : scenario.between(320, 1_000);
     }
     return draw < 70 ? scenario.between(20, 90) : scenario.between(1, 20);
   }

@@ -23,8 +23,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Runs the code of {@code delayline recover} on simulated replicas with real periods.
  *
- * <p>Each seed draws the features, what is lost and when, the time of the copy, the consumer lag
- * and interruptions.
+ * <p>Each seed draws the features, what is lost and when, the time of the copy, the consumer lag,
+ * other faults and interruptions.
  */
 class RecoverySimulationTest {
 
@@ -44,7 +44,7 @@ class RecoverySimulationTest {
   }
 
   static LongStream seeds() {
-    return Seeds.exploredOr(LongStream.of(0, 1, 2, 3, 34, 35, 44));
+    return Seeds.exploredOrFirst(5);
   }
 
   @ParameterizedTest
@@ -54,7 +54,7 @@ class RecoverySimulationTest {
   }
 
   static LongStream queueSeeds() {
-    return Seeds.exploredOrFirst(3);
+    return Seeds.exploredOrFirst(5);
   }
 
   @ParameterizedTest
@@ -85,7 +85,8 @@ class RecoverySimulationTest {
       s.env().catalog().useLargeRecords(25, s.env().table());
     }
     Incident incident = stopsReplicas ? drawIncident(s, setup, tier) : drawLostQueue(s, setup);
-    String lag = drawLagAndRetention(s, incident);
+    RandomFaultInjector faults = drawFaults(s, setup, incident);
+String lag = drawLagAndRetention(s, incident);
     if (!events) {
       incident.kafka.deny(SimRecoveryKafka.EVENTS_TOPIC);
     }
@@ -94,7 +95,8 @@ class RecoverySimulationTest {
     }
     var workload = new RecoveryWorkload(s, incident);
     workload.drawMessages(1_500, END, cancels, index);
-    workload.drawSeries(index ? 24 : 0, END);
+    workload.drawWrongClocks(random.nextInt(3) == 0 ? 100 : 0, END);
+workload.drawSeries(index ? 24 : 0, END);
     drawPurges(s, incident);
     workload.drawCancelGroups(packs ? 30 : 0, END);
 
@@ -104,7 +106,7 @@ class RecoverySimulationTest {
     long stillMissing = stillMissing(s, incident);
     s.run(END + 300);
 
-    String description = "seed %d: %s; %s; %s".formatted(seed, incident, lag, setup.variables());
+    String description = "seed %d: %s; %s; %s; %s".formatted(seed, incident, faults, lag, setup.variables());
     assertThat(workload.violations(plan, events).stream().limit(5)).as(description).isEmpty();
     assertThat(stillMissing).as("missing after the recovery of " + description).isZero();
   }
@@ -139,7 +141,7 @@ class RecoverySimulationTest {
     var incident = new Incident(s, setup, s.between(2_100, 3_000), damages);
     incident.withCopy(
         Copy.values()[random.nextInt(Copy.values().length)],
-        incident.damagedAt - (random.nextBoolean() ? 1_800 : s.between(1, 2_000)));
+        incident.damagedAt - (random.nextBoolean() ? s.between(1_800, 2_090) : s.between(1, 2_000)));
     incident.stoppedAt = incident.damagedAt + s.between(1, 600);
     incident.recoveredAt = incident.stoppedAt + s.between(100, 600);
     incident.restartedAt = incident.recoveredAt + s.between(1, 600);
@@ -157,13 +159,24 @@ class RecoverySimulationTest {
     incident.copiedAt = damagedAt - s.between(1, 2_000); // Only the lag depends on it.
     incident.damagedUntil = s.random().nextBoolean() ? damagedAt : Double.MAX_VALUE;
     incident.interruptions = s.random().nextInt(2);
-    return incident.whileRunning(damagedAt + s.between(1, 1_200));
+    return incident.whileRunning(damagedAt + s.between(1, s.random().nextBoolean() ? 200 : 1_200));
   }
 
-  /** Draws dead letters, a later change of the settings, and a compacted target. */
+  /** The faults can cover the damage and the recovery. They spare the command's own calls. */
+private static RandomFaultInjector drawFaults(Scenario s, ScenarioConfig setup, Incident incident) {
+var faults = new RandomFaultInjector(s, new CombinedSettings(Set.of(), 0, setup), s.random()).withoutHourLongFaults();
+if (s.random().nextInt(4) > 0) {
+incident.punctualAt = incident.damagedAt - s.between(0, s.random().nextBoolean() ? 20 : 400);
+faults.injectDuring(incident.punctualAt, incident.damagedAt + s.between(0, s.random().nextInt(3) == 0 ? 20 : 700));
+incident.faultsEndAt = faults.end();
+}
+return faults;
+}
+
+/** Draws dead letters, a later change of the settings, and a compacted target. */
   private static void drawHistory(
       Scenario s, ScenarioConfig setup, Incident incident, RecoveryWorkload workload) {
-    double changedAt = incident.damagedAt - s.between(30, 700);
+    double changedAt = incident.punctualAt - s.between(30, 700);
 
     // Without any journal, the plan can only say that it does not know the levels.
     boolean changesLevel = !incident.damagesTable() || incident.copy != Copy.NONE;
@@ -204,7 +217,7 @@ class RecoverySimulationTest {
     }
     boolean deletes =
         incident.copy != Copy.NONE
-            && incident.copiedAt <= incident.damagedAt - 1_800
+            && incident.copiedAt <= incident.punctualAt - 1_800
             && !incident.damages.contains(Damage.OBJECTS_DELETED);
     if (deletes) {
       incident.beforeRecovery = () -> incident.kafka.retainFrom(SimEnvironment.instant(from - 60));

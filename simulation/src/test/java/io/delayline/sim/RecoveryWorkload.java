@@ -137,7 +137,16 @@ final class RecoveryWorkload {
     }
   }
 
-  /** Draws cancels that share a pack. Their markers are in every place at the time of a copy. */
+  /** Draws messages whose timestamps are up to ten minutes off. */
+void drawWrongClocks(int count, double end) {
+for (int i = 0; i < count; i++) {
+double lag = scenario.between(-600, 600);
+var at = new Placement(anywhere(0).partition(), scenario.between(601, end - 1_600), lag);
+ids.messageWithoutId(at, Math.max(0, lag) + scenario.between(5, 900));
+}
+}
+
+/** Draws cancels that share a pack. Their markers are in every place at the time of a copy. */
   void drawCancelGroups(int count, double end) {
     for (int i = 0; i < count; i++) {
       double at = i == 0 ? Math.max(2, incident.copiedAt - 1) : scenario.between(2, end - 1000);
@@ -344,10 +353,10 @@ final class RecoveryWorkload {
     if (first < due) {
       return Optional.of("early by %.3f s".formatted(due - first));
     }
-    if (later > incident.recoveredAt && first < incident.damagedAt - MARGIN) {
+    if (later > incident.recoveredAt && first < incident.punctualAt - MARGIN) {
       return Optional.of("repeated long after its delivery");
     }
-    return due > incident.restartedAt + CATCH_UP && first - due > Guarantees.ON_TIME
+    return due > caughtUpAt() && first - due > Guarantees.ON_TIME
         ? Optional.of("late by %.3f s".formatted(first - due))
         : Optional.empty();
   }
@@ -392,7 +401,7 @@ final class RecoveryWorkload {
             .toList();
     List<Double> missed =
         due.stream()
-            .filter(time -> time >= incident.damagedAt && time <= incident.restartedAt + CATCH_UP)
+            .filter(time -> time >= incident.punctualAt && time <= caughtUpAt())
             .toList();
     // A definition that is read only after the damage delivers its first occurrence instead.
     boolean startedLate =
@@ -403,7 +412,7 @@ final class RecoveryWorkload {
       return Optional.of("delivered none of the occurrences " + missed);
     }
     List<Double> later =
-        due.stream().filter(time -> time > incident.restartedAt + CATCH_UP).toList();
+        due.stream().filter(time -> time > caughtUpAt()).toList();
     if (!deliveries.keySet().containsAll(later)) {
       return Optional.of("did not continue: delivered " + deliveries.keySet() + " of " + later);
     }
@@ -414,7 +423,11 @@ final class RecoveryWorkload {
         : Optional.empty();
   }
 
-  private static double seconds(Instant time) {
+  private double caughtUpAt() {
+return Math.max(incident.restartedAt, incident.faultsEndAt) + CATCH_UP;
+}
+
+private static double seconds(Instant time) {
     return SeriesWorkload.seconds(time);
   }
 }

@@ -159,9 +159,13 @@ final class SimFleet {
     configs.put(name, config);
   }
 
-  /** Kills all replicas and keeps them down for the given time. */
+  void postponeStarts(double seconds) {
+outageUntil = Math.max(outageUntil, env.scheduler().now() + SimEnvironment.nanos(seconds));
+}
+
+/** Kills all replicas and keeps them down for the given time. */
   void outage(double seconds) {
-    outageUntil = Math.max(outageUntil, env.scheduler().now() + SimEnvironment.nanos(seconds));
+    postponeStarts(seconds);
     for (SimReplica member : List.copyOf(running.values())) {
       kill(member, seconds + env.scheduler().random().nextDouble() * 5);
     }
