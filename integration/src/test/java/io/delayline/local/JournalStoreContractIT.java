@@ -72,7 +72,7 @@ class JournalStoreContractIT extends JournalStoreContract {
             .replace("\"oldest\"", "\"other\"")
             .replace("\"checksums\"", "\"other\"")
             .replace("\"queue\"", "\"other\"")
-            .replaceAll("((?:overflow|purges)\"},\"sk\":\\{\"S\":\")", "$1x");
+            .replaceAll("((?:overflow|purges|checkpoint|loss)\"},\"sk\":\\{\"S\":\")", "$1x");
 
     assertThat(read(damaged)).containsExactly(ENTRIES.get(1));
   }

@@ -27,13 +27,17 @@ final class IntakeFactory {
       ReplicaContext context, Storage storage, Cancellation cancellation, Delivery delivery) {
     InFlightBudget budget = context.newBudget("intake");
     watchLogs(context, cancellation.handler().offsetOrder());
+    context
+        .ports()
+        .source()
+        .reportIrregularRecords(storage.parking().irregular()::last, context.wall());
     return new IntakeLoop(
         context.ports().source(),
         context.config().recordDecoder(),
         storage.packer(),
         context.config().inFlight().uncommittedPerPartition(),
         AwsClientLimits.SEND_TIMEOUT,
-        storage.journal()::recordRead,
+        storage.parking().irregular()::recordRead,
         message -> {
           storage.backlog().accepted(message);
           delivery.history().accepted(message);

@@ -10,6 +10,8 @@ import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
 import io.delayline.config.Config;
 import io.delayline.events.LifecycleEventRecorder;
+import io.delayline.journal.IrregularRecords;
+import io.delayline.journal.JournalEntry;
 import io.delayline.journal.JournalWriter;
 import io.delayline.journal.QueueSettingsRecorder;
 import io.delayline.park.AdaptiveRateLimiter;
@@ -80,7 +82,8 @@ final class StorageFactory {
       ParkedRowFactory rows,
       InFlightBudget budget,
       WorkerLoop rollback,
-      IntSupplier pendingRollbacks) {}
+      IntSupplier pendingRollbacks,
+      IrregularRecords irregular) {}
 
   private StorageFactory() {}
 
@@ -174,9 +177,18 @@ final class StorageFactory {
     var rate = new AdaptiveRateLimiter(context.nanos());
     registry.gauge(MeterNames.PARKING_RATE, rate, AdaptiveRateLimiter::rate);
 
-    var metrics = new ParkMetrics(registry, history, journal::overflowed);
+    var metrics = new ParkMetrics(registry, history);
+    var irregular = new IrregularRecords(journal, context.wall());
     Sleeper sleeper = context.host().newSleeper();
-    var rollback = new RowRollback(store, checkpoints, budget, sleeper, metrics);
+    var rollback =
+        new RowRollback(
+            store,
+            checkpoints,
+            context.ports().journal(),
+            context.wall(),
+            budget,
+            sleeper,
+            metrics);
     Function<ParkMetrics, RowParker> newParker =
         counts ->
             new RowParker(
@@ -188,7 +200,8 @@ final class StorageFactory {
                 queue.withPurpose(CallPurpose.PARKING),
                 context.wall(),
                 context.limits(),
-                counts);
+                counts,
+                irregular::overflowed);
 
     int bundleBytes = config.shortDelay().bundleBytes();
     var rows =
@@ -196,11 +209,12 @@ final class StorageFactory {
             bundleBytes, shards, config.parking().ttlGrace(), context.host().random());
     return new Parking(
         newParker.apply(metrics),
-        () -> newParker.apply(ParkMetrics.forRegrouping(registry, journal::overflowed)),
+        () -> newParker.apply(ParkMetrics.forRegrouping(registry)),
         rows,
         budget,
         new WorkerLoop("rollback", rollback, sleeper, context.host()),
-        rollback::awaitable);
+        rollback::awaitable,
+        irregular);
   }
 
   private static PayloadStorage createPayloadStorage(
@@ -253,7 +267,14 @@ final class StorageFactory {
             config.parking().tickPeriod(),
             config.shortDelay().shortDelayMax(),
             config.service().maxClockSkew(),
-            journal::foundEmptyTable,
+            () -> {
+              // A recovery relies on this entry, so a failed write postpones the checkpoint.
+              context
+                  .ports()
+                  .journal()
+                  .put(new JournalEntry.CheckpointCreated(context.wall().instant()));
+              journal.foundEmptyTable();
+            },
             sleeper);
     context.lifecycle().addProblemCheck(monitor::problem);
     monitor.withGauges(context.registry());

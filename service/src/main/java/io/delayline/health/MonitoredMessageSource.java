@@ -8,6 +8,8 @@ import io.delayline.intake.SourcePartition;
 import io.delayline.model.SourceLog;
 import io.delayline.model.SourceRecord;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,6 +28,11 @@ public record MonitoredMessageSource(MessageSource delegate, MonitoredResource t
   @Override
   public Duration session() {
     return delegate.session();
+  }
+
+  @Override
+  public void reportIrregularRecords(Supplier<Instant> last, InstantSource wall) {
+    delegate.reportIrregularRecords(last, wall);
   }
 
   @Override

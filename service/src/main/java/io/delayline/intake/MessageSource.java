@@ -4,11 +4,14 @@ import io.delayline.headers.DeferrableRecords;
 import io.delayline.model.SourceLog;
 import io.delayline.model.SourceRecord;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -35,6 +38,13 @@ public interface MessageSource extends AutoCloseable {
    * the records concerned. Brokers without topic ids report no log.
    */
   default void watchLogs(Consumer<SourceLog> listener) {}
+
+  /**
+   * Makes commits state since when no owner of their partition has handled an irregular record. If
+   * the previous owner has not stated that, the time is that of the assignment. A commit that names
+   * records beyond its offset states nothing. Call this before {@link #join}.
+   */
+  default void reportIrregularRecords(Supplier<Instant> last, InstantSource wall) {}
 
   /**
    * Returns whether every member of the group is known to have {@code DELAYLINE_CANCEL=packed}, and

@@ -49,4 +49,10 @@ public sealed interface JournalEntry {
 
   /** A recovery has taken purge rules from a copy, which may lack later purges and undos. */
   record PurgesRestored(Instant at) implements JournalEntry {}
+
+  /** A replica is about to create the checkpoint, so it promotes any kept rows again. */
+  record CheckpointCreated(Instant at) implements JournalEntry {}
+
+  /** A recovery takes the table's rows as proof, because a queue was lost before this time. */
+  record QueueLost(Instant at) implements JournalEntry {}
 }

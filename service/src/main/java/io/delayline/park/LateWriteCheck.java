@@ -55,7 +55,7 @@ record LateWriteCheck(
    * @param outcomes one per row, in order
    * @param frontierRead whether the frontier could be read
    */
-  record CheckedBatch(List<SendOutcome> outcomes, boolean frontierRead) {}
+  record CheckedBatch(List<SendOutcome> outcomes, boolean frontierRead, List<ParkedRow> enqueued) {}
 
   /** Checks rows whose write DynamoDB has acknowledged, and enqueues those that may be late. */
   CheckedBatch check(List<ParkedRow> written) {
@@ -69,7 +69,7 @@ record LateWriteCheck(
     for (ParkedRow row : written) {
       outcomes.add(safe.test(row) ? parked(row) : enqueued(row, sent.next(), frontier.isPresent()));
     }
-    return new CheckedBatch(outcomes, frontier.isPresent());
+    return new CheckedBatch(outcomes, frontier.isPresent(), unsafe);
   }
 
   private Optional<Frontier> tryReadFrontier() {

@@ -10,7 +10,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 public final class ParkMetrics {
   final Counter lateWrites;
   private final Counter overflowed;
-  private final Runnable onOverflow;
   private final Counter rows;
   private final Counter records;
   private final Counter possibleDuplicates;
@@ -18,21 +17,17 @@ public final class ParkMetrics {
 
   private final boolean countsRecords;
 
-  public ParkMetrics(MeterRegistry registry, LifecycleEventRecorder history, Runnable onOverflow) {
-    this(registry, history, onOverflow, true);
+  public ParkMetrics(MeterRegistry registry, LifecycleEventRecorder history) {
+    this(registry, history, true);
   }
 
   /** Returns metrics for the new rows of records that were already counted as parked. */
-  public static ParkMetrics forRegrouping(MeterRegistry registry, Runnable onOverflow) {
-    return new ParkMetrics(registry, LifecycleEventRecorder.NONE, onOverflow, false);
+  public static ParkMetrics forRegrouping(MeterRegistry registry) {
+    return new ParkMetrics(registry, LifecycleEventRecorder.NONE, false);
   }
 
   private ParkMetrics(
-      MeterRegistry registry,
-      LifecycleEventRecorder history,
-      Runnable onOverflow,
-      boolean countsRecords) {
-    this.onOverflow = onOverflow;
+      MeterRegistry registry, LifecycleEventRecorder history, boolean countsRecords) {
     this.countsRecords = countsRecords;
     this.history = history;
     this.overflowed = registry.counter(MeterNames.OVERFLOW);
@@ -52,9 +47,8 @@ public final class ParkMetrics {
     rows.increment(count);
   }
 
-  /** Notes the send of a row that belongs in the table. After a failure, it may be in SQS too. */
+  /** Counts the send of a row that belongs in the table. */
   void overflowed(SendOutcome sent) {
-    onOverflow.run();
     overflowed.increment(sent instanceof SendOutcome.Acknowledged ? 1 : 0);
   }
 

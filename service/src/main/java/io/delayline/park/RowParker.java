@@ -3,6 +3,8 @@ package io.delayline.park;
 import io.delayline.checkpoint.CheckpointStore;
 import io.delayline.checkpoint.ShardCountCache;
 import io.delayline.codec.BatchSplitter;
+import io.delayline.codec.SliceReferenceCodec;
+import io.delayline.codec.UnreadableBundleException;
 import io.delayline.model.Route;
 import io.delayline.model.SendOutcome;
 import io.delayline.queue.QueueWriter;
@@ -35,8 +37,12 @@ public final class RowParker {
   private final InstantSource wallClock;
   private final Route.Limits limits;
   private final ParkMetrics metrics;
+  private final Runnable onOverflow;
   private final CircuitBreaker breaker = new CircuitBreaker();
 
+  /**
+   * @param onOverflow runs after a send that may have put records into SQS long before they are due
+   */
   public RowParker(
       ParkedStore store,
       CheckpointStore checkpoints,
@@ -46,7 +52,8 @@ public final class RowParker {
       QueueWriter queue,
       InstantSource wallClock,
       Route.Limits limits,
-      ParkMetrics metrics) {
+      ParkMetrics metrics,
+      Runnable onOverflow) {
     this.store = store;
     this.lateWriteCheck = new LateWriteCheck(checkpoints, rollback, queue, shards, metrics);
     this.queue = queue;
@@ -55,6 +62,7 @@ public final class RowParker {
     this.wallClock = wallClock;
     this.limits = limits;
     this.metrics = metrics;
+    this.onOverflow = onOverflow;
   }
 
   /** Splits rows into batches that each fit one write call, and keeps their order. */
@@ -194,7 +202,22 @@ public final class RowParker {
     for (int i = 0; i < written.size(); i++) {
       written.get(i).outcome = result.outcomes().get(i);
     }
+    if (!result.frontierRead()
+        || result.enqueued().stream().anyMatch(this::reachesBeyondItsWindow)) {
+      onOverflow.run();
+    }
     return result.frontierRead();
+  }
+
+  /** A mixed slice is filed under an early second, whenever its records are due. */
+  private boolean reachesBeyondItsWindow(ParkedRow row) {
+    Instant end = row.key().start().plus(limits.shortDelayMax().dividedBy(3));
+    try {
+      return row.bundle().isReference()
+          && SliceReferenceCodec.decode(row.bundle()).getFirst().lastDue().isAfter(end);
+    } catch (UnreadableBundleException _) {
+      return true;
+    }
   }
 
   private void enqueue(List<ParkAttempt> attempts, BooleanSupplier isOwned) {
@@ -222,6 +245,11 @@ public final class RowParker {
               : sent;
       if (needsParking(attempt.row)) {
         metrics.overflowed(sent);
+      }
+      if (needsParking(attempt.row)
+          || attempt.state == WriteState.UNKNOWN
+          || reachesBeyondItsWindow(attempt.row)) {
+        onOverflow.run();
       }
     }
   }

@@ -26,6 +26,7 @@ public final class FakeDelayTopics {
   private final Map<SourcePartition, List<@Nullable SourceRecord>> logs = new LinkedHashMap<>();
   private final Map<SourcePartition, PartitionOffsets> committed = new HashMap<>();
   private final Map<SourcePartition, FakeMessageSource> owners = new HashMap<>();
+  private final Map<SourcePartition, Instant> regularSince = new HashMap<>();
   private final Set<SourcePartition> withheld = new HashSet<>();
   private final List<FakeMessageSource> members = new ArrayList<>();
   private Optional<SourceLog> reportedLog = Optional.empty();
@@ -85,9 +86,17 @@ public final class FakeDelayTopics {
     return committed.getOrDefault(partition, PartitionOffsets.at(0));
   }
 
+  /** What the last commit states about irregular records. */
+  public synchronized Optional<Instant> regularSince(SourcePartition partition) {
+    return committed.containsKey(partition)
+        ? Optional.ofNullable(regularSince.get(partition))
+        : Optional.of(Instant.EPOCH);
+  }
+
   /** Sets the committed offset from outside the group. */
   public synchronized void resetOffset(SourcePartition partition, long offset) {
     committed.put(partition, PartitionOffsets.at(offset));
+    regularSince.remove(partition);
   }
 
   /** The offset that the next record gets. */
@@ -180,6 +189,10 @@ public final class FakeDelayTopics {
     next.forEach((partition, offset) -> {
       if (owners.get(partition) == member) {
         committed.put(partition, offset);
+        regularSince.remove(partition);
+        if (offset.equals(PartitionOffsets.at(offset.next()))) {
+          regularSince.put(partition, member.regularSince(partition));
+        }
       }
     });
   }

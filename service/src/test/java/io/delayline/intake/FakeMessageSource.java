@@ -4,8 +4,11 @@ import io.delayline.intake.MessageSource.RebalanceListener;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +32,9 @@ public final class FakeMessageSource implements MessageSource {
   private final Set<SourcePartition> moved = new HashSet<>();
   private final AtomicInteger failingPolls = new AtomicInteger();
   private final AtomicInteger failingCommits = new AtomicInteger();
+  private final Map<SourcePartition, Instant> inheritedRegularSince = new HashMap<>();
+  private Supplier<Instant> lastIrregular = () -> Instant.MAX;
+  private InstantSource wall = InstantSource.fixed(Instant.MAX);
   private int maxPoll = MAX_POLL;
   private boolean commitHasFailed;
   private Map<SourcePartition, PartitionOffsets> acknowledged = new HashMap<>();
@@ -62,6 +69,17 @@ public final class FakeMessageSource implements MessageSource {
   @Override
   public Duration session() {
     return Duration.ofSeconds(10);
+  }
+
+  @Override
+  public void reportIrregularRecords(Supplier<Instant> last, InstantSource clock) {
+    lastIrregular = last;
+    wall = clock;
+  }
+
+  Instant regularSince(SourcePartition partition) {
+    return Collections.max(
+        List.of(inheritedRegularSince.getOrDefault(partition, Instant.MAX), lastIrregular.get()));
   }
 
   @Override
@@ -169,6 +187,9 @@ public final class FakeMessageSource implements MessageSource {
     }
     List<SourcePartition> taken = topics.assignFree(this);
     if (!taken.isEmpty()) {
+      taken.forEach(partition ->
+          inheritedRegularSince.put(
+              partition, topics.regularSince(partition).orElseGet(wall::instant)));
       taken.forEach(partition -> positions.put(partition, topics.committedOffsets(partition)));
       taken.stream()
           .filter(partition -> topics.committedOffsets(partition).settled().end() > 0)

@@ -21,6 +21,7 @@ import io.delayline.events.LifecycleEventRecorder;
 import io.delayline.headers.RecordDecoder;
 import io.delayline.index.FakeIdIndexStore;
 import io.delayline.index.IdIndexer;
+import io.delayline.journal.FakeJournalStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
 import io.delayline.model.Route;
@@ -202,8 +203,16 @@ final class IntakeLoopFixture {
   private RowParker parker(QueueWriter writer, Route.Limits limits) {
     checkpoints.createFrontier(new Frontier(NOON.getEpochSecond(), 4));
     shards.update(checkpoints.frontier().orElseThrow());
-    var metrics = new ParkMetrics(registry, LifecycleEventRecorder.NONE, () -> {});
-    var rollback = new RowRollback(store, checkpoints, slots, new FakeSleeper(clock), metrics);
+    var metrics = new ParkMetrics(registry, LifecycleEventRecorder.NONE);
+    var rollback =
+        new RowRollback(
+            store,
+            checkpoints,
+            new FakeJournalStore(),
+            clock,
+            slots,
+            new FakeSleeper(clock),
+            metrics);
     return new RowParker(
         store,
         checkpoints,
@@ -213,7 +222,8 @@ final class IntakeLoopFixture {
         writer,
         clock,
         limits,
-        metrics);
+        metrics,
+        () -> {});
   }
 
   /** An intake that reads from this source. */

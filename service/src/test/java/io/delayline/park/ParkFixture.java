@@ -10,6 +10,7 @@ import io.delayline.codec.NewerBundleVersionException;
 import io.delayline.codec.SampleMessages;
 import io.delayline.codec.UnreadableBundleException;
 import io.delayline.events.LifecycleEventRecorder;
+import io.delayline.journal.FakeJournalStore;
 import io.delayline.model.Bundle;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Route;
@@ -27,6 +28,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -42,6 +44,8 @@ final class ParkFixture {
   final Route.Limits limits = new Route.Limits(Duration.ofSeconds(2), Duration.ofMinutes(15));
   final FakeDelayQueue queue;
   final FakeParkedStore store = new FakeParkedStore(clock);
+  final FakeJournalStore journal = new FakeJournalStore();
+  final AtomicInteger overflows = new AtomicInteger();
   final FakeCheckpointStore checkpoints = new FakeCheckpointStore();
   final ShardCountCache shards = new ShardCountCache();
   final InFlightBudget writeBudget = new InFlightBudget(1_000, 100_000_000);
@@ -68,7 +72,7 @@ final class ParkFixture {
     this.queue = queues.create(clock);
     this.writer =
         new QueueWriter(queue, Optional.empty(), clock, skewMonitor, limits, new Random(1));
-    var metrics = new ParkMetrics(registry, LifecycleEventRecorder.NONE, () -> {});
+    var metrics = new ParkMetrics(registry, LifecycleEventRecorder.NONE);
     this.rollback = rollbackFor(store);
     this.lateWriteCheck = new LateWriteCheck(checkpoints, rollback, writer, shards, metrics);
     this.parker = parkerFor(store, rollback);
@@ -86,16 +90,19 @@ final class ParkFixture {
         writer,
         clock,
         limits,
-        new ParkMetrics(registry, LifecycleEventRecorder.NONE, () -> {}));
+        new ParkMetrics(registry, LifecycleEventRecorder.NONE),
+        overflows::incrementAndGet);
   }
 
   RowRollback rollbackFor(ParkedStore other) {
     return new RowRollback(
         other,
         checkpoints,
+        journal,
+        clock,
         writeBudget,
         new FakeSleeper(clock),
-        new ParkMetrics(registry, LifecycleEventRecorder.NONE, () -> {}));
+        new ParkMetrics(registry, LifecycleEventRecorder.NONE));
   }
 
   /** Runs all pending rollbacks. */

@@ -100,7 +100,8 @@ class RowParkerTest {
             fixture.writer,
             fixture.clock,
             fixture.limits,
-            new ParkMetrics(fixture.registry, LifecycleEventRecorder.NONE, () -> {}));
+            new ParkMetrics(fixture.registry, LifecycleEventRecorder.NONE),
+            () -> {});
     assertThat(parker.park(fixture.anHourAhead(2))).containsOnly(SendOutcome.ACKNOWLEDGED);
     assertThat(fixture.store.calls(ParkedStoreCall.PUT)).isZero();
     assertThat(fixture.queue.size()).isEqualTo(2);

@@ -109,7 +109,8 @@ class SliceResolverTest {
                 writer,
                 clock,
                 limits,
-                null),
+                null,
+                () -> {}),
             null,
             host,
             metrics);

@@ -66,19 +66,19 @@ final class Incident {
   private static final class Interruption extends Error {}
 
   /** ECS then kills a replica that is frozen. */
-private static final double STOP_TIMEOUT = 45;
+  private static final double STOP_TIMEOUT = 45;
 
-final SimRecoveryKafka kafka;
+  final SimRecoveryKafka kafka;
   final Set<Damage> damages;
   final double damagedAt;
-  
-/** The last time at which deliveries were punctual, which the operator passes to the command. */
-double punctualAt;
 
-/** The end of any other faults. */
-double faultsEndAt;
+  /** The last time at which deliveries were punctual, which the operator passes to the command. */
+  double punctualAt;
 
-Copy copy = Copy.NONE;
+  /** The end of any other faults. */
+  double faultsEndAt;
+
+  Copy copy = Copy.NONE;
   double copiedAt;
   double stoppedAt;
   double recoveredAt;
@@ -119,7 +119,7 @@ Copy copy = Copy.NONE;
     this.kafka = new SimRecoveryKafka(env);
     this.damages = damages;
     this.damagedAt = damagedAt;
-this.punctualAt = damagedAt;
+    this.punctualAt = damagedAt;
     this.stoppedAt = damagedAt + 60;
     this.recoveredAt = damagedAt + 200;
     this.restartedAt = damagedAt + 260;
@@ -190,8 +190,10 @@ this.punctualAt = damagedAt;
     env.at(damagedAt, () -> damages.forEach(this::damage));
     if (stopsReplicas) {
       env.at(stoppedAt, this::stopReplicas);
-env.at(stoppedAt, () -> env.fleet().postponeStarts(restartedAt - stoppedAt));
-env.at(stoppedAt + STOP_TIMEOUT, () -> env.fleet().names().forEach(name -> env.fleet().kill(name, 1e6)));
+      env.at(stoppedAt, () -> env.fleet().postponeStarts(restartedAt - stoppedAt));
+      env.at(
+          stoppedAt + STOP_TIMEOUT,
+          () -> env.fleet().names().forEach(name -> env.fleet().kill(name, 1e6)));
       env.at(restartedAt, env.fleet()::startAll);
     }
     scenario.run(recoveredAt);

@@ -53,7 +53,7 @@ final class RandomFaultInjector {
   private final Set<FaultKind> kinds = EnumSet.noneOf(FaultKind.class);
   private final List<String> descriptions = new ArrayList<>();
   private double longestFault = 3_700;
-private double end;
+  private double end;
 
   RandomFaultInjector(Scenario scenario, CombinedSettings settings, Random random) {
     this.scenario = scenario;
@@ -64,18 +64,18 @@ private double end;
   }
 
   /** For runs of a fixed length. No drawn fault then lasts over 1,000 s. */
-RandomFaultInjector withoutHourLongFaults() {
-longestFault = 1_000;
-return this;
-}
+  RandomFaultInjector withoutHourLongFaults() {
+    longestFault = 1_000;
+    return this;
+  }
 
-/** Injects mostly two or three faults. Each starts during the first, or just after its end. */
+  /** Injects mostly two or three faults. Each starts during the first, or just after its end. */
   void injectFrom(double start) {
-injectDuring(start, start + duration());
-}
+    injectDuring(start, start + duration());
+  }
 
-/** Like {@link #injectFrom}, with a given end of the first fault. */
-void injectDuring(double start, double firstEnd) {
+  /** Like {@link #injectFrom}, with a given end of the first fault. */
+  void injectDuring(double start, double firstEnd) {
     end = start;
     for (int i = 0, count = pick(random, 0, 1, 2, 2, 2, 2, 3, 3, 3, 3); i < count; i++) {
       double from = i == 0 ? start : scenario.between(start, Math.min(firstEnd, end + 8) + 2);
@@ -93,7 +93,9 @@ void injectDuring(double start, double firstEnd) {
    * period, the hour for which the sweep trusts an empty list.
    */
   private double duration() {
-    int draw = random.nextInt(300); if (draw < 12) { return draw == 0 ? longestFault : scenario.between(320, 1_000);
+    int draw = random.nextInt(300);
+    if (draw < 12) {
+      return draw == 0 ? longestFault : scenario.between(320, 1_000);
     }
     return draw < 70 ? scenario.between(20, 90) : scenario.between(1, 20);
   }

@@ -86,7 +86,7 @@ class RecoverySimulationTest {
     }
     Incident incident = stopsReplicas ? drawIncident(s, setup, tier) : drawLostQueue(s, setup);
     RandomFaultInjector faults = drawFaults(s, setup, incident);
-String lag = drawLagAndRetention(s, incident);
+    String lag = drawLagAndRetention(s, incident);
     if (!events) {
       incident.kafka.deny(SimRecoveryKafka.EVENTS_TOPIC);
     }
@@ -96,7 +96,7 @@ String lag = drawLagAndRetention(s, incident);
     var workload = new RecoveryWorkload(s, incident);
     workload.drawMessages(1_500, END, cancels, index);
     workload.drawWrongClocks(random.nextInt(3) == 0 ? 100 : 0, END);
-workload.drawSeries(index ? 24 : 0, END);
+    workload.drawSeries(index ? 24 : 0, END);
     drawPurges(s, incident);
     workload.drawCancelGroups(packs ? 30 : 0, END);
 
@@ -106,7 +106,8 @@ workload.drawSeries(index ? 24 : 0, END);
     long stillMissing = stillMissing(s, incident);
     s.run(END + 300);
 
-    String description = "seed %d: %s; %s; %s; %s".formatted(seed, incident, faults, lag, setup.variables());
+    String description =
+        "seed %d: %s; %s; %s; %s".formatted(seed, incident, faults, lag, setup.variables());
     assertThat(workload.violations(plan, events).stream().limit(5)).as(description).isEmpty();
     assertThat(stillMissing).as("missing after the recovery of " + description).isZero();
   }
@@ -141,7 +142,8 @@ workload.drawSeries(index ? 24 : 0, END);
     var incident = new Incident(s, setup, s.between(2_100, 3_000), damages);
     incident.withCopy(
         Copy.values()[random.nextInt(Copy.values().length)],
-        incident.damagedAt - (random.nextBoolean() ? s.between(1_800, 2_090) : s.between(1, 2_000)));
+        incident.damagedAt
+            - (random.nextBoolean() ? s.between(1_800, 2_090) : s.between(1, 2_000)));
     incident.stoppedAt = incident.damagedAt + s.between(1, 600);
     incident.recoveredAt = incident.stoppedAt + s.between(100, 600);
     incident.restartedAt = incident.recoveredAt + s.between(1, 600);
@@ -163,17 +165,22 @@ workload.drawSeries(index ? 24 : 0, END);
   }
 
   /** The faults can cover the damage and the recovery. They spare the command's own calls. */
-private static RandomFaultInjector drawFaults(Scenario s, ScenarioConfig setup, Incident incident) {
-var faults = new RandomFaultInjector(s, new CombinedSettings(Set.of(), 0, setup), s.random()).withoutHourLongFaults();
-if (s.random().nextInt(4) > 0) {
-incident.punctualAt = incident.damagedAt - s.between(0, s.random().nextBoolean() ? 20 : 400);
-faults.injectDuring(incident.punctualAt, incident.damagedAt + s.between(0, s.random().nextInt(3) == 0 ? 20 : 700));
-incident.faultsEndAt = faults.end();
-}
-return faults;
-}
+  private static RandomFaultInjector drawFaults(
+      Scenario s, ScenarioConfig setup, Incident incident) {
+    var faults =
+        new RandomFaultInjector(s, new CombinedSettings(Set.of(), 0, setup), s.random())
+            .withoutHourLongFaults();
+    if (s.random().nextInt(4) > 0) {
+      incident.punctualAt = incident.damagedAt - s.between(0, s.random().nextBoolean() ? 20 : 400);
+      faults.injectDuring(
+          incident.punctualAt,
+          incident.damagedAt + s.between(0, s.random().nextInt(3) == 0 ? 20 : 700));
+      incident.faultsEndAt = faults.end();
+    }
+    return faults;
+  }
 
-/** Draws dead letters, a later change of the settings, and a compacted target. */
+  /** Draws dead letters, a later change of the settings, and a compacted target. */
   private static void drawHistory(
       Scenario s, ScenarioConfig setup, Incident incident, RecoveryWorkload workload) {
     double changedAt = incident.punctualAt - s.between(30, 700);

@@ -138,15 +138,15 @@ final class RecoveryWorkload {
   }
 
   /** Draws messages whose timestamps are up to ten minutes off. */
-void drawWrongClocks(int count, double end) {
-for (int i = 0; i < count; i++) {
-double lag = scenario.between(-600, 600);
-var at = new Placement(anywhere(0).partition(), scenario.between(601, end - 1_600), lag);
-ids.messageWithoutId(at, Math.max(0, lag) + scenario.between(5, 900));
-}
-}
+  void drawWrongClocks(int count, double end) {
+    for (int i = 0; i < count; i++) {
+      double lag = scenario.between(-600, 600);
+      var at = new Placement(anywhere(0).partition(), scenario.between(601, end - 1_600), lag);
+      ids.messageWithoutId(at, Math.max(0, lag) + scenario.between(5, 900));
+    }
+  }
 
-/** Draws cancels that share a pack. Their markers are in every place at the time of a copy. */
+  /** Draws cancels that share a pack. Their markers are in every place at the time of a copy. */
   void drawCancelGroups(int count, double end) {
     for (int i = 0; i < count; i++) {
       double at = i == 0 ? Math.max(2, incident.copiedAt - 1) : scenario.between(2, end - 1000);
@@ -400,9 +400,7 @@ ids.messageWithoutId(at, Math.max(0, lag) + scenario.between(5, 900));
             .map(RecoveryWorkload::seconds)
             .toList();
     List<Double> missed =
-        due.stream()
-            .filter(time -> time >= incident.punctualAt && time <= caughtUpAt())
-            .toList();
+        due.stream().filter(time -> time >= incident.punctualAt && time <= caughtUpAt()).toList();
     // A definition that is read only after the damage delivers its first occurrence instead.
     boolean startedLate =
         !due.isEmpty()
@@ -411,8 +409,7 @@ ids.messageWithoutId(at, Math.max(0, lag) + scenario.between(5, 900));
     if (!missed.isEmpty() && !startedLate && missed.stream().noneMatch(deliveries::containsKey)) {
       return Optional.of("delivered none of the occurrences " + missed);
     }
-    List<Double> later =
-        due.stream().filter(time -> time > caughtUpAt()).toList();
+    List<Double> later = due.stream().filter(time -> time > caughtUpAt()).toList();
     if (!deliveries.keySet().containsAll(later)) {
       return Optional.of("did not continue: delivered " + deliveries.keySet() + " of " + later);
     }
@@ -424,10 +421,10 @@ ids.messageWithoutId(at, Math.max(0, lag) + scenario.between(5, 900));
   }
 
   private double caughtUpAt() {
-return Math.max(incident.restartedAt, incident.faultsEndAt) + CATCH_UP;
-}
+    return Math.max(incident.restartedAt, incident.faultsEndAt) + CATCH_UP;
+  }
 
-private static double seconds(Instant time) {
+  private static double seconds(Instant time) {
     return SeriesWorkload.seconds(time);
   }
 }

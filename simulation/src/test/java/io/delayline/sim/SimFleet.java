@@ -160,10 +160,10 @@ final class SimFleet {
   }
 
   void postponeStarts(double seconds) {
-outageUntil = Math.max(outageUntil, env.scheduler().now() + SimEnvironment.nanos(seconds));
-}
+    outageUntil = Math.max(outageUntil, env.scheduler().now() + SimEnvironment.nanos(seconds));
+  }
 
-/** Kills all replicas and keeps them down for the given time. */
+  /** Kills all replicas and keeps them down for the given time. */
   void outage(double seconds) {
     postponeStarts(seconds);
     for (SimReplica member : List.copyOf(running.values())) {

@@ -12,12 +12,15 @@ import io.delayline.model.SourceRecord;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import io.delayline.sim.CallFaultSchedule.CallPlan;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** One process's consumer of the delay topics, with simulated latency and faults. */
 final class SimMessageSource implements MessageSource {
@@ -75,6 +78,11 @@ final class SimMessageSource implements MessageSource {
   @Override
   public Duration session() {
     return group.session();
+  }
+
+  @Override
+  public void reportIrregularRecords(Supplier<Instant> last, InstantSource wall) {
+    group.reportIrregularRecords(last, wall);
   }
 
   @Override

@@ -40,6 +40,8 @@ final class JournalItem extends AbstractKeyedItem {
           JournalEntry.Settings.class, "settings",
           JournalEntry.QueueSettings.class, "queue",
           JournalEntry.Lag.class, "lag",
+          JournalEntry.CheckpointCreated.class, "checkpoint",
+          JournalEntry.QueueLost.class, "loss",
           JournalEntry.Overflow.class, "overflow",
           JournalEntry.Regrouped.class, "regrouped",
           JournalEntry.PurgesRestored.class, "purges");
@@ -68,7 +70,10 @@ final class JournalItem extends AbstractKeyedItem {
       case JournalEntry.Lag it -> item.oldest = Math.max(0, it.oldest().toEpochMilli());
       case JournalEntry.Regrouped it ->
           item.checksums = String.join(" ", new TreeSet<>(it.checksums()));
-      case JournalEntry.Overflow _, JournalEntry.PurgesRestored _ -> {}
+      case JournalEntry.Overflow _,
+          JournalEntry.PurgesRestored _,
+          JournalEntry.CheckpointCreated _,
+          JournalEntry.QueueLost _ -> {}
     }
     String content =
         "%s %s %s %s".formatted(item.settings, item.newTable, item.oldest, item.checksums)
@@ -109,6 +114,8 @@ final class JournalItem extends AbstractKeyedItem {
               checksums == null
                   ? null
                   : new JournalEntry.Regrouped(at, Set.copyOf(List.of(checksums.split(" "))));
+          case "checkpoint" -> new JournalEntry.CheckpointCreated(at);
+          case "loss" -> new JournalEntry.QueueLost(at);
           case "overflow" -> new JournalEntry.Overflow(at);
           case "purges" -> new JournalEntry.PurgesRestored(at);
           default -> null;

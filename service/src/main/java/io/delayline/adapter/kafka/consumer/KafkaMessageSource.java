@@ -15,6 +15,8 @@ import io.delayline.model.SourceLog;
 import io.delayline.model.SourceRecord;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -128,6 +130,11 @@ public final class KafkaMessageSource implements MessageSource {
   @Override
   public Duration session() {
     return session;
+  }
+
+  @Override
+  public void reportIrregularRecords(Supplier<Instant> last, InstantSource wall) {
+    positions.reportIrregularRecords(last, wall);
   }
 
   @Override

@@ -9,7 +9,10 @@ import io.delayline.intake.SourcePartition;
 import io.delayline.model.SourceLog;
 import io.delayline.model.SourceRecord;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -17,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -39,8 +43,8 @@ import org.slf4j.LoggerFactory;
  * again. A newly assigned partition starts invalid.
  *
  * <p>Commits carry {@code <cluster id>/<topic id>} as metadata, so that the next owner recognizes
- * an offset of the old topic that was committed late. They also carry the {@link
- * ReadAheadMetadata}. Used by the polling thread only.
+ * an offset of the old topic that was committed late. They also carry the {@link ReadAheadMetadata}
+ * or else the {@link RegularSinceMetadata}. Used by the polling thread only.
  */
 final class PartitionPositions {
   private static final Logger log = LoggerFactory.getLogger(PartitionPositions.class);
@@ -53,6 +57,7 @@ final class PartitionPositions {
     long readAhead;
     SettledRanges settled = SettledRanges.NONE;
     long version1ReadAhead;
+    Instant regularSince = Instant.EPOCH;
 
     /** The leader epoch at the position or at {@link #skipsBelow}, whichever is higher. */
     Optional<Integer> leaderEpoch = Optional.empty();
@@ -72,10 +77,17 @@ final class PartitionPositions {
   private final Set<TopicPartition> invalidated = new HashSet<>();
   private final Map<String, SourceLog> logs = new HashMap<>();
   private Optional<String> failure = Optional.empty();
+  private Optional<Supplier<Instant>> lastIrregular = Optional.empty();
+  private InstantSource wall = InstantSource.fixed(Instant.EPOCH);
 
   PartitionPositions(Consumer<byte[], byte[]> consumer, ConsumerInternals internals) {
     this.consumer = consumer;
     this.internals = internals;
+  }
+
+  void reportIrregularRecords(Supplier<Instant> last, InstantSource clock) {
+    lastIrregular = Optional.of(last);
+    wall = clock;
   }
 
   void add(Collection<TopicPartition> partitions) {
@@ -215,6 +227,10 @@ final class PartitionPositions {
         new SourceLog(partition.topic(), logId(cluster, state.topicId), committed != null, false),
         (old, now) -> old.id().equals(now.id()) && old.hasCommits() ? old : now);
     state.reported = PartitionOffsets.at(committed == null ? 0 : committed.offset());
+    state.regularSince =
+        committed == null
+            ? Instant.EPOCH
+            : RegularSinceMetadata.of(committed).orElseGet(wall::instant);
     state.readAhead = 0;
     state.settled = SettledRanges.NONE;
     state.version1ReadAhead = 0;
@@ -251,8 +267,7 @@ final class PartitionPositions {
   }
 
   /** Omits a read-ahead offset that the next owner could not check against the log. */
-  private static String commitMetadata(
-      Cluster cluster, PositionState state, PartitionOffsets offsets) {
+  private String commitMetadata(Cluster cluster, PositionState state, PartitionOffsets offsets) {
     String logId = logId(cluster, state.topicId);
     return state
         .leaderEpoch
@@ -268,6 +283,10 @@ final class PartitionPositions {
                     offsets.settled(),
                     logId)
                 .format(offsets.next()))
+        .or(() ->
+            lastIrregular.map(last ->
+                RegularSinceMetadata.format(
+                    Collections.max(List.of(state.regularSince, last.get())), logId)))
         .orElse(logId);
   }
 

@@ -12,6 +12,8 @@ import io.delayline.intake.SourcePartition;
 import io.delayline.model.ServiceUnavailableException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -313,6 +315,25 @@ class KafkaMessageSourceTest {
 
     assertThat(metadata).doesNotMatch("ahead-v1:(\\d{1,18}):(\\d{1,9}) (\\S+)");
     assertThat(metadata.substring(metadata.lastIndexOf(' ') + 1)).isEqualTo(LOG_ID);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'regular-v1:1000 ', 2000",
+    "'regular-v1:3000 ', 3000",
+    "'', 9000",
+    "'regular-v2:1000 ', 9000"
+  })
+  void commitsSinceWhenNoOwnerHasHandledAnIrregularRecord(String inherited, long since) {
+    source.reportIrregularRecords(
+        () -> Instant.ofEpochMilli(2_000), InstantSource.fixed(Instant.ofEpochMilli(9_000)));
+    resumeAt7(inherited + LOG_ID);
+    pollShortDelays(4, 7);
+
+    source.commit(Map.of(new SourcePartition("delay", 0), PartitionOffsets.at(8)), true);
+
+    assertThat(consumer.committed(Set.of(PARTITION)))
+        .containsEntry(PARTITION, new OffsetAndMetadata(8, "regular-v1:" + since + " " + LOG_ID));
   }
 
   @Test
