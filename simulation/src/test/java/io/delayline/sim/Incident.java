@@ -27,6 +27,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +84,7 @@ final class Incident {
   double stoppedAt;
   double recoveredAt;
   double restartedAt;
-  double overflowFrom = Double.MAX_VALUE;
+
   boolean killsReplicas;
   int interruptions;
   boolean stopsReplicas = true;
@@ -96,6 +97,11 @@ final class Incident {
 
   /** What happens between the restored requests and the messages, such as the replicas' start. */
   Runnable beforeMessages = () -> {};
+
+  Runnable beforeFurtherSearch = () -> {};
+
+  /** The last plan of each run that may have changed something. */
+  final List<RecoveryPlan> plans = new ArrayList<>();
 
   /** Sees the name of each call that a recovery makes to a table, before it takes effect. */
   Consumer<String> onCall = _ -> {};
@@ -166,12 +172,18 @@ final class Incident {
   RecoveryPlan run() {
     runUntilRecovery();
     repeatsPurges = true;
-    RecoveryPlan plan = plan().plan();
+    RecoveryPlan plan = dryRun();
     for (int i = 0; i < interruptions; i++) {
       recoverUntilInterrupted(scenario.random().nextInt(1 << scenario.random().nextInt(12)));
     }
     recoverUntilInterrupted(-1);
     return plan;
+  }
+
+  RecoveryPlan dryRun() {
+    Recovery recovery = plan();
+    recovery.searchFurther();
+    return recovery.plan();
   }
 
   void runUntilRecovery() {
@@ -242,7 +254,7 @@ final class Incident {
   }
 
   Recovery plan() {
-    kafka.readOffsets();
+
     Optional<RecoveryTable> own = Optional.of(table()).filter(_ -> tableExists);
     Optional<RecoveryTable> other =
         Optional.of(observed("copy", restored.open("restored")))
@@ -286,7 +298,7 @@ final class Incident {
               }
             },
             host());
-    return new Recovery(context, own, false);
+    return Recovery.survey(context, own, false);
   }
 
   RecoveryTable table() {
@@ -364,6 +376,11 @@ final class Incident {
         beforeMessages.run();
       }
       recovery.restoreMessages(table());
+      if (recovery.plan().searchesFurther()) {
+        beforeFurtherSearch.run();
+        recovery.searchFurther();
+        recovery.restoreMessages(table());
+      }
     } catch (Interruption _) {
       // The next run continues.
     } catch (IllegalStateException e) {
@@ -373,6 +390,7 @@ final class Incident {
     } finally {
       onCall = observer;
     }
+    plans.add(recovery.plan());
   }
 
   private void repeatPurgesIfAsked(RecoveryPlan plan) {

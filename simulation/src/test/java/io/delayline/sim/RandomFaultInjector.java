@@ -89,6 +89,18 @@ final class RandomFaultInjector {
   }
 
   /**
+   * Fails one kind of call, or all calls of its service, so the busiest service fails most often.
+   */
+  void injectFailingCalls(double from, double to) {
+    RemoteOperation operation = pick(random, RemoteOperation.values());
+    descriptions.add("FAILING_CALL from %.1f to %.1f".formatted(from, to));
+    failCalls(
+        random.nextInt(3) == 0 ? EnumSet.of(operation) : operation.service().operations(),
+        from,
+        to);
+  }
+
+  /**
    * A few faults outlast the five minutes for which a lease is kept, or even the relay's longest
    * period, the hour for which the sweep trusts an empty list.
    */

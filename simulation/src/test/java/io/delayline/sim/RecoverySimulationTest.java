@@ -28,8 +28,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class RecoverySimulationTest {
 
-  private static final double END = 5_400;
-
   /** The first delay level, in seconds, until the settings change. */
   private static final int LEVEL = 800;
 
@@ -94,21 +92,24 @@ class RecoverySimulationTest {
       incident.kafka.deny("t0");
     }
     var workload = new RecoveryWorkload(s, incident);
-    workload.drawMessages(1_500, END, cancels, index);
-    workload.drawWrongClocks(random.nextInt(3) == 0 ? 100 : 0, END);
-    workload.drawSeries(index ? 24 : 0, END);
+    double end =
+        Math.max(incident.damagedAt + 1_100, Math.max(incident.restartedAt, faults.end()) + 400);
+    workload.drawMessages((int) (0.3 * end), end, cancels, index);
+    workload.drawWrongClocks(random.nextInt(3) == 0 ? 60 : 0, end);
+    workload.drawSeries(index ? 12 : 0, end);
     drawPurges(s, incident);
-    workload.drawCancelGroups(packs ? 30 : 0, END);
+    workload.drawCancelGroups(packs ? 15 : 0, end);
 
     drawHistory(s, setup, incident, workload);
 
     RecoveryPlan plan = incident.run();
     long stillMissing = stillMissing(s, incident);
-    s.run(END + 300);
+    s.run(end + 60);
 
     String description =
         "seed %d: %s; %s; %s; %s".formatted(seed, incident, faults, lag, setup.variables());
     assertThat(workload.violations(plan, events).stream().limit(5)).as(description).isEmpty();
+    assertThat(incident.plans.getLast().gaps()).as("gaps of " + description).isEmpty();
     assertThat(stillMissing).as("missing after the recovery of " + description).isZero();
   }
 
@@ -116,7 +117,9 @@ class RecoverySimulationTest {
    * Running replicas promote the restored rows, which a further plan cannot tell from lost ones.
    */
   private static long stillMissing(Scenario s, Incident incident) {
-    return s.env().topics().memberCount() == 0 ? incident.plan().plan().messages() : 0;
+    return incident.stopsReplicas && s.env().topics().memberCount() == 0
+        ? incident.plan().plan().messages()
+        : 0;
   }
 
   /** These prices make S3 the cheaper store even for a few records. */
@@ -139,14 +142,16 @@ class RecoverySimulationTest {
           .forEach(damages::add);
       Stream.of(Damage.OFFSETS_EXPIRED).filter(_ -> random.nextInt(8) == 0).forEach(damages::add);
     }
-    var incident = new Incident(s, setup, s.between(2_100, 3_000), damages);
+    var incident = new Incident(s, setup, drawDamageTime(s), damages);
     incident.withCopy(
         Copy.values()[random.nextInt(Copy.values().length)],
-        incident.damagedAt
-            - (random.nextBoolean() ? s.between(1_800, 2_090) : s.between(1, 2_000)));
-    incident.stoppedAt = incident.damagedAt + s.between(1, 600);
-    incident.recoveredAt = incident.stoppedAt + s.between(100, 600);
-    incident.restartedAt = incident.recoveredAt + s.between(1, 600);
+        s.between(
+            5,
+            incident.damagedAt
+                - (incident.damagedAt > 2_000 && random.nextInt(4) > 0 ? 1_800 : 1)));
+    incident.stoppedAt = incident.damagedAt + drawPause(s, 600);
+    incident.recoveredAt = incident.stoppedAt + 100 + drawPause(s, 500);
+    incident.restartedAt = incident.recoveredAt + drawPause(s, 600);
     incident.killsReplicas = random.nextInt(3) == 0;
     incident.interruptions = random.nextInt(3);
     if (random.nextBoolean()) {
@@ -155,13 +160,22 @@ class RecoverySimulationTest {
     return incident;
   }
 
+  /** Few runs are long enough for a copy of the advised time, because they are slow. */
+  private static double drawDamageTime(Scenario s) {
+    return s.random().nextInt(6) == 0 ? s.between(2_100, 3_000) : s.between(450, 900);
+  }
+
+  private static double drawPause(Scenario s, double longest) {
+    return s.between(1, s.random().nextBoolean() ? longest : longest / 10);
+  }
+
   private static Incident drawLostQueue(Scenario s, ScenarioConfig setup) {
-    double damagedAt = s.between(2_100, 3_000);
+    double damagedAt = drawDamageTime(s);
     var incident = new Incident(s, setup, damagedAt, EnumSet.of(Damage.QUEUES_PURGED));
-    incident.copiedAt = damagedAt - s.between(1, 2_000); // Only the lag depends on it.
+    incident.copiedAt = s.between(5, damagedAt); // Only the lag depends on it.
     incident.damagedUntil = s.random().nextBoolean() ? damagedAt : Double.MAX_VALUE;
     incident.interruptions = s.random().nextInt(2);
-    return incident.whileRunning(damagedAt + s.between(1, s.random().nextBoolean() ? 200 : 1_200));
+    return incident.whileRunning(damagedAt + drawPause(s, 1_200));
   }
 
   /** The faults can cover the damage and the recovery. They spare the command's own calls. */
@@ -172,9 +186,13 @@ class RecoverySimulationTest {
             .withoutHourLongFaults();
     if (s.random().nextInt(4) > 0) {
       incident.punctualAt = incident.damagedAt - s.between(0, s.random().nextBoolean() ? 20 : 400);
-      faults.injectDuring(
-          incident.punctualAt,
-          incident.damagedAt + s.between(0, s.random().nextInt(3) == 0 ? 20 : 700));
+      double until = incident.damagedAt + s.between(0, s.random().nextInt(4) == 0 ? 20 : 700);
+      if (s.random().nextInt(3) == 0) {
+        faults.injectDuring(incident.punctualAt, until);
+      } else {
+        faults.injectFrom(s.between(incident.punctualAt, until));
+        faults.injectFailingCalls(incident.punctualAt, until);
+      }
       incident.faultsEndAt = faults.end();
     }
     return faults;
@@ -183,7 +201,7 @@ class RecoverySimulationTest {
   /** Draws dead letters, a later change of the settings, and a compacted target. */
   private static void drawHistory(
       Scenario s, ScenarioConfig setup, Incident incident, RecoveryWorkload workload) {
-    double changedAt = incident.punctualAt - s.between(30, 700);
+    double changedAt = s.between(Math.max(25, incident.punctualAt - 700), incident.punctualAt - 20);
 
     // Without any journal, the plan can only say that it does not know the levels.
     boolean changesLevel = !incident.damagesTable() || incident.copy != Copy.NONE;
@@ -219,7 +237,7 @@ class RecoverySimulationTest {
       s.at(from, () -> s.env().topics().withhold(partition));
       s.at(to, () -> s.env().topics().offer(partition));
     } else if (lag.equals("overflow")) {
-      incident.overflowFrom = from - 2;
+
       s.failCalls(from, to, RemoteOperation.PUT_ROWS, CallFaultSchedule.CallFault.THROTTLE, 1);
     }
     boolean deletes =

@@ -124,8 +124,9 @@ final class RecoveryWorkload {
   void drawMessages(int count, double end, boolean cancels, boolean index) {
     Random random = scenario.random();
     for (int i = 0; i < count; i++) {
-      double created = scenario.between(1, end - 1000);
-      double delay = scenario.between(1, random.nextInt(3) == 0 ? 900 : end - created);
+      double created = scenario.between(1, end - (random.nextBoolean() ? 300 : 950));
+      double delay =
+          scenario.between(end - created > 900 && random.nextBoolean() ? 900 : 1, end - created);
       if (random.nextInt(4) == 0) {
         messageWithoutId(created, delay);
       } else {
@@ -140,9 +141,11 @@ final class RecoveryWorkload {
   /** Draws messages whose timestamps are up to ten minutes off. */
   void drawWrongClocks(int count, double end) {
     for (int i = 0; i < count; i++) {
-      double lag = scenario.between(-600, 600);
-      var at = new Placement(anywhere(0).partition(), scenario.between(601, end - 1_600), lag);
-      ids.messageWithoutId(at, Math.max(0, lag) + scenario.between(5, 900));
+      double written = scenario.between(1, end - 700);
+      double timestamp = scenario.between(Math.max(1, written - 600), written + 600);
+      double due = scenario.between(Math.max(written, timestamp) + 5, end);
+      ids.messageWithoutId(
+          new Placement(anywhere(0).partition(), timestamp, written - timestamp), due - timestamp);
     }
   }
 
@@ -261,43 +264,30 @@ final class RecoveryWorkload {
     return violations;
   }
 
-  /** A recovery repeats a message at most once, and no more messages than its plan says. */
+  /**
+   * The plan bounds the duplicates. Beside running replicas, each run of the command repeats a
+   * message at most once. A full comparison does so only once, however often it is interrupted.
+   */
   private List<String> duplicates(RecoveryPlan plan) {
+    List<RecoveryPlan> runs = plan.queueOnly() ? incident.plans : List.of(plan);
+    long bound = runs.stream().mapToLong(RecoveryPlan::possibleDuplicates).sum();
+    // A new checkpoint promotes the kept rows again, of which a regrouped message has two.
+    int perMessage =
+        runs.size()
+            + (plan.possibleDuplicates() > plan.messages() ? (env.bucket().puts() > 0 ? 2 : 1) : 0);
     List<String> violations = new ArrayList<>();
     long total = 0;
     for (TrackedRecord record : env.ledger().entries()) {
-      int duplicates =
-          record.appends.size() - 1 - record.allowedDuplicates - duplicatesBeyondThePlan(record);
-      if (duplicates > 1) {
+      int duplicates = record.appends.size() - 1 - record.allowedDuplicates;
+      if (duplicates > perMessage) {
         violations.add("repeated too often: " + record + ", " + record.appends);
       }
       total += Math.max(0, duplicates);
     }
-    if (total > plan.possibleDuplicates()) {
-      violations.add(
-          "%d duplicates, but the plan allowed %d".formatted(total, plan.possibleDuplicates()));
+    if (total > bound) {
+      violations.add("%d duplicates, but the plan allowed %d".formatted(total, bound));
     }
     return violations;
-  }
-
-  /**
-   * The two limits in docs/recovery.md: a plan cannot see old overflow in the queue, and replicas
-   * that have lost their checkpoint promote the kept rows again.
-   */
-  private int duplicatesBeyondThePlan(TrackedRecord record) {
-    double created = seconds(record.created);
-    double due = seconds(record.due);
-    double shortDelay = SimTimeScale.DEFAULT.shortDelayMax();
-    if (due - created < shortDelay || due < incident.damagedAt) {
-      return 0;
-    }
-    boolean overflowed = created >= incident.overflowFrom && created < incident.damagedAt - MARGIN;
-    boolean promotedAgain =
-        incident.damages.contains(Incident.Damage.ITEMS_DELETED)
-            && due <= incident.stoppedAt + shortDelay + SimTimeScale.LEAD;
-    // More than the manual's "twice": a regrouped message in S3 has two kept rows.
-    int keptRows = env.bucket().puts() > 0 ? 2 : 1;
-    return (overflowed ? 1 : 0) + (promotedAgain ? keptRows : 0);
   }
 
   private Optional<String> violation(

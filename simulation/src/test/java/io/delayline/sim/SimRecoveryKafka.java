@@ -36,6 +36,7 @@ final class SimRecoveryKafka implements RecoveryKafka, SimLedger.OutputListener 
   private final Map<String, List<SourceRecord>> outputs = new HashMap<>();
   private final Map<SourcePartition, Long> expiredOffsets = new HashMap<>();
   private final Map<SourcePartition, PartitionOffsets> offsets = new HashMap<>();
+  private final Map<SourcePartition, Long> ends = new HashMap<>();
   private final Set<String> denied = new HashSet<>();
   private final Map<String, Instant> outputsSince = new HashMap<>();
   private Optional<Instant> completeSince = Optional.empty();
@@ -90,11 +91,35 @@ final class SimRecoveryKafka implements RecoveryKafka, SimLedger.OutputListener 
     return recordsRead;
   }
 
-  /** The command reads the group's offsets once, when it starts. */
-  void readOffsets() {
+  @Override
+  public void readOffsets() {
+    env.topics().partitions().forEach(each -> ends.put(each, env.topics().end(each)));
     env.topics()
         .partitions()
         .forEach(each -> offsets.put(each, env.topics().committedOffsets(each)));
+  }
+
+  @Override
+  public boolean haveOffsetsMoved() {
+    return offsets.entrySet().stream()
+        .anyMatch(each -> !env.topics().committedOffsets(each.getKey()).equals(each.getValue()));
+  }
+
+  @Override
+  public boolean isNew(SourceRecord record) {
+    return record.origin().offset() >= ends.getOrDefault(SourcePartition.of(record.origin()), 0L);
+  }
+
+  @Override
+  public Optional<Instant> regularSince() {
+    return ends.entrySet().stream()
+        .map(end ->
+            env.topics()
+                .regularSince(end.getKey())
+                .filter(_ -> env.topics().committed(end.getKey()) >= end.getValue())
+                .orElse(Instant.MAX))
+        .max(Comparator.naturalOrder())
+        .filter(Instant.MAX::isAfter);
   }
 
   void deny(String topic) {

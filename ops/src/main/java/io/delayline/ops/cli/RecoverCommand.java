@@ -6,6 +6,7 @@ import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.TimeArguments;
 import io.delayline.ops.recovery.ClusterForRecovery;
+import io.delayline.ops.recovery.QueueRecovery;
 import io.delayline.ops.recovery.Recovery;
 import io.delayline.ops.recovery.RecoveryBucket;
 import io.delayline.ops.recovery.RecoveryContext;
@@ -46,7 +47,7 @@ import picocli.CommandLine.Option;
       "  delayline recover --damaged-at 2026-01-01T09:00:00Z \\",
       "    --restored-table delayline-restored",
       "",
-      "Exit codes: 0 success, 1 failure or declined, 2 invalid usage."
+      "Exit codes: 0 success, 1 failure, declined or incomplete, 2 invalid usage."
     })
 final class RecoverCommand implements Callable<Integer> {
 
@@ -89,7 +90,7 @@ final class RecoverCommand implements Callable<Integer> {
    * The JSON result.
    *
    * @param creates the missing queues, table and bucket
-   * @param recovered false after a dry run or a refusal
+   * @param recovered false after a dry run or a refusal, or if the plan has gaps
    */
   record RecoveryReport(RecoveryPlan plan, List<String> creates, boolean recovered) {}
 
@@ -132,7 +133,7 @@ final class RecoverCommand implements Callable<Integer> {
                 kafka,
                 new RecoveryBucket(client.objects(), deletedBucket),
                 Host.real());
-        var recovery = new Recovery(context, table, dryRun);
+        var recovery = Recovery.survey(context, table, dryRun);
         if (!options(now.plusSeconds(1)).damagedAt().equals(options.damagedAt())) {
           output.printText(
               List.of(
@@ -171,7 +172,9 @@ final class RecoverCommand implements Callable<Integer> {
     if (plansFirst) {
       output.printText(RecoveryText.plan(recovery.plan(), missing));
     }
-    if (!dryRun) {
+    if (dryRun) {
+      searchFurther(recovery);
+    } else {
       recovery.requireChoice();
     }
     if (dryRun || !(confirmed || Confirmation.ask("Recover?", "Add --yes or --dry-run."))) {
@@ -191,16 +194,35 @@ final class RecoverCommand implements Callable<Integer> {
       }
       output.printText(RecoveryText.requestsRestored(plan));
       recovery.restoreMessages(table);
-      output.print(new RecoveryReport(plan, missing, true), List.of(RecoveryText.complete(plan)));
-      return 0;
+      if (plan.searchesFurther()) {
+        output.printText(List.of("These messages are restored."));
+        plan = searchFurther(recovery);
+        recovery.restoreMessages(table);
+      }
+      output.print(
+          new RecoveryReport(plan, missing, plan.gaps().isEmpty()), RecoveryText.result(plan));
+      return plan.gaps().isEmpty() ? 0 : 1;
     } catch (RuntimeException e) {
       System.err.println(
-          recovery.isQueueOnly()
+          recovery instanceof QueueRecovery
               ? "The recovery is incomplete. Fix the error below, and run the command again."
               : "The recovery is incomplete. Fix the error below, and run the command again while"
                   + " all replicas are stopped.");
       throw e;
     }
+  }
+
+  private RecoveryPlan searchFurther(Recovery recovery) {
+    RecoveryPlan first = recovery.plan();
+    if (!first.searchesFurther()) {
+      return first;
+    }
+    output.printText(
+        List.of("Searching the whole table and delay topic. Leave this command running."));
+    recovery.searchFurther();
+    RecoveryPlan plan = recovery.plan();
+    output.printText(RecoveryText.furtherSearch(first, plan));
+    return plan;
   }
 
   private static RecoveryTable open(DeploymentClient client, String name) {

@@ -9,6 +9,7 @@ import io.delayline.adapter.kafka.admin.ConsumerGroupLag;
 import io.delayline.adapter.kafka.admin.ConsumerGroupLag.PartitionLag;
 import io.delayline.adapter.kafka.admin.ConsumerGroupMembers;
 import io.delayline.adapter.kafka.consumer.ReadAheadMetadata;
+import io.delayline.adapter.kafka.consumer.RegularSinceMetadata;
 import io.delayline.headers.DeferrableRecords;
 import io.delayline.intake.PartitionOffsets;
 import io.delayline.intake.SourcePartition;
@@ -35,17 +36,20 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.TopicConfig;
 
-/** The installation's Kafka cluster. It keeps the offsets that it reads when it is created. */
+/** The installation's Kafka cluster. */
 public final class ClusterForRecovery implements RecoveryKafka {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
   private final KafkaSettings kafka;
   private final String group;
-  private final List<PartitionLag> partitions;
+  private final Collection<String> topics;
+  private final Instant damagedAt;
+  private final Map<TopicPartition, Long> ends = new HashMap<>();
   private final Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
   private final Map<TopicPartition, ReadAheadMetadata> readAhead = new HashMap<>();
-  private final boolean expired;
+  private Map<TopicPartition, OffsetAndMetadata> committed = Map.of();
+  private boolean expired;
 
   /**
    * @param damagedAt where expired offsets are set
@@ -54,12 +58,21 @@ public final class ClusterForRecovery implements RecoveryKafka {
   public ClusterForRecovery(DeploymentClient client, Instant damagedAt) {
     this.kafka = client.kafka();
     this.group = client.groupId();
-    Collection<String> topics = client.config().topics().delayTopics();
+    this.damagedAt = damagedAt;
+    this.topics = client.config().topics().delayTopics();
     RecoveryPermissions.requireReads(kafka, topics, group, TIMEOUT);
-    this.partitions = ConsumerGroupLag.of(kafka, group, topics, TIMEOUT);
-    this.expired = partitions.stream().allMatch(partition -> partition.committed().isEmpty());
+    readOffsets();
+  }
+
+  @Override
+  public void readOffsets() {
+    List<PartitionLag> partitions = partitions();
+    partitions.forEach(partition -> ends.put(key(partition), partition.end()));
+    readAhead.clear();
+    expired = partitions.stream().allMatch(partition -> partition.committed().isEmpty());
     try (ClusterAdmin admin = admin()) {
-      offsets.putAll(expired ? offsetsAt(admin, damagedAt) : admin.committedOffsets(group));
+      committed = admin.committedOffsets(group);
+      offsets.putAll(expired ? offsetsAt(admin, damagedAt) : committed);
     }
     offsets.forEach((partition, commit) ->
         ReadAheadMetadata.of(commit).ifPresent(ahead -> readAhead.put(partition, ahead)));
@@ -83,19 +96,53 @@ public final class ClusterForRecovery implements RecoveryKafka {
     }
   }
 
+  @Override
+  public boolean haveOffsetsMoved() {
+    try (ClusterAdmin admin = admin()) {
+      return !admin.committedOffsets(group).equals(committed);
+    }
+  }
+
+  @Override
+  public boolean isNew(SourceRecord record) {
+    var partition = new TopicPartition(record.origin().topic(), record.origin().partition());
+    return record.origin().offset() >= ends.getOrDefault(partition, 0L);
+  }
+
+  @Override
+  public Optional<Instant> regularSince() {
+    try (ClusterAdmin admin = admin()) {
+      Map<TopicPartition, OffsetAndMetadata> latest = admin.committedOffsets(group);
+      Instant since =
+          ends.entrySet().stream()
+              .filter(end -> end.getValue() > 0)
+              .map(end ->
+                  Optional.ofNullable(latest.get(end.getKey()))
+                      .filter(commit -> commit.offset() >= end.getValue())
+                      .flatMap(RegularSinceMetadata::of)
+                      .orElse(Instant.MAX))
+              .max(Comparator.naturalOrder())
+              .orElse(Instant.EPOCH);
+      return Optional.of(since).filter(Instant.MAX::isAfter);
+    }
+  }
+
+  private List<PartitionLag> partitions() {
+    return ConsumerGroupLag.of(kafka, group, topics, TIMEOUT);
+  }
+
   private ClusterAdmin admin() {
     return new KafkaClientFactory(kafka).admin(TIMEOUT);
   }
 
   /** The end offsets were read first, so a record that is written meanwhile is not skipped. */
   private Map<TopicPartition, OffsetAndMetadata> offsetsAt(ClusterAdmin admin, Instant time) {
-    Map<TopicPartition, Long> ends =
-        partitions.stream().collect(Collectors.toMap(ClusterForRecovery::key, PartitionLag::end));
+    Map<TopicPartition, Long> found = new HashMap<>(ends);
     admin
         .listOffsets(ends.keySet(), OffsetSpec.forTimestamp(time.toEpochMilli()))
         .forEach((partition, offset) ->
-            ends.merge(partition, offset < 0 ? Long.MAX_VALUE : offset, Math::min));
-    return ends.entrySet().stream()
+            found.merge(partition, offset < 0 ? Long.MAX_VALUE : offset, Math::min));
+    return found.entrySet().stream()
         .collect(
             Collectors.toMap(Map.Entry::getKey, each -> new OffsetAndMetadata(each.getValue())));
   }
@@ -118,9 +165,9 @@ public final class ClusterForRecovery implements RecoveryKafka {
   public boolean isSettled(SourceRecord record) {
     long offset = record.origin().offset();
     var partition = new TopicPartition(record.origin().topic(), record.origin().partition());
-    OffsetAndMetadata committed = offsets.get(partition);
+    OffsetAndMetadata commit = offsets.get(partition);
     ReadAheadMetadata ahead = readAhead.get(partition);
-    return (committed != null && offset < committed.offset())
+    return (commit != null && offset < commit.offset())
         || (ahead != null
             && (PartitionOffsets.wasReadAhead(record, ahead.offset())
                 || (offset < ahead.version1Offset()
@@ -130,7 +177,17 @@ public final class ClusterForRecovery implements RecoveryKafka {
 
   @Override
   public Optional<Instant> completeSince() {
-    return completeSince(partitions, (_, oldest) -> oldest);
+    Optional<Instant> byRecords = completeSince(partitions(), (_, oldest) -> oldest);
+    try {
+      return byRecords.map(oldest ->
+          topics.stream()
+              .flatMap(topic -> completeSince(topic).stream())
+              .max(Comparator.naturalOrder())
+              .filter(oldest::isAfter)
+              .orElse(oldest));
+    } catch (KafkaException | ConfigurationException _) {
+      return byRecords; // Without the configs, an idle partition looks as if it had lost records.
+    }
   }
 
   /**
@@ -205,7 +262,7 @@ public final class ClusterForRecovery implements RecoveryKafka {
 
   @Override
   public long delayTopicRecords() {
-    return partitions.stream().mapToLong(partition -> partition.end() - partition.begin()).sum();
+    return partitions().stream().mapToLong(partition -> partition.end() - partition.begin()).sum();
   }
 
   @Override

@@ -1,13 +1,10 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.adapter.aws.dynamodb.DynamoStores;
-import io.delayline.backlog.BacklogMinute;
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.checkpoint.Frontier;
 import io.delayline.config.Config;
+import io.delayline.journal.IrregularRecords;
 import io.delayline.journal.JournalEntry;
-import io.delayline.model.DelayedMessage;
-import io.delayline.model.Route;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.model.SliceReference;
 import io.delayline.model.SourceRecord;
@@ -27,20 +24,23 @@ import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.apache.kafka.common.errors.InterruptException;
 
 /**
- * Narrows a recovery to what a purged or deleted queue can have held: the rows that were promoted
- * shortly before, and the short delays at the end of the delay topic. The table is intact, so it
- * still has the cancels, the purges and the series, and the replicas can go on running.
- * Thread-safe.
+ * What a purged or deleted queue normally holds: the rows that were promoted shortly before, and
+ * the short delays at the end of the delay topic. Thread-safe.
  */
 final class LostQueue {
   /** SQS takes this long to purge a queue, and may delete the messages that arrive meanwhile. */
-  private static final Duration PURGE_TIME = Duration.ofSeconds(60);
+  static final Duration PURGE_TIME = Duration.ofSeconds(60);
 
   /** Mixed slices count as lost once the replicas have regrouped none for this many seconds. */
   private static final int REGROUPING_SECONDS = 20;
+
+  /** Overflow returns to a replica within 15 minutes, which parks it or notes it again. */
+  private static final Duration IRREGULAR_RANGE = Duration.ofHours(4);
+
+  /** Healthy replicas commit a record within this time. */
+  private static final Duration COMMIT_TIME = Duration.ofSeconds(4);
 
   private final RecoveryContext context;
   private final DynamoStores table;
@@ -48,10 +48,14 @@ final class LostQueue {
   private final Instant queuedUntil;
   private final Set<String> regrouped = new HashSet<>();
   private final Set<String> lostSlices = new HashSet<>();
-  private final PositionSet found = new PositionSet();
+  private final PromotionStart start;
+  private final boolean isRegular;
   private int idleSeconds;
 
-  LostQueue(RecoveryContext context, DynamoStores table) {
+  private LostQueue(
+      RecoveryContext context, DynamoStores table, PromotionStart start, boolean isRegular) {
+    this.start = start;
+    this.isRegular = isRegular;
     this.context = context;
     this.table = table;
     this.queuedFrom = context.cutoff().minus(context.queueRange()).minus(window().multipliedBy(2));
@@ -60,9 +64,32 @@ final class LostQueue {
             List.of(context.options().damagedUntil().plus(PURGE_TIME), context.startedAt()));
   }
 
+  /**
+   * The commits vouch for intake. Only the journal shows the overflow of a replica without
+   * partitions.
+   */
+  static LostQueue read(RecoveryContext context, DynamoStores table, PromotionStart start) {
+    Instant deadline = context.now().plus(COMMIT_TIME);
+    Optional<Instant> regularSince = context.kafka().regularSince();
+    while (regularSince.isEmpty() && context.now().isBefore(deadline)) {
+      context.sleepUntil(context.now().plusMillis(500));
+      regularSince = context.kafka().regularSince();
+    }
+    Instant from = context.cutoff().minus(IRREGULAR_RANGE);
+    boolean isRegular =
+        regularSince.filter(from::isAfter).isPresent()
+            && CallRetrier.forBulkCommand(
+                    () -> table.journal().read(JournalEntry.Overflow.class, from))
+                .isEmpty();
+    return new LostQueue(context, table, start, isRegular);
+  }
+
   /** Returns why only the full comparison can recover this installation, if that is so. */
   static Optional<String> obstacle(RecoveryContext context, PromotionStart start) {
-    if (start.isNew() || context.copy().isPresent() || context.kafka().haveOffsetsExpired()) {
+    if (start.isNew()
+        || start.wasRecreated()
+        || context.copy().isPresent()
+        || context.kafka().haveOffsetsExpired()) {
       return Optional.of("the table or the offsets need to be restored");
     }
     // The rows of a window and of its mixed slices are promoted up to one more range earlier.
@@ -85,25 +112,34 @@ final class LostQueue {
     return Duration.ofSeconds(context.sliceSchedule().windowSeconds());
   }
 
-  /** Overflow can have any due time, so only the whole table and topic show what is missing. */
-  boolean hadOverflow() {
-    // It waits for the longest delay of SQS, and can then be queued once more without an entry.
-    return read(JournalEntry.Overflow.class, Route.MAX_DELAY_SECONDS).stream()
-        .anyMatch(overflow -> overflow.at().isBefore(queuedUntil.plus(RecoveryContext.MARGIN)));
+  PromotionStart start() {
+    return start;
+  }
+
+  /**
+   * Whether the queue has provably held only what {@link #partitions} and {@link #writtenFrom}
+   * cover.
+   */
+  boolean isRegular() {
+    return isRegular;
+  }
+
+  /** The time from which an irregular record may have stayed in the queue until the loss. */
+  Instant irregularFrom() {
+    return Collections.min(List.of(writtenFrom(), context.cutoff().minus(IRREGULAR_RANGE)));
   }
 
   /** The timestamp from which records of the delay topic may have been in the queue. */
   Instant writtenFrom() {
-    return read(JournalEntry.Lag.class, 0).stream()
+    return entries(JournalEntry.Lag.class, queuedFrom).stream()
         .map(JournalEntry.Lag::oldest)
         .reduce(
-            context.cutoff().minus(context.queueRange()).minusSeconds(60),
+            context.cutoff().minus(context.queueRange()).minus(IrregularRecords.MAX_AGE),
             BinaryOperator.minBy(Comparator.naturalOrder()));
   }
 
-  private <T extends JournalEntry> List<T> read(Class<T> kind, int secondsEarlier) {
-    return CallRetrier.forBulkCommand(
-        () -> table.journal().read(kind, queuedFrom.minusSeconds(secondsEarlier)));
+  private <T extends JournalEntry> List<T> entries(Class<T> kind, Instant since) {
+    return CallRetrier.forBulkCommand(() -> table.journal().read(kind, since));
   }
 
   /** No later message was in the queue, unless it was in a mixed slice or had overflowed. */
@@ -112,25 +148,42 @@ final class LostQueue {
   }
 
   /** The partitions of the affected rows, and of those that an earlier run may have stored. */
-  Stream<RowPartitionKey> partitions(Frontier frontier) {
+  Stream<RowPartitionKey> partitions() {
+    Frontier frontier = start.frontier();
     long period = context.config().parking().tickPeriod().toSeconds();
-    return LongStream.rangeClosed(
-            queuedFrom.plus(context.queueRange()).getEpochSecond(),
-            Math.max(dueUntil().getEpochSecond(), frontier.second() + 2 * period))
+    long first = queuedFrom.plus(context.queueRange()).getEpochSecond();
+    // A mixed slice stays in the queue while S3 is down. Its row has the last second of a window.
+    LongStream mixed =
+        LongStream.range(first - IRREGULAR_RANGE.toSeconds(), first)
+            .filter(second ->
+                context.config().tier().bucket().isPresent()
+                    && (second + 1) % window().toSeconds() == 0);
+    return LongStream.concat(
+            mixed,
+            LongStream.rangeClosed(
+                first, Math.max(dueUntil().getEpochSecond(), frontier.second() + 2 * period)))
         .boxed()
         .flatMap(second ->
             IntStream.range(0, frontier.shards())
                 .mapToObj(shard -> new RowPartitionKey(second, shard)));
   }
 
-  boolean wasPromotedAfterLoss(RowKey row) {
-    return row.key().start().isAfter(queuedUntil.plus(context.queueRange()));
+  /** No promoter reads a row before the frontier has passed it. */
+  boolean isPromotedAfterLoss(RowKey row) {
+    return !start.frontier().hasPassed(row.key())
+        || row.key().start().isAfter(queuedUntil.plus(context.queueRange()));
   }
 
-  /** A timestamp in the future says nothing. */
-  boolean wasWrittenAfterLoss(SourceRecord record) {
-    return record.timestamp().isAfter(queuedUntil)
-        && record.timestamp().isBefore(context.startedAt());
+  /** A producer's clock can be wrong, so only the timestamp of a regular record counts. */
+  boolean isReadAfterLoss(SourceRecord record) {
+    return context.kafka().isNew(record)
+        || (isRegular
+            && record
+                .timestamp()
+                .isAfter(
+                    queuedUntil
+                        .plus(IrregularRecords.MAX_LEAD)
+                        .plus(context.config().service().maxClockSkew())));
   }
 
   /** Whether a promoted slice is mixed and never left the queue. Waits for a regrouping. */
@@ -141,21 +194,14 @@ final class LostQueue {
         return true;
       }
       int known = regrouped.size();
-      read(JournalEntry.Regrouped.class, 60).forEach(entry -> regrouped.addAll(entry.checksums()));
+      entries(JournalEntry.Regrouped.class, queuedFrom.minus(IRREGULAR_RANGE).minusSeconds(60))
+          .forEach(entry -> regrouped.addAll(entry.checksums()));
       idleSeconds = regrouped.size() > known ? 0 : idleSeconds + 1;
       if (idleSeconds > 0) {
-        sleep();
+        context.sleepUntil(context.now().plusSeconds(1));
       }
     }
     return false;
-  }
-
-  private void sleep() {
-    try {
-      context.host().newSleeper().sleep(Duration.ofSeconds(1));
-    } catch (InterruptedException e) {
-      throw new InterruptException(e);
-    }
   }
 
   /** Keeps a further run from restoring the messages of the lost slices again. */
@@ -165,38 +211,12 @@ final class LostQueue {
         .gather(Gatherers.windowFixed(1_000))
         .map(checksums -> new JournalEntry.Regrouped(now, Set.copyOf(checksums)))
         .forEach(entry -> CallRetrier.runForBulkCommand(() -> table.journal().put(entry)));
+    lostSlices.clear();
   }
 
-  /** Counts a message of any source, missing or not, for {@link #shortfall}. */
-  void onFound(DelayedMessage message) {
-    if (isAffected(message.dueSecond())) {
-      found.add(RecordWriteOrder.of(message.source()));
-    }
-  }
-
-  private boolean isAffected(long second) {
-    long minute = second / 60;
-    return minute > context.damagedAt().getEpochSecond() / 60
-        && minute < context.damagedAt().plus(context.queueRange()).getEpochSecond() / 60;
-  }
-
-  /**
-   * Checks the search against the approximate backlog counts. It misses messages if the table is
-   * damaged too, an earlier release has deleted rows, or a crashed replica has not noted overflow.
-   */
-  Optional<String> shortfall() {
-    long from = context.damagedAt().getEpochSecond();
-    long counted =
-        CallRetrier.forBulkCommand(() -> table.backlog().read(from, dueUntil().getEpochSecond()))
-            .stream()
-            .filter(minute -> isAffected(minute.start()))
-            .mapToLong(BacklogMinute::records)
-            .sum();
-    long messages = found.countWithout(new PositionSet());
-    return messages >= 0.9 * counted
-        ? Optional.empty()
-        : Optional.of(
-            "The replicas have counted %d messages that were due soon after the damage, but the table and the end of the delay topic have only %d. To find the others, stop the replicas and run the command again."
-                .formatted(counted, messages));
+  /** Keeps the replicas from deleting rows whose bundles they had also sent to the lost queue. */
+  void stopRollbacks() {
+    CallRetrier.runForBulkCommand(
+        () -> table.journal().put(new JournalEntry.QueueLost(queuedUntil)));
   }
 }

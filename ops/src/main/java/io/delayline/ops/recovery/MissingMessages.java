@@ -3,63 +3,193 @@ package io.delayline.ops.recovery;
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
 import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.model.DelayedMessage;
-import io.delayline.model.SliceReference;
+import io.delayline.model.RowPartitionKey;
+import io.delayline.runtime.ConfigurationException;
 import io.delayline.series.Occurrence;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
 
 /**
- * Decides which messages must still be delivered but are not waiting in the table. The delay queue
- * cannot be searched, so those that wait there are included. Thread-safe.
- *
- * @param loss present if only a lost queue is searched for
+ * One search for missing single messages. Show it the table first, and then the other sources. It
+ * keeps only positions, so restoring reads the sources again. Thread-safe.
  */
-record MissingMessages(
-    RecoveryContext context,
-    Optional<LostQueue> loss,
-    TableInventory inventory,
-    RowContents contents,
-    PastResults results) {
+final class MissingMessages {
+  final TableInventory inventory;
+  final PastResults results;
 
-  /** Returns the messages of a row of the copy, or of one that the inventory does not hold. */
-  List<DelayedMessage> in(ScannedItem.Row row) {
-    Optional<SliceReference> slice = RowContents.sliceOf(row);
-    boolean isLost =
-        slice.filter(each -> loss.stream().anyMatch(queue -> queue.isLost(each))).isPresent();
-    Instant dueUntil = isLost ? Instant.MAX : inventory.dueUntil();
+  private final RecoveryContext context;
+  private final SearchScope scope;
+  private final MessageTally tally;
+  private final RowContents contents;
+  private final MessageEvidence evidence;
+  private final SettingsCheck settings;
+  private final Consumer<DelayedMessage> onSeen;
+  private final Set<RowPartitionKey> tablePartitions = ConcurrentHashMap.newKeySet();
+  private final AtomicReference<Instant> firstInTopic = new AtomicReference<>(Instant.MAX);
+  private volatile boolean copyHasMessages;
+
+  /**
+   * @param onSeen receives every message of every source, whether or not it is missing
+   */
+  MissingMessages(
+      RecoveryContext context,
+      Optional<RecoveryTable> table,
+      SearchScope scope,
+      PastResults results,
+      MessageTally tally,
+      Consumer<DelayedMessage> onSeen) {
+    this.context = context;
+    this.scope = scope;
+    this.results = results;
+    this.tally = tally;
+    this.onSeen = onSeen;
+    this.contents = new RowContents(context, table);
+    this.inventory = new TableInventory(scope, contents, onSeen);
+    this.evidence = new MessageEvidence(context, table, contents, results);
+    this.settings = new SettingsCheck(context, inventory, results);
+  }
+
+  /** Returns the messages of a row that promotion has passed. */
+  List<DelayedMessage> onTableItem(ScannedItem item) {
+    inventory.add(item);
+    return item instanceof ScannedItem.Row row && !scope.holds(row.key())
+        ? onRow(row, () -> tablePartitions.add(row.key().key()))
+        : List.of();
+  }
+
+  void endTable() {
+    inventory.withoutContent.forEach(
+        message -> tally.add(message, evidence.judge(message, List.of())));
+    tally.removeStored(inventory.messages);
+  }
+
+  /** Returns the messages of a row. */
+  List<DelayedMessage> onCopyItem(ScannedItem item) {
+    return item instanceof ScannedItem.Row row
+        ? onRow(row, () -> copyHasMessages = true)
+        : List.of();
+  }
+
+  private List<DelayedMessage> onRow(ScannedItem.Row row, Runnable onMissing) {
+    List<DelayedMessage> messages = messagesOf(row);
+    for (DelayedMessage message : messages) {
+      onSeen.accept(message);
+      if (isMissing(message, List.of())) {
+        onMissing.run();
+      }
+    }
+    return messages;
+  }
+
+  void onRecord(SourceReader.TopicRecord record) {
+    Optional<DelayedMessage> message = record.decoded().messageToDeliver();
+    message.ifPresent(onSeen);
+    boolean isMissing =
+        !scope.holds(record)
+            && !tally.contains(RecordWriteOrder.of(record.source()))
+            && message
+                .filter(
+                    each -> !each.due().isAfter(scope.dueUntil()) || !record.earlier().isEmpty())
+                .filter(each -> isMissing(each, record.earlier()))
+                .isPresent();
+    if (isMissing) {
+      firstInTopic.accumulateAndGet(
+          record.source().timestamp(), BinaryOperator.minBy(Comparator.naturalOrder()));
+    }
+    settings.onRecord(record, isMissing);
+  }
+
+  private boolean isMissing(DelayedMessage message, List<DelayedMessage> earlier) {
+    return !Occurrence.is(message)
+        && !inventory.messages.contains(RecordWriteOrder.of(message.source()))
+        && tally.add(message, evidence.judge(message, earlier));
+  }
+
+  private List<DelayedMessage> messagesOf(ScannedItem.Row row) {
+    Instant dueUntil =
+        RowContents.sliceOf(row).filter(scope::isLost).isPresent() ? Instant.MAX : scope.dueUntil();
     return contents.messages(row, context.cutoff(), dueUntil).orElse(List.of()).stream()
         .filter(message -> !message.due().isAfter(dueUntil))
         .toList();
   }
 
-  /** An unsettled definition counts, because its first occurrence may be long past. */
-  Optional<DelayedMessage> in(SourceReader.TopicRecord record) {
-    return record
-        .decoded()
-        .messageToDeliver()
-        .filter(message -> record.settled() || Occurrence.is(message))
-        .filter(message -> !message.due().isAfter(inventory.dueUntil()))
-        .filter(_ -> loss.stream().noneMatch(queue -> queue.wasWrittenAfterLoss(record.source())))
-        .filter(_ -> !results.wasRejected(record.source()));
+  /** A running replica deletes the chunks of a message that it has delivered during the search. */
+  void confirmLostContent() {
+    if (!tally.withoutContent().isEmpty()) {
+      results.forgetTargets();
+      tally.withoutContent().removeIf(results::wasDelivered);
+    }
   }
 
-  /** Whether a single message is missing, as far as the inventory is complete. */
-  boolean isMissing(DelayedMessage message) {
-    return !Occurrence.is(message)
-        && isRecent(message)
-        && !inventory.messages.contains(RecordWriteOrder.of(message.source()))
-        && !results.wasDelivered(message)
-        && contents
-            .withPayload(message)
-            .filter(whole -> !results.isDeadLetter(whole.source()))
-            .isPresent();
+  RecoverySurvey.Messages findings() {
+    return new RecoverySurvey.Messages(
+        tally.arriving(),
+        tally.unverified(),
+        tally.withoutContent().size(),
+        contents.lostSlices(),
+        results.unreadTopics(),
+        results.incompleteTargets(),
+        settings.describe());
   }
 
-  /** A message can be written after its due time. A timestamp in the future says nothing. */
-  private boolean isRecent(DelayedMessage message) {
-    Instant written = message.source().timestamp();
-    return !message.due().isBefore(context.cutoff())
-        || (!written.isBefore(context.cutoff()) && written.isBefore(context.startedAt()));
+  void requireChoice() {
+    if (context.options().unverified().isEmpty() && tally.unverified() > 0) {
+      throw new ConfigurationException(
+          "No message is restored until you pass --unverified. "
+              + RecoveryPlanner.unverified(findings()));
+    }
+  }
+
+  /** Rows come before the topics, because they have the due time that a replica has computed. */
+  void restore(RecoveryTable table, RowWriter rows) {
+    requireChoice();
+    String task = "Restoring the missing messages";
+    SourceReader reader = context.reader();
+    Consumer<ScannedItem> restoreRow =
+        item -> {
+          if (item instanceof ScannedItem.Row row) {
+            messagesOf(row).forEach(message -> restore(message, rows));
+          }
+        };
+    reader.query(
+        task,
+        table,
+        tablePartitions.stream().sorted(Comparator.comparingLong(RowPartitionKey::second)),
+        restoreRow);
+    context
+        .copy()
+        .filter(_ -> copyHasMessages)
+        .ifPresent(copy -> reader.scan(task, copy, restoreRow));
+    if (firstInTopic.get().isBefore(Instant.MAX)) {
+      // The recovery may have restored cancels since the search, under times that no replica
+      // checks.
+      var cancelled = new CancelledMessages(context, table);
+      reader.readTopics(
+          task,
+          Optional.of(firstInTopic.get()),
+          record ->
+              record
+                  .decoded()
+                  .messageToDeliver()
+                  .filter(_ -> record.earlier().stream().noneMatch(cancelled::contains))
+                  .ifPresent(message -> restore(message, rows)));
+    }
+    rows.flush();
+  }
+
+  private void restore(DelayedMessage message, RowWriter rows) {
+    RecordWriteOrder position = RecordWriteOrder.of(message.source());
+    if (tally.isWaiting(position)
+        && contents.withPayload(message).isPresent()
+        && tally.markRestored(position)) {
+      rows.add(message);
+    }
   }
 }

@@ -23,6 +23,7 @@ import io.delayline.runtime.ConfigurationException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
@@ -62,11 +63,12 @@ final class PastResults {
           .collect(Collectors.toSet());
 
   /**
-   * What a target has received since the cutoff.
+   * What a target has received.
    *
+   * @param readFrom the timestamp from which the deliveries are known
    * @param completeSince the target may have deleted the records that it received earlier
    */
-  private record Target(PositionSet delivered, Instant completeSince) {}
+  private record Target(PositionSet delivered, Instant readFrom, Instant completeSince) {}
 
   private final RecoveryContext context;
   private final Map<String, Target> targets = new ConcurrentHashMap<>();
@@ -153,8 +155,12 @@ final class PastResults {
     return ByteBuffer.wrap(hash.digest()).getLong();
   }
 
+  boolean hasDeadLetterAt(RecordOrigin origin) {
+    return deadOrigins.contains(new RecordWriteOrder(Instant.EPOCH, origin));
+  }
+
   private Optional<Boolean> deadLetterOf(SourceRecord record) {
-    return deadOrigins.contains(new RecordWriteOrder(Instant.EPOCH, record.origin()))
+    return hasDeadLetterAt(record.origin())
         ? Optional.ofNullable(deadLetters.get(hash(record.origin(), record)))
         : Optional.empty();
   }
@@ -170,8 +176,7 @@ final class PastResults {
 
   /** Whether the dead-letter topics would still have the record, but do not. */
   boolean wasNeverDeadLetter(SourceRecord record) {
-    return record.timestamp().isAfter(deadLettersSince)
-        && !deadOrigins.contains(new RecordWriteOrder(Instant.EPOCH, record.origin()));
+    return record.timestamp().isAfter(deadLettersSince) && !hasDeadLetterAt(record.origin());
   }
 
   /** Keeps only the results that the request's timestamp does not imply. */
@@ -209,11 +214,9 @@ final class PastResults {
         .findFirst();
   }
 
-  /**
-   * Whether the target has received the message since the cutoff. Not for occurrences of series.
-   */
+  /** Whether the target has received the message. Not for occurrences of series. */
   boolean wasDelivered(DelayedMessage message) {
-    return (message.due().isBefore(context.startedAt())
+    return (message.due().isBefore(context.now())
             || SourceReader.takesDelayFromSettings(message.source()))
         && target(message).delivered().contains(RecordWriteOrder.of(message.source()));
   }
@@ -225,23 +228,44 @@ final class PastResults {
         && sent.isBefore(target(message).completeSince());
   }
 
+  /** With other settings, a message may have been due at any time after it was written. */
   private Target target(DelayedMessage message) {
-    return targets.computeIfAbsent(
+    Instant written = message.source().timestamp();
+    boolean mayBeEarlier =
+        SourceReader.takesDelayFromSettings(message.source())
+            && written.isBefore(context.cutoff())
+            && (message.due().isBefore(context.cutoff())
+                || !context.settings().areKnownAt(written));
+    Instant from = mayBeEarlier ? written : context.cutoff();
+    return targets.compute(
         message.target().topic(),
-        topic -> {
-          var delivered = new PositionSet();
-          read(
-              topic,
-              Optional.of(context.cutoff()),
-              record -> position(record).ifPresent(delivered::add));
-          return new Target(delivered, completeSince(topic));
-        });
+        (topic, known) ->
+            known != null && !known.readFrom().isAfter(from) ? known : readTarget(topic, from));
+  }
+
+  /** Reads twice as far back from the cutoff as is needed, so that few readings are repeated. */
+  private Target readTarget(String topic, Instant needed) {
+    Instant from =
+        Collections.max(
+            List.of(Instant.EPOCH, needed.minus(Duration.between(needed, context.cutoff()))));
+    var delivered = new PositionSet();
+    read(topic, Optional.of(from), record -> position(record).ifPresent(delivered::add));
+    return new Target(delivered, from, completeSince(topic));
+  }
+
+  /** Makes the next question about a target read it again. */
+  void forgetTargets() {
+    targets.replaceAll((_, old) -> new Target(old.delivered(), Instant.MAX, old.completeSince()));
   }
 
   /** The targets that may have deleted deliveries since the cutoff. */
   List<String> incompleteTargets() {
     return targets.entrySet().stream()
-        .filter(target -> target.getValue().completeSince().isAfter(context.cutoff()))
+        .filter(target ->
+            target
+                .getValue()
+                .completeSince()
+                .isAfter(Collections.min(List.of(context.cutoff(), target.getValue().readFrom()))))
         .map(Map.Entry::getKey)
         .sorted()
         .toList();

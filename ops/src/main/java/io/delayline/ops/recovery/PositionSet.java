@@ -39,6 +39,18 @@ final class PositionSet {
     return bits != null && bits.get(bit);
   }
 
+  synchronized void removeAll(PositionSet other) {
+    pages.forEach((page, bits) -> bits.andNot(other.copyOf(page)));
+  }
+
+  private synchronized BitSet copyOf(Page page) {
+    return (BitSet) pages.getOrDefault(page, new BitSet()).clone();
+  }
+
+  synchronized long size() {
+    return pages.values().stream().mapToLong(BitSet::cardinality).sum();
+  }
+
   /** Counts the positions that the other set lacks. */
   synchronized long countWithout(PositionSet other) {
     return pages.entrySet().stream()

@@ -7,6 +7,7 @@ import io.delayline.checkpoint.CheckpointStore;
 import io.delayline.checkpoint.Cursor;
 import io.delayline.checkpoint.Frontier;
 import io.delayline.checkpoint.InvalidCheckpointException;
+import io.delayline.journal.JournalEntry;
 import io.delayline.park.RowKey;
 import io.delayline.resilience.CallRetrier;
 import io.delayline.runtime.Tuning;
@@ -23,18 +24,33 @@ import java.util.stream.IntStream;
  * behind them will not, so their messages must be stored again if they are still needed.
  *
  * @param isNew whether this checkpoint has yet to replace the table's own
+ * @param stored the table's checkpoint, as {@link #read} returns it
+ * @param wasRecreated whether a replica has created the checkpoint since the damage
  */
-record PromotionStart(Frontier frontier, Map<Integer, Cursor> cursors, boolean isNew) {
+record PromotionStart(
+    Frontier frontier,
+    Map<Integer, Cursor> cursors,
+    boolean isNew,
+    Optional<CheckpointSnapshot> stored,
+    boolean wasRecreated) {
 
   /**
    * Keeps a valid checkpoint, unless the table is a restored copy. A copy's cursors would promote
    * the rows again that were delivered after it was taken.
-   *
-   * @param stored the table's checkpoint, as {@link #read} returns it
    */
-  static PromotionStart of(RecoveryContext context, Optional<CheckpointSnapshot> stored) {
+  static PromotionStart of(RecoveryContext context, Optional<RecoveryTable> table) {
+    Optional<CheckpointSnapshot> stored = table.flatMap(own -> read(context, own));
+    boolean wasRecreated =
+        table.stream()
+            .anyMatch(own ->
+                !CallRetrier.forBulkCommand(() ->
+                        own.stores()
+                            .journal()
+                            .read(JournalEntry.CheckpointCreated.class, context.damagedAt()))
+                    .isEmpty());
     if (stored.isPresent() && !context.tableIsCopy()) {
-      return new PromotionStart(stored.get().frontier(), stored.get().cursors(), false);
+      return new PromotionStart(
+          stored.get().frontier(), stored.get().cursors(), false, stored, wasRecreated);
     }
     long now = context.startedAt().getEpochSecond();
     long second = Math.max(now, stored.map(old -> old.frontier().second()).orElse(now));
@@ -48,7 +64,9 @@ record PromotionStart(Frontier frontier, Map<Integer, Cursor> cursors, boolean i
         IntStream.range(0, shards)
             .boxed()
             .collect(Collectors.toMap(shard -> shard, _ -> Cursor.at(second))),
-        true);
+        true,
+        stored,
+        wasRecreated);
   }
 
   /** Returns empty if any item of the checkpoint is missing or invalid. */

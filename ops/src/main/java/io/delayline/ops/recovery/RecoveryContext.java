@@ -6,6 +6,7 @@ import io.delayline.config.Config;
 import io.delayline.events.LifecycleEventRecorder;
 import io.delayline.model.DelayedMessage;
 import io.delayline.runtime.ClockSkewMonitor;
+import io.delayline.runtime.ConfigurationException;
 import io.delayline.runtime.Host;
 import io.delayline.runtime.RateLimitedLogger;
 import io.delayline.runtime.Tuning;
@@ -15,7 +16,10 @@ import io.delayline.tier.TierMetrics;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.kafka.common.errors.InterruptException;
 
 /**
  * What every step of one recovery works with.
@@ -71,9 +75,47 @@ public record RecoveryContext(
     return config().shortDelay().shortDelayMax().plus(config().shortDelay().lead());
   }
 
-  /** Whether a surviving delay queue can have the message, if its row was promoted. */
-  boolean isDueSoon(DelayedMessage message) {
-    return message.due().isBefore(startedAt.plus(queueRange()));
+  /** A message can be written after its due time. A timestamp in the future says nothing. */
+  boolean isAfterCutoff(DelayedMessage message) {
+    Instant written = message.source().timestamp();
+    return !message.due().isBefore(cutoff())
+        || (!written.isBefore(cutoff()) && written.isBefore(startedAt));
+  }
+
+  Instant now() {
+    return host.wall().instant();
+  }
+
+  void sleepUntil(Instant time) {
+    try {
+      if (time.isAfter(now())) {
+        host.newSleeper().sleep(Duration.between(now(), time));
+      }
+    } catch (InterruptedException e) {
+      throw new InterruptException(e);
+    }
+  }
+
+  SourceReader reader() {
+    return new SourceReader(this, kafka::isSettled);
+  }
+
+  /** Names the table, its copy and the delay topics. */
+  List<String> sources(Optional<RecoveryTable> table) {
+    return Stream.concat(
+            Stream.concat(table.stream(), copy.stream())
+                .map(each -> "table " + each.stores().name()),
+            config().topics().delayTopics().stream().map(topic -> "topic " + topic))
+        .toList();
+  }
+
+  void requireNoReplicas(String reason) {
+    int replicas = kafka.runningReplicas();
+    if (replicas > 0) {
+      throw new ConfigurationException(
+          "This recovery needs all replicas stopped, but the consumer group has %d members, and %s. Stop them, and keep auto scaling from starting new ones. A killed replica leaves the group after 10 s."
+              .formatted(replicas, reason));
+    }
   }
 
   /**

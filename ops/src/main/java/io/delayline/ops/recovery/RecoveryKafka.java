@@ -16,6 +16,21 @@ public interface RecoveryKafka {
    */
   void read(String topic, Optional<Instant> since, Consumer<SourceRecord> visitor);
 
+  /** Reads the committed offsets and the end offsets, to which the other methods refer. */
+  void readOffsets();
+
+  /** Whether the group has committed other offsets since {@link #readOffsets}. */
+  boolean haveOffsetsMoved();
+
+  /** Whether this record of a delay topic was written after {@link #readOffsets}. */
+  boolean isNew(SourceRecord record);
+
+  /**
+   * Returns the time since which the latest commits rule out an irregular record. Empty unless they
+   * all state one, and have passed every record that is not {@linkplain #isNew new}.
+   */
+  Optional<Instant> regularSince();
+
   /** Whether the next replica skips this record of a delay topic. */
   boolean isSettled(SourceRecord record);
 

@@ -1,107 +1,82 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.cancel.RecordWriteOrder;
-import io.delayline.model.DelayedMessage;
-import io.delayline.model.RowPartitionKey;
-import io.delayline.park.RowKey;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Counts the missing messages for the plan, and notes which sources have them. It sees the table's
- * rows while the inventory is incomplete, so it subtracts the inventory last. Thread-safe.
+ * What a recovery has read, as plain values. {@link RecoveryPlanner} turns it into the plan.
+ *
+ * @param sources the tables and topics that were read
+ * @param topicSince the delay topics may have deleted records that were written earlier
+ * @param readingTime the time in which each source was read once
  */
-final class RecoverySurvey {
-  private final RecoveryContext context;
-  private final MissingMessages missing;
-  private final PositionSet messages = new PositionSet();
-  private final PositionSet possibleDuplicates = new PositionSet();
-  private final PositionSet unverified = new PositionSet();
-  private final AtomicLong reread = new AtomicLong();
-  private final AtomicReference<Instant> firstInTopic = new AtomicReference<>(Instant.MAX);
-  private final Set<RowPartitionKey> tablePartitions = ConcurrentHashMap.newKeySet();
-  private volatile boolean copyHasMessages;
+record RecoverySurvey(
+    Mode mode,
+    List<String> sources,
+    PromotionStart start,
+    PurgeRecovery purges,
+    Messages messages,
+    int series,
+    Optional<Instant> topicSince,
+    Duration readingTime) {
+  /**
+   * The missing single messages.
+   *
+   * @param arriving those that are restored, and not known to be cancelled or purged
+   * @param withoutContent the large ones of which the sources have only a reference
+   * @param incompleteTargets the targets that may have deleted the unverified ones
+   */
+  record Messages(
+      long arriving,
+      long unverified,
+      int withoutContent,
+      int lostSlices,
+      List<String> unreadTopics,
+      List<String> incompleteTargets,
+      List<String> doubtsAboutSettings) {
+    /** A later search continues the counts of messages. */
+    Messages followedBy(Messages later) {
+      return new Messages(
+          later.arriving,
+          later.unverified,
+          later.withoutContent,
+          Math.max(lostSlices, later.lostSlices),
+          union(unreadTopics, later.unreadTopics),
+          union(incompleteTargets, later.incompleteTargets),
+          union(doubtsAboutSettings, later.doubtsAboutSettings));
+    }
 
-  RecoverySurvey(RecoveryContext context, MissingMessages missing) {
-    this.context = context;
-    this.missing = missing;
-  }
-
-  void onTable(DelayedMessage message, RowKey row) {
-    if (add(message)) {
-      tablePartitions.add(row.key());
+    private static List<String> union(List<String> first, List<String> second) {
+      return Stream.concat(first.stream(), second.stream()).distinct().toList();
     }
   }
 
-  void onCopy(DelayedMessage message) {
-    if (add(message)) {
-      copyHasMessages = true;
-    }
-  }
-
-  void onRecord(SourceReader.TopicRecord record) {
-    if (missing.in(record).filter(this::add).isPresent()) {
-      firstInTopic.accumulateAndGet(
-          record.source().timestamp(), BinaryOperator.minBy(Comparator.naturalOrder()));
-    }
-    // The replicas may have read beyond the last record that is known to be handled.
-    if (context.kafka().haveOffsetsExpired()
-        && !record.settled()
-        && record.decoded().messageToDeliver().isPresent()) {
-      reread.incrementAndGet();
-    }
-  }
+  /** What only one kind of recovery finds. */
+  sealed interface Mode {}
 
   /**
-   * A surviving delay queue has the messages that are due soon, and those that overflowed to it
-   * since the damage.
+   * @param writtenFrom the timestamp from which records may have been in the queue
+   * @param counted the messages due soon after the damage, by the replicas' approximate counts
+   * @param found the messages of the same time that the sources have
    */
-  private boolean add(DelayedMessage message) {
-    if (!missing.isMissing(message)) {
-      return false;
-    }
-    RecordWriteOrder position = RecordWriteOrder.of(message.source());
-    messages.add(position);
-    if (missing.results().isUnverifiable(message)) {
-      unverified.add(position);
-    }
-    if (context.isDueSoon(message) || message.source().timestamp().isAfter(context.cutoff())) {
-      possibleDuplicates.add(position);
-    }
-    return true;
-  }
+  record QueueOnly(boolean searchesFurther, Instant writtenFrom, long counted, long found)
+      implements Mode {}
 
-  long messages() {
-    return messages.countWithout(missing.inventory().messages);
-  }
-
-  long possibleDuplicates() {
-    return possibleDuplicates.countWithout(missing.inventory().messages) + reread.get();
-  }
-
-  /** The missing messages that their targets may have received and deleted again. */
-  long unverified() {
-    return unverified.countWithout(missing.inventory().messages);
-  }
-
-  /** The table's partitions whose promoted rows may have missing messages. */
-  Stream<RowPartitionKey> tablePartitions() {
-    return tablePartitions.stream().sorted(Comparator.comparingLong(RowPartitionKey::second));
-  }
-
-  boolean copyHasMessages() {
-    return copyHasMessages;
-  }
-
-  /** The earliest timestamp of the delay topics' missing messages. */
-  Optional<Instant> firstInTopic() {
-    return Optional.of(firstInTopic.get()).filter(time -> !time.equals(Instant.MAX));
-  }
+  /**
+   * @param copyTime empty without a copy that has a checkpoint
+   * @param isTableLost whether the table is missing, or is itself the copy
+   * @param repeats the further deliveries that a new checkpoint or new offsets can cause
+   * @param requests the requests that the table lacks
+   */
+  record Full(
+      Optional<Instant> copyTime,
+      boolean isTableLost,
+      boolean offsetsExpired,
+      long repeats,
+      long requests,
+      Optional<String> seriesWithoutContent)
+      implements Mode {}
 }

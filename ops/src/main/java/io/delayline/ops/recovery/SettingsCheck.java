@@ -52,7 +52,7 @@ final class SettingsCheck {
   }
 
   /** Throws a {@link ConfigurationException} if the record shows that the settings are wrong. */
-  void onRecord(SourceReader.TopicRecord record) {
+  void onRecord(SourceReader.TopicRecord record, boolean isMissing) {
     SourceRecord source = record.source();
     if (!record.settled() || inventory.messages.contains(RecordWriteOrder.of(source))) {
       return;
@@ -65,9 +65,19 @@ final class SettingsCheck {
                 .formatted(
                     source.origin(), rejection.detail(), source.timestamp(), adviceOnCopy()));
       }
-    } else if (record.isDueTimeUncertain()) {
+    } else if (isDueTimeUncertain(record, isMissing)) {
       uncertain.incrementAndGet();
     }
+  }
+
+  /** The due time does not matter if the message is known to be finished. */
+  private boolean isDueTimeUncertain(SourceReader.TopicRecord record, boolean isMissing) {
+    if (context.settings().areKnownAt(record.source().timestamp())) {
+      return isMissing && !record.earlier().isEmpty();
+    }
+    return SourceReader.takesDelayFromSettings(record.source())
+        && (isMissing
+            || record.decoded().messageToDeliver().filter(context::isAfterCutoff).isEmpty());
   }
 
   private String adviceOnCopy() {

@@ -39,11 +39,11 @@ final class SourceReader {
   /**
    * A record of a delay topic.
    *
-   * @param settled false if the next replica reads the record anyway
-   * @param isDueTimeUncertain whether a replica may have computed another due time
+   * @param settled false if a new replica would read the record
+   * @param earlier the message with each earlier due time that a replica may have computed
    */
   record TopicRecord(
-      SourceRecord source, DecodedRecord decoded, boolean settled, boolean isDueTimeUncertain) {}
+      SourceRecord source, DecodedRecord decoded, boolean settled, List<DelayedMessage> earlier) {}
 
   private static final int CONCURRENCY = TableMaintenance.SEGMENTS;
 
@@ -134,11 +134,12 @@ final class SourceReader {
     }
     DecodedRecord decoded =
         Collections.max(candidates.reversed(), Comparator.comparing(SourceReader::due));
-    boolean isUncertain =
-        takesDelayFromSettings(record)
-            && (!settings.areKnownAt(record.timestamp())
-                || candidates.stream().anyMatch(other -> !due(other).equals(due(decoded))));
-    return new TopicRecord(record, decoded.checkSize(packer), settled, isUncertain);
+    List<DelayedMessage> earlier =
+        candidates.stream()
+            .flatMap(other -> other.messageToDeliver().stream())
+            .filter(other -> other.due().isBefore(due(decoded)))
+            .toList();
+    return new TopicRecord(record, decoded.checkSize(packer), settled, earlier);
   }
 
   private static Instant due(DecodedRecord decoded) {

@@ -12,10 +12,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
 
 /** What the installation's table has before a recovery changes it. Thread-safe. */
 final class TableInventory {
@@ -39,39 +41,23 @@ final class TableInventory {
 
   final BacklogTotals backlog = new BacklogTotals();
 
-  /** The messages that an earlier checkpoint may have promoted to the delay queue. */
-  final AtomicLong possiblyPromoted = new AtomicLong();
+  /** The waiting messages whose chunks are missing or corrupt. */
+  final Queue<DelayedMessage> withoutContent =
+      new LinkedBlockingQueue<>(MessageTally.MAX_WITHOUT_CONTENT);
 
-  private final RecoveryContext context;
-  private final PromotionStart start;
-  private final Optional<LostQueue> loss;
+  private final SearchScope scope;
   private final RowContents contents;
+  private final Consumer<DelayedMessage> onSeen;
 
-  TableInventory(
-      RecoveryContext context,
-      PromotionStart start,
-      Optional<LostQueue> loss,
-      RowContents contents) {
-    this.loss = loss;
-    this.context = context;
-    this.start = start;
+  TableInventory(SearchScope scope, RowContents contents, Consumer<DelayedMessage> onSeen) {
+    this.scope = scope;
     this.contents = contents;
-  }
-
-  /** Whether the row's messages are safe, because promotion reads it after the damage. */
-  boolean holds(RowKey row) {
-    return start.willPromote(row)
-        || loss.stream().anyMatch(queue -> queue.wasPromotedAfterLoss(row));
-  }
-
-  /** The inventory may lack the messages that are due later. */
-  Instant dueUntil() {
-    return loss.map(LostQueue::dueUntil).orElse(Instant.MAX);
+    this.onSeen = onSeen;
   }
 
   void add(ScannedItem item) {
     switch (item) {
-      case ScannedItem.Row row when holds(row.key()) -> addRow(row);
+      case ScannedItem.Row row when scope.holds(row.key()) -> addRow(row);
       case ScannedItem.Entry(IndexEntry entry, _) -> indexEntries.add(entry.position());
       case ScannedItem.Marker(CancelMarker marker, var state)
           when state != CancelMarker.MarkerState.ASKED ->
@@ -81,19 +67,20 @@ final class TableInventory {
   }
 
   private void addRow(ScannedItem.Row row) {
-    Optional<List<DelayedMessage>> stored = contents.messages(row, Instant.MIN, dueUntil());
+    Optional<List<DelayedMessage>> stored = contents.messages(row, Instant.MIN, scope.dueUntil());
     if (stored.isEmpty() && row.bundle().isReference() && lostRows.size() < MAX_LOST_ROWS) {
       lostRows.add(row.key());
     }
     for (DelayedMessage message : stored.orElse(List.of())) {
       RecordWriteOrder position = RecordWriteOrder.of(message.source());
-      loss.ifPresent(queue -> queue.onFound(message));
+      onSeen.accept(message);
       if (Occurrence.is(message)) {
         occurrences.merge(position, message.due(), BinaryOperator.maxBy(Comparator.naturalOrder()));
         backlog.add(message);
-      } else if (contents.withPayload(message).isPresent() && messages.add(position)) {
+      } else if (contents.withPayload(message).isEmpty()) {
+        withoutContent.offer(message);
+      } else if (messages.add(position)) {
         backlog.add(message);
-        possiblyPromoted.addAndGet(start.isNew() && context.isDueSoon(message) ? 1 : 0);
       }
     }
   }

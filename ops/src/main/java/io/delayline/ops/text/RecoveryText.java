@@ -4,6 +4,8 @@ import io.delayline.ops.recovery.RecoveryPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The text output of {@code delayline recover}. */
 public final class RecoveryText {
@@ -55,17 +57,49 @@ public final class RecoveryText {
                 + " delayed-id",
             plan.messages(),
             plan.possibleDuplicates()));
-    if (plan.messages() > 0) {
-      lines.add("    (these counts include cancelled messages, which are not delivered)");
+    if (plan.messages() > 0 && !plan.queueOnly()) {
+      lines.add(
+          "    (a message whose cancel has yet to be restored is counted, but not delivered)");
+    }
+    if (plan.searchesFurther()) {
+      lines.add(
+          "  then search the whole table and delay topic, because the queue may have held other"
+              + " messages too. That takes longer, and the replicas can go on running.");
     }
     if (plan.commitsOffsets()) {
       lines.add(
           "  set the consumer group's missing offsets to the time of the damage, or after the last"
               + " record that is known to be handled");
     }
-    lines.add("What it cannot recover:");
-    plan.unrecoverable().forEach(limit -> lines.add("  - " + limit));
+    lines.addAll(limits(plan, List.of()));
     return lines;
+  }
+
+  private static List<String> limits(RecoveryPlan plan, List<String> shown) {
+    var isGap =
+        plan.unrecoverable().stream()
+            .filter(limit -> !shown.contains(limit))
+            .collect(Collectors.partitioningBy(plan.gaps()::contains));
+    return Stream.concat(
+            list("Check these points:", isGap.getOrDefault(false, List.of())),
+            list("What it cannot recover:", isGap.getOrDefault(true, List.of())))
+        .toList();
+  }
+
+  private static Stream<String> list(String heading, List<String> items) {
+    return items.isEmpty()
+        ? Stream.empty()
+        : Stream.concat(Stream.of(heading), items.stream().map(item -> "  - " + item));
+  }
+
+  /** Describes what the search of the whole table and topic has added to the first plan. */
+  public static List<String> furtherSearch(RecoveryPlan first, RecoveryPlan plan) {
+    String found =
+        String.format(
+            Locale.ROOT,
+            "The search has found %,d more messages to store again. Each may also be a duplicate.",
+            plan.messages() - first.messages());
+    return Stream.concat(Stream.of(found), limits(plan, first.unrecoverable()).stream()).toList();
   }
 
   /** Says that the replicas need not wait for the messages. */
@@ -78,9 +112,19 @@ public final class RecoveryText {
                 + " messages.");
   }
 
-  public static String complete(RecoveryPlan plan) {
-    return plan.queueOnly()
-        ? "The recovery is complete. Any overdue messages start to arrive with the next tick."
-        : "The recovery is complete. Start the replicas, unless you already have.";
+  public static List<String> result(RecoveryPlan plan) {
+    String next =
+        plan.queueOnly()
+            ? "Any overdue messages start to arrive now."
+            : "Start the replicas, unless you already have.";
+    return plan.gaps().isEmpty()
+        ? List.of("The recovery is complete. " + next)
+        : Stream.concat(
+                list(
+                    "The recovery is incomplete. It has restored what it found, but messages may be"
+                        + " missing:",
+                    plan.gaps()),
+                Stream.of(next))
+            .toList();
   }
 }

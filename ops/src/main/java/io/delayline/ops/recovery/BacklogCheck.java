@@ -1,0 +1,50 @@
+package io.delayline.ops.recovery;
+
+import io.delayline.backlog.BacklogMinute;
+import io.delayline.backlog.BacklogStore;
+import io.delayline.cancel.RecordWriteOrder;
+import io.delayline.model.DelayedMessage;
+import io.delayline.resilience.CallRetrier;
+
+/**
+ * Compares a queue recovery's sources with the backlog counts of the minutes after the damage. That
+ * reveals a table that is damaged too. Thread-safe.
+ */
+final class BacklogCheck {
+  private final long from;
+  private final long to;
+  private final PositionSet found = new PositionSet();
+  private volatile long counted;
+
+  BacklogCheck(RecoveryContext context) {
+    this.from = context.damagedAt().getEpochSecond();
+    this.to = context.damagedAt().plus(context.queueRange()).getEpochSecond();
+  }
+
+  /** Call it before the search, which then sees every message that was counted. */
+  void readCounts(BacklogStore store) {
+    counted =
+        CallRetrier.forBulkCommand(() -> store.read(from, to)).stream()
+            .filter(minute -> isCompared(minute.start()))
+            .mapToLong(BacklogMinute::records)
+            .sum();
+  }
+
+  void onSeen(DelayedMessage message) {
+    if (isCompared(message.dueSecond())) {
+      found.add(RecordWriteOrder.of(message.source()));
+    }
+  }
+
+  private boolean isCompared(long second) {
+    return second / 60 > from / 60 && second / 60 < to / 60;
+  }
+
+  long counted() {
+    return counted;
+  }
+
+  long found() {
+    return found.size();
+  }
+}

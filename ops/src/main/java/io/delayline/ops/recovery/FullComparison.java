@@ -1,0 +1,227 @@
+package io.delayline.ops.recovery;
+
+import io.delayline.adapter.aws.dynamodb.ScannedItem;
+import io.delayline.checkpoint.CheckpointSnapshot;
+import io.delayline.checkpoint.ShardExpander;
+import io.delayline.headers.DecodedRecord;
+import io.delayline.index.IndexEntry;
+import io.delayline.model.DelayedMessage;
+import io.delayline.runtime.ConfigurationException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Compares the table with its sources while the replicas are stopped, and stores what it lacks. The
+ * sources are the delay topics, a restored copy of the table, and the rows behind the cursors.
+ *
+ * <p>The comparison does not depend on what was damaged or on when the copy was taken. A repeated
+ * recovery therefore finds what an interrupted one has stored, and adds the rest. Purges and
+ * requests are restored before any message, so an interrupted recovery has added no message that
+ * should stay cancelled. Replicas must not run meanwhile, because they would cache seconds without
+ * the new markers. Until then, the table and the copy are each scanned once.
+ */
+public final class FullComparison implements Recovery {
+  private final RecoveryContext context;
+  private final Optional<RecoveryTable> plannedTable;
+  private final PromotionStart start;
+  private final PurgeRecovery purges;
+  private final RepeatedDeliveries repeats;
+  private final MissingMessages search;
+  private final SeriesSurvey series;
+  private final RequestSurvey requests;
+  private Optional<RecoveryPlan> plan = Optional.empty();
+  private Duration readingTime = Duration.ZERO;
+
+  private FullComparison(
+      RecoveryContext context,
+      Optional<RecoveryTable> table,
+      PromotionStart start,
+      PurgeRecovery purges,
+      PastResults results) {
+    var tally = new MessageTally(context, purges.isComplete() ? purges.rules() : List.of());
+    this.context = context;
+    this.plannedTable = table;
+    this.start = start;
+    this.purges = purges;
+    this.repeats = new RepeatedDeliveries(context);
+    this.search =
+        new MissingMessages(
+            context, table, new SearchScope.Stopped(start), results, tally, repeats::onSeen);
+    this.series = new SeriesSurvey(context);
+    this.requests = new RequestSurvey(context, search.inventory, start);
+  }
+
+  static FullComparison survey(
+      RecoveryContext context, Optional<RecoveryTable> table, PromotionStart start) {
+    RecoveryEstimate.requireHeap(context, table);
+    var comparison =
+        new FullComparison(
+            context,
+            table,
+            start,
+            PurgeRecovery.of(context, table),
+            PastResults.read(context, Optional.empty()));
+    comparison.readTableAndTopics();
+    return comparison;
+  }
+
+  private void readTableAndTopics() {
+    plannedTable.ifPresent(table ->
+        context
+            .reader()
+            .scan(
+                "Listing the messages",
+                table,
+                item -> onItem(item, table, search.onTableItem(item))));
+    search.endTable();
+    requests.cancellable.endScan();
+    if (context.kafka().haveOffsetsExpired()) {
+      new ExpiredOffsets(context, search.inventory, search.results).skipHandledRecords();
+    }
+    context.reader().readTopics("Looking for missing messages", Optional.empty(), this::onRecord);
+    readingTime = Duration.between(context.startedAt(), context.now());
+  }
+
+  private void onItem(ScannedItem item, RecoveryTable source, List<DelayedMessage> messages) {
+    messages.forEach(series::onMessage);
+    requests.onItem(item);
+    series.onItem(item, source);
+  }
+
+  private void onRecord(SourceReader.TopicRecord record) {
+    search.onRecord(record);
+    repeats.onRecord(record);
+    if (!search.results.wasRejected(record.source())) {
+      requests.onRecord(record);
+      // An unsettled definition counts, because its first occurrence may be long past.
+      record.decoded().messageToDeliver().ifPresent(series::onMessage);
+      if (record.decoded() instanceof DecodedRecord.Indexed(IndexEntry entry, _)
+          && entry.isSeries()) {
+        series.onDefinition(entry);
+      }
+    }
+  }
+
+  /** The first reading of the copy also completes the survey. */
+  private RecoveryPlan readCopy(String task, Consumer<ScannedItem> visitor) {
+    Instant began = context.now();
+    context
+        .copy()
+        .ifPresent(copy ->
+            context
+                .reader()
+                .scan(
+                    task,
+                    copy,
+                    plan.isPresent()
+                        ? visitor
+                        : visitor.andThen(item -> onItem(item, copy, search.onCopyItem(item)))));
+    if (plan.isEmpty()) {
+      requests.cancellable.endScan();
+      readingTime = readingTime.plus(Duration.between(began, context.now()));
+      plan =
+          Optional.of(RecoveryPlanner.plan(findings(), context.damagedAt(), context.restoreTo()));
+    }
+    return plan.get();
+  }
+
+  private RecoverySurvey findings() {
+    // A copy in the table's place does not show what the replicas did on the damaged table.
+    int newCheckpoints =
+        (start.isNew() && plannedTable.isPresent() ? 1 : 0)
+            + (start.wasRecreated() || context.tableIsCopy() ? 1 : 0);
+    return new RecoverySurvey(
+        new RecoverySurvey.Full(
+            copyTime(),
+            plannedTable.isEmpty() || context.tableIsCopy(),
+            context.kafka().haveOffsetsExpired(),
+            repeats.count(newCheckpoints),
+            requests.lacking(),
+            series.withoutContent(search.inventory)),
+        context.sources(plannedTable),
+        start,
+        purges,
+        search.findings(),
+        series.running().size(),
+        context.kafka().completeSince(),
+        readingTime);
+  }
+
+  /** The frontier shows the time of a table's last tick. */
+  private Optional<Instant> copyTime() {
+    return (context.tableIsCopy() ? start.stored() : copyCheckpoint())
+        .map(checkpoint ->
+            Instant.ofEpochSecond(checkpoint.frontier().second())
+                .minus(context.config().shortDelay().shortDelayMax()));
+  }
+
+  private Optional<CheckpointSnapshot> copyCheckpoint() {
+    return context.copy().flatMap(copy -> PromotionStart.read(context, copy));
+  }
+
+  @Override
+  public RecoveryPlan plan() {
+    return plan.orElseGet(() -> readCopy("Looking for missing messages", _ -> {}));
+  }
+
+  @Override
+  public void requireChoice() {
+    search.requireChoice();
+  }
+
+  /**
+   * Restores the checkpoint, the purges, the cancels, the series and the offsets.
+   *
+   * @throws ConfigurationException if a replica runs, or has run since the plan was made
+   */
+  @Override
+  public void restoreRequests(RecoveryTable table) {
+    context.requireNoReplicas("they have started since the plan was made");
+    requireUnchanged(table, start.stored());
+    purges.store(table, context.startedAt());
+    start.storeIfNew(table);
+    copyCheckpoint()
+        .ifPresent(copied ->
+            new ShardExpander(table.stores().checkpoints()).raise(copied.frontier().shards()));
+    Optional<CheckpointSnapshot> checkpoint = PromotionStart.read(context, table);
+
+    TableInventory inventory = search.inventory;
+    SourceReader reader = context.reader();
+    var replay = new RequestReplay(context, table, inventory, requests, search.results);
+    replay.restoreLogs();
+    // The copy's markers come first, because they hold the results that replicas have reported.
+    readCopy("Restoring requests and chunks", replay::restore);
+    replay.restoreFromTopicsAndReplay(reader);
+
+    var rows = new RowWriter(context, table, inventory);
+    rows.deleteLostRows();
+    var restorer = new SeriesRestorer(context, table.stores().idIndex(), inventory, rows);
+    reader.forEach("Continuing the series", series.occurrences().stream(), restorer::restore);
+    rows.flush();
+    inventory.backlog.readStored(table.stores().backlog(), context.startedAt());
+
+    context.requireNoReplicas("they have started too early");
+    requireUnchanged(table, checkpoint);
+    requireChoice();
+    if (context.kafka().haveOffsetsExpired()) {
+      context.kafka().commitExpiredOffsets();
+    }
+  }
+
+  @Override
+  public void restoreMessages(RecoveryTable table) {
+    search.restore(table, new RowWriter(context, table, search.inventory));
+    search.inventory.backlog.raise(table.stores().backlog(), context.startedAt());
+  }
+
+  private void requireUnchanged(RecoveryTable table, Optional<CheckpointSnapshot> checkpoint) {
+    if (!PromotionStart.read(context, table).equals(checkpoint)
+        || context.kafka().haveOffsetsMoved()) {
+      throw new ConfigurationException(
+          "A replica has run during the recovery. Keep all replicas stopped.");
+    }
+  }
+}

@@ -1,0 +1,66 @@
+package io.delayline.ops.recovery;
+
+import io.delayline.model.DelayedMessage;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Looks for proof that a message must not be delivered again. Thread-safe. */
+final class MessageEvidence {
+  /** What the evidence shows of a single message that is not stored. */
+  enum Verdict {
+    /** It was delivered, rejected or cancelled, or it was due before the operator's time. */
+    FINISHED,
+    MISSING,
+    /** It is missing, unless its target has received it and deleted it again. */
+    UNVERIFIED,
+    /** It is missing, and so are its chunks. */
+    WITHOUT_CONTENT
+  }
+
+  private final RecoveryContext context;
+  private final RowContents contents;
+  private final PastResults results;
+  private final List<CancelledMessages> cancels;
+
+  MessageEvidence(
+      RecoveryContext context,
+      Optional<RecoveryTable> table,
+      RowContents contents,
+      PastResults results) {
+    this.context = context;
+    this.contents = contents;
+    this.results = results;
+    this.cancels =
+        Stream.concat(table.stream(), context.copy().stream())
+            .map(each -> new CancelledMessages(context, each))
+            .toList();
+  }
+
+  /**
+   * @param earlier the message with each earlier due time that a replica may have given it
+   */
+  Verdict judge(DelayedMessage message, List<DelayedMessage> earlier) {
+    if (!context.isAfterCutoff(message)) {
+      return Verdict.FINISHED;
+    }
+    List<DelayedMessage> forms = Stream.concat(Stream.of(message), earlier.stream()).toList();
+    if (forms.stream().anyMatch(form -> results.wasDelivered(form) || isCancelled(form))) {
+      return Verdict.FINISHED;
+    }
+    Optional<DelayedMessage> whole = contents.withPayload(message);
+    if (whole.isEmpty()) {
+      return results.hasDeadLetterAt(message.source().origin())
+          ? Verdict.FINISHED
+          : Verdict.WITHOUT_CONTENT;
+    }
+    if (results.isDeadLetter(whole.get().source())) {
+      return Verdict.FINISHED;
+    }
+    return forms.stream().anyMatch(results::isUnverifiable) ? Verdict.UNVERIFIED : Verdict.MISSING;
+  }
+
+  private boolean isCancelled(DelayedMessage message) {
+    return cancels.stream().anyMatch(table -> table.contains(message));
+  }
+}

@@ -1,0 +1,98 @@
+package io.delayline.ops.recovery;
+
+import io.delayline.cancel.RecordWriteOrder;
+import io.delayline.model.DelayedMessage;
+import io.delayline.purge.PurgeRule;
+import io.delayline.purge.PurgeRules;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The missing single messages that all searches of one recovery have found. Thread-safe. */
+final class MessageTally {
+  static final int MAX_WITHOUT_CONTENT = 100_000;
+
+  private final RecoveryContext context;
+  private final PurgeRules purges;
+  private final PositionSet missing = new PositionSet();
+  private final PositionSet unverified = new PositionSet();
+
+  /** A purge can be undone, so its messages are restored, but not counted. */
+  private final PositionSet notArriving = new PositionSet();
+
+  private final PositionSet restored = new PositionSet();
+  private final Map<RecordWriteOrder, DelayedMessage> withoutContent = new ConcurrentHashMap<>();
+
+  /**
+   * @param purges the rules that are certain to be in effect
+   */
+  MessageTally(RecoveryContext context, List<PurgeRule> purges) {
+    this.context = context;
+    this.purges = new PurgeRules(0, purges);
+  }
+
+  /** Returns whether the message is missing, and its source can restore it. */
+  boolean add(DelayedMessage message, MessageEvidence.Verdict verdict) {
+    if (verdict == MessageEvidence.Verdict.FINISHED) {
+      return false;
+    }
+    RecordWriteOrder position = RecordWriteOrder.of(message.source());
+    boolean isPurged = purges.find(message).isPresent();
+    if (verdict == MessageEvidence.Verdict.WITHOUT_CONTENT) {
+      if (!isPurged && withoutContent.size() < MAX_WITHOUT_CONTENT) {
+        withoutContent.put(position, message);
+      }
+      return false;
+    }
+    missing.add(position);
+    if (verdict == MessageEvidence.Verdict.UNVERIFIED) {
+      unverified.add(position);
+    }
+    if (isPurged || isSkipped(position)) {
+      notArriving.add(position);
+    }
+    return true;
+  }
+
+  /** A scan can reach the row that holds a message after a promoted row of the same message. */
+  void removeStored(PositionSet stored) {
+    missing.removeAll(stored);
+    unverified.removeAll(stored);
+    withoutContent.keySet().removeIf(stored::contains);
+  }
+
+  /** Whether the message has yet to be restored. */
+  boolean isWaiting(RecordWriteOrder position) {
+    return missing.contains(position) && !isSkipped(position) && !restored.contains(position);
+  }
+
+  boolean contains(RecordWriteOrder position) {
+    return missing.contains(position);
+  }
+
+  /** Returns false if another source of the message came first. */
+  boolean markRestored(RecordWriteOrder position) {
+    return restored.add(position);
+  }
+
+  private boolean isSkipped(RecordWriteOrder position) {
+    return context.options().unverified().equals(Optional.of(RecoveryOptions.Unverified.SKIP))
+        && unverified.contains(position);
+  }
+
+  long arriving() {
+    return missing.countWithout(notArriving);
+  }
+
+  long unverified() {
+    return unverified.size();
+  }
+
+  /** A modifiable view of the messages whose content no source has. */
+  Collection<DelayedMessage> withoutContent() {
+    withoutContent.keySet().removeIf(missing::contains);
+    return withoutContent.values();
+  }
+}

@@ -1,0 +1,144 @@
+package io.delayline.ops.recovery;
+
+import io.delayline.runtime.ConfigurationException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Recovers a purged or deleted queue while the replicas run. The table is intact, so it still has
+ * the cancels, the purges and the series.
+ *
+ * <p>The first search reads only what a queue normally holds. Unless that is known to be all, a
+ * further one compares the whole delay topic with the whole table. It needs no promoted row, so it
+ * may take any time.
+ */
+public final class QueueRecovery implements Recovery {
+  /** The longest time from a replica's read of the journal until it has rolled a row back. */
+  private static final Duration ROLLBACK_TIME = Duration.ofSeconds(8);
+
+  private final RecoveryContext context;
+  private final RecoveryTable table;
+  private final LostQueue loss;
+  private final PurgeRecovery purges;
+  private final MessageTally tally;
+  private final BacklogCheck backlog;
+  private final List<MissingMessages> searches = new ArrayList<>();
+  private Duration readingTime = Duration.ZERO;
+  private Instant rollbacksEndAt = Instant.MIN;
+
+  private QueueRecovery(
+      RecoveryContext context, RecoveryTable table, LostQueue loss, PurgeRecovery purges) {
+    this.context = context;
+    this.table = table;
+    this.loss = loss;
+    this.purges = purges;
+    this.tally = new MessageTally(context, purges.rules());
+    this.backlog = new BacklogCheck(context);
+  }
+
+  static QueueRecovery survey(RecoveryContext context, RecoveryTable table, PromotionStart start) {
+    var recovery =
+        new QueueRecovery(
+            context,
+            table,
+            LostQueue.read(context, table.stores(), start),
+            PurgeRecovery.of(context, Optional.of(table)));
+    recovery.searchQueueRange();
+    return recovery;
+  }
+
+  private void searchQueueRange() {
+    backlog.readCounts(table.stores().backlog());
+    Optional<Instant> writtenFrom = Optional.of(loss.writtenFrom());
+    MissingMessages search = newSearch(loss.dueUntil(), writtenFrom);
+    context.reader().query("Listing the messages", table, loss.partitions(), search::onTableItem);
+    search.endTable();
+    searchTopics(search, writtenFrom);
+  }
+
+  /** The targets are read after the scan, so they show the rows that were deleted during it. */
+  @Override
+  public void searchFurther() {
+    if (searchesFurther()) {
+      RecoveryEstimate.requireHeap(context, Optional.of(table));
+      context.sleepUntil(rollbacksEndAt);
+      MissingMessages search = newSearch(Instant.MAX, Optional.empty());
+      context.reader().scan("Listing the messages", table, search.inventory::add);
+      searchTopics(search, Optional.empty());
+    }
+  }
+
+  private MissingMessages newSearch(Instant dueUntil, Optional<Instant> writtenFrom) {
+    return new MissingMessages(
+        context,
+        Optional.of(table),
+        new SearchScope.Running(loss, dueUntil),
+        PastResults.read(context, writtenFrom),
+        tally,
+        backlog::onSeen);
+  }
+
+  private void searchTopics(MissingMessages search, Optional<Instant> writtenFrom) {
+    context.reader().readTopics("Looking for missing messages", writtenFrom, search::onRecord);
+    search.confirmLostContent();
+    searches.add(search);
+    readingTime = Duration.between(context.startedAt(), context.now());
+  }
+
+  private boolean searchesFurther() {
+    RecoverySurvey.Messages found = searches.getFirst().findings();
+    return searches.size() == 1
+        && (!loss.isRegular() || found.lostSlices() > 0 || found.withoutContent() > 0);
+  }
+
+  @Override
+  public RecoveryPlan plan() {
+    return RecoveryPlanner.plan(
+        new RecoverySurvey(
+            new RecoverySurvey.QueueOnly(
+                searchesFurther(),
+                loss.isRegular() ? loss.writtenFrom() : loss.irregularFrom(),
+                backlog.counted(),
+                backlog.found()),
+            context.sources(Optional.of(table)),
+            loss.start(),
+            purges,
+            searches.stream()
+                .map(MissingMessages::findings)
+                .reduce(RecoverySurvey.Messages::followedBy)
+                .orElseThrow(),
+            0,
+            context.kafka().completeSince(),
+            readingTime),
+        context.damagedAt(),
+        context.restoreTo());
+  }
+
+  @Override
+  public void requireChoice() {
+    searches.getLast().requireChoice();
+  }
+
+  @Override
+  public void restoreRequests(RecoveryTable own) {
+    loss.stopRollbacks();
+    rollbacksEndAt = context.now().plus(ROLLBACK_TIME);
+  }
+
+  @Override
+  public void restoreMessages(RecoveryTable own) {
+    // The confirmation may have taken hours.
+    Optional<String> obstacle = LostQueue.obstacle(context, loss.start());
+    if (searches.size() == 1 && obstacle.isPresent()) {
+      throw new ConfigurationException(
+          "The plan is out of date, because %s. Stop the replicas, and run the command again."
+              .formatted(obstacle.get()));
+    }
+    MissingMessages search = searches.getLast();
+    search.restore(own, new RowWriter(context, own, search.inventory));
+    loss.noteRestoredSlices();
+  }
+}

@@ -1,0 +1,194 @@
+package io.delayline.ops.recovery;
+
+import io.delayline.purge.PurgeRule;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Computes the plan from a survey, without any call. Each of its texts names what to do. */
+final class RecoveryPlanner {
+  /** The backlog counts are approximate. */
+  private static final double MIN_FOUND_SHARE = 0.9;
+
+  private final RecoverySurvey survey;
+  private final Instant damagedAt;
+  private final Instant restoreTo;
+  private final List<String> gaps = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
+
+  private RecoveryPlanner(RecoverySurvey survey, Instant damagedAt, Instant restoreTo) {
+    this.survey = survey;
+    this.damagedAt = damagedAt;
+    this.restoreTo = restoreTo;
+  }
+
+  static RecoveryPlan plan(RecoverySurvey survey, Instant damagedAt, Instant restoreTo) {
+    return new RecoveryPlanner(survey, damagedAt, restoreTo).plan();
+  }
+
+  private RecoveryPlan plan() {
+    checkTimes();
+    Optional<RecoverySurvey.Full> full =
+        switch (survey.mode()) {
+          case RecoverySurvey.QueueOnly queue -> {
+            checkQueue(queue);
+            yield Optional.empty();
+          }
+          case RecoverySurvey.Full comparison -> {
+            checkTable(comparison);
+            yield Optional.of(comparison);
+          }
+        };
+    checkEvidence();
+    long messages = survey.messages().arriving();
+    return new RecoveryPlan(
+        damagedAt,
+        restoreTo,
+        full.filter(this::needsCopy).isPresent(),
+        full.isEmpty(),
+        survey.mode() instanceof RecoverySurvey.QueueOnly queue && queue.searchesFurther(),
+        survey.sources(),
+        messages,
+        messages + full.map(RecoverySurvey.Full::repeats).orElse(0L),
+        survey.messages().unverified(),
+        survey.series(),
+        survey.purges().rules().stream().map(PurgeRule::id).toList(),
+        survey.start().isNew(),
+        full.filter(RecoverySurvey.Full::offsetsExpired).isPresent(),
+        RecoveryEstimate.seconds(
+            survey.readingTime(), messages, full.map(RecoverySurvey.Full::requests).orElse(0L)),
+        Stream.concat(warnings.stream(), gaps.stream()).toList(),
+        List.copyOf(gaps));
+  }
+
+  /**
+   * Only a copy has the purge rules of a lost table, and the records that the topic has deleted.
+   */
+  private boolean needsCopy(RecoverySurvey.Full full) {
+    return full.copyTime().isEmpty() && (survey.start().isNew() || survey.topicSince().isPresent());
+  }
+
+  private void checkTimes() {
+    Instant cutoff = damagedAt.minus(RecoveryContext.MARGIN);
+    warnings.add(
+        "Messages that were due before %s count as delivered. If deliveries or promotion were already late then, pass the time when that began as --damaged-at."
+            .formatted(cutoff));
+    if (survey.start().lowestCursor().isBefore(cutoff)) {
+      warnings.add(
+          "Promotion has only reached %s, so the rows from there on will be delivered. If the table is itself a restored copy, pass its name as --restored-table, or those rows are duplicates."
+              .formatted(survey.start().lowestCursor()));
+    }
+  }
+
+  private void checkQueue(RecoverySurvey.QueueOnly queue) {
+    survey
+        .topicSince()
+        .filter(queue.writtenFrom()::isBefore)
+        .ifPresent(since ->
+            gaps.add(
+                deletedBefore(since)
+                    + "The queue may have held messages that were written from %s on. Send those again that do not arrive."
+                        .formatted(queue.writtenFrom())));
+    if (queue.searchesFurther()) {
+      return;
+    }
+    checkContents();
+    if (queue.found() < MIN_FOUND_SHARE * queue.counted()) {
+      gaps.add(
+          "The replicas have counted %d messages that were due soon after the damage, but the table and the delay topic have only %d. To find the others, stop the replicas and run the command again."
+              .formatted(queue.counted(), queue.found()));
+    }
+  }
+
+  private void checkTable(RecoverySurvey.Full full) {
+    survey.topicSince().ifPresent(since -> checkRetention(full, since));
+    if (!survey.purges().isComplete()) {
+      warnings.add(
+          "The delay topic does not record purges, and the table has no record of them%s. If there were any, repeat those purges and undos before you start the replicas. The log lines 'The purge rules are now' show them."
+              .formatted(full.copyTime().map(time -> " after " + time).orElse("")));
+    }
+    full.seriesWithoutContent().ifPresent(gaps::add);
+    checkContents();
+  }
+
+  private void checkRetention(RecoverySurvey.Full full, Instant since) {
+    String deleted = deletedBefore(since);
+    String restore =
+        "restore a copy of the table to %s and pass it as --restored-table.".formatted(restoreTo);
+    if (full.copyTime().isEmpty()) {
+      gaps.add(
+          deleted
+              + "Their messages, cancels and series are lost unless the table has them. To get them"
+              + " back, "
+              + restore);
+      return;
+    }
+    Instant copied = full.copyTime().get();
+    if (since.isAfter(copied)) {
+      gaps.add(
+          deleted
+              + "The copy is from about %s. Messages and cancels that were written between these times are lost unless the table has them; send them again."
+                  .formatted(copied));
+    } else if (since.isAfter(restoreTo.plus(RecoveryContext.MARGIN))) {
+      gaps.add(
+          deleted
+              + "No copy has the short delays among them. If a queue was lost too, send those again"
+              + " that do not arrive.");
+    } else if (copied.isAfter(damagedAt) && !full.isTableLost()) {
+      gaps.add(
+          deleted
+              + "The copy from about %s lacks those that were already lost then. To get them back, %s"
+                  .formatted(copied, restore));
+    } else {
+      warnings.add(
+          deleted
+              + "The copy from about %s has them, except those that the replicas had not parked by then."
+                  .formatted(copied));
+    }
+  }
+
+  private static String deletedBefore(Instant since) {
+    return "The delay topic has deleted records that were written before " + since + ". ";
+  }
+
+  private void checkContents() {
+    RecoverySurvey.Messages messages = survey.messages();
+    if (messages.lostSlices() > 0) {
+      String lost = "%d slices are missing from S3 or corrupt. ".formatted(messages.lostSlices());
+      if (survey.topicSince().isPresent()) {
+        gaps.add(
+            lost
+                + "Their messages are restored only if the delay topic still has them, and a"
+                + " recovery with stopped replicas deletes their rows. If you have a backup of the"
+                + " bucket, restore it first.");
+      } else {
+        warnings.add(lost + "Their messages are restored from the delay topic.");
+      }
+    }
+    if (messages.withoutContent() > 0) {
+      gaps.add(
+          "No source has the content of at least %d large messages. Restore a copy of the table or a backup of the bucket that has it, or send them again."
+              .formatted(messages.withoutContent()));
+    }
+  }
+
+  private void checkEvidence() {
+    RecoverySurvey.Messages messages = survey.messages();
+    if (!messages.unreadTopics().isEmpty()) {
+      warnings.add(
+          "These topics cannot be read: %s. Without a target, its recent deliveries are repeated. Without the events or dead-letter topic, a rejected message or a late cancel can take effect. Check that they exist, and your Read and DescribeConfigs permissions."
+              .formatted(String.join(", ", messages.unreadTopics())));
+    }
+    if (messages.unverified() > 0) {
+      warnings.add(unverified(messages));
+    }
+    warnings.addAll(messages.doubtsAboutSettings());
+  }
+
+  static String unverified(RecoverySurvey.Messages messages) {
+    return "%d overdue messages are not in their targets, but compaction or retention may have removed them there (%s). With --unverified restore, they are delivered, perhaps again and after a newer record of their key. With --unverified skip, those that never arrived are lost."
+        .formatted(messages.unverified(), String.join(", ", messages.incompleteTargets()));
+  }
+}

@@ -1,0 +1,48 @@
+package io.delayline.ops.recovery;
+
+import io.delayline.cancel.RecordWriteOrder;
+import io.delayline.model.DelayedMessage;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Bounds the duplicates that come from a new checkpoint or new offsets. Thread-safe. */
+final class RepeatedDeliveries {
+  private final RecoveryContext context;
+  private final boolean hasTier;
+  private final Instant dueUntil;
+  private final Instant mixedFrom;
+  private final PositionSet promoted = new PositionSet();
+  private final AtomicLong reread = new AtomicLong();
+
+  RepeatedDeliveries(RecoveryContext context) {
+    Duration range = context.queueRange().plusSeconds(context.sliceSchedule().windowSeconds());
+    this.context = context;
+    this.hasTier = context.config().tier().bucket().isPresent();
+    this.dueUntil = context.startedAt().plus(hasTier ? range : context.queueRange());
+    this.mixedFrom = context.cutoff().minus(range);
+  }
+
+  /** A mixed slice is promoted soon after it is written, whenever its messages are due. */
+  void onSeen(DelayedMessage message) {
+    if (!message.due().isBefore(context.cutoff())
+        && (message.due().isBefore(dueUntil)
+            || (hasTier && message.source().timestamp().isAfter(mixedFrom)))) {
+      promoted.add(RecordWriteOrder.of(message.source()));
+    }
+  }
+
+  /** The replicas may have read beyond the last record that is known to be handled. */
+  void onRecord(SourceReader.TopicRecord record) {
+    if (context.kafka().haveOffsetsExpired()
+        && !record.settled()
+        && record.decoded().messageToDeliver().isPresent()) {
+      reread.incrementAndGet();
+    }
+  }
+
+  /** Each new checkpoint promotes a message's kept rows again. A regrouped message has two. */
+  long count(int newCheckpoints) {
+    return reread.get() + promoted.size() * newCheckpoints * (hasTier ? 2 : 1);
+  }
+}

@@ -1,0 +1,230 @@
+package io.delayline.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.delayline.intake.SourcePartition;
+import io.delayline.ops.recovery.Recovery;
+import io.delayline.ops.recovery.RecoveryPlan;
+import io.delayline.sim.CallFaultSchedule.CallFault;
+import io.delayline.sim.IdIndexWorkload.Placement;
+import io.delayline.sim.Incident.Copy;
+import io.delayline.sim.Incident.Damage;
+import io.delayline.sim.SimLedger.TrackedRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Incidents in which an offset, a cursor, a timestamp, a row or a missing note misleads. */
+class RecoveryEvidenceTest extends IncidentTestBase {
+  private static final SourcePartition PARTITION =
+      new SourcePartition(SimEnvironment.DELAY_TOPIC, 1);
+
+  private void purge(ScenarioConfig setup, double at, double recoveredAt) {
+    prepare(setup, at, Damage.QUEUES_PURGED);
+    incident.whileRunning(recoveredAt).damagedUntil = at;
+  }
+
+  private void throttle(RemoteOperation operation, double from, double to) {
+    s.failCalls(from, to, operation, CallFault.THROTTLE, 1);
+    incident.faultsEndAt = to;
+  }
+
+  @Test
+  void restoresMessagesThatWereQueuedBehindAnUncommittedCancel() {
+    purge(NEW_TABLE, 200, 270);
+    throttle(RemoteOperation.PUT_MARKER, 90, 420);
+    TrackedRecord cancelled = s.env().produce(PARTITION, 10, 490, "t0");
+    CancelGenerator.write(
+        s.env(), PARTITION, 100, cancelled.due, new CancelIntent(cancelled, false));
+    var behind =
+        IntStream.range(0, 20)
+            .mapToObj(i -> s.env().produce(PARTITION, 110 + i, 400, "t0"))
+            .toList();
+
+    assertThat(incident.run().possibleDuplicates()).isEqualTo(21);
+    s.run(550);
+
+    assertThat(behind).allMatch(TrackedRecord::delivered);
+    assertThat(cancelled.delivered()).isFalse();
+  }
+
+  /** After a crash, only the commits show the overflow. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void restoresWhatOverflowedWhileTheJournalWasDown(boolean crashes) {
+    purge(NEW_TABLE, 400, 890);
+    HangingService.TABLE.refuse(s, 100, 800, "t0");
+    IntStream.range(0, crashes ? 58 : 138)
+        .forEach(i -> workload.messageWithoutId(110 + 5 * i, 1_700 - 5 * i));
+    if (crashes) {
+      s.at(500, () -> s.env().fleet().kill("a", 1));
+    }
+
+    assertThat(recoverAndCheck(1_820).messages()).isGreaterThanOrEqualTo(58);
+  }
+
+  @Test
+  void restoresAnOldRecordWhoseLagWasNeverNoted() {
+    purge(NEW_TABLE, 100, 160);
+    throttle(RemoteOperation.USE_JOURNAL, 40, 200);
+    new IdIndexWorkload(s.env()).messageWithoutId(new Placement(0, -5_000, 5_050), 5_300);
+
+    assertThat(recoverAndCheck(320).messages()).isOne();
+  }
+
+  @Test
+  void restoresAMessageWhoseTimestampIsAfterTheLoss() {
+    purge(NEW_TABLE, 100, 300);
+    new IdIndexWorkload(s.env()).messageWithoutId(new Placement(0, 250, -200), 150);
+
+    assertThat(recoverAndCheck(420).messages()).isOne();
+  }
+
+  /** The replica has sent the row, and advances the cursor after the command has read it. */
+  @Test
+  void restoresARowThatWasPromotedAheadOfItsCursor() {
+    purge(NEW_TABLE, 150, 160);
+    workload.messageWithoutId(10, 980);
+    throttle(RemoteOperation.MOVE_CURSOR, 110, 170);
+
+    assertThat(recoverAndCheck(1_000).messages()).isOne();
+  }
+
+  @Test
+  void keepsARowWhoseRollbackWasPendingWhenItsBundleWasLost() {
+    purge(NEW_TABLE, 100, 170);
+    s.failCalls(50, 60, RemoteOperation.PUT_ROWS, CallFault.LOST_RESPONSE, 1);
+    throttle(RemoteOperation.ROLL_BACK_ROW, 50, 220);
+    workload.messageWithoutId(50, 1_200);
+
+    assertThat(recoverAndCheck(1_260).messages()).isZero();
+  }
+
+  @Test
+  void restoresTheQueueBeforeItScansAndFinishesAScanOfAnyLength() {
+    purge(
+        NEW_TABLE
+            .with("SHORT_DELAY_MAX", "60s")
+            .with("TICK_PERIOD", "5s")
+            .with("TICK_VISIBILITY", "5s"),
+        100,
+        110);
+    throttle(RemoteOperation.PUT_ROWS, 50, 55);
+    workload.messageWithoutId(10, 200); // Its row is promoted and deleted before the scan.
+    TrackedRecord overflowed = workload.messageWithoutId(50, 1_400);
+    TrackedRecord queued = workload.messageWithoutId(90, 50);
+    List<String> calls = new ArrayList<>();
+    incident.runUntilRecovery();
+    incident.onCall = calls::add;
+    incident.beforeFurtherSearch =
+        () -> {
+          s.run(1_400);
+          assertThat(queued.delivered()).isTrue();
+          assertThat(calls).doesNotContain("table scan");
+        };
+
+    incident.recoverUntilInterrupted(-1);
+    s.run(1_460);
+
+    assertThat(overflowed.delivered()).isTrue();
+    assertThat(s.duplicateCount()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"QUEUES_PURGED, 150", "QUEUES_PURGED, 440", "TABLE_DELETED, 150"})
+  void findsDeliveriesAndCancelsUnderTheDelayOfEarlierSettings(Damage damage, double damagedAt) {
+    prepare(NEW_TABLE.with("LEVELS", "45s"), damagedAt, damage);
+    if (damage == Damage.QUEUES_PURGED) {
+      incident.whileRunning(damagedAt + 20);
+    } else {
+      incident.withCopy(Copy.UNDER_ANOTHER_NAME, 140);
+    }
+    TrackedRecord delivered = workload.messageWithLevel(50, 45);
+    workload.cancelById(workload.messageWithLevel(50, 45), 60);
+    workload.cancelByDue(workload.messageWithLevel(50, 45), 60);
+    incident.deploy(100, NEW_TABLE.with("LEVELS", "420s"));
+
+    RecoveryPlan plan = recoverAndCheck(550);
+
+    assertThat(plan.messages()).isZero();
+    assertThat(plan.unrecoverable()).noneMatch(limit -> limit.contains("delay-level"));
+    assertThat(delivered.appends).hasSize(1);
+  }
+
+  @Test
+  void boundsTheDuplicatesOfACheckpointThatTheReplicasHaveRecreated() {
+    prepare(NEW_TABLE, 200, Damage.OBJECTS_DELETED);
+    incident.stoppedAt = 340;
+    IntStream.range(0, 20).forEach(i -> workload.messageWithoutId(10, 960 + i));
+    s.at(201, () -> incident.table().maintenance().deleteCheckpoint());
+
+    RecoveryPlan plan = recoverAndCheck(1_000);
+
+    assertThat(s.duplicateCount()).isEqualTo(40);
+    assertThat(plan.possibleDuplicates()).isEqualTo(40);
+  }
+
+  @Test
+  void needsStoppedReplicasAfterTheyHaveRecreatedTheCheckpoint() {
+    purge(NEW_TABLE, 100, 200);
+    s.at(101, () -> incident.table().maintenance().deleteCheckpoint());
+
+    assertThatThrownBy(incident::run).hasMessageContaining("needs all replicas stopped");
+  }
+
+  @Test
+  void refusesOffsetsThatHaveMovedSinceThePlan() {
+    prepare(NEW_TABLE, 10, Damage.QUEUES_PURGED);
+    s.env().produce(PARTITION, 150, 300, "t0");
+    incident.runUntilRecovery();
+    Recovery recovery = incident.plan();
+    s.env().topics().resetOffset(PARTITION, 1);
+
+    assertThatThrownBy(() -> recovery.restoreRequests(incident.table()))
+        .hasMessageContaining("A replica has run");
+  }
+
+  @Test
+  void reportsShortDelaysThatTheTopicHasDeleted() {
+    purge(NEW_TABLE, 100, 160);
+    retainFrom(60);
+
+    assertThat(incident.run().gaps()).singleElement().asString().contains("has deleted records");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void reportsALargeMessageUnlessASourceHasItsContent(boolean isInTopic) {
+    prepare(NEW_TABLE, 50, Damage.QUEUES_PURGED);
+    s.env().catalog().useLargeRecords(1, s.env().table());
+    IntStream.range(0, 10).forEach(_ -> workload.message(10, 2_000));
+    s.at(
+        50,
+        () ->
+            new SimTableMaintenance(s.env().table(), s.random())
+                .delete(SimTableMaintenance.ItemKind.CHUNKS, 1));
+    if (!isInTopic) {
+      retainFrom(20);
+    }
+
+    RecoveryPlan plan = incident.run();
+
+    assertThat(plan.messages() > 0).isEqualTo(isInTopic);
+    assertThat(plan.gaps().toString().contains("large messages")).isEqualTo(!isInTopic);
+  }
+
+  @Test
+  void restoresPurgedMessagesForAnUndoButDoesNotCountThem() {
+    purge(NEW_TABLE, 100, 160);
+    TrackedRecord purged = workload.message(10, 300);
+    s.env().purges().undo(200, s.env().purges().add(50, "t0", 0, 20));
+
+    assertThat(recoverAndCheck(330).messages()).isZero();
+    assertThat(purged.delivered()).isTrue();
+  }
+}
