@@ -24,6 +24,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Collects a replica's journal entries in memory, and writes them when it is flushed. Noting an
  * event never waits for the table. Thread-safe.
+ *
+ * <p>Overflow is stored before any regrouping that was noted after it. Otherwise the journal could
+ * say that records have a new owner, but not that this is the queue.
  */
 public final class JournalWriter {
   private static final Logger log = LoggerFactory.getLogger(JournalWriter.class);
@@ -108,6 +111,7 @@ public final class JournalWriter {
       lag.write(interval);
       Optional<Regrouped> next = firstRegrouped();
       while (next.isPresent() && nanos() - end < 0) {
+        overflow.write(Duration.ZERO);
         store.put(next.get());
         remove(next.get());
         next = firstRegrouped();
@@ -164,6 +168,10 @@ public final class JournalWriter {
   private final class MergedEntry<T extends JournalEntry> {
     private final BinaryOperator<T> merge;
     private final AtomicReference<@Nullable T> pending = new AtomicReference<>();
+
+    /** Stays until the store has acknowledged it, so that a concurrent flush writes it too. */
+    private @Nullable T unconfirmed;
+
     private volatile long writtenNanos = nanos() - INTERVAL.toNanos();
 
     MergedEntry(BinaryOperator<T> merge) {
@@ -175,16 +183,25 @@ public final class JournalWriter {
     }
 
     void write(Duration interval) {
-      T entry = nanos() - writtenNanos < interval.toNanos() ? null : pending.getAndSet(null);
-      if (entry == null) {
-        return;
-      }
-      try {
+      T entry = nanos() - writtenNanos < interval.toNanos() ? null : nextToWrite();
+      if (entry != null) {
         store.put(entry);
-        writtenNanos = nanos();
-      } catch (ServiceUnavailableException e) {
-        add(entry);
-        throw e;
+        confirm(entry);
+      }
+    }
+
+    private synchronized @Nullable T nextToWrite() {
+      T added = pending.getAndSet(null);
+      if (added != null) {
+        unconfirmed = unconfirmed == null ? added : merge.apply(unconfirmed, added);
+      }
+      return unconfirmed;
+    }
+
+    private synchronized void confirm(T entry) {
+      writtenNanos = nanos();
+      if (entry.equals(unconfirmed)) {
+        unconfirmed = null;
       }
     }
   }

@@ -11,6 +11,12 @@ import java.util.Set;
 public final class FakeJournalStore implements JournalStore {
   private final Set<JournalEntry> entries = new LinkedHashSet<>();
   private boolean unavailable;
+  private Runnable duringPut = () -> {};
+
+  /** Runs an action before the next write takes effect. */
+  synchronized void duringNextPut(Runnable action) {
+    duringPut = action;
+  }
 
   synchronized void unavailable(boolean value) {
     unavailable = value;
@@ -27,6 +33,9 @@ public final class FakeJournalStore implements JournalStore {
 
   @Override
   public synchronized void put(JournalEntry entry) {
+    Runnable action = duringPut;
+    duringPut = () -> {};
+    action.run();
     check();
     entries.add(entry);
   }

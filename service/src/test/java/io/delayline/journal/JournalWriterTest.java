@@ -98,6 +98,44 @@ class JournalWriterTest {
   }
 
   @Test
+  void storesOverflowBeforeALaterRegroupingDespiteTheInterval() {
+    writer.overflowed();
+    flushAfter(1);
+    writer.overflowed();
+    flushAfter(1);
+    assertThat(store.all()).hasSize(1);
+    writer.regrouped(Set.of("a"));
+    writer.flush();
+
+    assertThat(store.all())
+        .endsWith(new Overflow(justAfter(1)), new Regrouped(justAfter(2), Set.of("a")));
+  }
+
+  @Test
+  void storesOverflowBeforeALaterRegroupingIfBothAreNotedDuringAFlush() {
+    writer.regrouped(Set.of("a"));
+    store.duringNextPut(() -> {
+      writer.overflowed();
+      writer.regrouped(Set.of("b"));
+    });
+    writer.flush();
+
+    assertThat(store.all())
+        .endsWith(new Overflow(justAfter(0)), new Regrouped(justAfter(0), Set.of("b")));
+  }
+
+  @Test
+  void storesOverflowBeforeALaterRegroupingIfClosingOvertakesAFlush() {
+    writer.overflowed();
+    writer.regrouped(Set.of("a"));
+    store.duringNextPut(() -> writer.close(Duration.ofSeconds(1)));
+    writer.flush();
+
+    assertThat(store.all())
+        .containsExactly(new Overflow(justAfter(0)), new Regrouped(justAfter(0), Set.of("a")));
+  }
+
+  @Test
   void limitsTheChecksumsThatWait() {
     Set<String> full =
         IntStream.range(0, 1_000).mapToObj(Integer::toString).collect(Collectors.toSet());
