@@ -1,16 +1,24 @@
 package io.delayline.ops;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.delayline.local.Queues;
+import io.delayline.local.Tables;
 import io.delayline.local.World;
+import io.delayline.local.drill.AwsProxy;
+import io.delayline.local.drill.Fault;
 import io.delayline.local.drill.Site;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -34,6 +42,12 @@ import software.amazon.awssdk.services.sqs.SqsClient;
 class RecoverCommandIT {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+  private static final List<String> ATTRIBUTES =
+      List.of(
+          "\"MaximumMessageSize\":\"524288\"",
+          "\"MessageRetentionPeriod\":\"86400\"",
+          "\"KmsMasterKeyId\":\"alias/delay\"");
 
   private static final AtomicInteger sites = new AtomicInteger();
 
@@ -157,6 +171,81 @@ class RecoverCommandIT {
           .untilAsserted(() -> assertThat(TestRelayFixture.read(site.kafka(), target)).hasSize(1));
       assertThat(TestRelayFixture.read(site.kafka(), compacted)).isEmpty();
     }
+  }
+
+  @Test
+  void createsDeletedQueuesAsTheyWere() throws Exception {
+    String burst = site.delayTopic() + "-burst";
+    List<String> queues =
+        List.of(
+            Objects.requireNonNull(site.environment().get("DELAYLINE_DELAY_QUEUE")),
+            burst,
+            site.tickQueue());
+    List<String> created = new CopyOnWriteArrayList<>();
+    try (site;
+        AwsProxy proxy = site.sqsProxy();
+        SqsClient sqs = Queues.client(world.sqs());
+        var producer = site.kafka().producer(Map.of())) {
+      sqs.createQueue(request -> request.queueName(burst));
+      proxy.fault(reportsAttributes(created));
+      Map<String, String> settings = new HashMap<>(proxy.environment());
+      settings.put("DELAYLINE_BURST_QUEUE", burst);
+      site.awaitServing(List.of(site.start(settings)));
+      send(producer, "lost", Instant.now(), Instant.now().plusSeconds(20));
+      Awaitility.await()
+          .atMost(TIMEOUT)
+          .until(() -> cli.json("backlog").path("lag").toString().equals("[]"));
+      Awaitility.await().atMost(TIMEOUT).until(() -> recordedQueues() == queues.size());
+      String recover = "recover --yes --damaged-at " + Instant.now();
+      for (String queue : queues) {
+        String url = sqs.getQueueUrl(request -> request.queueName(queue)).queueUrl();
+        sqs.deleteQueue(request -> request.queueUrl(url));
+      }
+
+      assertThat(cli.with(proxy.environment()).run(0, recover))
+          .contains("until SQS allows the name again")
+          .doesNotContain("No replica has recorded", "was not restored");
+
+      assertThat(created)
+          .hasSize(queues.size())
+          .allSatisfy(
+              request -> assertThat(request).contains(ATTRIBUTES).doesNotContain("SqsManagedSse"));
+      Awaitility.await()
+          .atMost(TIMEOUT)
+          .untilAsserted(
+              () -> assertThat(TestRelayFixture.read(site.kafka(), target)).isNotEmpty());
+    }
+  }
+
+  private long recordedQueues() {
+    try (var dynamo = Tables.client(world.dynamo())) {
+      return dynamo.scan(request -> request.tableName(site.table())).items().stream()
+          .filter(item -> item.containsKey("queue"))
+          .count();
+    }
+  }
+
+  /** Adds what the emulator lacks: these attributes, and the wait for a deleted queue's name. */
+  private static Fault reportsAttributes(List<String> created) {
+    var tooSoon = new AtomicBoolean(true);
+    return (call, api) -> {
+      if (call.action().equals("CreateQueue")) {
+        if (tooSoon.getAndSet(false)) {
+          return reply(400, "{\"__type\":\"com.amazonaws.sqs#QueueDeletedRecently\"}");
+        }
+        created.add(call.text());
+      }
+      Fault.Reply real = api.answer(call);
+      return call.action().equals("GetQueueAttributes") && real.status() == 200
+          ? reply(
+              200,
+              real.text().replaceFirst("}\\s*}\\s*$", "," + String.join(",", ATTRIBUTES) + "}}"))
+          : real;
+    };
+  }
+
+  private static Fault.Reply reply(int status, String body) {
+    return new Fault.Reply(status, Map.of(), body.getBytes(UTF_8));
   }
 
   private void send(Producer<byte[], byte[]> producer, String key, Instant written, Instant due)

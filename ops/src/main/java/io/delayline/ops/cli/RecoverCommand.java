@@ -1,5 +1,6 @@
 package io.delayline.ops.cli;
 
+import io.delayline.journal.JournalStore;
 import io.delayline.model.MessageId;
 import io.delayline.model.PrintableText;
 import io.delayline.model.ServiceUnavailableException;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -142,7 +144,11 @@ final class RecoverCommand implements Callable<Integer> {
                           options.damagedAt(),
                           damagedAt.contains("..") ? ".." + options.damagedUntil() : "")));
         }
-        return recover(recovery, client, missing, context.copy().isPresent());
+        List<JournalStore> journals =
+            Stream.concat(table.stream(), copy.stream())
+                .map(each -> each.stores().journal())
+                .toList();
+        return recover(recovery, client, missing, journals, context.copy().isPresent());
       }
     }
   }
@@ -167,7 +173,11 @@ final class RecoverCommand implements Callable<Integer> {
 
   /** With --yes, the plan waits for the restored requests, which saves a reading of the copy. */
   private int recover(
-      Recovery recovery, DeploymentClient client, List<String> missing, boolean hasCopy) {
+      Recovery recovery,
+      DeploymentClient client,
+      List<String> missing,
+      List<JournalStore> journals,
+      boolean hasCopy) {
     boolean plansFirst = dryRun || !confirmed || !hasCopy;
     if (plansFirst) {
       output.printText(RecoveryText.plan(recovery.plan(), missing));
@@ -184,7 +194,7 @@ final class RecoverCommand implements Callable<Integer> {
     }
     try {
       if (!missing.isEmpty()) {
-        AwsSetup.run(client.config(), line -> output.printText(List.of(line)));
+        AwsSetup.restore(client.config(), journals, line -> output.printText(List.of(line)));
       }
       RecoveryTable table = open(client, client.config().parking().table());
       recovery.restoreRequests(table);
