@@ -107,8 +107,11 @@ class RecoverCommandIT {
       assertThat(cli.run(0, "recover --damaged-at 1m --dry-run"))
           .contains("In every further run, use --damaged-at 2");
 
-      JsonNode report = cli.json(recover + " --yes");
-      assertThat(report.path("recovered").asBoolean()).isTrue();
+      // The deleted record is lost.
+      JsonNode report = cli.json(1, recover + " --yes");
+
+      assertThat(report.path("recovered").asBoolean()).isFalse();
+      assertThat(report.at("/plan/gaps/0").asText()).contains("written before " + old);
       assertThat(report.at("/plan/messages").asInt()).isOne();
       assertThat(site.rows().cursors()).containsOnly(site.rows().frontier()).hasSize(4);
 
@@ -161,10 +164,13 @@ class RecoverCommandIT {
       }
       Awaitility.await().atMost(TIMEOUT).until(() -> Instant.now().isAfter(due.plusSeconds(1)));
 
-      assertThat(cli.run(1, recover)).contains(compacted, "--unverified");
+      assertThat(cli.run(1, recover))
+          .contains(compacted, "--unverified")
+          .doesNotContain("search the whole table");
       JsonNode plan = cli.json(recover + " --unverified skip").path("plan");
 
       assertThat(plan.path("queueOnly").asBoolean()).isTrue();
+      assertThat(plan.path("gaps")).isEmpty();
       assertThat(plan.path("messages").asInt()).isOne();
       Awaitility.await()
           .atMost(TIMEOUT)

@@ -35,7 +35,7 @@ class LostQueueTest extends IncidentTestBase {
   }
 
   @Test
-  void restoresPromotedRowsAndShortDelaysWithoutTheIndexOrAScan() {
+  void restoresPromotedRowsAndShortDelaysWithoutAScan() {
     prepare(NEW_TABLE, DAMAGE + 100);
     retainFrom(1_000);
     produceEarly(50, DAMAGE, DAMAGE + 800);
@@ -48,10 +48,10 @@ class LostQueueTest extends IncidentTestBase {
 
     assertThat(plan.queueOnly()).isTrue();
     assertThat(plan.needsCopy()).isFalse();
-    assertThat(plan.messages()).isEqualTo(102);
+    assertThat(plan.messages()).as("without the cancelled message").isEqualTo(101);
     assertThat(plan.unrecoverable()).hasSize(1);
     assertThat(s.duplicateCount()).isZero();
-    assertThat(calls).noneMatch(call -> call.matches("table (scan|index .*|markers .*)"));
+    assertThat(calls).noneMatch(call -> call.matches("table (scan|markers (put|decide).*)"));
   }
 
   @Test
@@ -205,7 +205,7 @@ class LostQueueTest extends IncidentTestBase {
             new SimTableMaintenance(s.env().table(), s.random())
                 .delete(SimTableMaintenance.ItemKind.ROWS, 1);
 
-    assertThat(incident.run().unrecoverable())
+    assertThat(incident.run().gaps())
         .anyMatch(limit -> limit.contains("counted 30 messages") && limit.contains("only 0"));
   }
 }

@@ -364,6 +364,7 @@ class RecoveryScenarioTest extends IncidentTestBase {
 
     RecoveryPlan plan = incident.run();
 
+    assertThat(plan.gaps()).hasSize(1);
     assertThat(plan.unrecoverable())
         .anyMatch(limit -> limit.contains("restore a copy of the table to " + plan.restoreTo()))
         .anyMatch(limit -> limit.contains("1 MISSING_TARGET"));

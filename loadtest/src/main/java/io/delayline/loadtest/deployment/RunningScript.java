@@ -48,7 +48,12 @@ public final class RunningScript implements AutoCloseable {
 
   /** Returns the whole output. */
   public String awaitExit(Duration timeout) {
-    if (!exitsWithin(timeout) || process.exitValue() != 0) {
+    return awaitExit(timeout, 0);
+  }
+
+  /** Like {@link #awaitExit(Duration)}, for a script that must end with this exit code. */
+  public String awaitExit(Duration timeout, int code) {
+    if (!exitsWithin(timeout) || process.exitValue() != code) {
       throw new IllegalStateException("'%s' failed: %s".formatted(script, output()));
     }
     return output();

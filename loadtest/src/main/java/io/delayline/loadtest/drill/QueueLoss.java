@@ -19,7 +19,7 @@ import java.util.Optional;
  * machine too.
  */
 record QueueLoss(DrillContext context, SeriesTraffic series) {
-  /** Keeps running. Its sweep takes over a minute, so only the full drill waits for it here. */
+  /** Keeps running. */
   static final String SERIES = "queued";
 
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
@@ -72,9 +72,7 @@ record QueueLoss(DrillContext context, SeriesTraffic series) {
         "the records of the lost queue have arrived",
         TIMEOUT,
         () -> delivered() == context.ledger().promised());
-    if (context.scale() == DrillScale.FULL) {
-      series.awaitOccurrenceAfter(SERIES, lostAt + 10_000);
-    }
+    series.awaitOccurrenceAfter(SERIES, lostAt + 10_000);
     Sleep.until(cancelled.due().plusSeconds(1));
     if (context.arrivals(cancelledTarget).stream()
         .anyMatch(arrival -> arrival.delayedId().startsWith(cancelled.id() + "@"))) {

@@ -19,7 +19,8 @@ import java.util.Set;
  * Follows both procedures of the manual: first for a {@link QueueLoss}, and then for a table that
  * is deleted and a queue that is purged while replicas run. With the S3 tier, the objects are
  * deleted too. Without it, the delay topic has lost its oldest records, so that only the copy of
- * the table has them.
+ * the table has them. That is too close to the damage for the command to vouch for them, so it must
+ * exit with 1 although they all arrive.
  */
 record RecoverDrill(String name, String description) implements Drill {
   /** A recovery repeats nothing that was delivered longer than this before the damage. */
@@ -68,7 +69,12 @@ record RecoverDrill(String name, String description) implements Drill {
     List.of("by-id", "by-due").forEach(id -> send(context, id, firstDue, Map.of()));
     context.awaitAccepted();
     var manual =
-        new RecoveryManual(context, settings, damage.copyTable(), purged::purgeWithCommand);
+        new RecoveryManual(
+            context,
+            settings,
+            damage.copyTable(),
+            purged::purgeWithCommand,
+            context.hasTier() ? 0 : 1);
     if (!context.hasTier()) {
       damage.deleteCommittedRecords();
     }

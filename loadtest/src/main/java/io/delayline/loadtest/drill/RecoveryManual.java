@@ -24,12 +24,14 @@ import java.util.stream.Stream;
  *     the copy to take them from.
  * @param restore creates the copy of the table under a name
  * @param repeatPurges runs if the plan says that it does not know the latest purges
+ * @param exitCode what the full comparison must end with
  */
 record RecoveryManual(
     DrillContext context,
     Map<String, String> settings,
     Consumer<String> restore,
-    Runnable repeatPurges) {
+    Runnable repeatPurges,
+    int exitCode) {
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh\n(.*?)^```");
   private static final Pattern RESTORE_TO = Pattern.compile("restored to (\\S+Z)");
   private static final String START_REPLICAS = "Start the replicas now";
@@ -37,7 +39,7 @@ record RecoveryManual(
 
   /** Follows a section that restores no copy. */
   RecoveryManual(DrillContext context, Map<String, String> settings) {
-    this(context, settings, _ -> {}, () -> {});
+    this(context, settings, _ -> {}, () -> {}, 0);
   }
 
   void follow(String section, Instant damagedAt) {
@@ -57,13 +59,13 @@ record RecoveryManual(
       OperatorShell shell = context.shell(known);
       if (command.startsWith("aws ")) {
         aws(shell.run("printf '%s\\n' " + command).lines().toList());
-      } else if (context.replicas().isEmpty()) {
+      } else if (context.replicas().isEmpty() && !command.contains("--dry-run")) {
         try (RunningScript recovery = shell.runUntil(command, START_REPLICAS)) {
           if (recovery.output().contains(UNKNOWN_PURGES)) {
             repeatPurges.run();
           }
           follow(commands, variables);
-          recovery.awaitExit(OperatorShell.TIMEOUT);
+          recovery.awaitExit(OperatorShell.TIMEOUT, exitCode);
         }
       } else {
         RESTORE_TO

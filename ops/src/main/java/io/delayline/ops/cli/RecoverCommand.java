@@ -1,5 +1,6 @@
 package io.delayline.ops.cli;
 
+import io.delayline.adapter.aws.AwsClientFactory;
 import io.delayline.journal.JournalStore;
 import io.delayline.model.MessageId;
 import io.delayline.model.PrintableText;
@@ -7,6 +8,7 @@ import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.TimeArguments;
 import io.delayline.ops.recovery.ClusterForRecovery;
+import io.delayline.ops.recovery.PurgeWait;
 import io.delayline.ops.recovery.QueueRecovery;
 import io.delayline.ops.recovery.Recovery;
 import io.delayline.ops.recovery.RecoveryBucket;
@@ -19,8 +21,10 @@ import io.delayline.ops.setup.AwsSetup;
 import io.delayline.ops.text.RecoveryText;
 import io.delayline.runtime.ConfigurationException;
 import io.delayline.runtime.Host;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -97,7 +101,7 @@ final class RecoverCommand implements Callable<Integer> {
   record RecoveryReport(RecoveryPlan plan, List<String> creates, boolean recovered) {}
 
   @Override
-  public Integer call() {
+  public Integer call() throws InterruptedException {
     Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     RecoveryOptions options = options(now);
     if (!dryRun && !confirmed) {
@@ -125,6 +129,9 @@ final class RecoverCommand implements Callable<Integer> {
             client.config().tier().bucket().filter(bucket -> missing.contains("bucket " + bucket));
         var kafka = new ClusterForRecovery(client, options.damagedAt());
         kafka.checkOffsetPermission(dryRun);
+        if (!dryRun && missing.isEmpty() && kafka.runningReplicas() > 0) {
+          awaitPurge(options);
+        }
         var context =
             new RecoveryContext(
                 settings,
@@ -153,6 +160,17 @@ final class RecoverCommand implements Callable<Integer> {
     }
   }
 
+  private void awaitPurge(RecoveryOptions options) throws InterruptedException {
+    Optional<Instant> end =
+        PurgeWait.end(options, AwsClientFactory.customEndpoint("Sqs"), Instant.now());
+    if (end.isPresent()) {
+      output.printText(
+          List.of(
+              "Waiting until %s, because SQS needs a minute for a purge.".formatted(end.get())));
+      Thread.sleep(Duration.between(Instant.now(), end.get()));
+    }
+  }
+
   private RecoveryOptions options(Instant now) {
     String[] range = damagedAt.split("\\.\\.", 2);
     Instant from = TimeArguments.past(range[0], now);
@@ -168,7 +186,10 @@ final class RecoverCommand implements Callable<Integer> {
               .formatted(until, from));
     }
     return new RecoveryOptions(
-        from, until, Optional.ofNullable(unverified), Runtime.getRuntime().maxMemory());
+        from,
+        Collections.min(List.of(until, now.plusSeconds(1))),
+        Optional.ofNullable(unverified),
+        Runtime.getRuntime().maxMemory());
   }
 
   /** With --yes, the plan waits for the restored requests, which saves a reading of the copy. */

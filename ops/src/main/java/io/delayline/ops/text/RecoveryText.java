@@ -115,7 +115,7 @@ public final class RecoveryText {
   public static List<String> result(RecoveryPlan plan) {
     String next =
         plan.queueOnly()
-            ? "Any overdue messages start to arrive now."
+            ? "Any overdue messages start to arrive with the next tick."
             : "Start the replicas, unless you already have.";
     return plan.gaps().isEmpty()
         ? List.of("The recovery is complete. " + next)

@@ -3,6 +3,8 @@ package io.delayline.adapter.aws;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -112,5 +114,19 @@ public final class AwsClientFactory implements AutoCloseable {
   @Override
   public void close() {
     CredentialSource.close(credentials);
+  }
+
+  /**
+   * The endpoint that replaces AWS's, in the SDK's order of precedence.
+   *
+   * @param service as in the SDK's system properties, such as {@code Sqs}
+   */
+  public static Optional<String> customEndpoint(String service) {
+    String variable = "AWS_ENDPOINT_URL_" + service.toUpperCase(Locale.ROOT);
+    return Optional.ofNullable(
+            System.getProperty("aws.endpointUrl" + service, System.getenv(variable)))
+        .or(() ->
+            Optional.ofNullable(
+                System.getProperty("aws.endpointUrl", System.getenv("AWS_ENDPOINT_URL"))));
   }
 }

@@ -65,13 +65,9 @@ public final class S3ObjectStore implements ObjectStore, AutoCloseable {
         .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED);
   }
 
-  /** The endpoint that replaces AWS's, in the SDK's order of precedence. */
+  /** The endpoint that replaces AWS's. */
   public static Optional<String> customEndpoint() {
-    return Optional.ofNullable(
-            System.getProperty("aws.endpointUrlS3", System.getenv("AWS_ENDPOINT_URL_S3")))
-        .or(() ->
-            Optional.ofNullable(
-                System.getProperty("aws.endpointUrl", System.getenv("AWS_ENDPOINT_URL"))));
+    return AwsClientFactory.customEndpoint("S3");
   }
 
   @Override

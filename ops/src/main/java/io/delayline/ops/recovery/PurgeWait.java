@@ -1,0 +1,25 @@
+package io.delayline.ops.recovery;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * SQS goes on deleting for a minute after a purge. A recovery that started earlier would miss the
+ * messages of that minute, and could lose those that it has restored.
+ */
+public final class PurgeWait {
+  private PurgeWait() {}
+
+  /**
+   * Returns when a recovery can start, unless it can start now.
+   *
+   * @param endpoint the custom endpoint of SQS; one without TLS is an emulator, which purges at
+   *     once
+   */
+  public static Optional<Instant> end(
+      RecoveryOptions options, Optional<String> endpoint, Instant now) {
+    return Optional.of(options.damagedUntil().plus(LostQueue.PURGE_TIME))
+        .filter(now::isBefore)
+        .filter(_ -> endpoint.filter(url -> url.startsWith("http:")).isEmpty());
+  }
+}
