@@ -16,6 +16,7 @@ import io.delayline.ops.recovery.ReplicaSettings;
 import io.delayline.park.ParkedStore;
 import io.delayline.payload.ChunkStore;
 import io.delayline.purge.PurgeStore;
+import io.delayline.queue.DelayQueue;
 import io.delayline.runtime.CallPurpose;
 import io.delayline.runtime.Host;
 import io.delayline.runtime.Sleeper;
@@ -296,9 +297,23 @@ final class Incident {
               public Optional<byte[]> read(ObjectRange range, CallPurpose purpose) {
                 return env.bucket().read(range, purpose);
               }
-            },
-            host());
+            }, this::queue, host());
     return Recovery.survey(context, own, false);
+  }
+
+  /** The delay queue, whose long polls notice what a recovery sends. */
+  private DelayQueue queue() {
+    return proxy(
+        DelayQueue.class,
+        (method, arguments) -> {
+          if (method.getName().equals("send")) {
+            for (Object entry : (List<?>) arguments[0]) {
+              int delay = ((DelayQueue.OutgoingBundle) entry).delaySeconds();
+              env.queuePolls().wakeAt(env.scheduler().now() + SimEnvironment.nanos(delay) + 1);
+            }
+          }
+          return method.invoke(env.queue(), arguments);
+        });
   }
 
   RecoveryTable table() {
@@ -370,6 +385,7 @@ final class Incident {
           }
         });
     try {
+      
       recovery.restoreRequests(table());
       if (calls < 0) {
         repeatPurgesIfAsked(recovery.plan());

@@ -137,7 +137,7 @@ class RecoverySeriesProgressTest extends IncidentTestBase {
     Request series = prepareSeries();
     incident.kafka.deny("t0");
 
-    recover();
+    assertThat(recover().unrecoverable()).anyMatch(limit -> limit.contains("occurrences in t0"));
 
     assertThat(series.delivered()).containsExactly(150.0, 450.0, 750.0, 150.0, 1_350.0);
   }

@@ -141,7 +141,7 @@ final class RecoverCommand implements Callable<Integer> {
                 tableIsCopy,
                 kafka,
                 new RecoveryBucket(client.objects(), deletedBucket),
-                Host.real());
+                client::delayQueue, Host.real());
         var recovery = Recovery.survey(context, table, dryRun);
         if (!options(now.plusSeconds(1)).damagedAt().equals(options.damagedAt())) {
           output.printText(

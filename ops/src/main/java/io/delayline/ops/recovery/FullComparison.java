@@ -75,7 +75,7 @@ public final class FullComparison implements Recovery {
             .scan(
                 "Listing the messages",
                 table,
-                item -> onItem(item, table, search.onTableItem(item))));
+                item -> { requests.onTableItem(item); onItem(item, table, search.onTableItem(item)); }));
     search.endTable();
     requests.cancellable.endScan();
     if (context.kafka().haveOffsetsExpired()) {
@@ -140,12 +140,12 @@ public final class FullComparison implements Recovery {
             context.kafka().haveOffsetsExpired(),
             repeats.count(newCheckpoints),
             requests.lacking(),
-            series.withoutContent(search.inventory)),
+            requests.delivered().warning()),
         context.sources(plannedTable),
         start,
         purges,
         search.findings(),
-        series.running().size(),
+        series.running().size(), series.withoutContent(search.inventory),
         context.kafka().completeSince(),
         readingTime);
   }

@@ -23,14 +23,15 @@ public final class QueueRecovery implements Recovery {
   private final RecoveryTable table;
   private final LostQueue loss;
   private final PurgeRecovery purges;
-  private final MessageTally tally;
+  private final LostOccurrences occurrences;
+private final MessageTally tally;
   private final BacklogCheck backlog;
   private final List<MissingMessages> searches = new ArrayList<>();
   private Duration readingTime = Duration.ZERO;
   private Instant rollbacksEndAt = Instant.MIN;
 
   private QueueRecovery(
-      RecoveryContext context, RecoveryTable table, LostQueue loss, PurgeRecovery purges) {
+      RecoveryContext context, RecoveryTable table, LostQueue loss, PurgeRecovery purges, LostOccurrences occurrences) {this.occurrences = occurrences;
     this.context = context;
     this.table = table;
     this.loss = loss;
@@ -45,7 +46,7 @@ public final class QueueRecovery implements Recovery {
             context,
             table,
             LostQueue.read(context, table.stores(), start),
-            PurgeRecovery.of(context, Optional.of(table)));
+            PurgeRecovery.of(context, Optional.of(table)), LostOccurrences.find(context, table.stores().idIndex(), context.reader()));
     recovery.searchQueueRange();
     return recovery;
   }
@@ -109,8 +110,7 @@ public final class QueueRecovery implements Recovery {
             searches.stream()
                 .map(MissingMessages::findings)
                 .reduce(RecoverySurvey.Messages::followedBy)
-                .orElseThrow(),
-            0,
+                .orElseThrow(), occurrences.count(), occurrences.withoutContent(),
             context.kafka().completeSince(),
             readingTime),
         context.damagedAt(),
@@ -124,7 +124,8 @@ public final class QueueRecovery implements Recovery {
 
   @Override
   public void restoreRequests(RecoveryTable own) {
-    loss.stopRollbacks();
+    if (occurrences.count() > 0) { occurrences.restore(context.queue().get()); }
+loss.stopRollbacks();
     rollbacksEndAt = context.now().plus(ROLLBACK_TIME);
   }
 

@@ -27,6 +27,7 @@ import org.apache.kafka.common.errors.InterruptException;
  * @param startedAt replaces the clock wherever the plan and its execution must agree
  * @param copy the restored copy, unless there is none or it is the installation's table
  * @param tableIsCopy whether the installation's table is itself a restored copy
+ * @param queue opens the delay queue, which may not exist until the plan is confirmed
  */
 public record RecoveryContext(
     ReplicaSettings settings,
@@ -35,7 +36,7 @@ public record RecoveryContext(
     Optional<RecoveryTable> copy,
     boolean tableIsCopy,
     RecoveryKafka kafka,
-    ObjectStore objects,
+    ObjectStore objects, Supplier<DelayQueue> queue,
     Host host) {
   /** Covers deliveries that were a little late, and a time of the damage that is a little off. */
   static final Duration MARGIN = Duration.ofMinutes(5);

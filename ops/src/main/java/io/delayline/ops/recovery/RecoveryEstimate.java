@@ -1,6 +1,8 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.backlog.BacklogMinute;
+import io.delayline.cancel.MarkerSet;
+import io.delayline.config.Config;
 import io.delayline.model.TopicPatterns;
 import io.delayline.resilience.CallRetrier;
 import io.delayline.runtime.ConfigurationException;
@@ -40,8 +42,13 @@ final class RecoveryEstimate {
     long records = waiting + context.kafka().delayTopicRecords();
     boolean hasIndex = !context.config().cancellation().idIndex().equals(TopicPatterns.NONE);
     long pages = Math.min(MAX_PAGE_BYTES, waiting * PAGE_BYTES_PER_RECORD);
+    boolean hasCancels = context.config().cancellation().mode() != Config.CancelMode.OFF;
+    long markers = hasCancels ? waiting * MarkerSet.BYTES_PER_MARKER : 0;
     long needed =
-        BASE_BYTES + pages + records * (hasIndex ? BYTES_PER_INDEXED_RECORD : BYTES_PER_RECORD);
+        BASE_BYTES
+            + pages
+            + markers
+            + records * (hasIndex ? BYTES_PER_INDEXED_RECORD : BYTES_PER_RECORD);
     if (needed > context.options().heapBytes()) {
       throw new ConfigurationException(
           "Comparing about %d records needs a heap of %d MiB, but this command has %d MiB. Run it with more memory, or with JAVA_OPTS=-Xmx%2$dm (in a checkout, DELAYLINE_HEAP=%2$dm)."

@@ -41,7 +41,8 @@ final class RecoveryPlanner {
             yield Optional.of(comparison);
           }
         };
-    checkEvidence();
+    survey.seriesWithoutContent().ifPresent(gaps::add);
+checkEvidence();
     long messages = survey.messages().arriving();
     return new RecoveryPlan(
         damagedAt,
@@ -109,7 +110,7 @@ final class RecoveryPlanner {
           "The delay topic does not record purges, and the table has no record of them%s. If there were any, repeat those purges and undos before you start the replicas. The log lines 'The purge rules are now' show them."
               .formatted(full.copyTime().map(time -> " after " + time).orElse("")));
     }
-    full.seriesWithoutContent().ifPresent(gaps::add);
+    full.doubtAboutSeries().ifPresent(warnings::add);
     checkContents();
   }
 

@@ -19,7 +19,7 @@ record RecoverySurvey(
     PromotionStart start,
     PurgeRecovery purges,
     Messages messages,
-    int series,
+    int series, Optional<String> seriesWithoutContent,
     Optional<Instant> topicSince,
     Duration readingTime) {
   /**
@@ -77,6 +77,6 @@ record RecoverySurvey(
       boolean offsetsExpired,
       long repeats,
       long requests,
-      Optional<String> seriesWithoutContent)
+      Optional<String> doubtAboutSeries)
       implements Mode {}
 }

@@ -6,7 +6,9 @@ import io.delayline.cancel.CancelMarker;
 import io.delayline.cancel.CancelRequest;
 import io.delayline.cancel.CancelStatusQuery;
 import io.delayline.cancel.DelayTopicLog;
+import io.delayline.cancel.MarkerRestorer;
 import io.delayline.cancel.MarkerStore;
+import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.cancel.ReplayedMarkerWriter;
 import io.delayline.config.Config;
 import io.delayline.events.EventPublisher;
@@ -49,8 +51,7 @@ final class RequestReplay {
   private final RequestSurvey requests;
   private final PastResults results;
   private final SeriesStopper stopper;
-  private final ReplayedMarkerWriter markers;
-  private final CancelHandler cancels;
+  private final MarkerRestorer markers;
   private final IdIndexer indexer;
   private final SeriesProgress progress;
   private final AtomicReference<Instant> firstToReplay = new AtomicReference<>(Instant.MAX);
@@ -80,13 +81,15 @@ final class RequestReplay {
     SeriesStore index = table.stores().idIndex();
     this.stopper = SeriesStopper.of(index, wall, ttlGrace);
     MarkerStore store = table.stores().markerStore();
-    this.markers =
+    var singles =
         new ReplayedMarkerWriter(
             store,
             new CancelStatusQuery(store, context.host()::newSleeper),
             config.cancelPolicy(),
             results::wasCancelInTime);
-    this.cancels = markers.handler(noEvents, wall);
+    boolean packs = config.cancellation().mode() == Config.CancelMode.PACKED;
+    this.markers = new MarkerRestorer(singles, requests.tableMarkers, packs);
+    CancelHandler cancels = singles.handler(noEvents, wall);
     SeriesStore guarded = index.withBreaker();
     this.indexer =
         new IdIndexer(
@@ -126,6 +129,7 @@ final class RequestReplay {
     if (requests.topicsHaveRequests()) {
       reader.readTopics("Restoring requests", Optional.empty(), this::restore);
     }
+    markers.flush();
     String task = "Applying the requests";
     if (firstToReplay.get().isBefore(Instant.MAX)) {
       reader.readTopics(
@@ -155,11 +159,15 @@ final class RequestReplay {
 
   /** An undecided marker is left to its request, which is still in the delay topic. */
   private void restore(CancelMarker marker, CancelMarker.MarkerState state) {
-    boolean isWaiting = marker.key().second() >= context.cutoff().getEpochSecond();
     if (state != CancelMarker.MarkerState.ASKED
-        && (isWaiting || !inventory.markers.contains(marker.position()))) {
-      CallRetrier.forBulkCommand(() -> markers.write(marker, state));
+        && !isPastAndStored(marker.key().second(), marker.position())) {
+      markers.copy(marker, state);
     }
+  }
+
+  /** Of the markers whose messages no longer wait, only the positions are known. */
+  private boolean isPastAndStored(long dueSecond, RecordWriteOrder position) {
+    return dueSecond < context.cutoff().getEpochSecond() && inventory.markers.contains(position);
   }
 
   /**
@@ -187,9 +195,9 @@ final class RequestReplay {
     }
     if (decoded instanceof DecodedRecord.Cancellation(CancelRequest cancel, var replacement)) {
       progress.onCancel(cancel.subject());
-      if (replacement.isPresent() || !inventory.markers.contains(cancel.position())) {
-        CallRetrier.runForBulkCommand(
-            () -> cancels.decider().cancel(cancel.subject(), cancel.position()));
+      long dueSecond = cancel.subject().id().due().getEpochSecond();
+      if (replacement.isPresent() || !isPastAndStored(dueSecond, cancel.position())) {
+        markers.cancel(cancel);
       }
     }
   }
