@@ -1,7 +1,6 @@
 package io.delayline.cancel;
 
 import io.delayline.cancel.CancelMarker.MarkerState;
-import io.delayline.resilience.CallRetrier;
 import java.time.Instant;
 import java.util.List;
 
@@ -67,7 +66,7 @@ public final class MarkerRestorer implements CancelDecider.MarkerWriter {
     if (writesPacks && state == MarkerState.CANCELLED) {
       packs.add(marker);
     } else {
-      CallRetrier.forBulkCommand(() -> singles.write(marker, state));
+      singles.write(marker, state);
     }
   }
 

@@ -1,10 +1,7 @@
 package io.delayline.cancel;
 
 import io.delayline.codec.BatchSplitter;
-import io.delayline.model.SendOutcome;
-import io.delayline.model.ServiceUnavailableException;
 import io.delayline.park.ParkedStore;
-import io.delayline.resilience.CallRetrier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 
 /**
  * Stores cancelled markers as packs in the windows of their due times. Safe only while no replica
@@ -29,6 +25,9 @@ final class WindowPackWriter {
   private final Map<Long, Set<CancelMarker>> byWindow = new TreeMap<>();
   private long bytes;
 
+  /**
+   * @param store must throw unless it stores a whole batch
+   */
   WindowPackWriter(MarkerStore store, Duration retention) {
     this.store = store;
     this.retention = retention;
@@ -57,28 +56,7 @@ final class WindowPackWriter {
             pack -> pack.content().length,
             ParkedStore.MAX_BATCH,
             ParkedStore.MAX_BATCH_BYTES)
-        .forEach(this::putAll);
+        .forEach(batch -> store.putPacks(batch, retention));
     byWindow.clear();
-  }
-
-  private void putAll(List<MarkerPack> batch) {
-    List<MarkerPack> remaining = batch;
-    while (!remaining.isEmpty()) {
-      List<MarkerPack> attempt = remaining;
-      remaining = CallRetrier.forBulkCommand(() -> putSome(attempt));
-    }
-  }
-
-  /** Returns the packs that a throttled table has left. Throws unless it has stored one. */
-  private List<MarkerPack> putSome(List<MarkerPack> packs) {
-    List<SendOutcome> outcomes = store.putPacks(packs, retention);
-    if (!outcomes.contains(SendOutcome.ACKNOWLEDGED)) {
-      throw new ServiceUnavailableException(
-          "Writing cancel markers failed: " + outcomes.getFirst());
-    }
-    return IntStream.range(0, packs.size())
-        .filter(i -> !outcomes.get(i).equals(SendOutcome.ACKNOWLEDGED))
-        .mapToObj(packs::get)
-        .toList();
   }
 }

@@ -57,9 +57,12 @@ record InProcessCli(Map<String, String> environment) {
   }
 
   /** Adds {@code --json}, asserts success, and parses standard output. */
-  JsonNode json(String arguments) throws IOException { return json(0, arguments); }
+  JsonNode json(String arguments) throws IOException {
+    return json(0, arguments);
+  }
 
-JsonNode json(int exitCode, String arguments) throws IOException { return QueryJson.MAPPER.readTree(execute(exitCode, arguments + " --json").out());
+  JsonNode json(int exitCode, String arguments) throws IOException {
+    return QueryJson.MAPPER.readTree(execute(exitCode, arguments + " --json").out());
   }
 
   private InProcess.Result execute(int exitCode, String arguments) {

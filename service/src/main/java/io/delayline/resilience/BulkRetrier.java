@@ -57,6 +57,15 @@ public final class BulkRetrier {
     }
   }
 
+  /** Like {@link #get}, for a call without a result. */
+  public void run(Runnable call) {
+    var _ =
+        get(() -> {
+          call.run();
+          return true;
+        });
+  }
+
   public static boolean isTimeout(ServiceUnavailableException failure) {
     return TIMEOUT.matcher(String.valueOf(failure.getMessage())).find();
   }

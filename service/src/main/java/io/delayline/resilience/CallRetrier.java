@@ -81,20 +81,6 @@ public final class CallRetrier {
     return new CallRetrier(Host.real(), Policy.EXTENDED).get(call);
   }
 
-  /** Like {@link #forCommand}, with the longer timeouts of {@link BulkRetrier}. */
-  public static <T> T forBulkCommand(Supplier<T> call) {
-    return BulkRetrier.SHARED.get(call);
-  }
-
-  /** Like {@link #forBulkCommand}, for a call without a result. */
-  public static void runForBulkCommand(Runnable call) {
-    var _ =
-        forBulkCommand(() -> {
-          call.run();
-          return true;
-        });
-  }
-
   private boolean mayRetryAfter(Duration elapsed) {
     return elapsed.compareTo(policy.window) < 0 && consecutiveFailedCalls.get() < OUTAGE_CALLS;
   }

@@ -42,7 +42,7 @@ class RowParkerTest {
     assertThat(fixture.parked()).containsExactly(0L, 2L);
     assertThat(fixture.queued()).containsExactly(1L, 3L);
     assertThat(fixture.overflowed()).isEqualTo(2);
-assertThat(fixture.overflows).hasValue(2);
+    assertThat(fixture.overflows).hasValue(2);
     assertThat(fixture.rowsWritten()).isEqualTo(2);
     assertThat(fixture.rateLimiter.rate()).isLessThan(AdaptiveRateLimiter.MAX_RATE);
   }

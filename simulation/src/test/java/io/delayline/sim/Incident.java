@@ -297,7 +297,9 @@ final class Incident {
               public Optional<byte[]> read(ObjectRange range, CallPurpose purpose) {
                 return env.bucket().read(range, purpose);
               }
-            }, this::queue, host());
+            },
+            this::queue,
+            host());
     return Recovery.survey(context, own, false);
   }
 
@@ -322,7 +324,7 @@ final class Incident {
 
   private RecoveryTable observed(String name, RecoveryTable real) {
     DynamoStores stores = real.stores();
-    return new RecoveryTable(
+    return RecoveryTable.retrying(
         new DynamoStores(
             stores.name(),
             observed(name + " rows", ParkedStore.class, stores.parkedStore()),
@@ -385,7 +387,7 @@ final class Incident {
           }
         });
     try {
-      
+
       recovery.restoreRequests(table());
       if (calls < 0) {
         repeatPurgesIfAsked(recovery.plan());

@@ -141,7 +141,8 @@ final class RecoverCommand implements Callable<Integer> {
                 tableIsCopy,
                 kafka,
                 new RecoveryBucket(client.objects(), deletedBucket),
-                client::delayQueue, Host.real());
+                client::delayQueue,
+                Host.real());
         var recovery = Recovery.survey(context, table, dryRun);
         if (!options(now.plusSeconds(1)).damagedAt().equals(options.damagedAt())) {
           output.printText(
@@ -257,7 +258,7 @@ final class RecoverCommand implements Callable<Integer> {
   }
 
   private static RecoveryTable open(DeploymentClient client, String name) {
-    return new RecoveryTable(client.table(name), client.maintenance(name));
+    return RecoveryTable.retrying(client.table(name), client.maintenance(name));
   }
 
   private static RecoveryTable openCopy(DeploymentClient client, String name) {

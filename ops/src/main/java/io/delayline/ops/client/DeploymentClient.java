@@ -5,6 +5,8 @@ import io.delayline.adapter.aws.dynamodb.DynamoStores;
 import io.delayline.adapter.aws.dynamodb.DynamoTableMaintenance;
 import io.delayline.adapter.aws.dynamodb.TableMaintenance;
 import io.delayline.adapter.aws.s3.S3ObjectStore;
+import io.delayline.adapter.aws.sqs.SqsClients;
+import io.delayline.adapter.aws.sqs.SqsDelayQueue;
 import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.adapter.kafka.OperatorClients;
 import io.delayline.app.ConsumerGroupCheck;
@@ -20,6 +22,7 @@ import io.delayline.headers.DecodedRecord;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
+import io.delayline.queue.DelayQueue;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.ConfigurationException;
 import io.delayline.runtime.Sleeper;
@@ -68,6 +71,7 @@ public final class DeploymentClient implements AutoCloseable {
   private final ClockSkewMonitor clock;
   private final MeterRegistry metrics = new SimpleMeterRegistry();
   private @Nullable DynamoClients clients;
+  private @Nullable SqsClients sqs;
   private @Nullable DynamoStores table;
   private @Nullable S3ObjectStore objects;
 
@@ -161,6 +165,13 @@ public final class DeploymentClient implements AutoCloseable {
   /** Like {@link #table()}, for any table. */
   public DynamoStores table(String name) {
     return DynamoStores.open(clients(), name, metrics).withRetries();
+  }
+
+  public synchronized DelayQueue delayQueue() {
+    if (sqs == null) {
+      sqs = SqsClients.create(clock, /* maxPolls= */ 0, MAX_CONCURRENT_READS);
+    }
+    return SqsDelayQueue.open(sqs, config.shortDelay().delayQueue(), metrics);
   }
 
   public TableMaintenance maintenance(String tableName) {
@@ -297,6 +308,9 @@ public final class DeploymentClient implements AutoCloseable {
   public synchronized void close() {
     if (clients != null) {
       clients.close();
+    }
+    if (sqs != null) {
+      sqs.close();
     }
     if (objects != null) {
       objects.close();

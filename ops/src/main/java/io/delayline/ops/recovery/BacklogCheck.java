@@ -4,7 +4,6 @@ import io.delayline.backlog.BacklogMinute;
 import io.delayline.backlog.BacklogStore;
 import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.model.DelayedMessage;
-import io.delayline.resilience.CallRetrier;
 
 /**
  * Compares a queue recovery's sources with the backlog counts of the minutes after the damage. That
@@ -24,7 +23,7 @@ final class BacklogCheck {
   /** Call it before the search, which then sees every message that was counted. */
   void readCounts(BacklogStore store) {
     counted =
-        CallRetrier.forBulkCommand(() -> store.read(from, to)).stream()
+        store.read(from, to).stream()
             .filter(minute -> isCompared(minute.start()))
             .mapToLong(BacklogMinute::records)
             .sum();

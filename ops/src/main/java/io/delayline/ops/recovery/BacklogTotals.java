@@ -3,7 +3,6 @@ package io.delayline.ops.recovery;
 import io.delayline.backlog.BacklogMinute;
 import io.delayline.backlog.BacklogStore;
 import io.delayline.model.DelayedMessage;
-import io.delayline.resilience.CallRetrier;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -28,7 +27,8 @@ final class BacklogTotals {
 
   /** Reads the stored counts. Call it before the replicas start to add their own. */
   synchronized void readStored(BacklogStore store, Instant now) {
-    CallRetrier.forBulkCommand(() -> store.read(now.getEpochSecond(), Long.MAX_VALUE))
+    store
+        .read(now.getEpochSecond(), Long.MAX_VALUE)
         .forEach(minute -> stored.put(minute.start(), minute));
   }
 
@@ -43,7 +43,7 @@ final class BacklogTotals {
         .filter(lacking -> lacking.records() > 0)
         .collect(Collectors.groupingBy(minute -> BacklogMinute.hour(minute.start())))
         .values()
-        .forEach(hour -> CallRetrier.runForBulkCommand(() -> store.add(hour)));
+        .forEach(store::add);
   }
 
   private static BacklogMinute difference(BacklogMinute counted, BacklogMinute stored) {

@@ -75,7 +75,10 @@ public final class FullComparison implements Recovery {
             .scan(
                 "Listing the messages",
                 table,
-                item -> { requests.onTableItem(item); onItem(item, table, search.onTableItem(item)); }));
+                item -> {
+                  requests.onTableItem(item);
+                  onItem(item, table, search.onTableItem(item));
+                }));
     search.endTable();
     requests.cancellable.endScan();
     if (context.kafka().haveOffsetsExpired()) {
@@ -145,7 +148,8 @@ public final class FullComparison implements Recovery {
         start,
         purges,
         search.findings(),
-        series.running().size(), series.withoutContent(search.inventory),
+        series.running().size(),
+        series.withoutContent(search.inventory),
         context.kafka().completeSince(),
         readingTime);
   }

@@ -9,7 +9,7 @@ import io.delayline.model.ServiceUnavailableException;
 import io.delayline.queue.DelayQueue;
 import io.delayline.queue.QueueWriter;
 import io.delayline.queue.QueueWriter.QueueEntry;
-import io.delayline.resilience.CallRetrier;
+import io.delayline.resilience.BulkRetrier;
 import io.delayline.series.Occurrence;
 import io.delayline.series.SeriesState;
 import io.delayline.series.SeriesStore;
@@ -53,7 +53,7 @@ final class LostOccurrences {
     reader.forEach(
         "Listing the series",
         IntStream.range(0, SeriesStore.LIST_SHARDS).mapToObj(lost::list).flatMap(List::stream),
-        listed -> CallRetrier.forBulkCommand(() -> index.state(listed)).ifPresent(lost::add));
+        listed -> index.state(listed).ifPresent(lost::add));
     return lost;
   }
 
@@ -62,7 +62,7 @@ final class LostOccurrences {
     List<IndexEntry> page;
     do {
       Optional<IndexEntry> after = listed.reversed().stream().findFirst();
-      page = CallRetrier.forBulkCommand(() -> index.listShard(shard, after, PAGE_SIZE));
+      page = index.listShard(shard, after, PAGE_SIZE);
       listed.addAll(page);
     } while (page.size() == PAGE_SIZE);
     return listed;
@@ -105,14 +105,13 @@ final class LostOccurrences {
         batch -> {
           List<DelayedMessage> copies = new ArrayList<>();
           batch.forEach(next -> copyOf(next).ifPresent(copies::add));
-          CallRetrier.runForBulkCommand(() -> send(queue, packer, copies));
+          BulkRetrier.SHARED.run(() -> send(queue, packer, copies));
         });
   }
 
   /** Empty if the series has ended since it was listed. */
   private Optional<DelayedMessage> copyOf(NextOccurrence next) {
-    return CallRetrier.forBulkCommand(() -> index.definition(next.definition()))
-        .map(stored -> withNewToken(stored, next.due()));
+    return index.definition(next.definition()).map(stored -> withNewToken(stored, next.due()));
   }
 
   private DelayedMessage withNewToken(DelayedMessage any, Instant due) {

@@ -9,7 +9,6 @@ import io.delayline.model.RowPartitionKey;
 import io.delayline.model.SliceReference;
 import io.delayline.model.SourceRecord;
 import io.delayline.park.RowKey;
-import io.delayline.resilience.CallRetrier;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -78,9 +77,7 @@ final class LostQueue {
     Instant from = context.cutoff().minus(IRREGULAR_RANGE);
     boolean isRegular =
         regularSince.filter(from::isAfter).isPresent()
-            && CallRetrier.forBulkCommand(
-                    () -> table.journal().read(JournalEntry.Overflow.class, from))
-                .isEmpty();
+            && table.journal().read(JournalEntry.Overflow.class, from).isEmpty();
     return new LostQueue(context, table, start, isRegular);
   }
 
@@ -139,7 +136,7 @@ final class LostQueue {
   }
 
   private <T extends JournalEntry> List<T> entries(Class<T> kind, Instant since) {
-    return CallRetrier.forBulkCommand(() -> table.journal().read(kind, since));
+    return table.journal().read(kind, since);
   }
 
   /** No later message was in the queue, unless it was in a mixed slice or had overflowed. */
@@ -210,13 +207,12 @@ final class LostQueue {
     lostSlices.stream()
         .gather(Gatherers.windowFixed(1_000))
         .map(checksums -> new JournalEntry.Regrouped(now, Set.copyOf(checksums)))
-        .forEach(entry -> CallRetrier.runForBulkCommand(() -> table.journal().put(entry)));
+        .forEach(entry -> table.journal().put(entry));
     lostSlices.clear();
   }
 
   /** Keeps the replicas from deleting rows whose bundles they had also sent to the lost queue. */
   void stopRollbacks() {
-    CallRetrier.runForBulkCommand(
-        () -> table.journal().put(new JournalEntry.QueueLost(queuedUntil)));
+    table.journal().put(new JournalEntry.QueueLost(queuedUntil));
   }
 }

@@ -21,7 +21,7 @@ final class MessageEvidence {
   private final RecoveryContext context;
   private final RowContents contents;
   private final PastResults results;
-  private final List<CancelledMessages> cancels;
+  private final List<StoredCancels> cancels;
 
   MessageEvidence(
       RecoveryContext context,
@@ -33,7 +33,7 @@ final class MessageEvidence {
     this.results = results;
     this.cancels =
         Stream.concat(table.stream(), context.copy().stream())
-            .map(each -> new CancelledMessages(context, each))
+            .map(each -> new StoredCancels(context, each))
             .toList();
   }
 

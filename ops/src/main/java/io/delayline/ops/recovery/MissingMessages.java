@@ -170,7 +170,7 @@ final class MissingMessages {
     if (firstInTopic.get().isBefore(Instant.MAX)) {
       // The recovery may have restored cancels since the search, under times that no replica
       // checks.
-      var cancelled = new CancelledMessages(context, table);
+      var cancelled = new StoredCancels(context, table);
       reader.readTopics(
           task,
           Optional.of(firstInTopic.get()),

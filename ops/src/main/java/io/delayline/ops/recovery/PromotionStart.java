@@ -9,7 +9,6 @@ import io.delayline.checkpoint.Frontier;
 import io.delayline.checkpoint.InvalidCheckpointException;
 import io.delayline.journal.JournalEntry;
 import io.delayline.park.RowKey;
-import io.delayline.resilience.CallRetrier;
 import io.delayline.runtime.Tuning;
 import java.time.Instant;
 import java.util.Arrays;
@@ -43,10 +42,9 @@ record PromotionStart(
     boolean wasRecreated =
         table.stream()
             .anyMatch(own ->
-                !CallRetrier.forBulkCommand(() ->
-                        own.stores()
-                            .journal()
-                            .read(JournalEntry.CheckpointCreated.class, context.damagedAt()))
+                !own.stores()
+                    .journal()
+                    .read(JournalEntry.CheckpointCreated.class, context.damagedAt())
                     .isEmpty());
     if (stored.isPresent() && !context.tableIsCopy()) {
       return new PromotionStart(
@@ -102,11 +100,9 @@ record PromotionStart(
   /** Writes the frontier last, so that an interrupted write leaves no valid checkpoint. */
   void storeIfNew(RecoveryTable table) {
     if (isNew) {
-      CallRetrier.forBulkCommand(() -> {
-        table.maintenance().deleteCheckpoint();
-        cursors.forEach(table.stores().checkpoints()::createCursor);
-        return table.stores().checkpoints().createFrontier(frontier);
-      });
+      table.maintenance().deleteCheckpoint();
+      cursors.forEach(table.stores().checkpoints()::createCursor);
+      table.stores().checkpoints().createFrontier(frontier);
     }
   }
 }

@@ -5,7 +5,6 @@ import io.delayline.purge.InvalidPurgeRulesException;
 import io.delayline.purge.PurgeRule;
 import io.delayline.purge.PurgeRules;
 import io.delayline.purge.PurgeStore;
-import io.delayline.resilience.CallRetrier;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Instant;
 import java.util.List;
@@ -40,9 +39,7 @@ record PurgeRecovery(Optional<PurgeRules> stored, List<PurgeRule> added, boolean
         table.stream()
             .map(own -> own.stores().journal())
             .anyMatch(journal ->
-                !CallRetrier.forBulkCommand(
-                        () -> journal.read(JournalEntry.PurgesRestored.class, context.damagedAt()))
-                    .isEmpty());
+                !journal.read(JournalEntry.PurgesRestored.class, context.damagedAt()).isEmpty());
     return new PurgeRecovery(
         stored,
         followsCopy ? List.of() : absent,
@@ -67,8 +64,7 @@ record PurgeRecovery(Optional<PurgeRules> stored, List<PurgeRule> added, boolean
 
   void store(RecoveryTable table, Instant now) {
     if (!added.isEmpty()) {
-      CallRetrier.runForBulkCommand(
-          () -> table.stores().journal().put(new JournalEntry.PurgesRestored(now)));
+      table.stores().journal().put(new JournalEntry.PurgesRestored(now));
     }
     if (stored.isEmpty()) {
       table.maintenance().deletePurgeRules();

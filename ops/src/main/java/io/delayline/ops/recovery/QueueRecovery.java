@@ -24,14 +24,19 @@ public final class QueueRecovery implements Recovery {
   private final LostQueue loss;
   private final PurgeRecovery purges;
   private final LostOccurrences occurrences;
-private final MessageTally tally;
+  private final MessageTally tally;
   private final BacklogCheck backlog;
   private final List<MissingMessages> searches = new ArrayList<>();
   private Duration readingTime = Duration.ZERO;
   private Instant rollbacksEndAt = Instant.MIN;
 
   private QueueRecovery(
-      RecoveryContext context, RecoveryTable table, LostQueue loss, PurgeRecovery purges, LostOccurrences occurrences) {this.occurrences = occurrences;
+      RecoveryContext context,
+      RecoveryTable table,
+      LostQueue loss,
+      PurgeRecovery purges,
+      LostOccurrences occurrences) {
+    this.occurrences = occurrences;
     this.context = context;
     this.table = table;
     this.loss = loss;
@@ -46,7 +51,8 @@ private final MessageTally tally;
             context,
             table,
             LostQueue.read(context, table.stores(), start),
-            PurgeRecovery.of(context, Optional.of(table)), LostOccurrences.find(context, table.stores().idIndex(), context.reader()));
+            PurgeRecovery.of(context, Optional.of(table)),
+            LostOccurrences.find(context, table.stores().idIndex(), context.reader()));
     recovery.searchQueueRange();
     return recovery;
   }
@@ -110,7 +116,9 @@ private final MessageTally tally;
             searches.stream()
                 .map(MissingMessages::findings)
                 .reduce(RecoverySurvey.Messages::followedBy)
-                .orElseThrow(), occurrences.count(), occurrences.withoutContent(),
+                .orElseThrow(),
+            occurrences.count(),
+            occurrences.withoutContent(),
             context.kafka().completeSince(),
             readingTime),
         context.damagedAt(),
@@ -124,8 +132,10 @@ private final MessageTally tally;
 
   @Override
   public void restoreRequests(RecoveryTable own) {
-    if (occurrences.count() > 0) { occurrences.restore(context.queue().get()); }
-loss.stopRollbacks();
+    if (occurrences.count() > 0) {
+      occurrences.restore(context.queue().get());
+    }
+    loss.stopRollbacks();
     rollbacksEndAt = context.now().plus(ROLLBACK_TIME);
   }
 

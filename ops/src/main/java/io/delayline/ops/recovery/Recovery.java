@@ -41,8 +41,8 @@ public sealed interface Recovery permits QueueRecovery, FullComparison {
    * Restores everything but single messages. Stopped replicas may start afterwards.
    *
    * @param table the installation's table, which must exist now
- */
-void restoreRequests(RecoveryTable table);
+   */
+  void restoreRequests(RecoveryTable table);
 
   /** Stores the missing messages that were found so far. */
   void restoreMessages(RecoveryTable table);

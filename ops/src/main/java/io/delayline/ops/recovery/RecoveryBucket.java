@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /**
  * Reports the objects of a deleted bucket as missing, so that a plan can be made before the bucket
- * is created again.
+ * is created again. Only reads are retried, because a failed write falls back to the table.
  */
 public record RecoveryBucket(ObjectStore store, Optional<String> deleted) implements ObjectStore {
 
@@ -20,6 +20,6 @@ public record RecoveryBucket(ObjectStore store, Optional<String> deleted) implem
   public Optional<byte[]> read(ObjectRange range, CallPurpose purpose) {
     return deleted.equals(Optional.of(range.bucket()))
         ? Optional.empty()
-        : store.read(range, purpose);
+        : RetryingPort.of(ObjectStore.class, store).read(range, purpose);
   }
 }

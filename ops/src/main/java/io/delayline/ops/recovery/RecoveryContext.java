@@ -5,6 +5,7 @@ import io.delayline.checkpoint.ShardCountCache;
 import io.delayline.config.Config;
 import io.delayline.events.LifecycleEventRecorder;
 import io.delayline.model.DelayedMessage;
+import io.delayline.queue.DelayQueue;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.ConfigurationException;
 import io.delayline.runtime.Host;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.errors.InterruptException;
 
@@ -36,7 +38,8 @@ public record RecoveryContext(
     Optional<RecoveryTable> copy,
     boolean tableIsCopy,
     RecoveryKafka kafka,
-    ObjectStore objects, Supplier<DelayQueue> queue,
+    ObjectStore objects,
+    Supplier<DelayQueue> queue,
     Host host) {
   /** Covers deliveries that were a little late, and a time of the damage that is a little off. */
   static final Duration MARGIN = Duration.ofMinutes(5);

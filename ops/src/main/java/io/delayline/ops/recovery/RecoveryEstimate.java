@@ -4,7 +4,6 @@ import io.delayline.backlog.BacklogMinute;
 import io.delayline.cancel.MarkerSet;
 import io.delayline.config.Config;
 import io.delayline.model.TopicPatterns;
-import io.delayline.resilience.CallRetrier;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,9 +59,7 @@ final class RecoveryEstimate {
   }
 
   private static long waiting(RecoveryTable table, Instant now) {
-    return CallRetrier.forBulkCommand(
-            () -> table.stores().backlog().read(now.getEpochSecond(), Long.MAX_VALUE))
-        .stream()
+    return table.stores().backlog().read(now.getEpochSecond(), Long.MAX_VALUE).stream()
         .mapToLong(BacklogMinute::records)
         .sum();
   }

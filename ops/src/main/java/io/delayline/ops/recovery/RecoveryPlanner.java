@@ -42,7 +42,7 @@ final class RecoveryPlanner {
           }
         };
     survey.seriesWithoutContent().ifPresent(gaps::add);
-checkEvidence();
+    checkEvidence();
     long messages = survey.messages().arriving();
     return new RecoveryPlan(
         damagedAt,

@@ -19,7 +19,8 @@ record RecoverySurvey(
     PromotionStart start,
     PurgeRecovery purges,
     Messages messages,
-    int series, Optional<String> seriesWithoutContent,
+    int series,
+    Optional<String> seriesWithoutContent,
     Optional<Instant> topicSince,
     Duration readingTime) {
   /**

@@ -5,7 +5,6 @@ import io.delayline.config.RecordedSettings;
 import io.delayline.headers.RecordDecoder;
 import io.delayline.journal.JournalEntry;
 import io.delayline.journal.JournalStore;
-import io.delayline.resilience.CallRetrier;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -81,8 +80,7 @@ public final class ReplicaSettings {
 
   private static <T extends JournalEntry> List<T> read(List<JournalStore> journals, Class<T> kind) {
     return journals.stream()
-        .flatMap(
-            journal -> CallRetrier.forBulkCommand(() -> journal.read(kind, Instant.EPOCH)).stream())
+        .flatMap(journal -> journal.read(kind, Instant.EPOCH).stream())
         .distinct()
         .sorted(Comparator.comparing(JournalEntry::at))
         .toList();

@@ -19,7 +19,6 @@ import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexOperation;
 import io.delayline.model.MessageId;
 import io.delayline.model.SendOutcome;
-import io.delayline.resilience.CallRetrier;
 import io.delayline.runtime.BoundedExecutor;
 import io.delayline.runtime.MeterNames;
 import io.delayline.runtime.RateLimitedLogger;
@@ -109,16 +108,13 @@ final class RequestReplay {
     List<DelayTopicLog> logs =
         context
             .copy()
-            .map(copy -> CallRetrier.forBulkCommand(copy.stores().markerStore()::readLogs))
+            .map(copy -> copy.stores().markerStore().readLogs())
             .orElseGet(() ->
                 context.config().topics().delayTopics().stream()
                     .map(topic -> new DelayTopicLog(topic, DelayTopicLog.UNKNOWN_ID, Instant.EPOCH))
                     .toList());
-    List<String> stored =
-        CallRetrier.forBulkCommand(store::readLogs).stream().map(DelayTopicLog::topic).toList();
-    logs.stream()
-        .filter(log -> !stored.contains(log.topic()))
-        .forEach(log -> CallRetrier.runForBulkCommand(() -> store.putLog(log)));
+    List<String> stored = store.readLogs().stream().map(DelayTopicLog::topic).toList();
+    logs.stream().filter(log -> !stored.contains(log.topic())).forEach(store::putLog);
   }
 
   /**
@@ -141,16 +137,11 @@ final class RequestReplay {
   /** Stores an item of the copy that the table may lack. */
   void restore(ScannedItem item) {
     switch (item) {
-      case ScannedItem.Chunk(var chunk) ->
-          CallRetrier.forBulkCommand(
-              () -> RowWriter.requireSuccess(table.stores().chunkStore().put(chunk)));
+      case ScannedItem.Chunk(var chunk) -> table.stores().chunkStore().put(chunk);
       case ScannedItem.Marker(CancelMarker marker, var state) -> restore(marker, state);
       case ScannedItem.Entry(IndexEntry entry, var series) -> {
         restore(entry);
-        series
-            .filter(SeriesState::hasEnded)
-            .ifPresent(
-                ended -> CallRetrier.forBulkCommand(() -> stopper.end(entry, ended.endsAt())));
+        series.filter(SeriesState::hasEnded).ifPresent(ended -> stopper.end(entry, ended.endsAt()));
         series.ifPresent(copied -> progress.skipUpTo(entry, copied.lastClaimed()));
       }
       default -> {}
@@ -211,7 +202,7 @@ final class RequestReplay {
   }
 
   private void write(IndexEntry entry) {
-    CallRetrier.runForBulkCommand(() -> indexer.newOperation(entry, () -> {}).write());
+    indexer.newOperation(entry, () -> {}).write();
   }
 
   private boolean hasExpired(IndexEntry message) {
@@ -240,11 +231,9 @@ final class RequestReplay {
   private void replay(IndexEntry entry) {
     if (mayHaveLostEffect(entry)) {
       IndexOperation operation = indexer.newOperation(entry, () -> {});
-      CallRetrier.forBulkCommand(() -> {
-        var outcome = new CompletableFuture<SendOutcome>();
-        indexer.submit(operation, () -> true, outcome::complete);
-        return RowWriter.requireSuccess(outcome.join());
-      });
+      var outcome = new CompletableFuture<SendOutcome>();
+      indexer.submit(operation, () -> true, outcome::complete);
+      RetryingPort.requireSuccess(outcome.join());
     }
     if (entry.isSeries()) {
       progress.restore(entry);

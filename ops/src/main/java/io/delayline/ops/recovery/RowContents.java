@@ -11,7 +11,6 @@ import io.delayline.model.DelayedMessage;
 import io.delayline.model.SliceReference;
 import io.delayline.payload.ChunkStore;
 import io.delayline.payload.PayloadChunker;
-import io.delayline.resilience.CallRetrier;
 import io.delayline.runtime.ConfigurationException;
 import io.delayline.tier.SliceReader;
 import java.time.Instant;
@@ -33,7 +32,7 @@ final class RowContents {
   private final List<ChunkStore> chunkStores;
   private final Set<String> lostSlices = ConcurrentHashMap.newKeySet();
 
-  /** A read that is retried while its service is unavailable. */
+  /** A read of stored bytes. */
   private interface Read<T> {
     T get() throws UnreadableBundleException, NewerBundleVersionException;
   }
@@ -96,17 +95,15 @@ final class RowContents {
   }
 
   private static <T> Optional<T> read(Read<T> read) {
-    return CallRetrier.forBulkCommand(() -> {
-      try {
-        return Optional.of(read.get());
-      } catch (UnreadableBundleException _) {
-        return Optional.empty();
-      } catch (NewerBundleVersionException e) {
-        throw new ConfigurationException(
-            "A newer Delayline has written some of the stored messages. Run the command of the"
-                + " replicas' version.",
-            e);
-      }
-    });
+    try {
+      return Optional.of(read.get());
+    } catch (UnreadableBundleException _) {
+      return Optional.empty();
+    } catch (NewerBundleVersionException e) {
+      throw new ConfigurationException(
+          "A newer Delayline has written some of the stored messages. Run the command of the"
+              + " replicas' version.",
+          e);
+    }
   }
 }

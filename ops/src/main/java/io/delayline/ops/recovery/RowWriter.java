@@ -9,10 +9,7 @@ import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
 import io.delayline.config.Config;
 import io.delayline.model.DelayedMessage;
-import io.delayline.model.Rejection;
 import io.delayline.model.RowPartitionKey;
-import io.delayline.model.SendOutcome;
-import io.delayline.model.ServiceUnavailableException;
 import io.delayline.park.ParkedRow;
 import io.delayline.park.ParkedRowFactory;
 import io.delayline.park.ParkedStore;
@@ -21,7 +18,6 @@ import io.delayline.payload.ChunkStore;
 import io.delayline.payload.PayloadChunker;
 import io.delayline.payload.PayloadMetrics;
 import io.delayline.payload.PayloadWriter;
-import io.delayline.resilience.CallRetrier;
 import io.delayline.runtime.ConfigurationException;
 import io.delayline.series.Occurrence;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -31,11 +27,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * Stores messages in rows that promotion will read, with slices of the S3 tier where those are
@@ -110,11 +104,9 @@ final class RowWriter {
   }
 
   private DelayedMessage storePayload(DelayedMessage message) {
-    return CallRetrier.forBulkCommand(() -> {
-      PayloadWriter.PayloadWriteResult result = payloads.store(message);
-      requireSuccess(result.outcome());
-      return result.message();
-    });
+    PayloadWriter.PayloadWriteResult result = payloads.store(message);
+    RetryingPort.requireSuccess(result.outcome());
+    return result.message();
   }
 
   private synchronized List<DelayedMessage> takeIfFull(DelayedMessage added) {
@@ -161,7 +153,7 @@ final class RowWriter {
       long first = firstSafeSecond(frontier);
       int shards = frontier.shards();
       List<ParkedRow> rows = remaining.stream().map(row -> promotable(row, first, shards)).toList();
-      callUntilProcessed(rows, store::put);
+      store.put(rows);
       Frontier after = frontier();
       remaining = rows.stream().filter(row -> after.hasPassed(row.key())).toList();
       frontier = after;
@@ -169,7 +161,8 @@ final class RowWriter {
   }
 
   private Frontier frontier() {
-    return CallRetrier.forBulkCommand(checkpoints::frontier)
+    return checkpoints
+        .frontier()
         .orElseThrow(() -> new ConfigurationException("The table has lost its frontier again."));
   }
 
@@ -202,43 +195,10 @@ final class RowWriter {
 
   /** Deletes the rows of lost slices, which would only become dead letters. */
   void deleteLostRows() {
-    batches(List.copyOf(inventory.lostRows), _ -> 0)
-        .forEach(batch -> callUntilProcessed(batch, store::delete));
+    batches(List.copyOf(inventory.lostRows), _ -> 0).forEach(store::delete);
   }
 
   private static <T> List<List<T>> batches(List<T> entries, ToLongFunction<T> bytes) {
     return BatchSplitter.split(entries, bytes, ParkedStore.MAX_BATCH, ParkedStore.MAX_BATCH_BYTES);
-  }
-
-  private static <T> void callUntilProcessed(
-      List<T> batch, Function<List<T>, List<SendOutcome>> call) {
-    List<T> remaining = batch;
-    while (!remaining.isEmpty()) {
-      List<T> attempt = remaining;
-      remaining = CallRetrier.forBulkCommand(() -> unprocessed(attempt, call.apply(attempt)));
-    }
-  }
-
-  /**
-   * Throws unless the call has made progress. A throttled table processes only a part of a batch.
-   */
-  private static <T> List<T> unprocessed(List<T> entries, List<SendOutcome> outcomes) {
-    if (!outcomes.contains(SendOutcome.ACKNOWLEDGED)) {
-      requireSuccess(outcomes.getFirst());
-    }
-    return IntStream.range(0, entries.size())
-        .filter(i -> !outcomes.get(i).equals(SendOutcome.ACKNOWLEDGED))
-        .mapToObj(entries::get)
-        .toList();
-  }
-
-  static SendOutcome requireSuccess(SendOutcome outcome) {
-    return switch (outcome) {
-      case SendOutcome.Retriable failure ->
-          throw new ServiceUnavailableException("Writing to the table failed: " + failure.cause());
-      case SendOutcome.PermanentFailure(Rejection rejection) ->
-          throw new ConfigurationException("The table rejects a write: " + rejection.detail());
-      default -> outcome;
-    };
   }
 }

@@ -6,7 +6,6 @@ import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexKey;
 import io.delayline.index.IndexRange;
 import io.delayline.model.MessageId;
-import io.delayline.resilience.CallRetrier;
 import io.delayline.series.Occurrence;
 import io.delayline.series.SeriesStore;
 import java.time.Instant;
@@ -71,7 +70,7 @@ final class SeriesProgress {
     var subject = new CancelKey(key.topic(), new MessageId(key.delayId(), due));
     return due.isBefore(context.startedAt())
         && requestedCancels.contains(subject)
-        && CallRetrier.forBulkCommand(() -> cancels.isCancelled(subject, definition.position()));
+        && cancels.isCancelled(subject, definition.position());
   }
 
   /**
@@ -88,18 +87,16 @@ final class SeriesProgress {
 
   private boolean hasPredecessor(IndexEntry definition) {
     IndexRange earlier = IndexRange.all(definition.key(), definition.kind()).before(definition);
-    return !CallRetrier.forBulkCommand(() -> index.states(earlier, 1)).isEmpty();
+    return !index.states(earlier, 1).isEmpty();
   }
 
   /** Writes only if the series would otherwise deliver an occurrence that is due by this time. */
   void skipUpTo(IndexEntry definition, Instant delivered) {
-    CallRetrier.runForBulkCommand(() ->
-        index
-            .state(definition)
-            .flatMap(state ->
-                Occurrence.recurrenceOf(definition)
-                    .flatMap(times -> times.after(state.lastClaimed())))
-            .filter(due -> !due.isAfter(delivered))
-            .ifPresent(_ -> index.startAfter(definition, delivered)));
+    index
+        .state(definition)
+        .flatMap(state ->
+            Occurrence.recurrenceOf(definition).flatMap(times -> times.after(state.lastClaimed())))
+        .filter(due -> !due.isAfter(delivered))
+        .ifPresent(_ -> index.startAfter(definition, delivered));
   }
 }

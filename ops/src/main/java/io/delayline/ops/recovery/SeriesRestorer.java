@@ -4,7 +4,6 @@ import io.delayline.headers.SeriesHeaderParser;
 import io.delayline.index.IndexEntry;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Recurrence;
-import io.delayline.resilience.CallRetrier;
 import io.delayline.series.Occurrence;
 import io.delayline.series.SeriesState;
 import io.delayline.series.SeriesStore;
@@ -29,14 +28,14 @@ record SeriesRestorer(
   void restore(DelayedMessage any) {
     var occurrence = new Occurrence(any);
     IndexEntry definition = occurrence.definition();
-    Optional<SeriesState> found = CallRetrier.forBulkCommand(() -> index.state(definition));
+    Optional<SeriesState> found = index.state(definition);
     Optional<Recurrence> times = SeriesHeaderParser.recurrenceOf(any);
     if (found.isEmpty() || times.isEmpty()) {
       return; // A missing entry means that the series is stopped.
     }
     SeriesState state = found.get();
     if (!state.hasEnded()) {
-      CallRetrier.runForBulkCommand(() -> index.putDefinition(any));
+      index.putDefinition(any);
     }
     Instant waiting =
         Optional.ofNullable(inventory.occurrences.get(definition.position()))

@@ -6,7 +6,6 @@ import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexKey;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.PrintableText;
-import io.delayline.resilience.CallRetrier;
 import io.delayline.series.Occurrence;
 import java.util.Collection;
 import java.util.List;
@@ -39,8 +38,7 @@ final class SeriesSurvey {
       }
       if (series.get().endsAt().isAfter(context.cutoff())
           && !occurrences.containsKey(entry.position())) {
-        CallRetrier.forBulkCommand(() -> table.stores().idIndex().definition(entry))
-            .ifPresent(this::onMessage);
+        table.stores().idIndex().definition(entry).ifPresent(this::onMessage);
       }
     }
   }

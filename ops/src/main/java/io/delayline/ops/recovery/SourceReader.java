@@ -15,7 +15,6 @@ import io.delayline.model.SourceRecord;
 import io.delayline.ops.terminal.ProgressReporter;
 import io.delayline.park.ParkedStore;
 import io.delayline.park.RowKey;
-import io.delayline.resilience.CallRetrier;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
@@ -83,8 +82,7 @@ final class SourceReader {
           Optional<String> next = Optional.empty();
           do {
             Optional<String> after = next;
-            ParkedStore.RowPage page =
-                CallRetrier.forBulkCommand(() -> table.stores().parkedStore().read(key, after));
+            ParkedStore.RowPage page = table.stores().parkedStore().read(key, after);
             for (ParkedStore.StoredItem item : page.rows()) {
               if (item instanceof ParkedStore.StoredRow(String sortKey, Bundle bundle)) {
                 visitor.accept(new ScannedItem.Row(new RowKey(key, sortKey), bundle));

@@ -48,7 +48,10 @@ public final class RecoveryText {
           String.format(
               Locale.ROOT,
               "  continue up to %,d series, each with at most two duplicates",
-              plan.series())); } else if (plan.series() > 0) { lines.add(String.format(Locale.ROOT, "  continue %,d series", plan.series())); }
+              plan.series()));
+    } else if (plan.series() > 0) {
+      lines.add(String.format(Locale.ROOT, "  continue %,d series", plan.series()));
+    }
     lines.add(
         String.format(
             Locale.ROOT,

@@ -113,6 +113,10 @@ public final class DynamoTableMaintenance implements TableMaintenance {
 
   @Override
   public void deleteCheckpoint() {
+    retrier.run(this::deleteCheckpointOnce);
+  }
+
+  private void deleteCheckpointOnce() {
     calls.delete(DynamoAction.DELETE, CheckpointItemMapper.frontierKey());
     var query = DynamoCaller.prefixQuery(TableAttributes.CONTROL, TableAttributes.CURSOR);
     QueryResponse page;

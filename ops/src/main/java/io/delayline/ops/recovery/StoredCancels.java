@@ -4,7 +4,6 @@ import io.delayline.cancel.MarkerSnapshot;
 import io.delayline.cancel.MarkerStore;
 import io.delayline.config.Config;
 import io.delayline.model.DelayedMessage;
-import io.delayline.resilience.CallRetrier;
 import io.delayline.runtime.Sleeper;
 import io.delayline.series.Occurrence;
 import java.util.function.Supplier;
@@ -13,14 +12,14 @@ import java.util.function.Supplier;
  * The messages that need no recovery, because the table shows that they are cancelled. It can miss
  * some (see {@link MarkerSnapshot}), which the replicas then drop at their due time. Thread-safe.
  */
-final class CancelledMessages {
+final class StoredCancels {
   /** The markers get an eighth of the heap, which is about a million of them for each GiB. */
   private static final int HEAP_DIVISOR = 8;
 
   private final boolean honoursCancels;
   private final MarkerSnapshot markers;
 
-  CancelledMessages(RecoveryContext context, RecoveryTable table) {
+  StoredCancels(RecoveryContext context, RecoveryTable table) {
     this(
         context.config().cancellation().mode(),
         table.stores().markerStore(),
@@ -28,15 +27,11 @@ final class CancelledMessages {
         context.host()::newSleeper);
   }
 
-  CancelledMessages(
+  StoredCancels(
       Config.CancelMode mode, MarkerStore store, long heapBytes, Supplier<Sleeper> sleepers) {
     this.honoursCancels = mode != Config.CancelMode.OFF;
     this.markers =
-        new MarkerSnapshot(
-            range -> CallRetrier.forBulkCommand(() -> store.read(range)),
-            () -> CallRetrier.forBulkCommand(store::readLogs),
-            heapBytes / HEAP_DIVISOR,
-            sleepers);
+        new MarkerSnapshot(store::read, store::readLogs, heapBytes / HEAP_DIVISOR, sleepers);
   }
 
   /** Never true for an occurrence, because even a cancelled one continues its series. */
