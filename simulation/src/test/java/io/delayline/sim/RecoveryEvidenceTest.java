@@ -3,6 +3,7 @@ package io.delayline.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.delayline.events.LifecycleEvent;
 import io.delayline.intake.SourcePartition;
 import io.delayline.ops.recovery.Recovery;
 import io.delayline.ops.recovery.RecoveryPlan;
@@ -175,6 +176,24 @@ class RecoveryEvidenceTest extends IncidentTestBase {
     s.at(101, () -> incident.table().maintenance().deleteCheckpoint());
 
     assertThatThrownBy(incident::run).hasMessageContaining("needs all replicas stopped");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void answersTooLateToAnUnreadCancelWhoseMessageHasArrived(boolean byId) {
+    prepare(NEW_TABLE, 100, Damage.QUEUES_PURGED);
+    TrackedRecord message = workload.message(10, 80);
+    s.at(20, () -> s.env().topics().partitions().forEach(s.env().topics()::withhold));
+    s.at(250, () -> s.env().topics().partitions().forEach(s.env().topics()::offer));
+    if (byId) {
+      workload.cancelById(message, 40);
+    } else {
+      workload.cancelByDue(message, 40);
+    }
+
+    recoverAndCheck(380);
+
+    assertThat(s.env().cancelResults().count(LifecycleEvent.EventType.TOO_LATE)).isOne();
   }
 
   @Test

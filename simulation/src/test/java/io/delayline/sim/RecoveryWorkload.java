@@ -297,6 +297,9 @@ final class RecoveryWorkload {
       return Optional.of("delivered although rejected").filter(_ -> record.delivered());
     }
     TrackedRecord request = requests.get(record);
+    if (request == null && reportedInTime.isPresent() && incident.damagesTable()) {
+      return Optional.empty(); // A replica took an unchanged definition for a new one.
+    }
     boolean writtenInTime =
         request != null && seconds(record.due) - seconds(request.created) > CancelGenerator.WINDOW;
     boolean cancelled =
@@ -318,9 +321,22 @@ final class RecoveryWorkload {
             deliveryViolation(
                 record,
                 at,
-                seconds(at) > incident.recoveredAt ? cancelled : reportedInTime.orElse(false))
+                seconds(at) > incident.recoveredAt
+                    ? cancelled
+                    : reportedInTime.orElse(false) && isResultReliable(record))
                 .stream())
         .findFirst();
+  }
+
+  /** A recovery cannot tell that a cancel has come too late if the target hides the delivery. */
+  private boolean isResultReliable(TrackedRecord record) {
+    String id = new MessageId(record.id, record.due).toString();
+    return incident.kafka.showsAllRecordsOf(record.target)
+        || incident.plans.stream().allMatch(RecoveryPlan::queueOnly)
+        || env.cancelResults().allResults().stream()
+            .anyMatch(result ->
+                id.equals(String.valueOf(result.properties().get("id")))
+                    && seconds(result.time("at").orElseThrow()) < incident.recoveredAt);
   }
 
   /** Replicas on a damaged table cannot know what is cancelled or purged. */

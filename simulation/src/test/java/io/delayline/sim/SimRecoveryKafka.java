@@ -122,6 +122,10 @@ final class SimRecoveryKafka implements RecoveryKafka, SimLedger.OutputListener 
         .filter(Instant.MAX::isAfter);
   }
 
+  boolean showsAllRecordsOf(String topic) {
+    return !denied.contains(topic) && !outputsSince.containsKey(topic);
+  }
+
   void deny(String topic) {
     denied.add(topic);
   }

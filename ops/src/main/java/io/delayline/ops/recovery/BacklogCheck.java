@@ -10,12 +10,17 @@ import io.delayline.model.DelayedMessage;
  * reveals a table that is damaged too. Thread-safe.
  */
 final class BacklogCheck {
+  /** The counts are too high after a repeated record or a repeated write. */
+  private static final double MIN_FOUND_SHARE = 0.9;
+
+  private final RecoveryContext context;
   private final long from;
   private final long to;
   private final PositionSet found = new PositionSet();
   private volatile long counted;
 
   BacklogCheck(RecoveryContext context) {
+    this.context = context;
     this.from = context.damagedAt().getEpochSecond();
     this.to = context.damagedAt().plus(context.queueRange()).getEpochSecond();
   }
@@ -30,13 +35,17 @@ final class BacklogCheck {
   }
 
   void onSeen(DelayedMessage message) {
-    if (isCompared(message.dueSecond())) {
+    if (isCompared(message.dueSecond()) && !context.kafka().isNew(message.source())) {
       found.add(RecordWriteOrder.of(message.source()));
     }
   }
 
   private boolean isCompared(long second) {
     return second / 60 > from / 60 && second / 60 < to / 60;
+  }
+
+  static boolean isShort(long found, long expected) {
+    return found < MIN_FOUND_SHARE * expected;
   }
 
   long counted() {

@@ -177,17 +177,7 @@ public final class ClusterForRecovery implements RecoveryKafka {
 
   @Override
   public Optional<Instant> completeSince() {
-    Optional<Instant> byRecords = completeSince(partitions(), (_, oldest) -> oldest);
-    try {
-      return byRecords.map(oldest ->
-          topics.stream()
-              .flatMap(topic -> completeSince(topic).stream())
-              .max(Comparator.naturalOrder())
-              .filter(oldest::isAfter)
-              .orElse(oldest));
-    } catch (KafkaException | ConfigurationException _) {
-      return byRecords; // Without the configs, an idle partition looks as if it had lost records.
-    }
+    return completeSince(partitions(), (_, oldest) -> oldest);
   }
 
   /**

@@ -51,7 +51,7 @@ public final class FullComparison implements Recovery {
         new MissingMessages(
             context, table, new SearchScope.Stopped(start), results, tally, repeats::onSeen);
     this.series = new SeriesSurvey(context);
-    this.requests = new RequestSurvey(context, search.inventory, start);
+    this.requests = new RequestSurvey(context, search.inventory, start, results);
   }
 
   static FullComparison survey(

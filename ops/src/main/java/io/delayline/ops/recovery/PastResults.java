@@ -112,7 +112,7 @@ final class PastResults {
     return results;
   }
 
-  private void read(String topic, Optional<Instant> since, Consumer<SourceRecord> visitor) {
+  void read(String topic, Optional<Instant> since, Consumer<SourceRecord> visitor) {
     try (var _ = ProgressReporter.start("Reading past results in the topic " + topic)) {
       context.kafka().read(topic, since, visitor);
     } catch (KafkaException | ConfigurationException | ServiceUnavailableException _) {

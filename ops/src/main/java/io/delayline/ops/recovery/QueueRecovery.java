@@ -1,11 +1,14 @@
 package io.delayline.ops.recovery;
 
+import io.delayline.model.ServiceUnavailableException;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.apache.kafka.common.KafkaException;
 
 /**
  * Recovers a purged or deleted queue while the replicas run. The table is intact, so it still has
@@ -27,6 +30,8 @@ public final class QueueRecovery implements Recovery {
   private final MessageTally tally;
   private final BacklogCheck backlog;
   private final List<MissingMessages> searches = new ArrayList<>();
+  private long foundFirst;
+  private Optional<Instant> topicSince = Optional.empty();
   private Duration readingTime = Duration.ZERO;
   private Instant rollbacksEndAt = Instant.MIN;
 
@@ -64,6 +69,7 @@ public final class QueueRecovery implements Recovery {
     context.reader().query("Listing the messages", table, loss.partitions(), search::onTableItem);
     search.endTable();
     searchTopics(search, writtenFrom);
+    foundFirst = backlog.found();
   }
 
   /** The targets are read after the scan, so they show the rows that were deleted during it. */
@@ -92,24 +98,45 @@ public final class QueueRecovery implements Recovery {
     context.reader().readTopics("Looking for missing messages", writtenFrom, search::onRecord);
     search.confirmLostContent();
     searches.add(search);
+    topicSince = context.kafka().completeSince().map(this::allowForIdlePartitions);
     readingTime = Duration.between(context.startedAt(), context.now());
+  }
+
+  /** An idle partition is complete for its whole retention, however young its oldest record is. */
+  private Instant allowForIdlePartitions(Instant oldest) {
+    try {
+      return context.config().topics().delayTopics().stream()
+          .flatMap(topic -> context.kafka().completeSince(topic).stream())
+          .max(Comparator.naturalOrder())
+          .filter(oldest::isAfter)
+          .orElse(oldest);
+    } catch (KafkaException | ConfigurationException | ServiceUnavailableException _) {
+      return oldest;
+    }
   }
 
   private boolean searchesFurther() {
     RecoverySurvey.Messages found = searches.getFirst().findings();
     return searches.size() == 1
-        && (!loss.isRegular() || found.lostSlices() > 0 || found.withoutContent() > 0);
+        && (!loss.isRegular()
+            || BacklogCheck.isShort(foundFirst, backlog.counted())
+            || found.lostSlices() > 0
+            || found.withoutContent() > 0);
   }
 
   @Override
   public RecoveryPlan plan() {
+    boolean lacksRows =
+        loss.isRegular()
+            && BacklogCheck.isShort(foundFirst, Math.min(backlog.counted(), backlog.found()));
     return RecoveryPlanner.plan(
         new RecoverySurvey(
             new RecoverySurvey.QueueOnly(
                 searchesFurther(),
                 loss.isRegular() ? loss.writtenFrom() : loss.irregularFrom(),
                 backlog.counted(),
-                backlog.found()),
+                lacksRows ? foundFirst : backlog.found(),
+                lacksRows),
             context.sources(Optional.of(table)),
             loss.start(),
             purges,
@@ -119,7 +146,7 @@ public final class QueueRecovery implements Recovery {
                 .orElseThrow(),
             occurrences.count(),
             occurrences.withoutContent(),
-            context.kafka().completeSince(),
+            topicSince,
             readingTime),
         context.damagedAt(),
         context.restoreTo());

@@ -9,8 +9,6 @@ import java.util.stream.Stream;
 
 /** Computes the plan from a survey, without any call. Each of its texts names what to do. */
 final class RecoveryPlanner {
-  /** The backlog counts are approximate. */
-  private static final double MIN_FOUND_SHARE = 0.9;
 
   private final RecoverySurvey survey;
   private final Instant damagedAt;
@@ -96,9 +94,11 @@ final class RecoveryPlanner {
       return;
     }
     checkContents();
-    if (queue.found() < MIN_FOUND_SHARE * queue.counted()) {
+    if (queue.lacksRows()
+        || (survey.topicSince().isPresent()
+            && BacklogCheck.isShort(queue.found(), queue.counted()))) {
       gaps.add(
-          "The replicas have counted %d messages that were due soon after the damage, but the table and the delay topic have only %d. To find the others, stop the replicas and run the command again."
+          "The replicas have counted %d messages that were due soon after the damage, but the table and the end of the delay topic have only %d. The table may be damaged too: stop the replicas and run the command again."
               .formatted(queue.counted(), queue.found()));
     }
   }

@@ -62,8 +62,10 @@ record RecoverySurvey(
    * @param writtenFrom the timestamp from which records may have been in the queue
    * @param counted the messages due soon after the damage, by the replicas' approximate counts
    * @param found the messages of the same time that the sources have
+   * @param lacksRows whether the delay topic has confirmed that the table lacks many of them
    */
-  record QueueOnly(boolean searchesFurther, Instant writtenFrom, long counted, long found)
+  record QueueOnly(
+      boolean searchesFurther, Instant writtenFrom, long counted, long found, boolean lacksRows)
       implements Mode {}
 
   /**

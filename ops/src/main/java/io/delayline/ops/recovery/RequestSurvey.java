@@ -30,6 +30,7 @@ final class RequestSurvey {
 
   final CancellableIds cancellable;
   final MarkerSet tableMarkers;
+  final UnreadRequests unread;
 
   private final RecoveryContext context;
   private final TableInventory inventory;
@@ -41,7 +42,12 @@ final class RequestSurvey {
   private volatile boolean topicsHaveRequests;
   private @Nullable DeliveredOccurrences delivered;
 
-  RequestSurvey(RecoveryContext context, TableInventory inventory, PromotionStart start) {
+  RequestSurvey(
+      RecoveryContext context,
+      TableInventory inventory,
+      PromotionStart start,
+      PastResults results) {
+    this.unread = new UnreadRequests(results);
     this.context = context;
     this.tableMarkers = new MarkerSet(context.cutoff());
     this.inventory = inventory;
@@ -75,6 +81,7 @@ final class RequestSurvey {
 
   void onRecord(SourceReader.TopicRecord record) {
     cancellable.onRecord(record);
+    unread.onRecord(record);
     switch (record.decoded()) {
       case DecodedRecord.Indexed(IndexEntry entry, _) -> {
         count(inventory.indexEntries.contains(entry.position()));

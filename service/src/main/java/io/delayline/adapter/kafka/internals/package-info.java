@@ -12,6 +12,7 @@
  *   <li>{@code ClassicConsumerInternals} and {@code BoundedFetchCollector} access private fields of
  *       the consumer.
  *   <li>{@code AuthenticationRetrier} replaces the network selector of every client.
+ *   <li>{@code PipeliningGate} replaces the producer's set of muted partitions.
  *   <li>{@code FetchedBatchValidator} intercepts {@code RecordBatch} methods by name.
  * </ul>
  *

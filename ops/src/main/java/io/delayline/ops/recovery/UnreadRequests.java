@@ -1,0 +1,83 @@
+package io.delayline.ops.recovery;
+
+import io.delayline.cancel.CancelKey;
+import io.delayline.cancel.CancelRequest;
+import io.delayline.headers.DecodedRecord;
+import io.delayline.index.IndexEntry;
+import io.delayline.model.Header;
+import io.delayline.model.HeaderNames;
+import java.time.Instant;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.regex.Pattern;
+
+/**
+ * The requests that a replica has yet to read and to answer. A recovery applies them by their
+ * timestamps. It must leave out one whose message has arrived meanwhile, or the answer would be
+ * {@code cancelled}. Thread-safe.
+ */
+final class UnreadRequests {
+  private static final int BITS = 1 << 24;
+  private static final Pattern ATTEMPT_AND_DUE = Pattern.compile("(#\\d+)*(@\\d+)?$");
+
+  private final PastResults results;
+
+  /** The hashes of the requests' ids, which limit the deliveries that are kept. */
+  private final BitSet ids = new BitSet();
+
+  private final Map<String, Instant> firstByTarget = new HashMap<>();
+  private final Map<String, Set<String>> deliveredByTarget = new HashMap<>();
+
+  UnreadRequests(PastResults results) {
+    this.results = results;
+  }
+
+  void onRecord(SourceReader.TopicRecord record) {
+    DecodedRecord decoded = record.settled() ? null : record.decoded();
+    Instant written = record.source().timestamp();
+    while (decoded instanceof DecodedRecord.Indexed(IndexEntry entry, var next)) {
+      if (entry.kind() == IndexEntry.EntryKind.REQUEST) {
+        add(entry.key().topic(), entry.key().delayId(), written);
+      }
+      decoded = next.orElse(null);
+    }
+    if (decoded instanceof DecodedRecord.Cancellation(CancelRequest cancel, _)) {
+      add(cancel.subject().topic(), cancel.subject().id().delayId(), written);
+    }
+  }
+
+  private synchronized void add(String target, String delayId, Instant written) {
+    ids.set(hash(delayId + "@0"));
+    firstByTarget.merge(target, written, BinaryOperator.minBy(Comparator.naturalOrder()));
+  }
+
+  /** Call it after the last {@link #onRecord}. The first question about a target reads it. */
+  synchronized boolean hasMissed(CancelKey subject) {
+    String delayedId = subject.id().toString();
+    return ids.get(hash(delayedId))
+        && firstByTarget.containsKey(subject.topic())
+        && deliveredByTarget.computeIfAbsent(subject.topic(), this::read).contains(delayedId);
+  }
+
+  private Set<String> read(String target) {
+    Set<String> delivered = new HashSet<>();
+    results.read(
+        target,
+        Optional.ofNullable(firstByTarget.get(target)),
+        record ->
+            Header.lastText(record.headers(), HeaderNames.DELAYED_ID)
+                .filter(id -> ids.get(hash(id)))
+                .ifPresent(delivered::add));
+    return delivered;
+  }
+
+  private static int hash(String delayedId) {
+    return Math.floorMod(ATTEMPT_AND_DUE.matcher(delayedId).replaceFirst("").hashCode(), BITS);
+  }
+}
