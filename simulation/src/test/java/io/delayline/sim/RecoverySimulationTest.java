@@ -117,7 +117,7 @@ class RecoverySimulationTest {
    * Running replicas promote the restored rows, which a further plan cannot tell from lost ones.
    */
   private static long stillMissing(Scenario s, Incident incident) {
-    return incident.stopsReplicas && s.env().topics().memberCount() == 0
+    return incident.stopsReplicas && s.env().now() < incident.restartedAt
         ? incident.plan().plan().messages()
         : 0;
   }

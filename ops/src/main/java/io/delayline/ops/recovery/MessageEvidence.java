@@ -3,6 +3,7 @@ package io.delayline.ops.recovery;
 import io.delayline.model.DelayedMessage;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /** Looks for proof that a message must not be delivered again. Thread-safe. */
@@ -18,6 +19,13 @@ final class MessageEvidence {
     WITHOUT_CONTENT
   }
 
+  /**
+   * Scattered due times need a read each, which would keep the replicas stopped for longer. Further
+   * messages are restored unchecked, and a replica drops the cancelled ones.
+   */
+  private static final int MAX_DISTANT_LOOKUPS = 10_000;
+
+  private final AtomicLong distantLookups = new AtomicLong();
   private final RecoveryContext context;
   private final RowContents contents;
   private final PastResults results;
@@ -45,10 +53,14 @@ final class MessageEvidence {
       return Verdict.FINISHED;
     }
     List<DelayedMessage> forms = Stream.concat(Stream.of(message), earlier.stream()).toList();
-    if (forms.stream().anyMatch(form -> results.wasDelivered(form) || isCancelled(form))) {
+    if (forms.stream().anyMatch(results::wasDelivered)) {
       return Verdict.FINISHED;
     }
     Optional<DelayedMessage> whole = contents.withPayload(message);
+    boolean looksUp = !earlier.isEmpty() || whole.isEmpty() || isWorthALookup(message);
+    if (looksUp && forms.stream().anyMatch(this::isCancelled)) {
+      return Verdict.FINISHED;
+    }
     if (whole.isEmpty()) {
       return results.hasDeadLetterAt(message.source().origin())
           ? Verdict.FINISHED
@@ -58,6 +70,11 @@ final class MessageEvidence {
       return Verdict.FINISHED;
     }
     return forms.stream().anyMatch(results::isUnverifiable) ? Verdict.UNVERIFIED : Verdict.MISSING;
+  }
+
+  private boolean isWorthALookup(DelayedMessage message) {
+    return message.due().isBefore(context.startedAt().plus(context.queueRange()))
+        || distantLookups.incrementAndGet() <= MAX_DISTANT_LOOKUPS;
   }
 
   private boolean isCancelled(DelayedMessage message) {

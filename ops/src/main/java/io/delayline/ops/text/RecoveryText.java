@@ -60,8 +60,7 @@ public final class RecoveryText {
             plan.messages(),
             plan.possibleDuplicates()));
     if (plan.messages() > 0 && !plan.queueOnly()) {
-      lines.add(
-          "    (a message whose cancel has yet to be restored is counted, but not delivered)");
+      lines.add("    (these counts can include cancelled messages, which are not delivered)");
     }
     if (plan.searchesFurther()) {
       lines.add(
