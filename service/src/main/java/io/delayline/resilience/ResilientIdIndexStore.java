@@ -60,6 +60,11 @@ public record ResilientIdIndexStore(SeriesStore delegate, ResourceCaller table)
   }
 
   @Override
+  public Optional<String> token(IndexEntry definition) {
+    return table.get(ExternalCall.READ_DEFINITION, () -> delegate.token(definition));
+  }
+
+  @Override
   public Optional<SeriesState> state(IndexEntry definition) {
     return table.get(ExternalCall.READ_DEFINITION, () -> delegate.state(definition));
   }

@@ -224,6 +224,7 @@ public class InMemoryIdIndexStore implements SeriesStore {
   }
 
   /** Returns the token of the latest claim. */
+  @Override
   public synchronized Optional<String> token(IndexEntry definition) {
     return item(definition).flatMap(Item::token);
   }

@@ -56,6 +56,9 @@ public interface SeriesStore extends IdIndexStore {
     return claim(definition, due, token, due);
   }
 
+  /** Reads the token of the latest claim with strong consistency. */
+  Optional<String> token(IndexEntry definition);
+
   /**
    * Lowers the end of a series, removes the series from the list, and deletes its stored
    * definition.

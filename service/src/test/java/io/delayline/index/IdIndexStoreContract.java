@@ -136,6 +136,7 @@ public abstract class IdIndexStoreContract {
     assertThat(store.claim(DEFINITION, next, "c")).contains(state(next, SeriesState.OPEN));
     assertThat(store.claim(DEFINITION, DUE, "a")).isEmpty();
     assertThat(store.claim(DEFINITION, DUE, "c")).isEmpty();
+    assertThat(store.token(DEFINITION)).contains("c");
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.delayline.sim.CallFaultSchedule.CallFault;
 import io.delayline.sim.IdIndexWorkload.Placement;
 import io.delayline.sim.Incident.Copy;
 import io.delayline.sim.Incident.Damage;
+import io.delayline.sim.SeriesWorkload.Timetable;
 import io.delayline.sim.SimLedger.TrackedRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -180,7 +181,7 @@ class RecoveryEvidenceTest extends IncidentTestBase {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void answersTooLateToAnUnreadCancelWhoseMessageHasArrived(boolean byId) {
+  void reportsNoSuccessForAnUnreadCancelWhoseMessageHasArrived(boolean byId) {
     prepare(NEW_TABLE, 100, Damage.QUEUES_PURGED);
     TrackedRecord message = workload.message(10, 80);
     s.at(20, () -> s.env().topics().partitions().forEach(s.env().topics()::withhold));
@@ -193,7 +194,36 @@ class RecoveryEvidenceTest extends IncidentTestBase {
 
     recoverAndCheck(380);
 
-    assertThat(s.env().cancelResults().count(LifecycleEvent.EventType.TOO_LATE)).isOne();
+    assertThat(s.env().cancelResults().count(LifecycleEvent.EventType.CANCELLED)).isZero();
+    assertThat(message.appends).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void deliversAnOccurrenceThatWasClaimedButNotDelivered(boolean replicasRun) {
+    prepare(NEW_TABLE, 100, Damage.QUEUES_PURGED);
+    if (replicasRun) {
+      incident.whileRunning(170);
+    }
+    var daily =
+        s.env().series().define("s", "t0", Placement.on(0, 10), Timetable.every(86_400, 90));
+    HangingService.TARGET.refuse(s, 80, 110, "t0");
+    s.at(99, () -> s.env().fleet().kill("a", 5));
+
+    incident.run();
+    s.run(incident.restartedAt + 70);
+
+    assertThat(daily.delivered()).containsExactly(90.0);
+  }
+
+  @Test
+  void countsNoCancelledMessageInAFullComparison() {
+    prepare(NEW_TABLE, 100, Damage.TABLE_DELETED);
+    incident.withCopy(Copy.UNDER_ANOTHER_NAME, 90);
+    workload.cancelById(workload.message(10, 5_000), 20);
+    workload.replaceByDue(workload.message(10, 500), 20, 600);
+
+    assertThat(incident.run().messages()).as("the replacement").isOne();
   }
 
   @Test

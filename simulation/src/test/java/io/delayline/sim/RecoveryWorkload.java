@@ -367,6 +367,14 @@ final class RecoveryWorkload {
         : Optional.empty();
   }
 
+  /** Only a full comparison applies a stop that no replica has been able to read. */
+  private double stopsBy(double written) {
+    boolean mayBeUnread =
+        incident.plans.stream().allMatch(RecoveryPlan::queueOnly)
+            && written > incident.punctualAt - 3;
+    return Math.max(written + 3, mayBeUnread ? incident.faultsEndAt + Guarantees.AFTER_OUTAGE : 0);
+  }
+
   /** The history of an id is a definition, optionally followed by the same one or by a stop. */
   private Optional<String> seriesViolation(List<SeriesWorkload.Request> history) {
     SeriesWorkload.Request last = history.getLast();
@@ -383,7 +391,7 @@ final class RecoveryWorkload {
       boolean deliveredAfter = Collections.max(each.getValue()) > incident.recoveredAt;
       if (deliveredAfter
           && last.timetable == null
-          && each.getKey() > end + 3
+          && each.getKey() > stopsBy(end)
           && end < incident.recoveredAt) {
         return Optional.of("restarted with the occurrence of " + each.getKey());
       }

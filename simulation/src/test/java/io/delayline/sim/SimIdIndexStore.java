@@ -256,6 +256,11 @@ final class SimIdIndexStore implements SeriesStore {
   }
 
   @Override
+  public Optional<String> token(IndexEntry definition) {
+    throw new IllegalStateException("only a recovery reads a token");
+  }
+
+  @Override
   public Optional<SeriesState> state(IndexEntry definition) {
     return calls.read(
         RemoteOperation.READ_INDEX,

@@ -10,6 +10,7 @@ import io.delayline.model.SourceRecord;
 import io.delayline.model.WholeNumberParser;
 import io.delayline.ops.terminal.ProgressReporter;
 import io.delayline.runtime.ConfigurationException;
+import io.delayline.series.SeriesState;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
@@ -106,6 +107,16 @@ final class DeliveredOccurrences {
   /** Returns the due time of the latest occurrence that was found, or else the epoch. */
   Instant lastDue(IndexEntry definition) {
     return lastDue.getOrDefault(DefinitionName.of(definition), Instant.EPOCH);
+  }
+
+  /**
+   * A claim proves no delivery: the occurrence may have gone back to a queue that was then lost.
+   */
+  boolean lacksClaimed(SeriesState state) {
+    return state.claimed().isAfter(context.cutoff())
+        && state.claimed().isBefore(context.startedAt())
+        && state.claimed().isAfter(state.startsAfter())
+        && lastDue(state.definition()).isBefore(state.claimed());
   }
 
   /** Describes the topics that could not be read. */

@@ -1,6 +1,7 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
+import io.delayline.cancel.ScannedCancels;
 import io.delayline.checkpoint.CheckpointSnapshot;
 import io.delayline.checkpoint.ShardExpander;
 import io.delayline.headers.DecodedRecord;
@@ -29,6 +30,8 @@ public final class FullComparison implements Recovery {
   private final PromotionStart start;
   private final PurgeRecovery purges;
   private final RepeatedDeliveries repeats;
+  private final ScannedCancels cancels = new ScannedCancels();
+  private final MessageTally tally;
   private final MissingMessages search;
   private final SeriesSurvey series;
   private final RequestSurvey requests;
@@ -41,7 +44,9 @@ public final class FullComparison implements Recovery {
       PromotionStart start,
       PurgeRecovery purges,
       PastResults results) {
-    var tally = new MessageTally(context, purges.isComplete() ? purges.rules() : List.of());
+    this.tally =
+        new MessageTally(
+            context, purges.isComplete() ? purges.rules() : List.of(), cancels::onMessage);
     this.context = context;
     this.plannedTable = table;
     this.start = start;
@@ -89,6 +94,10 @@ public final class FullComparison implements Recovery {
   }
 
   private void onItem(ScannedItem item, RecoveryTable source, List<DelayedMessage> messages) {
+    if (item instanceof ScannedItem.Marker(var marker, var state)
+        && marker.key().second() >= context.cutoff().getEpochSecond()) {
+      cancels.onMarker(marker, state);
+    }
     messages.forEach(series::onMessage);
     requests.onItem(item);
     series.onItem(item, source);
@@ -123,12 +132,19 @@ public final class FullComparison implements Recovery {
                         ? visitor
                         : visitor.andThen(item -> onItem(item, copy, search.onCopyItem(item)))));
     if (plan.isEmpty()) {
+      context.copy().or(() -> plannedTable).ifPresent(this::leaveOutCancelled);
       requests.cancellable.endScan();
       readingTime = readingTime.plus(Duration.between(began, context.now()));
       plan =
           Optional.of(RecoveryPlanner.plan(findings(), context.damagedAt(), context.restoreTo()));
     }
     return plan.get();
+  }
+
+  private void leaveOutCancelled(RecoveryTable withLogs) {
+    var cancelled = new PositionSet();
+    cancels.cancelled(withLogs.stores().markerStore().readLogs()).forEach(cancelled::add);
+    tally.remove(cancelled);
   }
 
   private RecoverySurvey findings() {
@@ -202,7 +218,9 @@ public final class FullComparison implements Recovery {
 
     var rows = new RowWriter(context, table, inventory);
     rows.deleteLostRows();
-    var restorer = new SeriesRestorer(context, table.stores().idIndex(), inventory, rows);
+    var restorer =
+        new SeriesRestorer(
+            context, table.stores().idIndex(), inventory, requests.delivered(), rows);
     reader.forEach("Continuing the series", series.occurrences().stream(), restorer::restore);
     rows.flush();
     inventory.backlog.readStored(table.stores().backlog(), context.startedAt());

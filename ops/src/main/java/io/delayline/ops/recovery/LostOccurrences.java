@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 
@@ -33,7 +34,10 @@ import java.util.stream.IntStream;
 final class LostOccurrences {
   private static final int PAGE_SIZE = 100;
 
-  private record NextOccurrence(IndexEntry definition, Instant due) {}
+  /**
+   * @param token that of its claim, if it has one
+   */
+  private record NextOccurrence(IndexEntry definition, Instant due, Optional<String> token) {}
 
   private final RecoveryContext context;
   private final SeriesStore index;
@@ -50,10 +54,21 @@ final class LostOccurrences {
   /** Reads the list of series, and the state of each. Changes nothing. */
   static LostOccurrences find(RecoveryContext context, SeriesStore index, SourceReader reader) {
     var lost = new LostOccurrences(context, index, reader);
+    Collection<SeriesState> states = new ConcurrentLinkedQueue<>();
     reader.forEach(
         "Listing the series",
         IntStream.range(0, SeriesStore.LIST_SHARDS).mapToObj(lost::list).flatMap(List::stream),
-        listed -> index.state(listed).ifPresent(lost::add));
+        listed -> index.state(listed).ifPresent(states::add));
+    var delivered =
+        DeliveredOccurrences.read(context, states.stream().map(SeriesState::definition).toList());
+    states.forEach(lost::add);
+    reader.forEach(
+        "Reading the claims",
+        states.stream().filter(delivered::lacksClaimed),
+        state ->
+            lost.occurrences.add(
+                new NextOccurrence(
+                    state.definition(), state.claimed(), index.token(state.definition()))));
     return lost;
   }
 
@@ -78,7 +93,7 @@ final class LostOccurrences {
       return;
     }
     if (state.continuation().definitionStored()) {
-      occurrences.add(new NextOccurrence(definition, due.get()));
+      occurrences.add(new NextOccurrence(definition, due.get(), Optional.empty()));
     } else if (definition.position().timestamp().isBefore(context.damagedAt())) {
       withoutContent.add(definition); // A replica is still storing a later definition.
     }
@@ -86,7 +101,7 @@ final class LostOccurrences {
 
   /** The number of series that {@link #restore} continues. */
   int count() {
-    return occurrences.size();
+    return (int) occurrences.stream().map(NextOccurrence::definition).distinct().count();
   }
 
   /** Describes the series that cannot be continued, because 0.3.0 stored no definitions. */
@@ -103,23 +118,24 @@ final class LostOccurrences {
             .sorted(Comparator.comparing(NextOccurrence::due))
             .gather(Gatherers.windowFixed(DelayQueue.MAX_BATCH)),
         batch -> {
-          List<DelayedMessage> copies = new ArrayList<>();
-          batch.forEach(next -> copyOf(next).ifPresent(copies::add));
+          List<Supplier<DelayedMessage>> copies = new ArrayList<>();
+          // The definition is missing if the series has ended since it was listed.
+          batch.forEach(next ->
+              index
+                  .definition(next.definition())
+                  .ifPresent(stored -> copies.add(() -> copyOf(new Occurrence(stored), next))));
           BulkRetrier.SHARED.run(() -> send(queue, packer, copies));
         });
   }
 
-  /** Empty if the series has ended since it was listed. */
-  private Optional<DelayedMessage> copyOf(NextOccurrence next) {
-    return index.definition(next.definition()).map(stored -> withNewToken(stored, next.due()));
-  }
-
-  private DelayedMessage withNewToken(DelayedMessage any, Instant due) {
-    return new Occurrence(any).newCopy(due, context.host().random());
+  private DelayedMessage copyOf(Occurrence stored, NextOccurrence next) {
+    return next.token()
+        .map(token -> stored.successor(next.due(), token))
+        .orElseGet(() -> stored.newCopy(next.due(), context.host().random()));
   }
 
   /** A failed attempt may have taken effect, so each has its own tokens. */
-  private void send(DelayQueue queue, BundlePacker packer, List<DelayedMessage> copies) {
+  private void send(DelayQueue queue, BundlePacker packer, List<Supplier<DelayedMessage>> copies) {
     var writer =
         new QueueWriter(
             queue,
@@ -128,8 +144,7 @@ final class LostOccurrences {
             context.clock(),
             context.config().shortDelay().limits(),
             context.host().random());
-    List<DelayedMessage> attempt =
-        copies.stream().map(copy -> withNewToken(copy, copy.due())).toList();
+    List<DelayedMessage> attempt = copies.stream().map(Supplier::get).toList();
     List<QueueEntry> entries = packer.pack(attempt).stream().map(QueueEntry::of).toList();
     for (SendOutcome outcome : writer.sendAll(entries)) {
       if (!(outcome instanceof SendOutcome.Acknowledged)) {

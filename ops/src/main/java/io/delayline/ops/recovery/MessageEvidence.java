@@ -3,7 +3,6 @@ package io.delayline.ops.recovery;
 import io.delayline.model.DelayedMessage;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /** Looks for proof that a message must not be delivered again. Thread-safe. */
@@ -19,13 +18,7 @@ final class MessageEvidence {
     WITHOUT_CONTENT
   }
 
-  /**
-   * Scattered due times need a read each, which would keep the replicas stopped for longer. Further
-   * messages are restored unchecked, and a replica drops the cancelled ones.
-   */
-  private static final int MAX_DISTANT_LOOKUPS = 10_000;
-
-  private final AtomicLong distantLookups = new AtomicLong();
+  private final SearchScope scope;
   private final RecoveryContext context;
   private final RowContents contents;
   private final PastResults results;
@@ -34,9 +27,11 @@ final class MessageEvidence {
   MessageEvidence(
       RecoveryContext context,
       Optional<RecoveryTable> table,
+      SearchScope scope,
       RowContents contents,
       PastResults results) {
     this.context = context;
+    this.scope = scope;
     this.contents = contents;
     this.results = results;
     this.cancels =
@@ -57,7 +52,8 @@ final class MessageEvidence {
       return Verdict.FINISHED;
     }
     Optional<DelayedMessage> whole = contents.withPayload(message);
-    boolean looksUp = !earlier.isEmpty() || whole.isEmpty() || isWorthALookup(message);
+    // Lookups would keep stopped replicas waiting, so a full comparison uses the scanned markers.
+    boolean looksUp = !earlier.isEmpty() || whole.isEmpty() || scope instanceof SearchScope.Running;
     if (looksUp && forms.stream().anyMatch(this::isCancelled)) {
       return Verdict.FINISHED;
     }
@@ -70,11 +66,6 @@ final class MessageEvidence {
       return Verdict.FINISHED;
     }
     return forms.stream().anyMatch(results::isUnverifiable) ? Verdict.UNVERIFIED : Verdict.MISSING;
-  }
-
-  private boolean isWorthALookup(DelayedMessage message) {
-    return message.due().isBefore(context.startedAt().plus(context.queueRange()))
-        || distantLookups.incrementAndGet() <= MAX_DISTANT_LOOKUPS;
   }
 
   private boolean isCancelled(DelayedMessage message) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /** The missing single messages that all searches of one recovery have found. Thread-safe. */
 final class MessageTally {
@@ -16,6 +17,7 @@ final class MessageTally {
 
   private final RecoveryContext context;
   private final PurgeRules purges;
+  private final Consumer<DelayedMessage> onMissing;
   private final PositionSet missing = new PositionSet();
   private final PositionSet unverified = new PositionSet();
 
@@ -28,7 +30,9 @@ final class MessageTally {
   /**
    * @param purges the rules that are certain to be in effect
    */
-  MessageTally(RecoveryContext context, List<PurgeRule> purges) {
+  MessageTally(
+      RecoveryContext context, List<PurgeRule> purges, Consumer<DelayedMessage> onMissing) {
+    this.onMissing = onMissing;
     this.context = context;
     this.purges = new PurgeRules(0, purges);
   }
@@ -47,6 +51,7 @@ final class MessageTally {
       return false;
     }
     missing.add(position);
+    onMissing.accept(message);
     if (verdict == MessageEvidence.Verdict.UNVERIFIED) {
       unverified.add(position);
     }
@@ -56,11 +61,11 @@ final class MessageTally {
     return true;
   }
 
-  /** A scan can reach the row that holds a message after a promoted row of the same message. */
-  void removeStored(PositionSet stored) {
-    missing.removeAll(stored);
-    unverified.removeAll(stored);
-    withoutContent.keySet().removeIf(stored::contains);
+  /** A scan can reach the row that holds a message, or its marker, after the message. */
+  void remove(PositionSet safe) {
+    missing.removeAll(safe);
+    unverified.removeAll(safe);
+    withoutContent.keySet().removeIf(safe::contains);
   }
 
   /** Whether the message has yet to be restored. */

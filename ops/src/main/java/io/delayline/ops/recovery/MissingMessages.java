@@ -52,7 +52,7 @@ final class MissingMessages {
     this.onSeen = onSeen;
     this.contents = new RowContents(context, table);
     this.inventory = new TableInventory(scope, contents, onSeen);
-    this.evidence = new MessageEvidence(context, table, contents, results);
+    this.evidence = new MessageEvidence(context, table, scope, contents, results);
     this.settings = new SettingsCheck(context, inventory, results);
   }
 
@@ -67,7 +67,7 @@ final class MissingMessages {
   void endTable() {
     inventory.withoutContent.forEach(
         message -> tally.add(message, evidence.judge(message, List.of())));
-    tally.removeStored(inventory.messages);
+    tally.remove(inventory.messages);
   }
 
   /** Returns the messages of a row. */

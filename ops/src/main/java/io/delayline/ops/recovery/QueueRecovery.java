@@ -46,7 +46,7 @@ public final class QueueRecovery implements Recovery {
     this.table = table;
     this.loss = loss;
     this.purges = purges;
-    this.tally = new MessageTally(context, purges.rules());
+    this.tally = new MessageTally(context, purges.rules(), _ -> {});
     this.backlog = new BacklogCheck(context);
   }
 

@@ -16,7 +16,11 @@ import java.util.stream.Stream;
 
 /** Gives series their definition and their next occurrence back. Thread-safe. */
 record SeriesRestorer(
-    RecoveryContext context, SeriesStore index, TableInventory inventory, RowWriter rows) {
+    RecoveryContext context,
+    SeriesStore index,
+    TableInventory inventory,
+    DeliveredOccurrences delivered,
+    RowWriter rows) {
 
   /**
    * Stores the last occurrence before the damage, which may have been late, and the first one after
@@ -36,6 +40,15 @@ record SeriesRestorer(
     SeriesState state = found.get();
     if (!state.hasEnded()) {
       index.putDefinition(any);
+    }
+    if (delivered.lacksClaimed(state)
+        && inventory
+            .occurrences
+            .getOrDefault(definition.position(), Instant.MIN)
+            .isBefore(state.claimed())) {
+      index
+          .token(definition)
+          .ifPresent(token -> rows.add(occurrence.successor(state.claimed(), token)));
     }
     Instant waiting =
         Optional.ofNullable(inventory.occurrences.get(definition.position()))

@@ -50,7 +50,11 @@ public final class RecoveryText {
               "  continue up to %,d series, each with at most two duplicates",
               plan.series()));
     } else if (plan.series() > 0) {
-      lines.add(String.format(Locale.ROOT, "  continue %,d series", plan.series()));
+      lines.add(
+          String.format(
+              Locale.ROOT,
+              "  continue %,d series, each with at most one duplicate",
+              plan.series()));
     }
     lines.add(
         String.format(

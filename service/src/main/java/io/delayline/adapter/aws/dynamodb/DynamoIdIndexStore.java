@@ -298,6 +298,13 @@ final class DynamoIdIndexStore implements SeriesStore {
   }
 
   @Override
+  public Optional<String> token(IndexEntry definition) {
+    return Optional.ofNullable(
+            calls.get(GET, IdIndexItem.key(definition)).item().get(TableAttributes.TOKEN))
+        .map(AttributeValue::s);
+  }
+
+  @Override
   public Optional<SeriesState> state(IndexEntry definition) {
     return toState(definition, calls.get(GET, IdIndexItem.key(definition)).item());
   }
