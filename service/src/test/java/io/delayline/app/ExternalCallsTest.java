@@ -99,6 +99,7 @@ class ExternalCallsTest {
       idIndex.stop               | UpdateItem                   | parked         | dynamodb:UpdateItem         | unready
       idIndex.startAfter         | UpdateItem                   | parked         | dynamodb:UpdateItem         | unready
       idIndex.state              | GetItem                      | parked         | dynamodb:GetItem            | unready
+      idIndex.token              | GetItem                      | parked         | dynamodb:GetItem            | unready
       idIndex.listShard          | Query                        | parked         | dynamodb:Query              | unready
       idIndex.putDefinition      | PutItem                      | parked         | dynamodb:PutItem            | unready
       idIndex.definition         | GetItem                      | parked         | dynamodb:GetItem            | unready

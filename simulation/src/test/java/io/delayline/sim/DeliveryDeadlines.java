@@ -32,7 +32,7 @@ final class DeliveryDeadlines {
     double extra =
         (lostCopy ? Guarantees.SWEEP : 0)
             + workload.bulk().overload(record)
-            + env.ledger().delayBySlowSend(record)
+            + env.ledger().delayBySlowSend(record.due)
             + slowestClock();
     return failures.deadline(
             due, extra, disruption -> affects(disruption, record), isParked(record))

@@ -117,7 +117,7 @@ final class InvariantChecker {
       double due = SimEnvironment.seconds(entry.deliverableAt());
       boolean parked = due - SimEnvironment.seconds(entry.written) > scale.shortDelayMax();
       double allowed =
-          failures.deadline(due, env.ledger().delayBySlowSend(entry), _ -> true, parked) - due;
+          failures.deadline(due, env.ledger().delayBySlowSend(entry.due), _ -> true, parked) - due;
       if (entry.delivered() && seconds(entry.lateness()) > allowed) {
         late.add(
             "late: %s by %s, and %.2f s are allowed".formatted(entry, entry.lateness(), allowed));

@@ -1,6 +1,9 @@
 package io.delayline.sim;
 
 import io.delayline.events.LifecycleEvent;
+import io.delayline.index.IndexEntry;
+import io.delayline.index.IndexKey;
+import io.delayline.index.IndexRange;
 import io.delayline.intake.SourcePartition;
 import io.delayline.model.Header;
 import io.delayline.model.MessageId;
@@ -43,6 +46,7 @@ final class RecoveryWorkload {
   private final Map<TrackedRecord, TrackedRecord> requests = new HashMap<>();
 
   private final Set<TrackedRecord> forbidden = new HashSet<>();
+  private boolean hasWrongClocks;
 
   RecoveryWorkload(Scenario scenario, Incident incident) {
     this.scenario = scenario;
@@ -140,6 +144,7 @@ final class RecoveryWorkload {
 
   /** Draws messages whose timestamps are up to ten minutes off. */
   void drawWrongClocks(int count, double end) {
+    hasWrongClocks = count > 0;
     for (int i = 0; i < count; i++) {
       double written = scenario.between(1, end - 700);
       double timestamp = scenario.between(Math.max(1, written - 600), written + 600);
@@ -252,7 +257,9 @@ final class RecoveryWorkload {
                         + ", request "
                         + requests.get(record)
                         + ", "
-                        + record.appends));
+                        + record.appends
+                        + ", "
+                        + resultsOf(record)));
       }
     }
     violations.addAll(duplicates(plan));
@@ -330,13 +337,19 @@ final class RecoveryWorkload {
 
   /** A recovery cannot tell that a cancel has come too late if the target hides the delivery. */
   private boolean isResultReliable(TrackedRecord record) {
-    String id = new MessageId(record.id, record.due).toString();
     return incident.kafka.showsAllRecordsOf(record.target)
         || incident.plans.stream().allMatch(RecoveryPlan::queueOnly)
-        || env.cancelResults().allResults().stream()
+        || resultsOf(record).stream()
             .anyMatch(result ->
-                id.equals(String.valueOf(result.properties().get("id")))
+                result.kind() != LifecycleEvent.EventType.TOO_LATE
                     && seconds(result.time("at").orElseThrow()) < incident.recoveredAt);
+  }
+
+  private List<LifecycleEvent> resultsOf(TrackedRecord record) {
+    String id = new MessageId(record.id, record.due).toString();
+    return env.cancelResults().allResults().stream()
+        .filter(result -> id.equals(String.valueOf(result.properties().get("id"))))
+        .toList();
   }
 
   /** Replicas on a damaged table cannot know what is cancelled or purged. */
@@ -359,10 +372,19 @@ final class RecoveryWorkload {
     if (first < due) {
       return Optional.of("early by %.3f s".formatted(due - first));
     }
-    if (later > incident.recoveredAt && first < incident.punctualAt - MARGIN) {
+    // Without a target, a timestamp from a fast clock sets an expired offset too far back.
+    boolean mayReread =
+        incident.damages.contains(Incident.Damage.OFFSETS_EXPIRED)
+            && hasWrongClocks
+            && !incident.kafka.showsAllRecordsOf("t0");
+    if (!mayReread && later > incident.recoveredAt && first < incident.punctualAt - MARGIN) {
       return Optional.of("repeated long after its delivery");
     }
-    return due > caughtUpAt() && first - due > Guarantees.ON_TIME
+    double allowed =
+        Guarantees.ON_TIME + env.ledger().delayBySlowSend(SimEnvironment.instant(due + 1e-4));
+    return due > caughtUpAt()
+            && first - due > allowed
+            && !env.isDisrupted(Disruption.Cause.SLOW_CALLS, due, first)
         ? Optional.of("late by %.3f s".formatted(first - due))
         : Optional.empty();
   }
@@ -420,7 +442,10 @@ final class RecoveryWorkload {
         !due.isEmpty()
             && deliveries.getOrDefault(due.getFirst(), List.of(0.0)).getFirst()
                 > incident.recoveredAt;
-    if (!missed.isEmpty() && !startedLate && missed.stream().noneMatch(deliveries::containsKey)) {
+    if (!missed.isEmpty()
+        && !startedLate
+        && !endedWithALostClaim(history.getFirst().id, missed)
+        && missed.stream().noneMatch(deliveries::containsKey)) {
       return Optional.of("delivered none of the occurrences " + missed);
     }
     List<Double> later = due.stream().filter(time -> time > caughtUpAt()).toList();
@@ -432,6 +457,14 @@ final class RecoveryWorkload {
     return repeats > history.stream().mapToInt(request -> request.tracked.allowedDuplicates).sum()
         ? Optional.of("forked: " + deliveries)
         : Optional.empty();
+  }
+
+  /** A limit in docs/recovery.md: such a series is no longer listed, and has no stored content. */
+  private boolean endedWithALostClaim(String id, List<Double> missed) {
+    IndexRange definitions = IndexRange.all(new IndexKey("t0", id), IndexEntry.EntryKind.REQUEST);
+    return incident.plans.stream().allMatch(RecoveryPlan::queueOnly)
+        && env.table().idIndex().states(definitions, 2).stream()
+            .anyMatch(state -> state.hasEnded() && missed.contains(seconds(state.claimed())));
   }
 
   private double caughtUpAt() {

@@ -259,7 +259,7 @@ final class SimLedger {
     slowSends.merge(due.toEpochMilli(), seconds, Math::max);
   }
 
-  double delayBySlowSend(TrackedRecord record) {
-    return slowSends.getOrDefault(record.due.toEpochMilli(), 0.0);
+  double delayBySlowSend(Instant due) {
+    return slowSends.getOrDefault(due.toEpochMilli(), 0.0);
   }
 }

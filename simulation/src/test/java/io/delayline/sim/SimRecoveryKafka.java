@@ -167,15 +167,18 @@ final class SimRecoveryKafka implements RecoveryKafka, SimLedger.OutputListener 
           case SimEnvironment.DELAY_TOPIC ->
               env.topics().partitions().stream()
                   .sorted(Comparator.comparing(SourcePartition::partition))
-                  .flatMap(this::records);
+                  .flatMap(partition -> seek(records(partition), since));
           case EVENTS_TOPIC ->
-              env.cancelResults().allResults().stream().map(SimRecoveryKafka::toRecord);
-          default -> outputs.getOrDefault(topic, List.of()).stream();
+              seek(
+                  env.cancelResults().allResults().stream().map(SimRecoveryKafka::toRecord), since);
+          default -> seek(outputs.getOrDefault(topic, List.of()).stream(), since);
         };
-    records
-        .filter(record -> since.stream().noneMatch(record.timestamp()::isBefore))
-        .forEach(
-            visitor.andThen(_ -> recordsRead += topic.equals(SimEnvironment.DELAY_TOPIC) ? 1 : 0));
+    records.forEach(
+        visitor.andThen(_ -> recordsRead += topic.equals(SimEnvironment.DELAY_TOPIC) ? 1 : 0));
+  }
+
+  private static Stream<SourceRecord> seek(Stream<SourceRecord> log, Optional<Instant> since) {
+    return log.dropWhile(record -> since.stream().anyMatch(record.timestamp()::isBefore));
   }
 
   private static SourceRecord toRecord(LifecycleEvent event) {

@@ -1,11 +1,13 @@
 package io.delayline.ops.recovery;
 
+import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
 import io.delayline.index.IndexEntry;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.model.SourceRecord;
 import io.delayline.queue.DelayQueue;
 import io.delayline.queue.QueueWriter;
 import io.delayline.queue.QueueWriter.QueueEntry;
@@ -94,9 +96,16 @@ final class LostOccurrences {
     }
     if (state.continuation().definitionStored()) {
       occurrences.add(new NextOccurrence(definition, due.get(), Optional.empty()));
-    } else if (definition.position().timestamp().isBefore(context.damagedAt())) {
-      withoutContent.add(definition); // A replica is still storing a later definition.
+    } else if (isSettled(definition.position())) {
+      withoutContent.add(definition); // A replica is still storing an unsettled one.
     }
+  }
+
+  private boolean isSettled(RecordWriteOrder position) {
+    return context
+        .kafka()
+        .isSettled(
+            new SourceRecord(position.origin(), position.timestamp(), null, null, List.of()));
   }
 
   /** The number of series that {@link #restore} continues. */

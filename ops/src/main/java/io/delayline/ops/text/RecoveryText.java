@@ -36,6 +36,13 @@ public final class RecoveryText {
         "The recovery will take about %d min, and will:"
             .formatted(Math.max(1, Math.ceilDiv(plan.estimatedSeconds(), 60))));
     creates.forEach(resource -> lines.add("  create the " + resource));
+    lines.addAll(actions(plan));
+    lines.addAll(limits(plan, List.of()));
+    return lines;
+  }
+
+  private static List<String> actions(RecoveryPlan plan) {
+    List<String> lines = new ArrayList<>();
     if (plan.replacesCheckpoint()) {
       lines.add("  write a new frontier and new cursors");
     }
@@ -76,7 +83,6 @@ public final class RecoveryText {
           "  set the consumer group's missing offsets to the time of the damage, or after the last"
               + " record that is known to be handled");
     }
-    lines.addAll(limits(plan, List.of()));
     return lines;
   }
 
