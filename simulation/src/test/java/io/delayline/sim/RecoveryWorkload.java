@@ -389,12 +389,11 @@ final class RecoveryWorkload {
         : Optional.empty();
   }
 
-  /** Only a full comparison applies a stop that no replica has been able to read. */
+  /** A replica can claim occurrences until it reads the stop, or a full comparison applies it. */
   private double stopsBy(double written) {
-    boolean mayBeUnread =
-        incident.plans.stream().allMatch(RecoveryPlan::queueOnly)
-            && written > incident.punctualAt - 3;
-    return Math.max(written + 3, mayBeUnread ? incident.faultsEndAt + Guarantees.AFTER_OUTAGE : 0);
+    double readBy = incident.faultsEndAt + Guarantees.AFTER_OUTAGE;
+    return Math.max(written, incident.stopsReplicas ? Math.min(readBy, incident.stoppedAt) : readBy)
+        + 3;
   }
 
   /** The history of an id is a definition, optionally followed by the same one or by a stop. */
@@ -410,7 +409,7 @@ final class RecoveryWorkload {
                 .computeIfAbsent(seconds(output.due()), _ -> new ArrayList<>())
                 .add(seconds(output.at())));
     for (var each : deliveries.entrySet()) {
-      boolean deliveredAfter = Collections.max(each.getValue()) > incident.recoveredAt;
+      boolean deliveredAfter = Collections.min(each.getValue()) > incident.recoveredAt;
       if (deliveredAfter
           && last.timetable == null
           && each.getKey() > stopsBy(end)
@@ -454,7 +453,13 @@ final class RecoveryWorkload {
     }
     int repeats =
         later.stream().mapToInt(time -> deliveries.getOrDefault(time, List.of()).size() - 1).sum();
-    return repeats > history.stream().mapToInt(request -> request.tracked.allowedDuplicates).sum()
+    // A new checkpoint or new offsets repeat a stored copy with its token, as the plan says.
+    int planned =
+        incident.plans.stream().anyMatch(plan -> plan.possibleDuplicates() > plan.messages())
+            ? 2
+            : 0;
+    return repeats - planned
+            > history.stream().mapToInt(request -> request.tracked.allowedDuplicates).sum()
         ? Optional.of("forked: " + deliveries)
         : Optional.empty();
   }

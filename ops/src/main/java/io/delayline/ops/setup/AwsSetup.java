@@ -33,12 +33,13 @@ public final class AwsSetup {
   private static final Set<String> UNSUPPORTED =
       Set.of("UnknownOperationException", "NotImplemented");
 
-  private static final BiFunction<String, Role, QueueTemplate> DEFAULT_QUEUES =
-      (_, role) -> new QueueTemplate(role.attributes(), List.of());
-
   private final BiFunction<String, Role, QueueTemplate> queues;
   private final Consumer<String> output;
   private final List<String> problems = new ArrayList<>();
+
+  private AwsSetup(Consumer<String> output) {
+    this((_, role) -> new QueueTemplate(role.attributes(), List.of()), output);
+  }
 
   private AwsSetup(BiFunction<String, Role, QueueTemplate> queues, Consumer<String> output) {
     this.queues = queues;
@@ -51,7 +52,7 @@ public final class AwsSetup {
    * @throws ConfigurationException with one line for each problem
    */
   public static void run(Config config, Consumer<String> output) {
-    new AwsSetup(DEFAULT_QUEUES, output).createAll(config);
+    new AwsSetup(output).createAll(config);
   }
 
   /**
@@ -74,7 +75,7 @@ public final class AwsSetup {
   /** Returns the kind and name of each missing resource, such as {@code table delayline}. */
   public static List<String> missing(Config config) {
     List<String> labels = new ArrayList<>();
-    new AwsSetup(DEFAULT_QUEUES, _ -> {})
+    new AwsSetup(_ -> {})
         .forEachResource(
             config,
             resource -> {
