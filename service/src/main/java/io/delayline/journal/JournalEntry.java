@@ -55,4 +55,7 @@ public sealed interface JournalEntry {
 
   /** A recovery takes the table's rows as proof, because a queue was lost before this time. */
   record QueueLost(Instant at) implements JournalEntry {}
+
+  /** A recovery is about to replace the checkpoint of a copy, which shows when that was taken. */
+  record CopyAdopted(Instant at, Instant copiedAt) implements JournalEntry {}
 }

@@ -34,6 +34,7 @@ public abstract class JournalStoreContract {
           new Regrouped(
               AT, Set.of("00112233445566778899aabbccddeeff", "ffeeddccbbaa99887766554433221100")),
           new PurgesRestored(AT),
+          new JournalEntry.CopyAdopted(AT, AT.minusSeconds(3_600)),
           new JournalEntry.CheckpointCreated(AT),
           new JournalEntry.QueueLost(AT),
           new QueueSettings(

@@ -52,7 +52,7 @@ final class RandomFaultInjector {
   private final Random random;
   private final Set<FaultKind> kinds = EnumSet.noneOf(FaultKind.class);
   private final List<String> descriptions = new ArrayList<>();
-  private double longestFault = 3_700;
+  private boolean hasIncident;
   private double end;
 
   RandomFaultInjector(Scenario scenario, CombinedSettings settings, Random random) {
@@ -63,9 +63,9 @@ final class RandomFaultInjector {
     this.random = random;
   }
 
-  /** For runs of a fixed length. No drawn fault then lasts over 1,000 s. */
-  RandomFaultInjector withoutHourLongFaults() {
-    longestFault = 1_000;
+  /** No fault then lasts over 1,000 s, or loses messages beside the incident. */
+  RandomFaultInjector forIncident() {
+    hasIncident = true;
     return this;
   }
 
@@ -81,6 +81,7 @@ final class RandomFaultInjector {
       double from = i == 0 ? start : scenario.between(start, Math.min(firstEnd, end + 8) + 2);
       FaultKind kind =
           random.nextInt(3) == 0 ? any(FREQUENT_KINDS) : pick(random, FaultKind.values());
+      kind = hasIncident && kind == FaultKind.LOST_SUCCESSORS ? FaultKind.CRASH : kind;
       kinds.add(kind);
       end = Math.max(end, from);
       descriptions.add("%s at %.1f".formatted(kind, from));
@@ -107,7 +108,7 @@ final class RandomFaultInjector {
   private double duration() {
     int draw = random.nextInt(300);
     if (draw < 12) {
-      return draw == 0 ? longestFault : scenario.between(320, 1_000);
+      return draw == 0 && !hasIncident ? 3_700 : scenario.between(320, 1_000);
     }
     return draw < 70 ? scenario.between(20, 90) : scenario.between(1, 20);
   }

@@ -227,6 +227,20 @@ class RecoveryEvidenceTest extends IncidentTestBase {
   }
 
   @Test
+  void reportsTheGapAfterAnOldCopyInEveryRun() {
+    prepare(NEW_TABLE, 300, Damage.TABLE_DELETED);
+    incident.withCopy(Copy.IN_PLACE, 70);
+    retainFrom(100);
+    List<String> gaps = incident.run().gaps();
+    s.run(700);
+
+    assertThat(gaps).singleElement().asString().contains("between these times");
+    incident.stopReplicas();
+    s.run(750);
+    assertThat(incident.dryRun().gaps()).isEqualTo(gaps);
+  }
+
+  @Test
   void refusesOffsetsThatHaveMovedSinceThePlan() {
     prepare(NEW_TABLE, 10, Damage.QUEUES_PURGED);
     s.env().produce(PARTITION, 150, 300, "t0");

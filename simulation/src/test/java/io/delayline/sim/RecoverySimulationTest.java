@@ -183,7 +183,7 @@ class RecoverySimulationTest {
       Scenario s, ScenarioConfig setup, Incident incident) {
     var faults =
         new RandomFaultInjector(s, new CombinedSettings(Set.of(), 0, setup), s.random())
-            .withoutHourLongFaults();
+            .forIncident();
     if (s.random().nextInt(4) > 0) {
       incident.punctualAt = incident.damagedAt - s.between(0, s.random().nextBoolean() ? 20 : 400);
       double until = incident.damagedAt + s.between(0, s.random().nextInt(4) == 0 ? 20 : 700);

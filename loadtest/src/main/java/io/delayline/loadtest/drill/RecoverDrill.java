@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Follows both procedures of the manual: first for a {@link QueueLoss}, and then for a table that
@@ -51,7 +52,7 @@ record RecoverDrill(String name, String description) implements Drill {
     Duration steps = Duration.between(launched, Instant.now()).multipliedBy(3).plusSeconds(25);
     var series = new SeriesTraffic(context);
     var purged = new PurgedTraffic(context);
-    StorageDamage damage = context.damage();
+
     new QueueLoss(context, series).recover(new RecoveryManual(context, settings));
     if (context.scale() == DrillScale.FULL) {
       context.send(500, 0, 20_000);
@@ -68,16 +69,7 @@ record RecoverDrill(String name, String description) implements Drill {
     purged.send(start, lastDue);
     List.of("by-id", "by-due").forEach(id -> send(context, id, firstDue, Map.of()));
     context.awaitAccepted();
-    var manual =
-        new RecoveryManual(
-            context,
-            settings,
-            damage.copyTable(),
-            purged::purgeWithCommand,
-            context.hasTier() ? 0 : 1);
-    if (!context.hasTier()) {
-      damage.deleteCommittedRecords();
-    }
+    RecoveryManual manual = copyTable(context, settings, purged);
 
     send(context, "new", firstDue, Map.of());
     send(context, "by-due", firstDue, Map.of(HeaderNames.CANCEL, "true"));
@@ -108,6 +100,16 @@ record RecoverDrill(String name, String description) implements Drill {
     purged.check();
     checkOldRecords(context, damagedAt.minus(MARGIN));
     return 1;
+  }
+
+  private static RecoveryManual copyTable(
+      DrillContext context, Map<String, String> settings, PurgedTraffic purged) {
+    Consumer<String> restore = context.damage().copyTable();
+    if (!context.hasTier()) {
+      context.damage().deleteCommittedRecords();
+    }
+    return new RecoveryManual(
+        context, settings, restore, purged::purgeWithCommand, context.hasTier() ? 0 : 1);
   }
 
   private static void destroyStorage(DrillContext context) {

@@ -6,6 +6,7 @@ import io.delayline.checkpoint.CheckpointSnapshot;
 import io.delayline.checkpoint.ShardExpander;
 import io.delayline.headers.DecodedRecord;
 import io.delayline.index.IndexEntry;
+import io.delayline.journal.JournalEntry;
 import io.delayline.model.DelayedMessage;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
@@ -170,8 +171,22 @@ public final class FullComparison implements Recovery {
         readingTime);
   }
 
-  /** The frontier shows the time of a table's last tick. */
+  /** The frontier shows the time of a table's last tick, until a recovery replaces it. */
   private Optional<Instant> copyTime() {
+    Optional<Instant> noted =
+        plannedTable
+            .filter(_ -> context.tableIsCopy())
+            .flatMap(copy ->
+                copy
+                    .stores()
+                    .journal()
+                    .read(JournalEntry.CopyAdopted.class, context.damagedAt())
+                    .stream()
+                    .findFirst())
+            .map(JournalEntry.CopyAdopted::copiedAt);
+    if (noted.isPresent()) {
+      return noted;
+    }
     return (context.tableIsCopy() ? start.stored() : copyCheckpoint())
         .map(checkpoint ->
             Instant.ofEpochSecond(checkpoint.frontier().second())
@@ -202,6 +217,10 @@ public final class FullComparison implements Recovery {
     context.requireNoReplicas("they have started since the plan was made");
     requireUnchanged(table, start.stored());
     purges.store(table, context.startedAt());
+    copyTime()
+        .filter(_ -> context.tableIsCopy())
+        .ifPresent(time ->
+            table.stores().journal().put(new JournalEntry.CopyAdopted(context.startedAt(), time)));
     start.storeIfNew(table);
     copyCheckpoint()
         .ifPresent(copied ->

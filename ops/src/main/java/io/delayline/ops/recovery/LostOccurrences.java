@@ -4,6 +4,7 @@ import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
 import io.delayline.index.IndexEntry;
+import io.delayline.index.IndexKey;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
@@ -19,8 +20,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
@@ -41,11 +46,19 @@ final class LostOccurrences {
    */
   private record NextOccurrence(IndexEntry definition, Instant due, Optional<String> token) {}
 
+  private record DefinitionId(IndexKey key, RecordWriteOrder position) {
+    static DefinitionId of(IndexEntry definition) {
+      return new DefinitionId(definition.key(), definition.position());
+    }
+  }
+
   private final RecoveryContext context;
   private final SeriesStore index;
+  private final Set<NextOccurrence> sent = new HashSet<>();
   private final SourceReader reader;
   private final Collection<NextOccurrence> occurrences = new ConcurrentLinkedQueue<>();
-  private final Collection<IndexEntry> withoutContent = new ConcurrentLinkedQueue<>();
+  private final Map<DefinitionId, IndexEntry> unstored = new ConcurrentHashMap<>();
+  private final Map<DefinitionId, DelayedMessage> contents = new ConcurrentHashMap<>();
 
   private LostOccurrences(RecoveryContext context, SeriesStore index, SourceReader reader) {
     this.context = context;
@@ -94,13 +107,28 @@ final class LostOccurrences {
     if (due.isEmpty()) {
       return;
     }
-    if (state.continuation().definitionStored()) {
-      occurrences.add(new NextOccurrence(definition, due.get(), Optional.empty()));
-    } else if (isSettled(definition.position())) {
-      withoutContent.add(definition); // A replica is still storing an unsettled one.
+    occurrences.add(new NextOccurrence(definition, due.get(), Optional.empty()));
+    if (!state.continuation().definitionStored()) {
+      unstored.put(DefinitionId.of(definition), definition);
     }
   }
 
+  /** Takes a definition from the delay topic or a row if the replicas have failed to store it. */
+  void onSeen(DelayedMessage message) {
+    if (!unstored.isEmpty() && Occurrence.is(message)) {
+      DefinitionId id = DefinitionId.of(new Occurrence(message).definition());
+      if (unstored.containsKey(id)) {
+        contents.put(id, message);
+      }
+    }
+  }
+
+  private boolean hasContent(IndexEntry definition) {
+    return !unstored.containsKey(DefinitionId.of(definition))
+        || contents.containsKey(DefinitionId.of(definition));
+  }
+
+  /** A replica is still storing an unsettled definition. */
   private boolean isSettled(RecordWriteOrder position) {
     return context
         .kafka()
@@ -110,20 +138,36 @@ final class LostOccurrences {
 
   /** The number of series that {@link #restore} continues. */
   int count() {
-    return (int) occurrences.stream().map(NextOccurrence::definition).distinct().count();
+    return (int)
+        occurrences.stream()
+            .map(NextOccurrence::definition)
+            .filter(this::hasContent)
+            .distinct()
+            .count();
   }
 
   /** Describes the series that cannot be continued, because 0.3.0 stored no definitions. */
   Optional<String> withoutContent() {
-    return SeriesSurvey.describeWithoutContent(withoutContent.stream());
+    return SeriesSurvey.describeWithoutContent(
+        unstored.values().stream()
+            .filter(entry -> !hasContent(entry) && isSettled(entry.position())));
   }
 
-  /** Sends the copies, earliest first. It can be repeated. */
-  void restore(DelayQueue queue) {
+  /** Sends the copies, earliest first. A further call sends those whose content was found since. */
+  void restore() {
+    List<NextOccurrence> unsent =
+        occurrences.stream()
+            .filter(next -> hasContent(next.definition()) && !sent.contains(next))
+            .toList();
+    if (unsent.isEmpty()) {
+      return;
+    }
+    sent.addAll(unsent);
+    DelayQueue queue = context.queue().get();
     var packer = new BundlePacker(new BundleCodec(), context.config().shortDelay().bundleBytes());
     reader.forEach(
         "Continuing the series",
-        occurrences.stream()
+        unsent.stream()
             .sorted(Comparator.comparing(NextOccurrence::due))
             .gather(Gatherers.windowFixed(DelayQueue.MAX_BATCH)),
         batch -> {
@@ -132,6 +176,7 @@ final class LostOccurrences {
           batch.forEach(next ->
               index
                   .definition(next.definition())
+                  .or(() -> Optional.ofNullable(contents.get(DefinitionId.of(next.definition()))))
                   .ifPresent(stored -> copies.add(() -> copyOf(new Occurrence(stored), next))));
           BulkRetrier.SHARED.run(() -> send(queue, packer, copies));
         });

@@ -91,7 +91,10 @@ public final class QueueRecovery implements Recovery {
         new SearchScope.Running(loss, dueUntil),
         PastResults.read(context, writtenFrom),
         tally,
-        backlog::onSeen);
+        message -> {
+          backlog.onSeen(message);
+          occurrences.onSeen(message);
+        });
   }
 
   private void searchTopics(MissingMessages search, Optional<Instant> writtenFrom) {
@@ -159,9 +162,7 @@ public final class QueueRecovery implements Recovery {
 
   @Override
   public void restoreRequests(RecoveryTable own) {
-    if (occurrences.count() > 0) {
-      occurrences.restore(context.queue().get());
-    }
+    occurrences.restore();
     loss.stopRollbacks();
     rollbacksEndAt = context.now().plus(ROLLBACK_TIME);
   }
@@ -175,6 +176,7 @@ public final class QueueRecovery implements Recovery {
           "The plan is out of date, because %s. Stop the replicas, and run the command again."
               .formatted(obstacle.get()));
     }
+    occurrences.restore(); // A further search can find more definitions.
     MissingMessages search = searches.getLast();
     search.restore(own, new RowWriter(context, own, search.inventory));
     loss.noteRestoredSlices();

@@ -42,6 +42,7 @@ final class JournalItem extends AbstractKeyedItem {
           JournalEntry.Lag.class, "lag",
           JournalEntry.CheckpointCreated.class, "checkpoint",
           JournalEntry.QueueLost.class, "loss",
+          JournalEntry.CopyAdopted.class, "copy",
           JournalEntry.Overflow.class, "overflow",
           JournalEntry.Regrouped.class, "regrouped",
           JournalEntry.PurgesRestored.class, "purges");
@@ -67,6 +68,7 @@ final class JournalItem extends AbstractKeyedItem {
         item.settings = new TreeMap<>(it.attributes());
         item.expiresAt = null;
       }
+      case JournalEntry.CopyAdopted it -> item.oldest = it.copiedAt().toEpochMilli();
       case JournalEntry.Lag it -> item.oldest = Math.max(0, it.oldest().toEpochMilli());
       case JournalEntry.Regrouped it ->
           item.checksums = String.join(" ", new TreeSet<>(it.checksums()));
@@ -116,6 +118,10 @@ final class JournalItem extends AbstractKeyedItem {
                   : new JournalEntry.Regrouped(at, Set.copyOf(List.of(checksums.split(" "))));
           case "checkpoint" -> new JournalEntry.CheckpointCreated(at);
           case "loss" -> new JournalEntry.QueueLost(at);
+          case "copy" ->
+              Optional.ofNullable(oldest)
+                  .map(time -> new JournalEntry.CopyAdopted(at, Instant.ofEpochMilli(time)))
+                  .orElse(null);
           case "overflow" -> new JournalEntry.Overflow(at);
           case "purges" -> new JournalEntry.PurgesRestored(at);
           default -> null;
