@@ -34,7 +34,9 @@ import picocli.CommandLine.Parameters;
     description = {
       "Runs the simulation's tests on new seeds, or replays a seed.",
       TimeSharingSchedule.GENERATOR
-          + " gets half of the time. Another test is not repeated if it takes no seed, or has"
+          + " and "
+          + TimeSharingSchedule.RECOVERY_GENERATOR
+          + " share half of the time. Another test is not repeated if it takes no seed, or has"
           + " failed "
           + TimeSharingSchedule.MAX_SCRIPT_FAILURES
           + " times."

@@ -134,7 +134,7 @@ class ExploreCommandTest {
   void findsTheGeneratorButNotItsOwnTests() {
     assertThat(TestMethod.ofSimulation())
         .extracting(TestMethod::family)
-        .contains(TimeSharingSchedule.GENERATOR)
+        .contains(TimeSharingSchedule.GENERATOR, TimeSharingSchedule.RECOVERY_GENERATOR)
         .doesNotContain("Sample", "ExploreCommandTest");
   }
 

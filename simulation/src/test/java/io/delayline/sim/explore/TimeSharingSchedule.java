@@ -15,12 +15,13 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * Starts runs on random seeds until the time is up. The generator gets half of the time. In the
+ * Starts runs on random seeds until the time is up. The generators get half of the time. In the
  * other half, every scripted method runs once, with the families taking turns, and from then on the
  * method that has had the least time. A method that asks for no seed is not repeated.
  */
 final class TimeSharingSchedule implements RunSchedule {
   static final String GENERATOR = "CombinedSimulationTest";
+  static final String RECOVERY_GENERATOR = "RecoverySimulationTest";
 
   /** Further failures of a script would only bury those of others. */
   static final int MAX_SCRIPT_FAILURES = 5;
@@ -116,6 +117,6 @@ final class TimeSharingSchedule implements RunSchedule {
   }
 
   private static boolean isGenerator(TestMethod method) {
-    return method.family().equals(GENERATOR);
+    return method.family().equals(GENERATOR) || method.family().equals(RECOVERY_GENERATOR);
   }
 }
