@@ -150,6 +150,7 @@ class ExternalCallsTest {
           "source.join",
           "source.allMembersPack",
           "source.watchLogs",
+          "source.reportIrregularRecords",
           "source.changedPositions",
           "source.failures",
           "source.acknowledged",

@@ -95,7 +95,7 @@ class RecoverySimulationTest {
     double end =
         Math.max(incident.damagedAt + 1_100, Math.max(incident.restartedAt, faults.end()) + 400);
     workload.drawMessages((int) (0.3 * end), end, cancels, index);
-    workload.drawWrongClocks(random.nextInt(3) == 0 ? 60 : 0, end);
+    workload.drawWrongClocks(List.of(60, 0, 0).get(random.nextInt(3)), end);
     workload.drawSeries(index ? 12 : 0, end);
     drawPurges(s, incident);
     workload.drawCancelGroups(packs ? 15 : 0, end);

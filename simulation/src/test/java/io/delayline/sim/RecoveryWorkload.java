@@ -309,9 +309,7 @@ final class RecoveryWorkload {
     }
     boolean writtenInTime =
         request != null && seconds(record.due) - seconds(request.created) > CancelGenerator.WINDOW;
-    boolean cancelled =
-        reportedInTime.orElse(
-            request != null && writtenInTime && seconds(request.created) < incident.recoveredAt);
+    boolean cancelled = reportedInTime.orElse(writtenInTime && wasRequestedBeforeRecovery(record));
     boolean mayBeCancelled =
         cancelled || (writtenInTime && (reportedInTime.isEmpty() || !knowsResults));
 
@@ -333,6 +331,11 @@ final class RecoveryWorkload {
                     : reportedInTime.orElse(false) && isResultReliable(record))
                 .stream())
         .findFirst();
+  }
+
+  private boolean wasRequestedBeforeRecovery(TrackedRecord record) {
+    TrackedRecord request = requests.get(record);
+    return request != null && seconds(request.created) < incident.recoveredAt;
   }
 
   /** A recovery cannot tell that a cancel has come too late if the target hides the delivery. */
