@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SendOutcome;
+import io.delayline.ops.recovery.RetryingPort;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -44,7 +45,8 @@ class WindowPackWriterTest {
             return outcomes;
           }
         };
-    var writer = new WindowPackWriter(store, Duration.ofDays(1));
+    var writer =
+        new WindowPackWriter(RetryingPort.of(MarkerStore.class, store), Duration.ofDays(1));
 
     add(writer, 30);
     writer.flush();

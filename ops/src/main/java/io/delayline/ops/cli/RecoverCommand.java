@@ -92,6 +92,8 @@ final class RecoverCommand implements Callable<Integer> {
   @Mixin private QueryResultPrinter output = new QueryResultPrinter();
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
+  private boolean hasCreated;
+
   /**
    * The JSON result.
    *
@@ -129,8 +131,12 @@ final class RecoverCommand implements Callable<Integer> {
             client.config().tier().bucket().filter(bucket -> missing.contains("bucket " + bucket));
         var kafka = new ClusterForRecovery(client, options.damagedAt());
         kafka.checkOffsetPermission(dryRun);
-        if (!dryRun && missing.isEmpty() && kafka.runningReplicas() > 0) {
-          awaitPurge(options);
+        List<JournalStore> journals =
+            Stream.concat(table.stream(), copy.stream())
+                .map(each -> each.stores().journal())
+                .toList();
+        if (!dryRun && kafka.runningReplicas() > 0) {
+          prepareQueues(client, missing, journals, options);
         }
         var context =
             new RecoveryContext(
@@ -144,20 +150,43 @@ final class RecoverCommand implements Callable<Integer> {
                 client::delayQueue,
                 Host.real());
         var recovery = Recovery.survey(context, table, dryRun);
-        if (!options(now.plusSeconds(1)).damagedAt().equals(options.damagedAt())) {
-          output.printText(
-              List.of(
-                  "A duration counts from now. In every further run, use --damaged-at %s%s."
-                      .formatted(
-                          options.damagedAt(),
-                          damagedAt.contains("..") ? ".." + options.damagedUntil() : "")));
-        }
-        List<JournalStore> journals =
-            Stream.concat(table.stream(), copy.stream())
-                .map(each -> each.stores().journal())
-                .toList();
+        adviseOnDuration(options, now);
         return recover(recovery, client, missing, journals, context.copy().isPresent());
       }
+    }
+  }
+
+  private void adviseOnDuration(RecoveryOptions options, Instant now) {
+    if (!options(now.plusSeconds(1)).damagedAt().equals(options.damagedAt())) {
+      output.printText(
+          List.of(
+              "A duration counts from now. In every further run, use --damaged-at %s%s."
+                  .formatted(
+                      options.damagedAt(),
+                      damagedAt.contains("..") ? ".." + options.damagedUntil() : "")));
+    }
+  }
+
+  /** Running replicas deliver nothing without their queue, so it does not wait for the plan. */
+  private void prepareQueues(
+      DeploymentClient client,
+      List<String> missing,
+      List<JournalStore> journals,
+      RecoveryOptions options)
+      throws InterruptedException {
+    if (confirmed && missing.stream().allMatch(resource -> resource.startsWith("queue "))) {
+      createMissing(client, missing, journals);
+    }
+    if (!missing.contains("queue " + client.config().shortDelay().delayQueue())) {
+      awaitPurge(options);
+    }
+  }
+
+  private void createMissing(
+      DeploymentClient client, List<String> missing, List<JournalStore> journals) {
+    if (!hasCreated && !missing.isEmpty()) {
+      AwsSetup.restore(client.config(), journals, line -> output.printText(List.of(line)));
+      hasCreated = true;
     }
   }
 
@@ -202,7 +231,7 @@ final class RecoverCommand implements Callable<Integer> {
       boolean hasCopy) {
     boolean plansFirst = dryRun || !confirmed || !hasCopy;
     if (plansFirst) {
-      output.printText(RecoveryText.plan(recovery.plan(), missing));
+      output.printText(RecoveryText.plan(recovery.plan(), hasCreated ? List.of() : missing));
     }
     if (dryRun) {
       searchFurther(recovery);
@@ -215,9 +244,7 @@ final class RecoverCommand implements Callable<Integer> {
       return dryRun ? 0 : 1;
     }
     try {
-      if (!missing.isEmpty()) {
-        AwsSetup.restore(client.config(), journals, line -> output.printText(List.of(line)));
-      }
+      createMissing(client, missing, journals);
       RecoveryTable table = open(client, client.config().parking().table());
       recovery.restoreRequests(table);
       RecoveryPlan plan = recovery.plan();
@@ -227,7 +254,7 @@ final class RecoverCommand implements Callable<Integer> {
       output.printText(RecoveryText.requestsRestored(plan));
       recovery.restoreMessages(table);
       if (plan.searchesFurther()) {
-        output.printText(List.of("These messages are restored."));
+        output.printText(List.of("Restored %d messages.".formatted(plan.messages())));
         plan = searchFurther(recovery);
         recovery.restoreMessages(table);
       }

@@ -65,7 +65,7 @@ final class RecoveryEstimate {
   }
 
   /**
-   * @param reading the time in which the plan has read each source once
+   * @param reading the time in which the plan has read each source once; zero if little is reread
    */
   static long seconds(Duration reading, long messages, long requests) {
     return Math.ceilDiv(READINGS * reading.toMillis(), 1_000)

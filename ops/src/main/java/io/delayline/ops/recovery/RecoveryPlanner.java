@@ -1,6 +1,7 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.purge.PurgeRule;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +58,9 @@ final class RecoveryPlanner {
         survey.start().isNew(),
         full.filter(RecoverySurvey.Full::offsetsExpired).isPresent(),
         RecoveryEstimate.seconds(
-            survey.readingTime(), messages, full.map(RecoverySurvey.Full::requests).orElse(0L)),
+            full.isPresent() ? survey.readingTime() : Duration.ZERO,
+            messages,
+            full.map(RecoverySurvey.Full::requests).orElse(0L)),
         Stream.concat(warnings.stream(), gaps.stream()).toList(),
         List.copyOf(gaps));
   }

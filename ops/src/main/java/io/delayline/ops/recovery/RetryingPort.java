@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * Applies the {@link BulkRetrier} to every call of a store. A write then either succeeds for all
  * its entries or throws, so its caller can ignore the outcomes.
  */
-record RetryingPort(Object store) implements InvocationHandler {
-  static <T> T of(Class<T> port, T store) {
+public record RetryingPort(Object store) implements InvocationHandler {
+  public static <T> T of(Class<T> port, T store) {
     return port.cast(
         Proxy.newProxyInstance(
             port.getClassLoader(), new Class<?>[] {port}, new RetryingPort(store)));

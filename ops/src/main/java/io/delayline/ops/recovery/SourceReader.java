@@ -76,7 +76,7 @@ final class SourceReader {
       Stream<RowPartitionKey> keys,
       Consumer<? super ScannedItem.Row> visitor) {
     forEach(
-        task + " in the keys of the table " + table.stores().name(),
+        task + " in the partition keys of the table " + table.stores().name(),
         keys,
         key -> {
           Optional<String> next = Optional.empty();

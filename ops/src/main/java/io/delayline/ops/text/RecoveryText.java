@@ -29,7 +29,11 @@ public final class RecoveryText {
           "The replicas are running, so this plan covers only a purged or deleted queue. If table"
               + " items or S3 objects are lost too, stop the replicas and run the command again.");
     } else {
-      lines.add("This full comparison needs stopped replicas, until it tells you to start them.");
+      lines.add(
+          "This full comparison needs stopped replicas, until it tells you to start them."
+              + (plan.needsCopy() || !plan.gaps().isEmpty()
+                  ? ""
+                  : " It needs no other copy of the table."));
     }
     lines.add("Read: " + String.join(", ", plan.sources()));
     lines.add(
@@ -48,7 +52,7 @@ public final class RecoveryText {
     }
     if (!plan.queueOnly()) {
       lines.add(
-          "  keep these purges in effect: "
+          "  keep these purge rules in effect: "
               + (plan.purges().isEmpty() ? "none" : String.join(", ", plan.purges())));
       lines.add("  apply all cancels, replacements and stops again");
       lines.add(
@@ -126,7 +130,7 @@ public final class RecoveryText {
   public static List<String> result(RecoveryPlan plan) {
     String next =
         plan.queueOnly()
-            ? "Any overdue messages start to arrive with the next tick."
+            ? "Any overdue messages start to arrive within about a minute."
             : "Start the replicas, unless you already have.";
     return plan.gaps().isEmpty()
         ? List.of("The recovery is complete. " + next)
