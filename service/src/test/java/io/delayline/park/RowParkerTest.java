@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.delayline.checkpoint.ShardCountCache;
+import io.delayline.codec.SliceReferenceCodec;
 import io.delayline.events.LifecycleEventRecorder;
 import io.delayline.model.Bundle;
+import io.delayline.model.DelayIdBloomFilter;
+import io.delayline.model.ObjectRange;
 import io.delayline.model.SendOutcome;
+import io.delayline.model.SliceReference;
 import io.delayline.park.FakeParkedStore.ParkedStoreCall;
 import io.delayline.queue.FakeDelayQueue;
 import io.delayline.queue.FakeDelayQueue.CallFault;
@@ -16,6 +20,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RowParkerTest {
   private final ParkFixture fixture = new ParkFixture();
@@ -87,6 +93,38 @@ class RowParkerTest {
     assertThat(fixture.store.calls(ParkedStoreCall.PUT)).isZero();
     assertThat(fixture.queued()).containsExactly(1L);
     assertThat(fixture.overflowed()).as("a short delay is not an overflow").isZero();
+  }
+
+  /** A recovery looks for a queued slice only among the messages of its row's window. */
+  @ParameterizedTest
+  @CsvSource({"4, 0", "60, 1"})
+  void notesAQueuedSliceAsOverflowIfItReachesBeyondItsWindow(int spanMinutes, int overflows) {
+    ParkedRow row = fixture.row(dueIn(1, Duration.ofMinutes(16)));
+    var slice =
+        new SliceReference(
+            new ObjectRange("bucket", "key", 0, 500),
+            "0".repeat(32),
+            row.due(),
+            row.due().plus(Duration.ofMinutes(spanMinutes)),
+            2,
+            500,
+            DelayIdBloomFilter.MATCH_ALL);
+    Bundle reference = SliceReferenceCodec.encode(List.of(slice));
+    fixture.clock.advance(Duration.ofMinutes(2));
+
+    assertThat(
+            fixture.parker.park(
+                List.of(
+                    new ParkedRow(
+                        row.key(),
+                        row.sortKey(),
+                        row.due(),
+                        2,
+                        reference,
+                        row.expiresAt(),
+                        row.stamp()))))
+        .containsExactly(SendOutcome.ACKNOWLEDGED);
+    assertThat(fixture.overflows).hasValue(overflows);
   }
 
   @Test
