@@ -42,6 +42,16 @@ abstract class IncidentTestBase {
     workload = new RecoveryWorkload(s, incident);
   }
 
+  /** Prepares the recovery of a purged queue beside running replicas. */
+  void purge(ScenarioConfig setup, double at, double recoveredAt) {
+    prepare(setup, at, Damage.QUEUES_PURGED);
+    incident.whileRunning(recoveredAt).damagedUntil = at;
+  }
+
+  void deleteAll(SimTableMaintenance.ItemKind kind) {
+    new SimTableMaintenance(s.env().table(), s.random()).delete(kind, 1);
+  }
+
   RecoveryPlan recoverAndCheck(double until) {
     RecoveryPlan plan = incident.run();
     s.run(until);

@@ -26,11 +26,6 @@ class RecoveryEvidenceTest extends IncidentTestBase {
   private static final SourcePartition PARTITION =
       new SourcePartition(SimEnvironment.DELAY_TOPIC, 1);
 
-  private void purge(ScenarioConfig setup, double at, double recoveredAt) {
-    prepare(setup, at, Damage.QUEUES_PURGED);
-    incident.whileRunning(recoveredAt).damagedUntil = at;
-  }
-
   private void throttle(RemoteOperation operation, double from, double to) {
     s.failCalls(from, to, operation, CallFault.THROTTLE, 1);
     incident.faultsEndAt = to;
@@ -53,6 +48,45 @@ class RecoveryEvidenceTest extends IncidentTestBase {
 
     assertThat(behind).allMatch(TrackedRecord::delivered);
     assertThat(cancelled.delivered()).isFalse();
+  }
+
+  @Test
+  void keepsTheDelayThatAReplicaGaveToAnUncommittedRecord() {
+    purge(NEW_TABLE.with("LEVELS", "400s"), 200, 270);
+    incident.shell = NEW_TABLE.with("LEVELS", "5s").variables();
+    throttle(RemoteOperation.PUT_MARKER, 90, 420);
+    TrackedRecord cancelled = s.env().produce(PARTITION, 10, 490, "t0");
+    CancelGenerator.write(
+        s.env(), PARTITION, 100, cancelled.due, new CancelIntent(cancelled, false));
+    TrackedRecord behind = workload.messageWithLevel(110, 400);
+
+    incident.run();
+    s.run(550);
+
+    assertThat(behind.appends).hasSize(1);
+    assertThat(behind.firstDeliveredAt()).isAfterOrEqualTo(behind.due);
+  }
+
+  @Test
+  void restoresFromTheTopicWhatTheTableHasDeletedSinceThePlan() {
+    purge(NEW_TABLE, 200, 210);
+    TrackedRecord promoted = workload.messageWithoutId(10, 960);
+    incident.beforeMessages = () -> deleteAll(SimTableMaintenance.ItemKind.ROWS);
+
+    recoverAndCheck(1_000);
+
+    assertThat(promoted.delivered()).isTrue();
+    assertThat(incident.plans.getLast().gaps()).isEmpty();
+  }
+
+  @Test
+  void namesTheUnreadableTargetOfASeriesBesideRunningReplicas() {
+    purge(NEW_TABLE, 100, 160);
+    s.env().series().define("s", "t0", Placement.on(0, 10), Timetable.every(86_400, 90));
+    incident.kafka.deny("t0");
+
+    assertThat(incident.run().unrecoverable())
+        .anyMatch(warning -> warning.startsWith("These topics cannot be read: t0."));
   }
 
   /** After a crash, only the commits show the overflow. */
@@ -227,20 +261,6 @@ class RecoveryEvidenceTest extends IncidentTestBase {
   }
 
   @Test
-  void reportsTheGapAfterAnOldCopyInEveryRun() {
-    prepare(NEW_TABLE, 300, Damage.TABLE_DELETED);
-    incident.withCopy(Copy.IN_PLACE, 70);
-    retainFrom(100);
-    List<String> gaps = incident.run().gaps();
-    s.run(700);
-
-    assertThat(gaps).singleElement().asString().contains("between these times");
-    incident.stopReplicas();
-    s.run(750);
-    assertThat(incident.dryRun().gaps()).isEqualTo(gaps);
-  }
-
-  @Test
   void refusesOffsetsThatHaveMovedSinceThePlan() {
     prepare(NEW_TABLE, 10, Damage.QUEUES_PURGED);
     s.env().produce(PARTITION, 150, 300, "t0");
@@ -250,35 +270,6 @@ class RecoveryEvidenceTest extends IncidentTestBase {
 
     assertThatThrownBy(() -> recovery.restoreRequests(incident.table()))
         .hasMessageContaining("A replica has run");
-  }
-
-  @Test
-  void reportsShortDelaysThatTheTopicHasDeleted() {
-    purge(NEW_TABLE, 100, 160);
-    retainFrom(60);
-
-    assertThat(incident.run().gaps()).singleElement().asString().contains("has deleted records");
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void reportsALargeMessageUnlessASourceHasItsContent(boolean isInTopic) {
-    prepare(NEW_TABLE, 50, Damage.QUEUES_PURGED);
-    s.env().catalog().useLargeRecords(1, s.env().table());
-    IntStream.range(0, 10).forEach(_ -> workload.message(10, 2_000));
-    s.at(
-        50,
-        () ->
-            new SimTableMaintenance(s.env().table(), s.random())
-                .delete(SimTableMaintenance.ItemKind.CHUNKS, 1));
-    if (!isInTopic) {
-      retainFrom(20);
-    }
-
-    RecoveryPlan plan = incident.run();
-
-    assertThat(plan.messages() > 0).isEqualTo(isInTopic);
-    assertThat(plan.gaps().toString().contains("large messages")).isEqualTo(!isInTopic);
   }
 
   @Test

@@ -138,6 +138,11 @@ final class SimRecoveryKafka implements RecoveryKafka, SimLedger.OutputListener 
         .forEach(partition -> env.topics().expire(partition, offsetAt(partition, time)));
   }
 
+  /** Deletes all records, and leaves no sign of it, as a new topic of the same name does. */
+  void recreateDelayTopic() {
+    env.topics().partitions().forEach(each -> env.topics().expire(each, env.topics().end(each)));
+  }
+
   void expireOffsets(Instant damagedAt) {
     for (SourcePartition partition : env.topics().partitions()) {
       env.topics().resetOffset(partition, 0);

@@ -255,9 +255,10 @@ final class RecoverCommand implements Callable<Integer> {
       recovery.restoreMessages(table);
       if (plan.searchesFurther()) {
         output.printText(List.of("Restored %d messages.".formatted(plan.messages())));
-        plan = searchFurther(recovery);
+        searchFurther(recovery);
         recovery.restoreMessages(table);
       }
+      plan = recovery.plan();
       output.print(
           new RecoveryReport(plan, missing, plan.gaps().isEmpty()), RecoveryText.result(plan));
       return plan.gaps().isEmpty() ? 0 : 1;
@@ -271,17 +272,15 @@ final class RecoverCommand implements Callable<Integer> {
     }
   }
 
-  private RecoveryPlan searchFurther(Recovery recovery) {
+  private void searchFurther(Recovery recovery) {
     RecoveryPlan first = recovery.plan();
     if (!first.searchesFurther()) {
-      return first;
+      return;
     }
     output.printText(
         List.of("Searching the whole table and delay topic. Leave this command running."));
     recovery.searchFurther();
-    RecoveryPlan plan = recovery.plan();
-    output.printText(RecoveryText.furtherSearch(first, plan));
-    return plan;
+    output.printText(RecoveryText.furtherSearch(first, recovery.plan()));
   }
 
   private static RecoveryTable open(DeploymentClient client, String name) {

@@ -5,11 +5,8 @@ import io.delayline.index.IndexKey;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.HeaderNormalizer;
-import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
 import io.delayline.model.WholeNumberParser;
-import io.delayline.ops.terminal.ProgressReporter;
-import io.delayline.runtime.ConfigurationException;
 import io.delayline.series.SeriesState;
 import java.time.Instant;
 import java.util.Collection;
@@ -23,7 +20,6 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
-import org.apache.kafka.common.KafkaException;
 
 /**
  * How far each series had got, according to its target and the dead-letter topics. This replaces
@@ -50,7 +46,8 @@ final class DeliveredOccurrences {
   }
 
   /** Reads the topics since the cutoff, and none if there are no definitions. */
-  static DeliveredOccurrences read(RecoveryContext context, Collection<IndexEntry> definitions) {
+  static DeliveredOccurrences read(
+      RecoveryContext context, PastResults results, Collection<IndexEntry> definitions) {
     var found = new DeliveredOccurrences(context);
     if (definitions.isEmpty()) {
       return found;
@@ -59,16 +56,17 @@ final class DeliveredOccurrences {
     definitions.stream()
         .map(each -> each.key().topic())
         .distinct()
-        .forEach(target -> found.readTopic(target, found::onDelivery));
-    context.config().deadLetterTopics().forEach(each -> found.readTopic(each, found::onDeadLetter));
+        .forEach(target -> found.readTopic(results, target, found::onDelivery));
+    context
+        .config()
+        .deadLetterTopics()
+        .forEach(each -> found.readTopic(results, each, found::onDeadLetter));
     found.passToLaterDefinitions(definitions);
     return found;
   }
 
-  private void readTopic(String topic, Consumer<SourceRecord> visitor) {
-    try (var _ = ProgressReporter.start("Reading past occurrences in the topic " + topic)) {
-      context.kafka().read(topic, Optional.of(context.cutoff()), visitor);
-    } catch (KafkaException | ConfigurationException | ServiceUnavailableException _) {
+  private void readTopic(PastResults results, String topic, Consumer<SourceRecord> visitor) {
+    if (!results.read(topic, Optional.of(context.cutoff()), visitor)) {
       unreadTopics.add(topic);
     }
   }

@@ -136,10 +136,9 @@ public final class FullComparison implements Recovery {
       context.copy().or(() -> plannedTable).ifPresent(this::leaveOutCancelled);
       requests.cancellable.endScan();
       readingTime = readingTime.plus(Duration.between(began, context.now()));
-      plan =
-          Optional.of(RecoveryPlanner.plan(findings(), context.damagedAt(), context.restoreTo()));
+      updatePlan();
     }
-    return plan.get();
+    return plan.orElseThrow();
   }
 
   private void leaveOutCancelled(RecoveryTable withLogs) {
@@ -160,6 +159,7 @@ public final class FullComparison implements Recovery {
             context.kafka().haveOffsetsExpired(),
             repeats.count(newCheckpoints),
             requests.lacking(),
+            readingTime,
             requests.delivered().warning()),
         context.sources(plannedTable),
         start,
@@ -167,8 +167,15 @@ public final class FullComparison implements Recovery {
         search.findings(),
         series.running().size(),
         series.withoutContent(search.inventory),
-        context.kafka().completeSince(),
-        readingTime);
+        topicSince());
+  }
+
+  private Optional<Instant> topicSince() {
+    return context.kafka().completeSince().or(search.coverage::completeSince);
+  }
+
+  private void updatePlan() {
+    plan = Optional.of(RecoveryPlanner.plan(findings(), context.damagedAt(), context.restoreTo()));
   }
 
   /** The frontier shows the time of a table's last tick, until a recovery replaces it. */
@@ -236,7 +243,9 @@ public final class FullComparison implements Recovery {
     replay.restoreFromTopicsAndReplay(reader);
 
     var rows = new RowWriter(context, table, inventory);
-    rows.deleteLostRows();
+    if (topicSince().isEmpty()) { // Otherwise the rows may be the only sign of a loss.
+      rows.deleteLostRows();
+    }
     var restorer =
         new SeriesRestorer(
             context, table.stores().idIndex(), inventory, requests.delivered(), rows);
@@ -256,6 +265,7 @@ public final class FullComparison implements Recovery {
   public void restoreMessages(RecoveryTable table) {
     search.restore(table, new RowWriter(context, table, search.inventory));
     search.inventory.backlog.raise(table.stores().backlog(), context.startedAt());
+    updatePlan(); // The delay topics may have deleted records since they were first read.
   }
 
   private void requireUnchanged(RecoveryTable table, Optional<CheckpointSnapshot> checkpoint) {

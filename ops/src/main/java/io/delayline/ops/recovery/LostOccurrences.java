@@ -67,7 +67,8 @@ final class LostOccurrences {
   }
 
   /** Reads the list of series, and the state of each. Changes nothing. */
-  static LostOccurrences find(RecoveryContext context, SeriesStore index, SourceReader reader) {
+  static LostOccurrences find(RecoveryContext context, SeriesStore index, PastResults results) {
+    SourceReader reader = context.reader();
     var lost = new LostOccurrences(context, index, reader);
     Collection<SeriesState> states = new ConcurrentLinkedQueue<>();
     reader.forEach(
@@ -75,7 +76,8 @@ final class LostOccurrences {
         IntStream.range(0, SeriesStore.LIST_SHARDS).mapToObj(lost::list).flatMap(List::stream),
         listed -> index.state(listed).ifPresent(states::add));
     var delivered =
-        DeliveredOccurrences.read(context, states.stream().map(SeriesState::definition).toList());
+        DeliveredOccurrences.read(
+            context, results, states.stream().map(SeriesState::definition).toList());
     states.forEach(lost::add);
     reader.forEach(
         "Reading the claims",

@@ -4,7 +4,9 @@ import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.model.DelayedMessage;
 import io.delayline.purge.PurgeRule;
 import io.delayline.purge.PurgeRules;
+import java.time.Instant;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +26,7 @@ final class MessageTally {
   /** A purge can be undone, so its messages are restored, but not counted. */
   private final PositionSet notArriving = new PositionSet();
 
-  private final PositionSet restored = new PositionSet();
+  private final PositionSet done = new PositionSet();
   private final Map<RecordWriteOrder, DelayedMessage> withoutContent = new ConcurrentHashMap<>();
 
   /**
@@ -70,25 +72,42 @@ final class MessageTally {
 
   /** Whether the message has yet to be restored. */
   boolean isWaiting(RecordWriteOrder position) {
-    return missing.contains(position) && !isSkipped(position) && !restored.contains(position);
+    return missing.contains(position) && !isSkipped(position) && !done.contains(position);
   }
 
   boolean contains(RecordWriteOrder position) {
     return missing.contains(position);
   }
 
-  /** Returns false if another source of the message came first. */
-  boolean markRestored(RecordWriteOrder position) {
-    return restored.add(position);
+  /** Ends the waiting of a message. Returns false if another source of the message came first. */
+  boolean markDone(RecordWriteOrder position) {
+    return done.add(position);
+  }
+
+  /** Returns a time before the timestamps of all waiting messages; empty if none waits. */
+  Optional<Instant> waitingFrom() {
+    PositionSet waiting = missing.without(done);
+    return (skipsUnverified() ? waiting.without(unverified) : waiting)
+        .pages()
+        .map(PositionSet.Page::start)
+        .min(Comparator.naturalOrder());
+  }
+
+  /** The number of messages that should arrive, but have yet to be restored. */
+  long waiting() {
+    return missing.without(done).without(notArriving).size();
   }
 
   private boolean isSkipped(RecordWriteOrder position) {
-    return context.options().unverified().equals(Optional.of(RecoveryOptions.Unverified.SKIP))
-        && unverified.contains(position);
+    return skipsUnverified() && unverified.contains(position);
+  }
+
+  private boolean skipsUnverified() {
+    return context.options().unverified().equals(Optional.of(RecoveryOptions.Unverified.SKIP));
   }
 
   long arriving() {
-    return missing.countWithout(notArriving);
+    return missing.without(notArriving).size();
   }
 
   long unverified() {

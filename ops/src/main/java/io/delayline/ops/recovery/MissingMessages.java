@@ -7,22 +7,28 @@ import io.delayline.model.RowPartitionKey;
 import io.delayline.runtime.ConfigurationException;
 import io.delayline.series.Occurrence;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BinaryOperator;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * One search for missing single messages. Show it the table first, and then the other sources. It
  * keeps only positions, so restoring reads the sources again. Thread-safe.
  */
 final class MissingMessages {
+  private static final String RESTORING = "Restoring the missing messages";
+
   final TableInventory inventory;
   final PastResults results;
+  final SourceReader reader;
+  final TopicCoverage coverage;
 
   private final RecoveryContext context;
   private final SearchScope scope;
@@ -32,8 +38,8 @@ final class MissingMessages {
   private final SettingsCheck settings;
   private final Consumer<DelayedMessage> onSeen;
   private final Set<RowPartitionKey> tablePartitions = ConcurrentHashMap.newKeySet();
-  private final AtomicReference<Instant> firstInTopic = new AtomicReference<>(Instant.MAX);
   private volatile boolean copyHasMessages;
+  private volatile long vanished;
 
   /**
    * @param onSeen receives every message of every source, whether or not it is missing
@@ -51,7 +57,10 @@ final class MissingMessages {
     this.tally = tally;
     this.onSeen = onSeen;
     this.contents = new RowContents(context, table);
-    this.inventory = new TableInventory(scope, contents, onSeen);
+    this.reader =
+        new SourceReader(context, context.kafka()::isSettled, scope instanceof SearchScope.Running);
+    this.coverage = new TopicCoverage(context, scope.writtenFrom().orElse(Instant.MIN));
+    this.inventory = new TableInventory(scope, contents, onSeen.andThen(coverage::onStored));
     this.evidence = new MessageEvidence(context, table, scope, contents, results);
     this.settings = new SettingsCheck(context, inventory, results);
   }
@@ -81,6 +90,7 @@ final class MissingMessages {
     List<DelayedMessage> messages = messagesOf(row);
     for (DelayedMessage message : messages) {
       onSeen.accept(message);
+      coverage.onStored(message);
       if (isMissing(message, List.of())) {
         onMissing.run();
       }
@@ -91,6 +101,7 @@ final class MissingMessages {
   void onRecord(SourceReader.TopicRecord record) {
     Optional<DelayedMessage> message = record.decoded().messageToDeliver();
     message.ifPresent(onSeen);
+    coverage.onRecord(record.source());
     boolean isMissing =
         !scope.holds(record)
             && !tally.contains(RecordWriteOrder.of(record.source()))
@@ -99,10 +110,6 @@ final class MissingMessages {
                     each -> !each.due().isAfter(scope.dueUntil()) || !record.earlier().isEmpty())
                 .filter(each -> isMissing(each, record.earlier()))
                 .isPresent();
-    if (isMissing) {
-      firstInTopic.accumulateAndGet(
-          record.source().timestamp(), BinaryOperator.minBy(Comparator.naturalOrder()));
-    }
     settings.onRecord(record, isMissing);
   }
 
@@ -120,18 +127,23 @@ final class MissingMessages {
         .toList();
   }
 
-  /** A running replica deletes the chunks of a message that it has delivered during the search. */
   void confirmLostContent() {
-    if (!tally.withoutContent().isEmpty()) {
+    tally.withoutContent().removeAll(deliveredMeanwhile(tally.withoutContent()));
+  }
+
+  /** A running replica deletes the chunks of a message that it has delivered during the search. */
+  private Set<DelayedMessage> deliveredMeanwhile(Collection<DelayedMessage> withoutContent) {
+    if (!withoutContent.isEmpty()) {
       results.forgetTargets();
-      tally.withoutContent().removeIf(results::wasDelivered);
     }
+    return withoutContent.stream().filter(results::wasDelivered).collect(Collectors.toSet());
   }
 
   RecoverySurvey.Messages findings() {
     return new RecoverySurvey.Messages(
         tally.arriving(),
         tally.unverified(),
+        vanished,
         tally.withoutContent().size(),
         contents.lostSlices(),
         results.unreadTopics(),
@@ -142,54 +154,72 @@ final class MissingMessages {
   void requireChoice() {
     if (context.options().unverified().isEmpty() && tally.unverified() > 0) {
       throw new ConfigurationException(
-          "No message is restored until you pass --unverified. "
+          "The recovery cannot continue until you pass --unverified. "
               + RecoveryPlanner.unverified(findings()));
     }
   }
 
-  /** Rows come before the topics, because they have the due time that a replica has computed. */
+  /**
+   * Stores the waiting messages, and counts those that no source has any longer. Rows come before
+   * the topics, because they have the due time that a replica has computed.
+   */
   void restore(RecoveryTable table, RowWriter rows) {
     requireChoice();
-    String task = "Restoring the missing messages";
-    SourceReader reader = context.reader();
+    restoreFromRows(table, rows);
+    // The recovery may have restored cancels since the search, under times that no replica checks.
+    var cancelled = new StoredCancels(context, table);
+    Optional<Instant> waitingFrom = tally.waitingFrom();
+    if (waitingFrom.isPresent()) {
+      reader.readTopics(RESTORING, waitingFrom, record -> restore(record, cancelled, rows));
+    }
+    rows.flush();
+    vanished = tally.waiting();
+  }
+
+  private void restoreFromRows(RecoveryTable table, RowWriter rows) {
+    Queue<DelayedMessage> emptied = new LinkedBlockingQueue<>(MessageTally.MAX_WITHOUT_CONTENT);
     Consumer<ScannedItem> restoreRow =
         item -> {
           if (item instanceof ScannedItem.Row row) {
-            messagesOf(row).forEach(message -> restore(message, rows));
+            messagesOf(row).forEach(message -> restore(message, rows, emptied));
           }
         };
     reader.query(
-        task,
+        RESTORING,
         table,
         tablePartitions.stream().sorted(Comparator.comparingLong(RowPartitionKey::second)),
         restoreRow);
     context
         .copy()
         .filter(_ -> copyHasMessages)
-        .ifPresent(copy -> reader.scan(task, copy, restoreRow));
-    if (firstInTopic.get().isBefore(Instant.MAX)) {
-      // The recovery may have restored cancels since the search, under times that no replica
-      // checks.
-      var cancelled = new StoredCancels(context, table);
-      reader.readTopics(
-          task,
-          Optional.of(firstInTopic.get()),
-          record ->
-              record
-                  .decoded()
-                  .messageToDeliver()
-                  .filter(_ -> record.earlier().stream().noneMatch(cancelled::contains))
-                  .ifPresent(message -> restore(message, rows)));
-    }
-    rows.flush();
+        .ifPresent(copy -> reader.scan(RESTORING, copy, restoreRow));
+    deliveredMeanwhile(emptied)
+        .forEach(message -> tally.markDone(RecordWriteOrder.of(message.source())));
   }
 
-  private void restore(DelayedMessage message, RowWriter rows) {
+  /**
+   * @param emptied receives the message if its chunks are missing
+   */
+  private void restore(DelayedMessage message, RowWriter rows, Queue<DelayedMessage> emptied) {
     RecordWriteOrder position = RecordWriteOrder.of(message.source());
-    if (tally.isWaiting(position)
-        && contents.withPayload(message).isPresent()
-        && tally.markRestored(position)) {
+    if (!tally.isWaiting(position)) {
+      return;
+    }
+    if (contents.withPayload(message).isEmpty()) {
+      emptied.offer(message);
+    } else if (tally.markDone(position)) {
       rows.add(message);
+    }
+  }
+
+  private void restore(SourceReader.TopicRecord record, StoredCancels cancelled, RowWriter rows) {
+    RecordWriteOrder position = RecordWriteOrder.of(record.source());
+    Optional<DelayedMessage> message = record.decoded().messageToDeliver();
+    if (message.isPresent()
+        && tally.isWaiting(position)
+        && tally.markDone(position)
+        && record.earlier().stream().noneMatch(cancelled::contains)) {
+      rows.add(message.get());
     }
   }
 }

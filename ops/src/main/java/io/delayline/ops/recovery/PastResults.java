@@ -112,11 +112,14 @@ final class PastResults {
     return results;
   }
 
-  void read(String topic, Optional<Instant> since, Consumer<SourceRecord> visitor) {
+  /** Returns false if the topic cannot be read, which the plan then reports. */
+  boolean read(String topic, Optional<Instant> since, Consumer<SourceRecord> visitor) {
     try (var _ = ProgressReporter.start("Reading past results in the topic " + topic)) {
       context.kafka().read(topic, since, visitor);
+      return true;
     } catch (KafkaException | ConfigurationException | ServiceUnavailableException _) {
       unreadTopics.add(topic);
+      return false;
     }
   }
 

@@ -2,9 +2,11 @@ package io.delayline.ops.recovery;
 
 import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.model.RecordOrigin;
+import java.time.Instant;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * A set of delay topic records, at less than one byte each under heavy load. A record is identified
@@ -18,7 +20,17 @@ final class PositionSet {
   /** About the time that Kafka needs to replace a leader, which can truncate a log. */
   private static final int PAGE_SECONDS = 10;
 
-  record Page(String topic, int partition, long offsets, long seconds) {}
+  record Page(String topic, int partition, long offsets, long seconds) {
+    /** No record of the page has an earlier timestamp. */
+    Instant start() {
+      return Instant.ofEpochSecond(seconds * PAGE_SECONDS);
+    }
+
+    /** Every record of the page has an earlier timestamp. */
+    Instant end() {
+      return start().plusSeconds(PAGE_SECONDS);
+    }
+  }
 
   private final Map<Page, BitSet> pages = new HashMap<>();
 
@@ -51,12 +63,22 @@ final class PositionSet {
     return pages.values().stream().mapToLong(BitSet::cardinality).sum();
   }
 
-  /** Counts the positions that the other set lacks. */
-  synchronized long countWithout(PositionSet other) {
-    return pages.entrySet().stream()
-        .mapToLong(page ->
-            page.getValue().stream().filter(bit -> !other.contains(page.getKey(), bit)).count())
-        .sum();
+  /** Returns a new set with the positions that the other set lacks. */
+  synchronized PositionSet without(PositionSet other) {
+    var rest = new PositionSet();
+    pages.forEach((page, bits) -> {
+      var remaining = (BitSet) bits.clone();
+      remaining.andNot(other.copyOf(page));
+      if (!remaining.isEmpty()) {
+        rest.pages.put(page, remaining);
+      }
+    });
+    return rest;
+  }
+
+  /** The pages that have a position. */
+  synchronized Stream<Page> pages() {
+    return pages.keySet().stream().filter(page -> !pages.get(page).isEmpty()).toList().stream();
   }
 
   static Page page(RecordWriteOrder position) {
@@ -65,7 +87,7 @@ final class PositionSet {
         origin.topic().intern(),
         origin.partition(),
         origin.offset() / PAGE_OFFSETS,
-        position.timestamp().getEpochSecond() / PAGE_SECONDS);
+        Math.floorDiv(position.timestamp().getEpochSecond(), PAGE_SECONDS));
   }
 
   static int bit(RecordWriteOrder position) {

@@ -32,7 +32,6 @@ public final class QueueRecovery implements Recovery {
   private final List<MissingMessages> searches = new ArrayList<>();
   private long foundFirst;
   private Optional<Instant> topicSince = Optional.empty();
-  private Duration readingTime = Duration.ZERO;
   private Instant rollbacksEndAt = Instant.MIN;
 
   private QueueRecovery(
@@ -51,24 +50,26 @@ public final class QueueRecovery implements Recovery {
   }
 
   static QueueRecovery survey(RecoveryContext context, RecoveryTable table, PromotionStart start) {
+    var loss = LostQueue.read(context, table.stores(), start);
+    var scope = new SearchScope.Running(loss, loss.dueUntil(), Optional.of(loss.writtenFrom()));
+    var results = PastResults.read(context, scope.writtenFrom());
     var recovery =
         new QueueRecovery(
             context,
             table,
-            LostQueue.read(context, table.stores(), start),
+            loss,
             PurgeRecovery.of(context, Optional.of(table)),
-            LostOccurrences.find(context, table.stores().idIndex(), context.reader()));
-    recovery.searchQueueRange();
+            LostOccurrences.find(context, table.stores().idIndex(), results));
+    recovery.searchQueueRange(scope, results);
     return recovery;
   }
 
-  private void searchQueueRange() {
+  private void searchQueueRange(SearchScope scope, PastResults results) {
     backlog.readCounts(table.stores().backlog());
-    Optional<Instant> writtenFrom = Optional.of(loss.writtenFrom());
-    MissingMessages search = newSearch(loss.dueUntil(), writtenFrom);
+    MissingMessages search = newSearch(scope, results);
     context.reader().query("Listing the messages", table, loss.partitions(), search::onTableItem);
     search.endTable();
-    searchTopics(search, writtenFrom);
+    searchTopics(search, scope.writtenFrom());
     foundFirst = backlog.found();
   }
 
@@ -78,18 +79,21 @@ public final class QueueRecovery implements Recovery {
     if (searchesFurther()) {
       RecoveryEstimate.requireHeap(context, Optional.of(table));
       context.sleepUntil(rollbacksEndAt);
-      MissingMessages search = newSearch(Instant.MAX, Optional.empty());
+      MissingMessages search =
+          newSearch(
+              new SearchScope.Running(loss, Instant.MAX, Optional.empty()),
+              PastResults.read(context, Optional.empty()));
       context.reader().scan("Listing the messages", table, search.inventory::add);
       searchTopics(search, Optional.empty());
     }
   }
 
-  private MissingMessages newSearch(Instant dueUntil, Optional<Instant> writtenFrom) {
+  private MissingMessages newSearch(SearchScope scope, PastResults results) {
     return new MissingMessages(
         context,
         Optional.of(table),
-        new SearchScope.Running(loss, dueUntil),
-        PastResults.read(context, writtenFrom),
+        scope,
+        results,
         tally,
         message -> {
           backlog.onSeen(message);
@@ -98,11 +102,15 @@ public final class QueueRecovery implements Recovery {
   }
 
   private void searchTopics(MissingMessages search, Optional<Instant> writtenFrom) {
-    context.reader().readTopics("Looking for missing messages", writtenFrom, search::onRecord);
+    search.reader.readTopics("Looking for missing messages", writtenFrom, search::onRecord);
     search.confirmLostContent();
     searches.add(search);
-    topicSince = context.kafka().completeSince().map(this::allowForIdlePartitions);
-    readingTime = Duration.between(context.startedAt(), context.now());
+    topicSince =
+        context
+            .kafka()
+            .completeSince()
+            .map(this::allowForIdlePartitions)
+            .or(search.coverage::completeSince);
   }
 
   /** An idle partition is complete for its whole retention, however young its oldest record is. */
@@ -149,8 +157,7 @@ public final class QueueRecovery implements Recovery {
                 .orElseThrow(),
             occurrences.count(),
             occurrences.withoutContent(),
-            topicSince,
-            readingTime),
+            topicSince),
         context.damagedAt(),
         context.restoreTo());
   }

@@ -44,7 +44,7 @@ public sealed interface Recovery permits QueueRecovery, FullComparison {
    */
   void restoreRequests(RecoveryTable table);
 
-  /** Stores the missing messages that were found so far. */
+  /** Stores the missing messages that were found so far. The plan can gain gaps from this. */
   void restoreMessages(RecoveryTable table);
 
   /**

@@ -41,6 +41,11 @@ final class RecoveryPlanner {
           }
         };
     survey.seriesWithoutContent().ifPresent(gaps::add);
+    if (survey.messages().vanished() > 0) {
+      gaps.add(
+          "%d messages were deleted from their sources before they could be restored. Raise the delay topic's retention, and run the command again. Send those messages again that still do not arrive."
+              .formatted(survey.messages().vanished()));
+    }
     checkEvidence();
     long messages = survey.messages().arriving();
     return new RecoveryPlan(
@@ -58,7 +63,7 @@ final class RecoveryPlanner {
         survey.start().isNew(),
         full.filter(RecoverySurvey.Full::offsetsExpired).isPresent(),
         RecoveryEstimate.seconds(
-            full.isPresent() ? survey.readingTime() : Duration.ZERO,
+            full.map(RecoverySurvey.Full::readingTime).orElse(Duration.ZERO),
             messages,
             full.map(RecoverySurvey.Full::requests).orElse(0L)),
         Stream.concat(warnings.stream(), gaps.stream()).toList(),
@@ -164,9 +169,9 @@ final class RecoveryPlanner {
       if (survey.topicSince().isPresent()) {
         gaps.add(
             lost
-                + "Their messages are restored only if the delay topic still has them, and a"
-                + " recovery with stopped replicas deletes their rows. If you have a backup of the"
-                + " bucket, restore it first.");
+                + "Their messages are restored only if the delay topic still has them. If you have"
+                + " a backup of the bucket, restore it first. Each slice that stays missing becomes"
+                + " a dead letter without content.");
       } else {
         warnings.add(lost + "Their messages are restored from the delay topic.");
       }

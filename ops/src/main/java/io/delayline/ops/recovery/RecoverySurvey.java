@@ -11,7 +11,6 @@ import java.util.stream.Stream;
  *
  * @param sources the tables and topics that were read
  * @param topicSince the delay topics may have deleted records that were written earlier
- * @param readingTime the time in which each source was read once
  */
 record RecoverySurvey(
     Mode mode,
@@ -21,18 +20,19 @@ record RecoverySurvey(
     Messages messages,
     int series,
     Optional<String> seriesWithoutContent,
-    Optional<Instant> topicSince,
-    Duration readingTime) {
+    Optional<Instant> topicSince) {
   /**
    * The missing single messages.
    *
    * @param arriving those that are restored, and not known to be cancelled or purged
+   * @param vanished those that their sources have deleted before they could be restored
    * @param withoutContent the large ones of which the sources have only a reference
    * @param incompleteTargets the targets that may have deleted the unverified ones
    */
   record Messages(
       long arriving,
       long unverified,
+      long vanished,
       int withoutContent,
       int lostSlices,
       List<String> unreadTopics,
@@ -43,6 +43,7 @@ record RecoverySurvey(
       return new Messages(
           later.arriving,
           later.unverified,
+          later.vanished,
           later.withoutContent,
           Math.max(lostSlices, later.lostSlices),
           union(unreadTopics, later.unreadTopics),
@@ -73,6 +74,7 @@ record RecoverySurvey(
    * @param isTableLost whether the table is missing, or is itself the copy
    * @param repeats the further deliveries that a new checkpoint or new offsets can cause
    * @param requests the requests that the table lacks
+   * @param readingTime the time in which each source was read once
    */
   record Full(
       Optional<Instant> copyTime,
@@ -80,6 +82,7 @@ record RecoverySurvey(
       boolean offsetsExpired,
       long repeats,
       long requests,
+      Duration readingTime,
       Optional<String> doubtAboutSeries)
       implements Mode {}
 }

@@ -126,9 +126,17 @@ public final class ReplicaSettings {
 
   /** The decoders that may have read a record with this timestamp, oldest first. */
   Stream<RecordDecoder> decodersOf(Instant written) {
+    return decoders(written, period -> !written.isBefore(period.from()));
+  }
+
+  /** Like {@link #decodersOf}, for a record that may have been read at any time until now. */
+  Stream<RecordDecoder> decodersSince(Instant written) {
+    return decoders(written, _ -> true);
+  }
+
+  private Stream<RecordDecoder> decoders(Instant written, Predicate<Period> mayHaveRead) {
     Stream<Period> recorded =
-        periods.stream()
-            .filter(period -> !written.isBefore(period.from()) && written.isBefore(period.to()));
+        periods.stream().filter(period -> written.isBefore(period.to())).filter(mayHaveRead);
     return Stream.concat(recorded, areKnownAt(written) ? Stream.empty() : Stream.of(current))
         .map(Period::decoder);
   }

@@ -34,6 +34,7 @@ final class RequestSurvey {
 
   private final RecoveryContext context;
   private final TableInventory inventory;
+  private final PastResults results;
   private final Instant deletedBefore;
   private final Map<RecordWriteOrder, IndexEntry> definitions = new ConcurrentHashMap<>();
   private final Set<IndexKey> seriesIds = ConcurrentHashMap.newKeySet();
@@ -49,6 +50,7 @@ final class RequestSurvey {
       PastResults results) {
     this.unread = new UnreadRequests(results);
     this.context = context;
+    this.results = results;
     this.tableMarkers = new MarkerSet(context.cutoff());
     this.inventory = inventory;
     this.cancellable =
@@ -123,7 +125,7 @@ final class RequestSurvey {
   /** The first call reads the targets of the series, so all sources must be surveyed by then. */
   synchronized DeliveredOccurrences delivered() {
     if (delivered == null) {
-      delivered = DeliveredOccurrences.read(context, definitions.values());
+      delivered = DeliveredOccurrences.read(context, results, definitions.values());
     }
     return delivered;
   }

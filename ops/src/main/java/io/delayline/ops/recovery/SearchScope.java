@@ -3,6 +3,7 @@ package io.delayline.ops.recovery;
 import io.delayline.model.SliceReference;
 import io.delayline.park.RowKey;
 import java.time.Instant;
+import java.util.Optional;
 
 /** Decides which rows and records prove that a message is still stored. Thread-safe. */
 sealed interface SearchScope {
@@ -15,6 +16,11 @@ sealed interface SearchScope {
   /** The search leaves out the messages that are due later. */
   default Instant dueUntil() {
     return Instant.MAX;
+  }
+
+  /** The timestamp from which the search reads the delay topics; empty for all their records. */
+  default Optional<Instant> writtenFrom() {
+    return Optional.empty();
   }
 
   /** Whether the search includes all messages of this promoted slice, whenever they are due. */
@@ -36,7 +42,8 @@ sealed interface SearchScope {
   }
 
   /** Cursors and offsets prove nothing, because a running replica moves them after its sends. */
-  record Running(LostQueue loss, Instant dueUntil) implements SearchScope {
+  record Running(LostQueue loss, Instant dueUntil, Optional<Instant> writtenFrom)
+      implements SearchScope {
     @Override
     public boolean holds(RowKey row) {
       return loss.isPromotedAfterLoss(row);

@@ -48,12 +48,21 @@ final class SourceReader {
 
   private final RecoveryContext context;
   private final Predicate<SourceRecord> isSettled;
+  private final boolean replicasRun;
   private final BundlePacker packer;
 
   /**
    * @param isSettled whether to decode a record with the settings of its time rather than today's
    */
   SourceReader(RecoveryContext context, Predicate<SourceRecord> isSettled) {
+    this(context, isSettled, false);
+  }
+
+  /**
+   * @param replicasRun whether a replica may have passed an unsettled record on already
+   */
+  SourceReader(RecoveryContext context, Predicate<SourceRecord> isSettled, boolean replicasRun) {
+    this.replicasRun = replicasRun;
     this.context = context;
     this.isSettled = isSettled;
     this.packer = new BundlePacker(new BundleCodec(), context.config().shortDelay().bundleBytes());
@@ -128,7 +137,12 @@ final class SourceReader {
               .map(decoder -> decoder.decodeSettled(record, context.startedAt()))
               .toList();
     } else {
-      candidates = List.of(settings.currentDecoder().decode(record, context.startedAt()));
+      candidates =
+          (replicasRun
+                  ? settings.decodersSince(record.timestamp())
+                  : Stream.of(settings.currentDecoder()))
+              .map(decoder -> decoder.decode(record, context.startedAt()))
+              .toList();
     }
     DecodedRecord decoded =
         Collections.max(candidates.reversed(), Comparator.comparing(SourceReader::due));

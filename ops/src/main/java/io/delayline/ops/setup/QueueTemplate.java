@@ -55,7 +55,7 @@ record QueueTemplate(Map<QueueAttributeName, String> attributes, List<String> wa
                 attributes.put(attribute, value);
               }
             }
-            // Whoever can write to the table must not be able to grant access to a queue.
+            // A principal that can write to the table must not be able to grant access to a queue.
             default ->
                 warnings.add(
                     PrintableText.sanitize(
