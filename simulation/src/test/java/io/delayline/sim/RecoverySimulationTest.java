@@ -92,8 +92,10 @@ class RecoverySimulationTest {
       incident.kafka.deny("t0");
     }
     var workload = new RecoveryWorkload(s, incident);
+    // Only a long run has room for long delays that are written late in a fault.
+    double afterFaults = faults.end() + (random.nextBoolean() ? 1_000 : 400);
     double end =
-        Math.max(incident.damagedAt + 1_100, Math.max(incident.restartedAt, faults.end()) + 400);
+        Math.max(incident.damagedAt + 1_100, Math.max(incident.restartedAt + 400, afterFaults));
     workload.drawMessages((int) (0.3 * end), end, cancels, index);
     workload.drawWrongClocks(List.of(60, 0, 0).get(random.nextInt(3)), end);
     workload.drawSeries(index ? 12 : 0, end);

@@ -439,13 +439,8 @@ final class RecoveryWorkload {
             .toList();
     List<Double> missed =
         due.stream().filter(time -> time >= incident.punctualAt && time <= caughtUpAt()).toList();
-    // A definition that is read only after the damage delivers its first occurrence instead.
-    boolean startedLate =
-        !due.isEmpty()
-            && deliveries.getOrDefault(due.getFirst(), List.of(0.0)).getFirst()
-                > incident.recoveredAt;
     if (!missed.isEmpty()
-        && !startedLate
+        && !startedLate(deliveries.getOrDefault(due.getFirst(), List.of(0.0)).getFirst(), missed)
         && !endedWithALostClaim(history.getFirst().id, missed)
         && missed.stream().noneMatch(deliveries::containsKey)) {
       return Optional.of("delivered none of the occurrences " + missed);
@@ -465,6 +460,17 @@ final class RecoveryWorkload {
             > history.stream().mapToInt(request -> request.tracked.allowedDuplicates).sum()
         ? Optional.of("forked: " + deliveries)
         : Optional.empty();
+  }
+
+  /**
+   * A definition that is read only after the damage delivers its first occurrence instead of the
+   * missed ones. It also skips those that become due while a fault holds up its successor.
+   */
+  private boolean startedLate(double firstDelivery, List<Double> missed) {
+    return firstDelivery > incident.recoveredAt
+        || (firstDelivery > incident.damagedAt
+            && missed.getLast()
+                < Math.max(firstDelivery, incident.faultsEndAt + Guarantees.AFTER_OUTAGE));
   }
 
   /** A limit in docs/recovery.md: such a series is no longer listed, and has no stored content. */
