@@ -32,6 +32,9 @@ final class Guarantees {
   /** The time within which a lost occurrence of a series is sent again. */
   static final double SWEEP = 180;
 
+  /** How long a failed replica can block promotion: {@code TICK_VISIBILITY}. */
+  static final double BLOCKED_PROMOTION = 300;
+
   /** A message with a shorter delay does not wait for DynamoDB. */
   static final double UNCANCELLABLE_DELAY = 5;
 

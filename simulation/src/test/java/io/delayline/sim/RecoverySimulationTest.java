@@ -104,12 +104,18 @@ class RecoverySimulationTest {
 
     drawHistory(s, setup, incident, workload);
 
-    RecoveryPlan plan = incident.run();
-    long stillMissing = stillMissing(s, incident);
-    s.run(end + 60);
-
     String description =
         "seed %d: %s; %s; %s; %s".formatted(seed, incident, faults, lag, setup.variables());
+    RecoveryPlan plan;
+    long stillMissing;
+    try {
+      plan = incident.run();
+      stillMissing = stillMissing(s, incident);
+      s.run(end + 60);
+    } catch (RuntimeException | AssertionError e) {
+      throw new AssertionError(description, e);
+    }
+
     assertThat(workload.violations(plan, events).stream().limit(5)).as(description).isEmpty();
     assertThat(incident.plans.getLast().gaps()).as("gaps of " + description).isEmpty();
     assertThat(stillMissing).as("missing after the recovery of " + description).isZero();

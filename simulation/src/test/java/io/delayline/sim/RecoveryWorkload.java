@@ -481,8 +481,11 @@ final class RecoveryWorkload {
             .anyMatch(state -> state.hasEnded() && missed.contains(seconds(state.claimed())));
   }
 
+  /** Restored rows wait for promotion, which a failed replica can block. */
   private double caughtUpAt() {
-    return Math.max(incident.restartedAt, incident.faultsEndAt) + CATCH_UP;
+    double healthyAt = Math.max(incident.restartedAt, incident.faultsEndAt);
+    double blockedUntil = healthyAt + Guarantees.AFTER_OUTAGE + Guarantees.BLOCKED_PROMOTION;
+    return Math.clamp(env.fleet().lastTickTakeover(), healthyAt, blockedUntil) + CATCH_UP;
   }
 
   private static double seconds(Instant time) {

@@ -24,6 +24,7 @@ final class SimFleet {
   private final List<SimReplica> all = new ArrayList<>();
   private final Set<Integer> killSteps = new TreeSet<>();
   private int steps;
+  private double lastTickTakeover;
   private long outageUntil;
   private double highestSkew;
   private OptionalDouble withoutReplicaSince = OptionalDouble.empty();
@@ -223,6 +224,15 @@ final class SimFleet {
     running.values().forEach(member -> member.source().wakePoll());
   }
 
+  /** A replica has received a tick or an assignment that its previous receiver did not finish. */
+  void tookOverTick() {
+    lastTickTakeover = env.now();
+  }
+
+  double lastTickTakeover() {
+    return lastTickTakeover;
+  }
+
   /** Allows duplicates of the page in flight, because the shard's assignment lease has expired. */
   void lostShard(int shard) {
     for (SimReplica member : running.values()) {
@@ -234,7 +244,9 @@ final class SimFleet {
   /** Fails if a worker loop has died, which no service fault may cause. */
   void checkAlive() {
     for (SimReplica member : running.values()) {
-      if (member.process().pausedUntil() <= env.scheduler().now() && !member.process().stopping()) {
+      if (member.hasStarted()
+          && member.process().pausedUntil() <= env.scheduler().now()
+          && !member.process().stopping()) {
         member
             .replica()
             .dead()

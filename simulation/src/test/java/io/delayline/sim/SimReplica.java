@@ -20,6 +20,7 @@ final class SimReplica {
   private final ReplicaFixture replica;
   private final MeterRegistry registry = new SimpleMeterRegistry();
   private final Config config;
+  private boolean hasStarted;
 
   SimReplica(SimEnvironment env, SimProcess process, Config config) {
     this.process = process;
@@ -68,6 +69,7 @@ final class SimReplica {
       if (calls.tryCall(RemoteOperation.PROBE_QUEUE, () -> true).outcomeUnknown()) {
         start();
       } else {
+        hasStarted = true;
         replica.start();
       }
     });
@@ -98,6 +100,11 @@ final class SimReplica {
 
   SimMessageSource source() {
     return source;
+  }
+
+  /** A real replica has no worker loops until SQS has answered. */
+  boolean hasStarted() {
+    return hasStarted;
   }
 
   ReplicaFixture replica() {

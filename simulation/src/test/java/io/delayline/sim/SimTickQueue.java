@@ -78,6 +78,9 @@ final class SimTickQueue implements TickQueue {
   private void detectLostShard(ReceivedTick received) {
     Matcher shard = SHARD.matcher(received.body());
     boolean lost = received.receiveCount() > 1;
+    if (lost) {
+      env.fleet().tookOverTick();
+    }
     if (lost && shard.find()) {
       env.fleet().lostShard(Integer.parseInt(shard.group(1)));
     }
