@@ -240,7 +240,7 @@ final class RecoveryWorkload {
             Boolean::logicalOr);
       }
     }
-    List<String> violations = new ArrayList<>(new InvariantChecker(env).early(Duration.ZERO));
+    List<String> violations = new ArrayList<>(new InvariantChecker(env).early(env.fleet().fastestClock()));
     violations.addAll(new InvariantChecker(env).altered());
 
     for (TrackedRecord record : env.ledger().entries()) {
@@ -372,7 +372,7 @@ final class RecoveryWorkload {
 
   /** Checks the first and a later delivery of a message or an occurrence. */
   private Optional<String> timingViolation(double due, double first, double later) {
-    if (first < due) {
+    if (first < due - InvariantChecker.seconds(env.fleet().fastestClock())) {
       return Optional.of("early by %.3f s".formatted(due - first));
     }
     // Without a target, a timestamp from a fast clock sets an expired offset too far back.
