@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 
 /**
@@ -227,7 +228,10 @@ public final class OccurrenceHandler {
   private void writeInBackground(DelayedMessage message, Runnable write) {
     Instant now = host.wall().instant();
     long bytes = message.source().footprint();
-    if (backgroundWrites.tryReserve(1, bytes)) {
+    if (!backgroundWrites.tryReserve(1, bytes)) {
+      return;
+    }
+    try {
       tableCalls
           .dueAt(Instant.MAX, now)
           .execute(() -> {
@@ -239,6 +243,8 @@ public final class OccurrenceHandler {
               backgroundWrites.unreserve(1, bytes);
             }
           });
+    } catch (RejectedExecutionException e) { // stopping
+      backgroundWrites.unreserve(1, bytes);
     }
   }
 
