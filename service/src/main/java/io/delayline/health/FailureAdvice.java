@@ -7,9 +7,8 @@ import java.util.regex.Pattern;
 enum FailureAdvice {
   OPEN_TRANSACTION("^an open transaction"),
   ENCRYPTION_KEY("Kms\\.?(AccessDenied|Disabled|Invalid|NotFound)|kms:(Decrypt|GenerateDataKey)"),
-  MISSING(
-      "does ?not ?exist|NonExistentQueue|NoSuchBucket|ResourceNotFound|UnknownTopic|not present in"
-          + " metadata"),
+  MISSING_QUEUE("QueueDoesNotExist|NonExistentQueue"),
+  MISSING("does ?not ?exist|NoSuchBucket|ResourceNotFound|UnknownTopic|not present in metadata"),
   PERMISSION("AccessDenied|AuthorizationException|not authori[sz]ed|IAM action"),
   CREDENTIALS(
       "AuthenticationException|ExpiredToken|InvalidClientTokenId|UnrecognizedClient|InvalidSignature|SignatureDoesNotMatch|(load|AWS)"
@@ -43,6 +42,8 @@ enum FailureAdvice {
       case ENCRYPTION_KEY -> "Enable the KMS key and grant kms:Decrypt and kms:GenerateDataKey.";
       case PERMISSION -> "Grant " + call.permission() + ".";
       case CREDENTIALS -> "Renew or correct the relay's credentials.";
+      case MISSING_QUEUE ->
+          "If the queue was deleted, run delayline recover to create it and restore its messages.";
       case MISSING -> "Create the resource or correct its name.";
       case THROTTLED -> "Raise the capacity or quota, or reduce the load.";
       case REPLICAS -> "Check the topic's leaders and in-sync replicas.";

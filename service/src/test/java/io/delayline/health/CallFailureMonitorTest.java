@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CallFailureMonitorTest {
   private static final SendOutcome THROTTLED = SendOutcome.notApplied("RequestThrottled");
@@ -157,6 +159,19 @@ class CallFailureMonitorTest {
     cluster.create("orders", 1);
     assertThat(topics.partitions("orders")).isEqualTo(1);
     assertThat(monitor.problems()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"QueueDoesNotExist", "AWS.SimpleQueueService.NonExistentQueue"})
+  void advisesARecoveryForADeletedQueue(String code) {
+    everySecond(
+        20, () -> send(SendOutcome.notApplied(code + ": The specified queue does not exist.")));
+
+    assertThat(monitor.problems())
+        .singleElement()
+        .asString()
+        .contains("delayline recover")
+        .doesNotContain("Create");
   }
 
   @Test
