@@ -8,10 +8,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Prints each failure at once, and the runs of each family at the end. Thread-safe. */
+/**
+ * Prints each failure at once, and at the end the runs of each family and the failures.
+ * Thread-safe.
+ */
 final class ExplorationReport {
   private static final String ROW = "%-36s %7s %8s %8s  %s";
   private static final int MAX_NAMED_METHODS = 2;
+  private static final int MAX_REPEATED_LENGTH = 200;
+
+  private record Failure(SeededRun run, String message) {}
 
   private static final class Tally {
     final List<TestMethod> notRun = new ArrayList<>();
@@ -23,7 +29,7 @@ final class ExplorationReport {
 
   private final Map<String, Tally> families = new TreeMap<>();
   private final Tally total = new Tally();
-  private final List<SeededRun> failures = new ArrayList<>();
+  private final List<Failure> failures = new ArrayList<>();
   private final List<String> replayOptions;
   private final PrintWriter out;
 
@@ -45,7 +51,7 @@ final class ExplorationReport {
       tally.seeded |= result.seeded();
     }
     if (result.failed()) {
-      failures.add(run);
+      failures.add(new Failure(run, result.failure()));
       out.printf(
           "%nFAILED %s%n%s  Replay: %s%n",
           run.method(), result.failure().indent(2), replayCommand(run));
@@ -79,8 +85,16 @@ final class ExplorationReport {
       out.printf(
           "%d of %d runs FAILED. Replay them, and add --trace N to follow the record rN:%n",
           total.failures, total.runs);
-      failures.forEach(run -> out.println("  " + replayCommand(run)));
+      failures.forEach(failure ->
+          out.printf("%n  %s%n  %s%n", inOneLine(failure.message()), replayCommand(failure.run())));
     }
+  }
+
+  private static String inOneLine(String message) {
+    String line = message.strip().replaceAll("\\s+", " ");
+    return line.length() > MAX_REPEATED_LENGTH
+        ? line.substring(0, MAX_REPEATED_LENGTH) + " ..."
+        : line;
   }
 
   synchronized List<String> notRun() {

@@ -69,7 +69,7 @@ class ExploreCommandTest {
     String promise = "lost a record with seed " + arguments.split(" ", -1)[1];
     Outcome replayed = explore(arguments + " --trace 17");
 
-    assertThat(found.output()).contains(promise);
+    assertThat(found.output().substring(found.output().indexOf("runs FAILED"))).contains(promise);
     assertThat(replayed.output()).contains(promise, "tracing r17");
     assertThat(replayed.exitCode()).isOne();
   }
