@@ -65,7 +65,8 @@ record CombinedOracle(
   }
 
   private List<String> late() {
-    var deadlines = new DeliveryDeadlines(env, settings, workload);
+    var deadlines =
+        new DeliveryDeadlines(env, settings.config(), env.disruptions(), workload.bulk()::overload);
     var series = new SeriesOracle(env, clockError());
     BiFunction<SeriesWorkload.Request, Instant, Double> ofOccurrence =
         (definition, due) ->
@@ -73,19 +74,14 @@ record CombinedOracle(
                 definition.occurrence(due), definition.lostCopies.contains(due));
     List<String> violations = series.late(ofOccurrence);
     violations.addAll(series.skipped(ofOccurrence));
-    for (TrackedRecord record : env.ledger().entries()) {
-      double lateness = record.delivered() ? InvariantChecker.seconds(record.lateness()) : 0;
-      if (lateness > Guarantees.ON_TIME && lateness > deadlines.allowedLateness(record, false)) {
-        violations.add(
-            "late: %s by %.2f s, and %.2f s are allowed"
-                .formatted(record, lateness, deadlines.allowedLateness(record, false)));
-      }
-    }
+    violations.addAll(deadlines.late());
+    boolean heavy = settings.has(Feature.BULK_LOAD) || settings.has(Feature.HUGE_RECORDS);
     workload
         .cancelRequests()
         .forEach((message, request) -> {
           if (message.delivered()
-              && deadlines.appliedBy(request) < seconds(message.due) - CancelGenerator.WINDOW) {
+              && deadlines.appliedBy(request, heavy)
+                  < seconds(message.due) - CancelGenerator.WINDOW) {
             violations.add("not cancelled: %s by %s".formatted(message, request));
           }
         });

@@ -2,26 +2,52 @@ package io.delayline.sim;
 
 import static io.delayline.sim.SimEnvironment.seconds;
 
-import io.delayline.sim.CombinedSettings.Feature;
+import io.delayline.config.Config;
 import io.delayline.sim.SimLedger.TrackedRecord;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
 
 /**
- * Applies the table of failures in docs/guarantees.md to the records of a {@link CombinedRun}. An
- * unavailable service excuses only the records that need it. All times are in seconds.
+ * Applies the table of failures in docs/guarantees.md to the records of a run. An unavailable or
+ * slow service excuses only the records that need it. All times are in seconds.
  */
 final class DeliveryDeadlines {
   private final SimEnvironment env;
-  private final CombinedSettings settings;
-  private final CombinedWorkload workload;
+  private final ScenarioConfig setup;
+  private final Config config;
   private final FailureTable failures;
+  private final ToDoubleFunction<TrackedRecord> overload;
 
-  DeliveryDeadlines(SimEnvironment env, CombinedSettings settings, CombinedWorkload workload) {
+  /**
+   * @param overload returns the time by which overload may delay a record
+   */
+  DeliveryDeadlines(
+      SimEnvironment env,
+      ScenarioConfig setup,
+      List<Disruption> disruptions,
+      ToDoubleFunction<TrackedRecord> overload) {
     this.env = env;
-    this.settings = settings;
-    this.workload = workload;
-    this.failures = new FailureTable(env.disruptions());
+    this.setup = setup;
+    this.config = setup.scale().config(setup.variables());
+    this.failures = new FailureTable(disruptions);
+    this.overload = overload;
+  }
+
+  /** Describes each delivery that is later than the manual allows. */
+  List<String> late() {
+    return env.ledger().entries().stream()
+        .filter(record -> record.delivered() && lateness(record) > Guarantees.ON_TIME)
+        .filter(record -> lateness(record) > allowedLateness(record, false))
+        .map(record ->
+            "late: %s by %.2f s, and %.2f s are allowed"
+                .formatted(record, lateness(record), allowedLateness(record, false)))
+        .toList();
+  }
+
+  private static double lateness(TrackedRecord record) {
+    return InvariantChecker.seconds(record.lateness());
   }
 
   /**
@@ -31,26 +57,29 @@ final class DeliveryDeadlines {
     double due = seconds(record.deliverableAt());
     double extra =
         (lostCopy ? Guarantees.SWEEP : 0)
-            + workload.bulk().overload(record)
-            + env.ledger().delayBySlowSend(record.due)
+            + overload.applyAsDouble(record)
+            + env.ledger().delayBySlowSend(record)
             + slowestClock();
     return failures.deadline(
             due, extra, disruption -> affects(disruption, record), isParked(record))
         - due;
   }
 
-  /** The time by which a replica has read a cancel and stored its marker. */
-  double appliedBy(TrackedRecord request) {
+  /**
+   * The time by which a replica has read a cancel and stored its marker.
+   *
+   * @param heavy whether the records that SQS does not take can fill the limits, which pauses
+   *     polling
+   */
+  double appliedBy(TrackedRecord request, boolean heavy) {
     return failures.deadline(
         seconds(request.written),
-        workload.bulk().overload(request),
+        overload.applyAsDouble(request),
         disruption ->
-            settings.has(Feature.TINY_LIMITS)
+            hasTinyLimits()
                 || switch (disruption.cause()) {
                   case BUCKET_OUTAGE, TARGET_OUTAGE -> false;
-                  // Records that SQS does not take can fill the limits, which pauses polling.
-                  case QUEUE_OUTAGE ->
-                      settings.has(Feature.BULK_LOAD) || settings.has(Feature.HUGE_RECORDS);
+                  case QUEUE_OUTAGE -> heavy;
                   case HANDOVER,
                       CRASH,
                       LOST_RESPONSE,
@@ -64,32 +93,30 @@ final class DeliveryDeadlines {
   }
 
   private boolean affects(Disruption disruption, TrackedRecord record) {
-    boolean stored = isParked(record) || env.catalog().isLarge(record.number);
-    return settings.has(Feature.TINY_LIMITS)
+    boolean large = env.catalog().isLarge(record.number);
+    return hasTinyLimits()
         || switch (disruption.cause()) {
-          case HANDOVER,
-              CRASH,
-              LOST_RESPONSE,
-              SLOW_CALLS,
-              NO_REPLICA,
-              QUEUE_OUTAGE,
-              BROKER_OUTAGE ->
-              true;
-          case TARGET_OUTAGE -> record.target.equals(RandomFaultInjector.FAILING_TARGET);
-          case BUCKET_OUTAGE -> stored && settings.has(Feature.S3_TIER);
-          case TABLE_OUTAGE ->
+          case HANDOVER, CRASH, LOST_RESPONSE, NO_REPLICA, QUEUE_OUTAGE, BROKER_OUTAGE -> true;
+          case TARGET_OUTAGE -> env.targetFaults().hasFaults(record.target);
+          case BUCKET_OUTAGE -> (isParked(record) || large) && config.tier().bucket().isPresent();
+          // Any other record needs only a send, which has its own bound, and a receive.
+          case TABLE_OUTAGE, SLOW_CALLS ->
               (isParked(record) && !wasPromotedBeforeAnyFault(record))
-                  || env.catalog().isLarge(record.number)
+                  || large
                   || needsTableAtDelivery(record);
         };
+  }
+
+  private boolean hasTinyLimits() {
+    return config.inFlight().recordsPerSide() <= Guarantees.TOO_FEW_IN_FLIGHT;
   }
 
   /** With the default settings, long delays are on time for the first 14 minutes of an outage. */
   private boolean wasPromotedBeforeAnyFault(TrackedRecord record) {
     double promoted =
         seconds(record.due)
-            - settings.scale().shortDelayMax()
-            + settings.scale().tickPeriod()
+            - setup.scale().shortDelayMax()
+            + setup.scale().tickPeriod()
             + Guarantees.ON_TIME
             + slowestClock();
     return failures.disruptions().stream()
@@ -99,17 +126,17 @@ final class DeliveryDeadlines {
   private boolean needsTableAtDelivery(TrackedRecord record) {
     double delay = InvariantChecker.seconds(Duration.between(record.created, record.due));
     boolean cancellable =
-        settings.has(Feature.CANCELLATION)
+        config.cancellation().mode() != Config.CancelMode.OFF
             && (delay < 0 || delay + slowestClock() >= Guarantees.UNCANCELLABLE_DELAY);
     return cancellable || env.requests().includes(record) || env.purges().covers(record);
   }
 
   private boolean isParked(TrackedRecord record) {
     return seconds(record.due) - seconds(record.written) + slowestClock()
-        > settings.scale().shortDelayMax();
+        > setup.scale().shortDelayMax();
   }
 
   private double slowestClock() {
-    return Math.max(0, -Collections.min(settings.config().skews()));
+    return Math.max(0, -Collections.min(setup.skews()));
   }
 }

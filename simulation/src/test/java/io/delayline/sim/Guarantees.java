@@ -38,5 +38,8 @@ final class Guarantees {
   /** The share of throttled calls that causes neither lateness nor duplicates. */
   static final double HARMLESS_THROTTLING = 0.2;
 
+  /** With limits of up to this many records, a few waiting records can delay all others. */
+  static final int TOO_FEW_IN_FLIGHT = 2_000;
+
   private Guarantees() {}
 }

@@ -102,30 +102,6 @@ final class InvariantChecker {
     return late;
   }
 
-  /** No record is later than the manual allows for the faults that the run has injected. */
-  List<String> laterThanDocumented(SimTimeScale scale) {
-    var failures =
-        new FailureTable(
-            Stream.of(
-                    env.disruptions().stream(),
-                    env.faults().outages(),
-                    env.targetFaults().outages())
-                .flatMap(each -> each)
-                .toList());
-    List<String> late = new ArrayList<>();
-    for (SimLedger.TrackedRecord entry : env.ledger().entries()) {
-      double due = SimEnvironment.seconds(entry.deliverableAt());
-      boolean parked = due - SimEnvironment.seconds(entry.written) > scale.shortDelayMax();
-      double allowed =
-          failures.deadline(due, env.ledger().delayBySlowSend(entry.due), _ -> true, parked) - due;
-      if (entry.delivered() && seconds(entry.lateness()) > allowed) {
-        late.add(
-            "late: %s by %s, and %.2f s are allowed".formatted(entry, entry.lateness(), allowed));
-      }
-    }
-    return late;
-  }
-
   static double seconds(Duration time) {
     return time.toNanos() / 1e9;
   }

@@ -142,13 +142,14 @@ final class RecordCatalog {
 
   /** Returns the record numbers; empty if the bundle cannot be decoded. */
   List<Integer> recordsIn(Bundle bundle) {
-    return messages(bundle).stream()
-        .filter(message ->
-            GENERATED_ID.matcher(message.id().delayId()).matches()
-                || replacements.containsKey(message.id().toString())
-                || origins.containsKey(message.source().origin().toString()))
-        .map(this::number)
-        .toList();
+    return messages(bundle).stream().filter(this::isGenerated).map(this::number).toList();
+  }
+
+  /** Whether the message has a record number. */
+  boolean isGenerated(DelayedMessage message) {
+    return GENERATED_ID.matcher(message.id().delayId()).matches()
+        || replacements.containsKey(message.id().toString())
+        || origins.containsKey(message.source().origin().toString());
   }
 
   /** Empty if the bundle cannot be decoded. */

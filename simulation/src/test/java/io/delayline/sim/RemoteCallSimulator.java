@@ -62,7 +62,7 @@ final class RemoteCallSimulator {
 
   RemoteCallSimulator(SimEnvironment env, SimProcess process, ClockSkewMonitor monitor) {
     this.env = env;
-    this.slowCalls = new SlowCallChains(env);
+    this.slowCalls = new SlowCallChains(env.disruptions()::add);
     this.process = process;
     this.monitor = monitor;
   }
@@ -104,7 +104,7 @@ final class RemoteCallSimulator {
       scheduler.at(arrives, () -> applyEffect(operation, call, effect));
     }
     if (plan.mode() == CallFault.NONE) {
-      slowCalls.onCall(plan.nanos() / 1e9);
+      slowCalls.onCall(operation, sent / 1e9, (sent + plan.nanos()) / 1e9);
     }
     long deadline = sent + operation.timeout().toNanos();
     if (plan.mode() != CallFault.NONE && WRITES.contains(operation)) {

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.function.DoubleSupplier;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /** Builds, runs and checks a scripted simulation. All times are in seconds. */
 final class Scenario {
@@ -235,7 +236,11 @@ final class Scenario {
   /** Like {@link #violations}, but allows the lateness that the manual states for each fault. */
   List<String> violationsOfTheManual() {
     List<String> violations = violationsExceptLateness();
-    violations.addAll(new InvariantChecker(env).laterThanDocumented(setup.scale()));
+    List<Disruption> disruptions =
+        Stream.of(env.disruptions().stream(), env.faults().outages(), env.targetFaults().outages())
+            .flatMap(each -> each)
+            .toList();
+    violations.addAll(new DeliveryDeadlines(env, setup, disruptions, _ -> 0).late());
     return violations;
   }
 

@@ -93,8 +93,7 @@ final class SimDelayQueue implements DelayQueue {
     if (transit > Guarantees.SLOW_SEND) {
       entries.stream()
           .flatMap(entry -> env.catalog().messages(entry.bundle()).stream())
-          .forEach(
-              message -> env.ledger().noteSlowSend(message.due(), transit - Guarantees.SLOW_SEND));
+          .forEach(message -> env.ledger().noteSlowSend(message, transit - Guarantees.SLOW_SEND));
     }
     return entries.stream().anyMatch(entry -> env.refuses(entry.bundle()))
         ? entries.stream().map(this::acceptOrReject).toList()

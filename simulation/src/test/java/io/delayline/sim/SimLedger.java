@@ -98,11 +98,12 @@ final class SimLedger {
   private final FuzzLedger fuzzLedger;
   private final List<TrackedRecord> entries = new ArrayList<>();
   private final List<String> trace = new ArrayList<>();
+
+  /** By due time and then by record, because the occurrences of a series share their record. */
+  private final Map<Long, Map<Integer, Double>> slowSends = new HashMap<>();
+
   private @Nullable OutputListener listener;
   private int unknownDeadLetters;
-
-  private final Map<Long, Double> slowSends = new HashMap<>();
-
   private long digest = 17;
 
   /**
@@ -254,12 +255,25 @@ final class SimLedger {
     return digest;
   }
 
-  /** A slow send to SQS has delayed the message with this due time by some seconds. */
-  void noteSlowSend(Instant due, double seconds) {
-    slowSends.merge(due.toEpochMilli(), seconds, Math::max);
+  /** A slow send to SQS has delayed this message by some seconds. */
+  void noteSlowSend(DelayedMessage message, double seconds) {
+    if (contents.isGenerated(message)) {
+      slowSends
+          .computeIfAbsent(message.due().toEpochMilli(), _ -> new HashMap<>())
+          .merge(contents.number(message), seconds, Math::max);
+    }
   }
 
+  double delayBySlowSend(TrackedRecord record) {
+    return slowSendsDueAt(record.due).getOrDefault(record.number, 0.0);
+  }
+
+  /** The longest delay of any message with this due time. */
   double delayBySlowSend(Instant due) {
-    return slowSends.getOrDefault(due.toEpochMilli(), 0.0);
+    return slowSendsDueAt(due).values().stream().reduce(0.0, Math::max);
+  }
+
+  private Map<Integer, Double> slowSendsDueAt(Instant due) {
+    return slowSends.getOrDefault(due.toEpochMilli(), Map.of());
   }
 }

@@ -1,39 +1,59 @@
 package io.delayline.sim;
 
+import io.delayline.runtime.Tuning;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Notes a disruption when healthy services answer several consecutive calls of one replica so
- * slowly that no record that needs them all can be on time. All times are in seconds.
+ * slowly that no record that needs them all can be on time. Simulated work takes no time, so a call
+ * that waited for another one starts as soon as that one ends. All times are in seconds.
  */
 final class SlowCallChains {
   /** Allows for a few ordinary calls between two slow ones. */
   private static final double MAX_GAP = 0.25;
 
-  private final SimEnvironment env;
-  private final List<Disruption> chains = new ArrayList<>();
+  /** The time for passing a response from thread to thread. */
+  private static final double DISPATCH = 0.002;
 
-  SlowCallChains(SimEnvironment env) {
-    this.env = env;
+  /** Calls that waited for each other, of which the first is slow. */
+  private record Chain(double from, double lastSlowEnd, double end) {}
+
+  private final Consumer<Disruption> disruptions;
+  private final List<Chain> chains = new ArrayList<>();
+
+  SlowCallChains(Consumer<Disruption> disruptions) {
+    this.disruptions = disruptions;
   }
 
-  void onCall(double duration) {
-    if (duration <= Guarantees.SLOW_CALL) {
-      return;
-    }
-    double now = env.now();
-    chains.removeIf(chain -> chain.to() < now - MAX_GAP);
-    double start =
+  void onCall(RemoteOperation operation, double start, double end) {
+    chains.removeIf(chain -> chain.lastSlowEnd() < start - MAX_GAP);
+    Chain before =
         chains.stream()
-            .filter(chain -> chain.to() <= now + 0.001)
-            .mapToDouble(Disruption::from)
-            .min()
-            .orElse(now);
-    var chain = new Disruption(Disruption.Cause.SLOW_CALLS, start, now + duration);
-    chains.add(chain);
-    if (start < now && chain.to() - start > Guarantees.ON_TIME) {
-      env.disruptions().add(chain);
+            .filter(chain -> chain.end() <= start + 1e-6)
+            .filter(chain -> start - chain.end() <= linger(operation) + DISPATCH)
+            .min(Comparator.comparingDouble(Chain::from))
+            .orElse(null);
+    if (end - start > Guarantees.SLOW_CALL) {
+      double from = before == null ? start : before.from();
+      chains.add(new Chain(from, end, end));
+      if (before != null && end - from > Guarantees.ON_TIME) {
+        disruptions.accept(new Disruption(Disruption.Cause.SLOW_CALLS, from, end));
+      }
+    } else if (before != null) {
+      chains.add(new Chain(before.from(), before.lastSlowEnd(), end));
     }
+  }
+
+  /** How long a record that is about to be due waits for others to share the call. */
+  private static double linger(RemoteOperation operation) {
+    return switch (operation) {
+      case SEND -> InvariantChecker.seconds(Tuning.SHORT_LINGER);
+      case PUT_INDEX_ENTRY -> InvariantChecker.seconds(Tuning.INDEX_LINGER);
+      case PUT_MARKER -> InvariantChecker.seconds(Tuning.MARKER_LINGER);
+      default -> 0;
+    };
   }
 }

@@ -45,11 +45,21 @@ final class TargetFaultSchedule {
             SimEnvironment.nanos(from), SimEnvironment.nanos(to), target, mode, p));
   }
 
-  /** Returns each window of faults as an outage. */
+  /** Returns each window of faults as an outage of its target, or of the cluster. */
   Stream<Disruption> outages() {
     return windows.stream()
         .map(window ->
-            new Disruption(Disruption.Cause.TARGET_OUTAGE, window.from() / 1e9, window.to() / 1e9));
+            new Disruption(
+                window.target().equals(ALL)
+                    ? Disruption.Cause.BROKER_OUTAGE
+                    : Disruption.Cause.TARGET_OUTAGE,
+                window.from() / 1e9,
+                window.to() / 1e9));
+  }
+
+  /** Whether a fault is meant for this target in particular. */
+  boolean hasFaults(String target) {
+    return windows.stream().anyMatch(window -> window.target().equals(target));
   }
 
   /** Limits each replica to this many records per second. By default there is no limit. */

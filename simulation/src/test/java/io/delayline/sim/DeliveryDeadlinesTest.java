@@ -1,0 +1,76 @@
+package io.delayline.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.delayline.model.DelayedMessage;
+import io.delayline.model.DeliveryTarget;
+import io.delayline.model.MessageId;
+import io.delayline.model.RecordOrigin;
+import io.delayline.model.SourceRecord;
+import io.delayline.sim.Disruption.Cause;
+import io.delayline.sim.SimLedger.TrackedRecord;
+import io.delayline.sim.TargetFaultSchedule.TargetFault;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Checks that a fault excuses only the records that it can delay. */
+class DeliveryDeadlinesTest {
+  private final SimEnvironment env = new Scenario(0, ScenarioConfig.SCALED).env();
+
+  @ParameterizedTest
+  @CsvSource({"TABLE_OUTAGE, 33", "SLOW_CALLS, 5"})
+  void troubleWithTheTableExcusesOnlyTheRecordsThatNeedIt(Cause cause, double allowed) {
+    env.catalog().useLargeRecords(2, env.table());
+    TrackedRecord large = env.produce(5, 5, "t0");
+    TrackedRecord small = env.produce(5, 5, "t0");
+    List<Disruption> trouble = List.of(new Disruption(cause, 9, 13));
+
+    assertThat(allowedLateness(large, trouble)).isEqualTo(allowed);
+    assertThat(allowedLateness(small, trouble)).isEqualTo(Guarantees.ON_TIME);
+  }
+
+  @Test
+  void aFailingTargetExcusesOnlyItsOwnRecords() {
+    env.targetFaults().add(9, 13, "t1", TargetFault.RETRIABLE, 1);
+    List<Disruption> outages = env.targetFaults().outages().toList();
+
+    assertThat(allowedLateness(env.produce(5, 5, "t1"), outages)).isEqualTo(33);
+    assertThat(allowedLateness(env.produce(5, 5, "t0"), outages)).isEqualTo(Guarantees.ON_TIME);
+  }
+
+  @Test
+  void aSlowSendDoesNotExcuseOtherRecordsWithTheSameDueTime() {
+    TrackedRecord sent = env.produce(5, 5, "t0");
+    TrackedRecord other = env.produce(5, 5, "t0");
+    var source =
+        new SourceRecord(new RecordOrigin("delay", 0, 0), sent.created, null, null, List.of());
+    var message =
+        new DelayedMessage(
+            source, new DeliveryTarget("t0", null), new MessageId(sent.id, sent.due));
+    env.ledger().noteSlowSend(message, 0.5);
+
+    assertThat(allowedLateness(sent, List.of())).isEqualTo(Guarantees.ON_TIME + 0.5);
+    assertThat(allowedLateness(other, List.of())).isEqualTo(Guarantees.ON_TIME);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"READ_CHUNK, 1.2, 1", "READ_CHUNK, 1.3, 0", "SEND, 1.3, 1", "SEND, 1.4, 0"})
+  void onlyACallThatWaitedForAnotherContinuesItsChain(
+      RemoteOperation second, double start, int chains) {
+    List<Disruption> noted = new ArrayList<>();
+    var calls = new SlowCallChains(noted::add);
+
+    calls.onCall(RemoteOperation.PUT_CHUNK, 0, 1.2);
+    calls.onCall(second, start, start + 1.2);
+
+    assertThat(noted).hasSize(chains);
+  }
+
+  private double allowedLateness(TrackedRecord record, List<Disruption> disruptions) {
+    return new DeliveryDeadlines(env, ScenarioConfig.SCALED, disruptions, _ -> 0)
+        .allowedLateness(record, false);
+  }
+}
