@@ -434,7 +434,7 @@ final class Incident {
 
   @Override
   public String toString() {
-    return "%s at %.0f, copy %s of %.0f, %s at %.0f, recovered at %.0f after %d interruptions, restarted at %.0f"
+    return "%s at %.0f, copy %s of %.0f, %s at %.0f, recovered at %.0f after %d interruptions, restarted at %.0f%s"
         .formatted(
             damages,
             damagedAt,
@@ -444,6 +444,7 @@ final class Incident {
             stoppedAt,
             recoveredAt,
             interruptions,
-            restartedAt);
+            restartedAt,
+            kafka.showsAllRecordsOf("t0") ? "" : ", with an unreadable or compacted target");
   }
 }

@@ -1,5 +1,6 @@
 package io.delayline.sim;
 
+import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -87,6 +88,16 @@ class RecoveryEvidenceTest extends IncidentTestBase {
 
     assertThat(incident.run().unrecoverable())
         .anyMatch(warning -> warning.startsWith("These topics cannot be read: t0."));
+  }
+
+  @Test
+  void warnsThatASeriesWithACompactedTargetMayRepeatAnOccurrence() {
+    prepare(NEW_TABLE, 100, Damage.TABLE_DELETED);
+    s.env().series().define("s", "t0", Placement.on(0, 10), Timetable.every(60, 30));
+    incident.beforeRecovery = () -> incident.kafka.compact("t0");
+
+    assertThat(incident.run().unrecoverable())
+        .anyMatch(warning -> warning.startsWith("The past occurrences in t0 "));
   }
 
   /** After a crash, only the commits show the overflow. */
@@ -232,6 +243,27 @@ class RecoveryEvidenceTest extends IncidentTestBase {
     assertThat(message.appends).hasSize(1);
   }
 
+  /** A replica reads the uncommitted cancel again, and finds no marker in the emptied table. */
+  @Test
+  void keepsAMessageCancelledAlthoughARepeatOfItsCancelWasTooLate() {
+    prepare(NEW_TABLE, 50, Damage.TABLE_EMPTIED);
+    incident.stoppedAt = 200;
+    incident.recoveredAt = 300;
+    incident.restartedAt = 310;
+    s.failCalls(15, 160, RemoteOperation.COMMIT, CallFault.THROTTLE, 1);
+    s.failCalls(100, 260, RemoteOperation.RECEIVE, CallFault.THROTTLE, 1);
+    TrackedRecord message = workload.message(10, 140);
+    workload.cancelByDue(message, 20);
+    s.at(160, () -> s.env().fleet().kill("a", 1));
+
+    incident.run();
+    s.run(450);
+
+    assertThat(s.env().cancelResults().count(LifecycleEvent.EventType.CANCELLED)).isPositive();
+    assertThat(s.env().cancelResults().count(LifecycleEvent.EventType.TOO_LATE)).isPositive();
+    assertThat(message.delivered()).isFalse();
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void deliversAnOccurrenceThatWasClaimedButNotDelivered(boolean replicasRun) {
@@ -250,14 +282,34 @@ class RecoveryEvidenceTest extends IncidentTestBase {
     assertThat(daily.delivered()).containsExactly(90.0);
   }
 
-  @Test
-  void countsNoCancelledMessageInAFullComparison() {
+  @ParameterizedTest
+  @EnumSource(Copy.class)
+  void countsNoCancelledMessageInAFullComparison(Copy copy) {
     prepare(NEW_TABLE, 100, Damage.TABLE_DELETED);
-    incident.withCopy(Copy.UNDER_ANOTHER_NAME, 90);
-    workload.cancelById(workload.message(10, 5_000), 20);
-    workload.replaceByDue(workload.message(10, 500), 20, 600);
+    incident.withCopy(copy, 50);
+    for (int at : List.of(20, 70)) { // The copy has only the earlier requests.
+      workload.cancelById(workload.message(10, 5_000), at);
+      workload.replaceByDue(workload.message(10, 500), at, 600);
+    }
 
-    assertThat(incident.run().messages()).as("the replacement").isOne();
+    assertThat(recoverAndCheck(700).messages()).as("the replacements").isEqualTo(2);
+  }
+
+  @Test
+  void countsTheMessagesThatALostCancelDoesNotStop() {
+    prepare(NEW_TABLE, 100, Damage.TABLE_DELETED);
+    var ids = new IdIndexWorkload(s.env());
+    ids.cancel("earlier", Placement.on(0, 10));
+    ids.messageUntil("earlier", Placement.on(0, 20), 400);
+    int other = ids.messageUntil("otherTime", Placement.on(0, 20), 400).number;
+    s.env().catalog().registerReplacement("otherTime", SimEnvironment.instant(401), other);
+    ids.cancelByDueTime("otherTime", Placement.on(0, 30), 401);
+    ids.messageUntil("tooLate", Placement.on(0, 20), 200);
+    ids.cancel("tooLate", Placement.on(0, 199));
+
+    assertThat(incident.run().messages()).isEqualTo(3);
+    s.run(500);
+    assertThat(s.env().ledger().entries()).filteredOn(TrackedRecord::delivered).hasSize(3);
   }
 
   @Test

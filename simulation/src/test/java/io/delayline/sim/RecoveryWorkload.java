@@ -441,9 +441,10 @@ final class RecoveryWorkload {
         due.stream().filter(time -> time >= incident.punctualAt && time <= caughtUpAt()).toList();
     if (!missed.isEmpty()
         && !startedLate(deliveries.getOrDefault(due.getFirst(), List.of(0.0)).getFirst(), missed)
+        && !repeatedAsThePlanWarns(deliveries)
         && !endedWithALostClaim(history.getFirst().id, missed)
         && missed.stream().noneMatch(deliveries::containsKey)) {
-      return Optional.of("delivered none of the occurrences " + missed);
+      return Optional.of("delivered none of the occurrences %s, but %s".formatted(missed, deliveries));
     }
     List<Double> later = due.stream().filter(time -> time > caughtUpAt()).toList();
     if (!deliveries.keySet().containsAll(later)) {
@@ -471,6 +472,15 @@ final class RecoveryWorkload {
         || (firstDelivery > incident.damagedAt
             && missed.getLast()
                 < Math.max(firstDelivery, incident.faultsEndAt + Guarantees.AFTER_OUTAGE));
+  }
+
+  /** Without its target's history, a series can repeat an occurrence that it takes for missed. */
+  private boolean repeatedAsThePlanWarns(Map<Double, List<Double>> deliveries) {
+    return incident.plans.getLast().unrecoverable().stream()
+            .anyMatch(warning -> warning.contains("may repeat an occurrence instead"))
+        && deliveries.values().stream()
+            .anyMatch(times ->
+                times.getFirst() < incident.recoveredAt && times.getLast() > incident.recoveredAt);
   }
 
   /** A limit in docs/recovery.md: such a series is no longer listed, and has no stored content. */

@@ -39,7 +39,7 @@ final class DeliveredOccurrences {
 
   private final RecoveryContext context;
   private final Map<DefinitionName, Instant> lastDue = new ConcurrentHashMap<>();
-  private final Set<String> unreadTopics = new TreeSet<>();
+  private final Set<String> incompleteTopics = new TreeSet<>();
 
   private DeliveredOccurrences(RecoveryContext context) {
     this.context = context;
@@ -66,8 +66,9 @@ final class DeliveredOccurrences {
   }
 
   private void readTopic(PastResults results, String topic, Consumer<SourceRecord> visitor) {
-    if (!results.read(topic, Optional.of(context.cutoff()), visitor)) {
-      unreadTopics.add(topic);
+    if (!results.read(topic, Optional.of(context.cutoff()), visitor)
+        || results.completeSince(topic).isAfter(context.cutoff())) {
+      incompleteTopics.add(topic);
     }
   }
 
@@ -117,12 +118,12 @@ final class DeliveredOccurrences {
         && lastDue(state.definition()).isBefore(state.claimed());
   }
 
-  /** Describes the topics that could not be read. */
+  /** Describes the topics that cannot show every recent occurrence. */
   Optional<String> warning() {
-    return unreadTopics.isEmpty()
+    return incompleteTopics.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "The past occurrences in %s cannot be read. If the table has lost the progress of a series, it continues from --damaged-at, and may repeat an occurrence instead of the first that it missed."
-                .formatted(String.join(", ", unreadTopics)));
+            "The past occurrences in %s cannot be read, or were removed. If the table has lost the progress of a series, it continues from --damaged-at, and may repeat an occurrence instead of the first that it missed."
+                .formatted(String.join(", ", incompleteTopics)));
   }
 }

@@ -32,6 +32,7 @@ public final class FullComparison implements Recovery {
   private final PurgeRecovery purges;
   private final RepeatedDeliveries repeats;
   private final ScannedCancels cancels = new ScannedCancels();
+  private final LostCancels lostCancels;
   private final MessageTally tally;
   private final MissingMessages search;
   private final SeriesSurvey series;
@@ -58,6 +59,7 @@ public final class FullComparison implements Recovery {
             context, table, new SearchScope.Stopped(start), results, tally, repeats::onSeen);
     this.series = new SeriesSurvey(context);
     this.requests = new RequestSurvey(context, search.inventory, start, results);
+    this.lostCancels = new LostCancels(context, search.inventory, tally, requests.reported);
   }
 
   static FullComparison survey(
@@ -98,6 +100,7 @@ public final class FullComparison implements Recovery {
     if (item instanceof ScannedItem.Marker(var marker, var state)
         && marker.key().second() >= context.cutoff().getEpochSecond()) {
       cancels.onMarker(marker, state);
+      lostCancels.onMarker(marker, state);
     }
     messages.forEach(series::onMessage);
     requests.onItem(item);
@@ -109,6 +112,7 @@ public final class FullComparison implements Recovery {
     repeats.onRecord(record);
     if (!search.results.wasRejected(record.source())) {
       requests.onRecord(record);
+      lostCancels.onRecord(record);
       // An unsettled definition counts, because its first occurrence may be long past.
       record.decoded().messageToDeliver().ifPresent(series::onMessage);
       if (record.decoded() instanceof DecodedRecord.Indexed(IndexEntry entry, _)
@@ -134,6 +138,7 @@ public final class FullComparison implements Recovery {
                         : visitor.andThen(item -> onItem(item, copy, search.onCopyItem(item)))));
     if (plan.isEmpty()) {
       context.copy().or(() -> plannedTable).ifPresent(this::leaveOutCancelled);
+      lostCancels.cancelled().forEach(tally::markNotArriving);
       requests.cancellable.endScan();
       readingTime = readingTime.plus(Duration.between(began, context.now()));
       updatePlan();

@@ -23,7 +23,7 @@ final class MessageTally {
   private final PositionSet missing = new PositionSet();
   private final PositionSet unverified = new PositionSet();
 
-  /** A purge can be undone, so its messages are restored, but not counted. */
+  /** These are restored, but not counted. A purge, for example, can still be undone. */
   private final PositionSet notArriving = new PositionSet();
 
   private final PositionSet done = new PositionSet();
@@ -68,6 +68,11 @@ final class MessageTally {
     missing.removeAll(safe);
     unverified.removeAll(safe);
     withoutContent.keySet().removeIf(safe::contains);
+  }
+
+  /** Leaves a message out of the count, although it is restored. */
+  void markNotArriving(RecordWriteOrder position) {
+    notArriving.add(position);
   }
 
   /** Whether the message has yet to be restored. */

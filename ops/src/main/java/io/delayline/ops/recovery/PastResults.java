@@ -41,7 +41,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 
 /**
- * What the replicas have already told users: deliveries, results of cancels, and dead letters. A
+ * What the replicas have already told users: deliveries and dead letters. A
  * recovery does not contradict them. It also works without them, so a topic that cannot be read is
  * only reported. Thread-safe.
  */
@@ -79,7 +79,6 @@ final class PastResults {
   /** For each dead letter's {@link #hash}, whether the record has had no effect as a request. */
   private final Map<Long, Boolean> deadLetters = new HashMap<>();
 
-  private final Map<String, Boolean> cancelsInTime = new HashMap<>();
   private final Set<String> unreadTopics = new ConcurrentSkipListSet<>();
   private Instant deadLettersSince = Instant.MIN;
 
@@ -88,7 +87,7 @@ final class PastResults {
   }
 
   /**
-   * Reads the dead-letter and events topics. Targets are read when they are first asked about.
+   * Reads the dead-letter topics. Targets are read when they are first asked about.
    *
    * @param deadLettersFrom empty for all dead letters
    */
@@ -104,11 +103,6 @@ final class PastResults {
                   results.completeSince(topic),
                   results.unreadTopics.contains(topic) ? Instant.MAX : Instant.MIN));
     }
-    Instant since = context.cutoff().minus(config.cancellation().window());
-    config
-        .cancellation()
-        .eventsTopic()
-        .ifPresent(topic -> results.read(topic, Optional.of(since), results::onEvent));
     return results;
   }
 
@@ -123,7 +117,8 @@ final class PastResults {
     }
   }
 
-  private Instant completeSince(String topic) {
+  /** The time since which a topic has every record that the relay wrote to it. */
+  Instant completeSince(String topic) {
     try {
       return context.kafka().completeSince(topic).orElse(Instant.MIN);
     } catch (KafkaException | ConfigurationException | ServiceUnavailableException _) {
@@ -180,41 +175,6 @@ final class PastResults {
   /** Whether the dead-letter topics would still have the record, but do not. */
   boolean wasNeverDeadLetter(SourceRecord record) {
     return record.timestamp().isAfter(deadLettersSince) && !hasDeadLetterAt(record.origin());
-  }
-
-  /** Keeps only the results that the request's timestamp does not imply. */
-  private void onEvent(SourceRecord record) {
-    JsonNode event;
-    try {
-      event = QueryJson.MAPPER.readTree(Objects.requireNonNullElse(record.value(), new byte[0]));
-    } catch (IOException _) {
-      return;
-    }
-    long windowStart =
-        event.path("due").asLong() - context.config().cancellation().window().toMillis();
-    boolean tooLate =
-        event.path("event").asText().equals(LifecycleEvent.EventType.TOO_LATE.label());
-    if (tooLate || event.path(LifecycleEvent.CREATED_UP_TO).asLong(Long.MIN_VALUE) >= windowStart) {
-      String origin = event.path(LifecycleEvent.ORIGIN).asText();
-      cancelsInTime.put(
-          cancelKey(event.path("topic").asText(), event.path("id").asText(), origin), !tooLate);
-    }
-  }
-
-  private static String cancelKey(String target, String id, String origin) {
-    return target + " " + origin + " " + id;
-  }
-
-  /**
-   * The result of a request by id names the message's origin; that of a request by due time does
-   * not.
-   */
-  Optional<Boolean> wasCancelInTime(CancelKey subject, RecordWriteOrder upTo) {
-    return Stream.of(upTo.origin().toString(), "")
-        .map(origin ->
-            cancelsInTime.get(cancelKey(subject.topic(), subject.id().toString(), origin)))
-        .filter(Objects::nonNull)
-        .findFirst();
   }
 
   /** Whether the target has received the message. Not for occurrences of series. */

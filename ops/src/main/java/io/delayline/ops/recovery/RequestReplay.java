@@ -85,10 +85,7 @@ final class RequestReplay {
             store,
             new CancelStatusQuery(store, context.host()::newSleeper),
             config.cancelPolicy(),
-            (subject, upTo) ->
-                requests.unread.hasMissed(subject)
-                    ? Optional.of(false)
-                    : results.wasCancelInTime(subject, upTo));
+            requests::wasCancelInTime);
     boolean packs = config.cancellation().mode() == Config.CancelMode.PACKED;
     this.markers = new MarkerRestorer(singles, requests.tableMarkers, packs);
     CancelHandler cancels = singles.handler(noEvents, wall);

@@ -1,5 +1,7 @@
 package io.delayline.ops.recovery;
 
+import java.util.Optional;
+import io.delayline.cancel.CancelKey;
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
 import io.delayline.cancel.CancelRequest;
 import io.delayline.cancel.MarkerSet;
@@ -30,7 +32,8 @@ final class RequestSurvey {
 
   final CancellableIds cancellable;
   final MarkerSet tableMarkers;
-  final UnreadRequests unread;
+  final PastCancelResults reported;
+  private final UnreadRequests unread;
 
   private final RecoveryContext context;
   private final TableInventory inventory;
@@ -51,6 +54,7 @@ final class RequestSurvey {
     this.unread = new UnreadRequests(results);
     this.context = context;
     this.results = results;
+    this.reported = PastCancelResults.read(context, results);
     this.tableMarkers = new MarkerSet(context.cutoff());
     this.inventory = inventory;
     this.cancellable =
@@ -116,6 +120,13 @@ final class RequestSurvey {
   /** The definitions of series, and the requests that the delay topics may have deleted. */
   Stream<IndexEntry> collected() {
     return Stream.concat(definitions.values().stream(), oldRequests.stream());
+  }
+
+  /** Returns empty if the request's timestamp decides. */
+  Optional<Boolean> wasCancelInTime(CancelKey subject, RecordWriteOrder upTo) {
+    return reported
+        .wasInTime(subject, upTo)
+        .or(() -> unread.hasMissed(subject) ? Optional.of(false) : Optional.empty());
   }
 
   boolean hasSeries(IndexKey id) {

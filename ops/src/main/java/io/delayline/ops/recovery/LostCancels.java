@@ -1,0 +1,112 @@
+package io.delayline.ops.recovery;
+
+import io.delayline.cancel.CancelKey;
+import io.delayline.cancel.RecordWriteOrder;
+import io.delayline.index.IndexKey;
+import io.delayline.cancel.CancelMarker;
+import io.delayline.headers.DecodedRecord;
+import io.delayline.cancel.CancelMarkerReader;
+import io.delayline.index.IndexEntry;
+import io.delayline.cancel.CancelRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds the missing messages that will not arrive, because the {@link RequestReplay} applies a
+ * cancel that the table has lost. It only corrects the plan's count: the messages are restored
+ * anyway. It leaves out every unclear case, and finds fewer once its memory is full. Thread-safe.
+ */
+final class LostCancels {
+  private static final int MAX_RECORDS = 50_000;
+
+  private record Message(CancelKey subject, RecordWriteOrder position, boolean isIndexed) {}
+
+  /**
+   * @param due empty for a cancel by id
+   */
+  private record Request(IndexKey id, Optional<Instant> due, RecordWriteOrder position) {}
+
+  private final Duration window;
+  private final TableInventory inventory;
+  private final MessageTally tally;
+  private final PastCancelResults reported;
+  private final PositionSet tooLate = new PositionSet();
+  private final Queue<Message> messages = new LinkedBlockingQueue<>(MAX_RECORDS);
+  private final Queue<Request> requests = new LinkedBlockingQueue<>(MAX_RECORDS);
+
+  LostCancels(RecoveryContext context, TableInventory inventory, MessageTally tally, PastCancelResults reported) {
+    this.window = context.config().cancellation().window();
+    this.inventory = inventory;
+    this.reported = reported;
+    this.tally = tally;
+  }
+
+  void onMarker(CancelMarker marker, CancelMarker.MarkerState state) {
+    if (state == CancelMarker.MarkerState.TOO_LATE) {
+      tooLate.add(marker.position());
+    }
+  }
+
+  /** Takes a record that was not rejected, after the search has seen it. */
+  void onRecord(SourceReader.TopicRecord record) {
+    RecordWriteOrder position = RecordWriteOrder.of(record.source());
+    DecodedRecord decoded = record.decoded();
+    boolean isIndexed = decoded instanceof DecodedRecord.Indexed;
+    decoded
+        .messageToDeliver()
+        .filter(message -> tally.contains(position) && CancelMarkerReader.canBeCancelled(message))
+        .ifPresent(
+            message -> messages.offer(new Message(new CancelKey(message.target().topic(), message.id()), position, isIndexed)));
+    if (decoded instanceof DecodedRecord.Indexed(IndexEntry entry, var next)) {
+      if (entry.kind() == IndexEntry.EntryKind.REQUEST
+          && !entry.isDefinition()
+          && !inventory.indexEntries.contains(position)) {
+        requests.offer(new Request(entry.key(), Optional.empty(), entry.tombstone().position()));
+      }
+      decoded = next.orElse(decoded);
+    }
+    if (decoded instanceof DecodedRecord.Cancellation(CancelRequest cancel, _)
+        && !inventory.markers.contains(cancel.position())) {
+      CancelKey subject = cancel.subject();
+      requests.offer(new Request(idOf(subject), Optional.of(subject.id().due()), cancel.position()));
+    }
+  }
+
+  private static IndexKey idOf(CancelKey subject) {
+    return new IndexKey(subject.topic(), subject.id().delayId());
+  }
+
+  /** Returns the positions of the cancelled messages. */
+  Stream<RecordWriteOrder> cancelled() {
+    Map<IndexKey, List<Request>> byId =
+        requests.stream().collect(Collectors.groupingBy(Request::id));
+    return messages.stream()
+        .filter(message ->
+            byId.getOrDefault(idOf(message.subject()), List.of()).stream()
+                .anyMatch(request -> names(request, message) && isInTime(request, message)))
+        .map(Message::position);
+  }
+
+  /** The timestamps and the offsets must both show that the request came later. */
+  private static boolean names(Request request, Message message) {
+    RecordWriteOrder asked = request.position();
+    RecordWriteOrder written = message.position();
+    return request.due().map(message.subject().id().due()::equals).orElse(message.isIndexed())
+        && asked.isAfter(written)
+        && (!asked.sharesPartition(written) || asked.origin().offset() > written.origin().offset());
+  }
+
+  private boolean isInTime(Request request, Message message) {
+    return request.position().timestamp().isBefore(message.subject().id().due().minus(window))
+        && !tooLate.contains(request.position())
+        && !tooLate.contains(message.position())
+        && reported.wasInTime(message.subject(), message.position()).orElse(true);
+  }
+}

@@ -1,0 +1,111 @@
+package io.delayline.ops.recovery;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.delayline.cancel.CancelKey;
+import io.delayline.cancel.RecordWriteOrder;
+import io.delayline.events.LifecycleEvent;
+import io.delayline.model.SourceRecord;
+import io.delayline.ops.client.QueryJson;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * The results in the events topic that a request's timestamp does not imply. A recovery does not
+ * contradict them. Immutable once it is read.
+ *
+ * <p>A replica that reads a cancel again on a damaged table can report {@code too-late} after
+ * {@code cancelled}. The first result holds, because the application may have acted on it.
+ */
+final class PastCancelResults {
+  /**
+   * @param origin the message's for a request by id; empty for one by due time
+   */
+  private record Subject(String target, String delayedId, String origin) {
+    static Subject of(JsonNode event) {
+      return new Subject(
+          event.path("topic").asText(),
+          event.path("id").asText(),
+          event.path(LifecycleEvent.ORIGIN).asText());
+    }
+  }
+
+  private final Duration window;
+  private final Set<Subject> tooLate = new HashSet<>();
+
+  /** The timestamp of the latest request that was in time, in epoch milliseconds. */
+  private final Map<Subject, Long> cancelledUpTo = new HashMap<>();
+
+  private PastCancelResults(Duration window) {
+    this.window = window;
+  }
+
+  /** Most cancels succeed, so a second reading keeps only the successes that matter. */
+  static PastCancelResults read(RecoveryContext context, PastResults topics) {
+    var results = new PastCancelResults(context.config().cancellation().window());
+    Optional<Instant> since = Optional.of(context.cutoff().minus(results.window));
+    Optional<String> events = context.config().cancellation().eventsTopic();
+    events.ifPresent(topic -> topics.read(topic, since, parsing(results::onFirstReading)));
+    // The success can be any time before its repeat.
+    events
+        .filter(_ -> !results.tooLate.isEmpty())
+        .ifPresent(
+            topic -> topics.read(topic, Optional.empty(), parsing(results::onSecondReading)));
+    return results;
+  }
+
+  private static Consumer<SourceRecord> parsing(Consumer<JsonNode> visitor) {
+    return record -> {
+      try {
+        visitor.accept(
+            QueryJson.MAPPER.readTree(Objects.requireNonNullElse(record.value(), new byte[0])));
+      } catch (IOException _) {
+        // The record is not an event of the relay.
+      }
+    };
+  }
+
+  private void onFirstReading(JsonNode event) {
+    long windowStart = event.path("due").asLong() - window.toMillis();
+    if (event.path("event").asText().equals(LifecycleEvent.EventType.TOO_LATE.label())) {
+      tooLate.add(Subject.of(event));
+    } else if (event.path(LifecycleEvent.CREATED_UP_TO).asLong(Long.MIN_VALUE) >= windowStart) {
+      keepSuccess(event);
+    }
+  }
+
+  private void onSecondReading(JsonNode event) {
+    if (event.has(LifecycleEvent.CREATED_UP_TO) && tooLate.contains(Subject.of(event))) {
+      keepSuccess(event);
+    }
+  }
+
+  private void keepSuccess(JsonNode event) {
+    cancelledUpTo.merge(
+        Subject.of(event), event.path(LifecycleEvent.CREATED_UP_TO).asLong(), Math::max);
+  }
+
+  /**
+   * Returns whether a replica has reported the cancel as in time; empty if its timestamp decides.
+   *
+   * @param upTo the position of a request by due time, or of the message that a request by id found
+   */
+  Optional<Boolean> wasInTime(CancelKey key, RecordWriteOrder upTo) {
+    var byId = new Subject(key.topic(), key.id().toString(), upTo.origin().toString());
+    var byDue = new Subject(key.topic(), key.id().toString(), "");
+    if (cancelledUpTo.containsKey(byId)
+        || cancelledUpTo.getOrDefault(byDue, Long.MIN_VALUE) >= upTo.timestamp().toEpochMilli()) {
+      return Optional.of(true);
+    }
+    return tooLate.contains(byId) || tooLate.contains(byDue)
+        ? Optional.of(false)
+        : Optional.empty();
+  }
+}
