@@ -83,7 +83,8 @@ class AwsLatencySimulationTest {
   void indexCallsDoNotPushASaturatedServiceIntoTimeouts() {
     Scenario s =
         new Scenario(
-            Seeds.exploredOr(0), ScenarioConfig.DEFAULT.with("CANCEL", "on").with("ID_INDEX", "on"));
+            Seeds.exploredOr(0),
+            ScenarioConfig.DEFAULT.with("CANCEL", "on").with("ID_INDEX", "on"));
     s.skipFirstPromotion();
     s.at(START, () -> s.env().faults().awsCapacity(15));
     var load = new IdIndexWorkload(s.env());

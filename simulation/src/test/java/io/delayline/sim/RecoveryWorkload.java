@@ -11,7 +11,6 @@ import io.delayline.ops.recovery.RecoveryPlan;
 import io.delayline.sim.IdIndexWorkload.Placement;
 import io.delayline.sim.SeriesWorkload.Timetable;
 import io.delayline.sim.SimLedger.TrackedRecord;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -240,7 +239,8 @@ final class RecoveryWorkload {
             Boolean::logicalOr);
       }
     }
-    List<String> violations = new ArrayList<>(new InvariantChecker(env).early(env.fleet().fastestClock()));
+    List<String> violations =
+        new ArrayList<>(new InvariantChecker(env).early(env.fleet().fastestClock()));
     violations.addAll(new InvariantChecker(env).altered());
 
     for (TrackedRecord record : env.ledger().entries()) {
@@ -444,7 +444,8 @@ final class RecoveryWorkload {
         && !repeatedAsThePlanWarns(deliveries)
         && !endedWithALostClaim(history.getFirst().id, missed)
         && missed.stream().noneMatch(deliveries::containsKey)) {
-      return Optional.of("delivered none of the occurrences %s, but %s".formatted(missed, deliveries));
+      return Optional.of(
+          "delivered none of the occurrences %s, but %s".formatted(missed, deliveries));
     }
     List<Double> later = due.stream().filter(time -> time > caughtUpAt()).toList();
     if (!deliveries.keySet().containsAll(later)) {

@@ -1,13 +1,13 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.cancel.CancelKey;
-import io.delayline.cancel.RecordWriteOrder;
-import io.delayline.index.IndexKey;
 import io.delayline.cancel.CancelMarker;
-import io.delayline.headers.DecodedRecord;
 import io.delayline.cancel.CancelMarkerReader;
-import io.delayline.index.IndexEntry;
 import io.delayline.cancel.CancelRequest;
+import io.delayline.cancel.RecordWriteOrder;
+import io.delayline.headers.DecodedRecord;
+import io.delayline.index.IndexEntry;
+import io.delayline.index.IndexKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -41,7 +41,11 @@ final class LostCancels {
   private final Queue<Message> messages = new LinkedBlockingQueue<>(MAX_RECORDS);
   private final Queue<Request> requests = new LinkedBlockingQueue<>(MAX_RECORDS);
 
-  LostCancels(RecoveryContext context, TableInventory inventory, MessageTally tally, PastCancelResults reported) {
+  LostCancels(
+      RecoveryContext context,
+      TableInventory inventory,
+      MessageTally tally,
+      PastCancelResults reported) {
     this.window = context.config().cancellation().window();
     this.inventory = inventory;
     this.reported = reported;
@@ -62,8 +66,10 @@ final class LostCancels {
     decoded
         .messageToDeliver()
         .filter(message -> tally.contains(position) && CancelMarkerReader.canBeCancelled(message))
-        .ifPresent(
-            message -> messages.offer(new Message(new CancelKey(message.target().topic(), message.id()), position, isIndexed)));
+        .ifPresent(message ->
+            messages.offer(
+                new Message(
+                    new CancelKey(message.target().topic(), message.id()), position, isIndexed)));
     if (decoded instanceof DecodedRecord.Indexed(IndexEntry entry, var next)) {
       if (entry.kind() == IndexEntry.EntryKind.REQUEST
           && !entry.isDefinition()
@@ -75,7 +81,8 @@ final class LostCancels {
     if (decoded instanceof DecodedRecord.Cancellation(CancelRequest cancel, _)
         && !inventory.markers.contains(cancel.position())) {
       CancelKey subject = cancel.subject();
-      requests.offer(new Request(idOf(subject), Optional.of(subject.id().due()), cancel.position()));
+      requests.offer(
+          new Request(idOf(subject), Optional.of(subject.id().due()), cancel.position()));
     }
   }
 

@@ -2,11 +2,8 @@ package io.delayline.ops.recovery;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.delayline.cancel.CancelKey;
 import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.config.Config;
-import io.delayline.events.LifecycleEvent;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
@@ -17,10 +14,8 @@ import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.Sha256;
 import io.delayline.model.SourceRecord;
 import io.delayline.model.WholeNumberParser;
-import io.delayline.ops.client.QueryJson;
 import io.delayline.ops.terminal.ProgressReporter;
 import io.delayline.runtime.ConfigurationException;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.time.Duration;
@@ -41,9 +36,9 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 
 /**
- * What the replicas have already told users: deliveries and dead letters. A
- * recovery does not contradict them. It also works without them, so a topic that cannot be read is
- * only reported. Thread-safe.
+ * What the replicas have already told users: deliveries and dead letters. A recovery does not
+ * contradict them. It also works without them, so a topic that cannot be read is only reported.
+ * Thread-safe.
  */
 final class PastResults {
   /**

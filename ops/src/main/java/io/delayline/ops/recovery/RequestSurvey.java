@@ -1,8 +1,7 @@
 package io.delayline.ops.recovery;
 
-import java.util.Optional;
-import io.delayline.cancel.CancelKey;
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
+import io.delayline.cancel.CancelKey;
 import io.delayline.cancel.CancelRequest;
 import io.delayline.cancel.MarkerSet;
 import io.delayline.cancel.RecordWriteOrder;
@@ -13,6 +12,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
