@@ -85,17 +85,9 @@ class RecoverySimulationTest {
     Incident incident = stopsReplicas ? drawIncident(s, setup, tier) : drawLostQueue(s, setup);
     RandomFaultInjector faults = drawFaults(s, setup, incident);
     String lag = drawLagAndRetention(s, incident);
-    if (!events) {
-      incident.kafka.deny(SimRecoveryKafka.EVENTS_TOPIC);
-    }
-    if (random.nextBoolean()) {
-      incident.kafka.deny("t0");
-    }
+    denyTopics(incident, !events, random.nextBoolean());
     var workload = new RecoveryWorkload(s, incident);
-    // Only a long run has room for long delays that are written late in a fault.
-    double afterFaults = faults.end() + (random.nextBoolean() ? 1_000 : 400);
-    double end =
-        Math.max(incident.damagedAt + 1_100, Math.max(incident.restartedAt + 400, afterFaults));
+    double end = drawEnd(random, incident, faults);
     workload.drawMessages((int) (0.3 * end), end, cancels, index);
     workload.drawWrongClocks(List.of(60, 0, 0).get(random.nextInt(3)), end);
     workload.drawSeries(index ? 12 : 0, end);
@@ -119,6 +111,21 @@ class RecoverySimulationTest {
     assertThat(workload.violations(plan, events).stream().limit(5)).as(description).isEmpty();
     assertThat(incident.plans.getLast().gaps()).as("gaps of " + description).isEmpty();
     assertThat(stillMissing).as("missing after the recovery of " + description).isZero();
+  }
+
+  private static void denyTopics(Incident incident, boolean events, boolean target) {
+    if (events) {
+      incident.kafka.deny(SimRecoveryKafka.EVENTS_TOPIC);
+    }
+    if (target) {
+      incident.kafka.deny("t0");
+    }
+  }
+
+  /** Only a long run has room for long delays that are written late in a fault. */
+  private static double drawEnd(Random random, Incident incident, RandomFaultInjector faults) {
+    double afterFaults = faults.end() + (random.nextBoolean() ? 1_000 : 400);
+    return Math.max(incident.damagedAt + 1_100, Math.max(incident.restartedAt + 400, afterFaults));
   }
 
   /**
