@@ -75,12 +75,17 @@ class AwsLatencySimulationTest {
     assertThat(s.duplicateCount()).isZero();
   }
 
-  /** With 128 index calls at once, every call of every stage times out, and little ever settles. */
+  /**
+   * With 128 index calls at once, every call of every stage times out, and little ever settles. The
+   * periods are the real ones, because these slow calls outlast the scaled lease of an assignment.
+   */
   @Test
   void indexCallsDoNotPushASaturatedServiceIntoTimeouts() {
     Scenario s =
         new Scenario(
-            Seeds.exploredOr(0), ScenarioConfig.SCALED.with("CANCEL", "on").with("ID_INDEX", "on"));
+            Seeds.exploredOr(0),
+            ScenarioConfig.DEFAULT.with("CANCEL", "on").with("ID_INDEX", "on"));
+    s.skipFirstPromotion();
     s.at(START, () -> s.env().faults().awsCapacity(15));
     var load = new IdIndexWorkload(s.env());
     for (int i = 0; i < 300; i++) {
