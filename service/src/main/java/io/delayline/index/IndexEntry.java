@@ -86,14 +86,17 @@ public record IndexEntry(
 
   String orderAt(Instant timestamp) {
     RecordOrigin origin = position.origin();
-    long millis = Math.max(0, timestamp.toEpochMilli());
-    return padded(millis, 15)
+    return orderPrefix(timestamp)
         + " "
         + origin.topic()
         + " "
         + padded(origin.partition(), 10)
         + " "
         + padded(origin.offset(), 19);
+  }
+
+  static String orderPrefix(Instant timestamp) {
+    return padded(Math.max(0, timestamp.toEpochMilli()), 15);
   }
 
   /** Every comparison of entries calls this, and {@link String#format} is many times slower. */

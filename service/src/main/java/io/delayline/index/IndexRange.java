@@ -1,6 +1,7 @@
 package io.delayline.index;
 
 import io.delayline.index.IndexEntry.EntryKind;
+import java.time.Instant;
 
 /**
  * The entries of one id and kind whose {@link IndexEntry#order} lies strictly between two bounds.
@@ -9,6 +10,16 @@ public record IndexRange(IndexKey key, EntryKind kind, String lower, String uppe
   /** Returns an unbounded range: every order starts with a digit. */
   public static IndexRange all(IndexKey key, EntryKind kind) {
     return new IndexRange(key, kind, "/", ":");
+  }
+
+  /** Returns the range of the entries with this timestamp. */
+  public static IndexRange at(IndexKey key, EntryKind kind, Instant timestamp) {
+    // In an order, a space follows the timestamp, so "!" sorts after all entries with it.
+    return new IndexRange(
+        key,
+        kind,
+        IndexEntry.orderPrefix(timestamp.minusMillis(1)) + "!",
+        IndexEntry.orderPrefix(timestamp) + "!");
   }
 
   boolean contains(IndexEntry entry) {

@@ -319,16 +319,23 @@ public final class OccurrenceHandler {
         // A failed attempt may have taken effect, so each has its own token.
         case OccurrenceStep.Next.Successor(Instant due) ->
             successors.send(occurrence.newCopy(due, host.random()), settle);
+        case OccurrenceStep.Next.Stopped()
+            when SeriesEnder.mayHaveEnded(step.state(), step.due()) ->
+            end(() -> ender.repeatUnlessStopped(occurrence.definition(), step.due()), settle);
         case OccurrenceStep.Next.Stopped() -> settle.accept(SendOutcome.ACKNOWLEDGED);
         case OccurrenceStep.Next.End(String reason) ->
-            callTable(
-                occurrence.message(),
-                settle,
-                done -> {
-                  ender.end(occurrence.definition(), step.due(), reason);
-                  done.accept(SendOutcome.ACKNOWLEDGED);
-                });
+            end(() -> ender.end(occurrence.definition(), step.due(), reason), settle);
       }
+    }
+
+    private void end(Runnable calls, Consumer<SendOutcome> settle) {
+      callTable(
+          occurrence.message(),
+          settle,
+          done -> {
+            calls.run();
+            done.accept(SendOutcome.ACKNOWLEDGED);
+          });
     }
 
     private void settleOrRetry(SendOutcome outcome, Instant now) {

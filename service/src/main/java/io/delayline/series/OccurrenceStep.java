@@ -27,7 +27,7 @@ public record OccurrenceStep(Instant due, SeriesState state, Optional<Recurrence
     /** The schedule has no further time, so the caller must end the series. */
     record End(String reason) implements Next {}
 
-    /** A request has already ended the series before its next time. */
+    /** The series has already ended before its next time, usually by a request. */
     record Stopped() implements Next {}
   }
 

@@ -1,6 +1,7 @@
 package io.delayline.series;
 
 import io.delayline.index.IndexEntry;
+import io.delayline.index.IndexRange;
 import java.time.Instant;
 
 /** Ends the series that no request has stopped, and reports that. Thread-safe. */
@@ -12,10 +13,32 @@ public record SeriesEnder(SeriesStopper stopper, SeriesReporter reporter) {
    * @throws io.delayline.model.ServiceUnavailableException if the table is unavailable
    */
   public void end(IndexEntry definition, Instant lastDue, String reason) {
-    Instant endsAt = lastDue.plusMillis(1);
+    Instant endsAt = endAfter(lastDue);
     stopper
         .end(definition, endsAt)
         .filter(state -> state.endsAt().equals(endsAt))
         .ifPresent(_ -> reporter.ended(definition, lastDue, reason));
+  }
+
+  /** Returns whether {@link #end} may have ended the series at this occurrence. */
+  static boolean mayHaveEnded(SeriesState state, Instant due) {
+    return state.endsAt().equals(endAfter(due));
+  }
+
+  /**
+   * Repeats the end of a series whose purge was undone before a replica learned that the end was
+   * stored, and could report it. A request that stores the same end has that timestamp.
+   *
+   * @throws io.delayline.model.ServiceUnavailableException if the table is unavailable
+   */
+  void repeatUnlessStopped(IndexEntry definition, Instant lastDue) {
+    var requests = IndexRange.at(definition.key(), IndexEntry.EntryKind.REQUEST, endAfter(lastDue));
+    if (stopper.store().earliest(requests).isEmpty()) {
+      end(definition, lastDue, SeriesReporter.PURGED);
+    }
+  }
+
+  private static Instant endAfter(Instant lastDue) {
+    return lastDue.plusMillis(1);
   }
 }

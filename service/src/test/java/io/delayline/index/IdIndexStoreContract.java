@@ -87,6 +87,18 @@ public abstract class IdIndexStoreContract {
   }
 
   @Test
+  public void readsTheEntriesOfOneMillisecond() {
+    SeriesStore store = filledStore();
+    Instant timestamp = CANCEL.position().timestamp();
+
+    assertThat(store.latest(IndexRange.at(KEY, EntryKind.REQUEST, timestamp), 9))
+        .containsExactly(REPLACEMENT, CANCEL);
+    assertThat(List.of(timestamp.minusMillis(1), timestamp.plusMillis(1)))
+        .flatMap(other -> store.latest(IndexRange.at(KEY, EntryKind.REQUEST, other), 9))
+        .isEmpty();
+  }
+
+  @Test
   public void writesABatchThatRepeatsAnEntryAndReadsRequestsBeforeMessages() {
     SeriesStore store = newStore();
     var batch =

@@ -430,6 +430,35 @@ class SeriesSimulationTest {
         });
   }
 
+  /** The end is stored, but its response is lost, and the next attempt finds no purge. */
+  @Test
+  void anUndoDoesNotHideThatAPurgeHasEndedASeries() {
+    once(
+        SETUP,
+        (_, _) -> Guarantees.AFTER_OUTAGE,
+        s -> {
+          s.env().series().define("a", "t0", on(0, 5), every(60, 30));
+          s.env().purges().undo(34, s.env().purges().add(11, "t0", 0, 10));
+          s.failCalls(29, 45, RemoteOperation.PUT_INDEX_ENTRY, CallFault.CONNECTION_RESET, 1);
+          s.run(85);
+          assertThat(eventProperty(s, "reason")).containsExactly("purged");
+        });
+  }
+
+  /** A fast clock gives the stop the very time at which a purge would end the series. */
+  @Test
+  void aStopJustAfterAnOccurrenceIsNotReportedAsAPurge() {
+    once(
+        SETUP,
+        s -> {
+          Request series = s.env().series().define("a", "t0", on(0, 5), TENS);
+          s.env().series().stop("a", "t0", new Placement(0, 20.001, -8));
+          s.run(45);
+          assertThat(series.delivered()).containsExactly(10.0, 20.0);
+          assertThat(s.counterSum(MeterNames.SERIES_ENDED)).isZero();
+        });
+  }
+
   /** SQS returns the first occurrence during the purge, because its replica was killed. */
   @Test
   void aPurgedDuplicateDoesNotEndItsSeries() {
