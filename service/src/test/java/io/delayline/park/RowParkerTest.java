@@ -102,7 +102,7 @@ class RowParkerTest {
     ParkedRow row = fixture.row(dueIn(1, Duration.ofMinutes(16)));
     var slice =
         new SliceReference(
-            new ObjectRange("bucket", "key", 0, 500),
+            new ObjectRange("bucket", "1d/" + "0".repeat(32), 0, 500),
             "0".repeat(32),
             row.due(),
             row.due().plus(Duration.ofMinutes(spanMinutes)),
