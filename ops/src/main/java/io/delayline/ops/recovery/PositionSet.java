@@ -5,6 +5,7 @@ import io.delayline.model.RecordOrigin;
 import java.time.Instant;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -78,7 +79,8 @@ final class PositionSet {
 
   /** The pages that have a position. */
   synchronized Stream<Page> pages() {
-    return pages.keySet().stream().filter(page -> !pages.get(page).isEmpty()).toList().stream();
+    pages.values().removeIf(BitSet::isEmpty);
+    return List.copyOf(pages.keySet()).stream();
   }
 
   static Page page(RecordWriteOrder position) {
