@@ -210,6 +210,9 @@ final class Incident {
       env.at(restartedAt, env.fleet()::startAll);
     }
     scenario.run(recoveredAt);
+    if (!tableExists) {
+      table.deleteAll(); // A deleted table keeps no write that was in progress.
+    }
     if (copy == Copy.IN_PLACE) {
       table.deleteAll();
       restored.copyTo(env.table());

@@ -1,5 +1,6 @@
 package io.delayline.sim;
 
+import java.util.Optional;
 import io.delayline.checkpoint.Frontier;
 import io.delayline.park.ParkedRow;
 import io.delayline.park.RowKey;
@@ -81,10 +82,14 @@ final class LateWriteTracker {
     return rows;
   }
 
-  /** Each write of a row is marked only once, even if several reads covered it. */
-  void checked(List<ParkedRow> rows, Frontier frontier) {
+  /**
+   * Each write of a row is marked only once, even if several reads covered it.
+   *
+   * @param frontier empty if it was deleted, in which case any write may be late
+   */
+  void checked(List<ParkedRow> rows, Optional<Frontier> frontier) {
     rows.stream()
-        .filter(row -> frontier.hasPassed(row.key()))
+        .filter(row -> frontier.map(known -> known.hasPassed(row.key())).orElse(true))
         .filter(marked::add)
         .forEach(this::markLate);
   }

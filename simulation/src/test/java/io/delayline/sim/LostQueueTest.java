@@ -1,5 +1,6 @@
 package io.delayline.sim;
 
+import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -29,16 +30,25 @@ class LostQueueTest extends IncidentTestBase {
     incident.whileRunning(recoveredAt).onCall = calls::add;
   }
 
-  private void produceEarly(int count, double firstDue, double lastDue) {
-    IntStream.range(0, count)
-        .forEach(i -> workload.message(10 + i * 0.01, s.between(firstDue, lastDue) - 10));
+  private List<TrackedRecord> produceEarly(int count, double firstDue, double lastDue) {
+    return IntStream.range(0, count)
+        .mapToObj(i -> workload.message(10 + i * 0.01, s.between(firstDue, lastDue) - 10))
+        .toList();
+  }
+
+  /** A replica has received a message that is due just after the purge, and delivers it. */
+  private long arrivedWithoutRecovery(List<TrackedRecord> messages) {
+    Instant recoveredAt = SimEnvironment.instant(incident.recoveredAt);
+    return messages.stream()
+        .filter(message -> message.delivered() && message.firstDeliveredAt().isBefore(recoveredAt))
+        .count();
   }
 
   @Test
   void restoresPromotedRowsAndShortDelaysWithoutAScan() {
     prepare(NEW_TABLE, DAMAGE + 100);
     retainFrom(1_000);
-    produceEarly(50, DAMAGE, DAMAGE + 800);
+    List<TrackedRecord> promoted = produceEarly(50, DAMAGE, DAMAGE + 800);
     IntStream.range(0, 50).forEach(i -> workload.message(DAMAGE - 10 * i - 5, 600));
     workload.cancelById(workload.message(20, DAMAGE + 500), 30);
     workload.cancelByDue(workload.message(DAMAGE - 50, 500), DAMAGE + 300);
@@ -48,7 +58,7 @@ class LostQueueTest extends IncidentTestBase {
 
     assertThat(plan.queueOnly()).isTrue();
     assertThat(plan.needsCopy()).isFalse();
-    assertThat(plan.messages()).as("without the cancelled message").isEqualTo(101);
+    assertThat(plan.messages()).as("without the cancelled message").isEqualTo(101 - arrivedWithoutRecovery(promoted));
     assertThat(plan.unrecoverable()).hasSize(1);
     assertThat(s.duplicateCount()).isZero();
     assertThat(calls).noneMatch(call -> call.matches("table (scan|markers (put|decide).*)"));
@@ -69,11 +79,11 @@ class LostQueueTest extends IncidentTestBase {
     for (int elsewhere : List.of(100, 1_000)) {
       calls.clear();
       prepare(NEW_TABLE, DAMAGE + 10);
-      produceEarly(20, DAMAGE, DAMAGE + 800);
+      List<TrackedRecord> promoted = produceEarly(20, DAMAGE, DAMAGE + 800);
       workload.message(DAMAGE - 10, 100);
       produceEarly(elsewhere, 10_000, 500_000);
 
-      assertThat(incident.run().messages()).isEqualTo(21);
+      assertThat(incident.run().messages()).isEqualTo(21 - arrivedWithoutRecovery(promoted));
       work.add(List.of(calls.size(), incident.kafka.recordsRead()));
     }
 

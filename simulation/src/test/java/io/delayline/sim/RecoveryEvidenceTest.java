@@ -283,6 +283,21 @@ class RecoveryEvidenceTest extends IncidentTestBase {
   }
 
   @ParameterizedTest
+  @EnumSource(names = {"UNDER_ANOTHER_NAME", "IN_PLACE"})
+  void deliversAnOccurrenceThatOnlyTheCopyShowsAsClaimed(Copy copy) {
+    prepare(NEW_TABLE, 100, Damage.TABLE_DELETED);
+    incident.withCopy(copy, 95).punctualAt = 80;
+    var daily =
+        s.env().series().define("s", "t0", Placement.on(0, 10), Timetable.every(86_400, 90));
+    HangingService.TARGET.refuse(s, 80, 250, "t0");
+
+    incident.run();
+    s.run(incident.restartedAt + 70);
+
+    assertThat(daily.delivered()).containsOnly(90.0);
+  }
+
+  @ParameterizedTest
   @EnumSource(Copy.class)
   void countsNoCancelledMessageInAFullComparison(Copy copy) {
     prepare(NEW_TABLE, 100, Damage.TABLE_DELETED);

@@ -196,6 +196,24 @@ class RecoveryHistoryTest extends IncidentTestBase {
     assertThat(s.duplicateCount()).isZero();
   }
 
+  /** Neither the target nor the table shows that a replica has read the records. */
+  @ParameterizedTest
+  @ValueSource(strings = {"5s", "890s"})
+  void keepsTheDelayOfAChangedLevelAfterEarlyOffsets(String changed) {
+    prepare(NEW_TABLE.with("LEVELS", "800s"), 5, Damage.OFFSETS_EXPIRED);
+    incident.stoppedAt = 200;
+    incident.recoveredAt = 300;
+    incident.restartedAt = 310;
+    TrackedRecord message = workload.messageWithLevel(20, 800);
+    incident.deploy(150, NEW_TABLE.with("LEVELS", changed));
+
+    recoverAndCheck(1_000);
+
+    assertThat(message.appends)
+        .isNotEmpty()
+        .allMatch(append -> append.at().isBefore(message.due.plusSeconds(2)));
+  }
+
   @Test
   void leavesAnInvalidRecordWithoutADeadLetterToTheReplicas() {
     prepare(NEW_TABLE.with("TARGETS_ALLOWED", "t0"), 5, Damage.OFFSETS_EXPIRED);

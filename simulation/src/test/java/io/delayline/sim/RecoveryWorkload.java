@@ -367,11 +367,15 @@ final class RecoveryWorkload {
     if (env.purges().forbids(record, at)) {
       return Optional.of("delivered although purged");
     }
-    return timingViolation(seconds(record.due), seconds(record.firstDeliveredAt()), seconds(at));
+    return timingViolation(List.of(record), seconds(record.due), seconds(record.firstDeliveredAt()), seconds(at));
   }
 
-  /** Checks the first and a later delivery of a message or an occurrence. */
-  private Optional<String> timingViolation(double due, double first, double later) {
+  /**
+   * Checks the first and a later delivery of a message or an occurrence.
+   *
+   * @param sources the message, or the definitions of the series
+   */
+  private Optional<String> timingViolation(List<TrackedRecord> sources, double due, double first, double later) {
     if (first < due - InvariantChecker.seconds(env.fleet().fastestClock())) {
       return Optional.of("early by %.3f s".formatted(due - first));
     }
@@ -384,7 +388,11 @@ final class RecoveryWorkload {
       return Optional.of("repeated long after its delivery");
     }
     double allowed =
-        Guarantees.ON_TIME + env.ledger().delayBySlowSend(SimEnvironment.instant(due + 1e-4));
+        Guarantees.ON_TIME
+            + sources.stream()
+                .mapToDouble(each -> env.ledger().delayBySlowSend(each, SimEnvironment.instant(due + 1e-4)))
+                .max()
+                .orElse(0);
     return due > caughtUpAt()
             && first - due > allowed
             && !env.isDisrupted(Disruption.Cause.SLOW_CALLS, due, first)
@@ -421,6 +429,7 @@ final class RecoveryWorkload {
       }
       Optional<String> timing =
           timingViolation(
+              history.stream().map(request -> request.tracked).toList(),
               each.getKey(), Collections.min(each.getValue()), Collections.max(each.getValue()));
       if (timing.isPresent()) {
         return timing.map(text -> "the occurrence of " + each.getKey() + " is " + text);
@@ -477,7 +486,8 @@ final class RecoveryWorkload {
 
   /** Without its target's history, a series can repeat an occurrence that it takes for missed. */
   private boolean repeatedAsThePlanWarns(Map<Double, List<Double>> deliveries) {
-    return incident.plans.getLast().unrecoverable().stream()
+    return incident.damagesTable()
+        && incident.plans.getLast().unrecoverable().stream()
             .anyMatch(warning -> warning.contains("may repeat an occurrence instead"))
         && deliveries.values().stream()
             .anyMatch(times ->

@@ -109,6 +109,7 @@ final class SimDelayQueue implements DelayQueue {
   private List<SendOutcome> take(List<OutgoingBundle> entries) {
     for (OutgoingBundle entry : entries) {
       polls.wakeAt(env.scheduler().now() + SimEnvironment.nanos(entry.delaySeconds()) + 1);
+      env.forwardedSlices().stored(entry.bundle());
       trace(entry.bundle(), "sent to the queue for " + entry.delaySeconds() + " s");
     }
     List<OutgoingBundle> kept =
@@ -167,6 +168,7 @@ final class SimDelayQueue implements DelayQueue {
         // The open poll of a crashed replica meets messages that an earlier failure has delayed.
         env.disruptions().add(new Disruption(Disruption.Cause.CRASH, env.now(), env.now()));
       }
+      taken.forEach(env.forwardedSlices()::received);
       taken.forEach(message -> env.maybeRedeliver(message, queue, polls));
       if (env.isDisabled(Safeguard.DELETE_AFTER_SETTLE)) {
         queue.delete(taken);
@@ -205,6 +207,7 @@ final class SimDelayQueue implements DelayQueue {
       ReceivedMessage message = messages.get(i);
       if (outcomes.get(i) instanceof SendOutcome.Acknowledged) {
         inFlight.released(message);
+        env.forwardedSlices().deleted(message);
         traceMessage(message, "deleted");
         env.series().onDelete(bodies.getOrDefault(message.messageId(), message.body()));
         if (existing.contains(message) && env.behavior().returnsAfterDelete()) {

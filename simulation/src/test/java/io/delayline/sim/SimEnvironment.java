@@ -54,6 +54,7 @@ final class SimEnvironment {
   private final RecordCatalog catalog = new RecordCatalog();
   private final CallHooks hooks = new CallHooks();
   private final LateWriteTracker lateWrites = new LateWriteTracker(this);
+  private final ForwardedSliceTracker forwardedSlices = new ForwardedSliceTracker(this);
   private final SimLedger ledger;
   private final CancelResultChecker cancelResults = new CancelResultChecker(this);
   private final PurgeOracle purges = new PurgeOracle(this);
@@ -216,6 +217,10 @@ final class SimEnvironment {
 
   SeriesWorkload series() {
     return series;
+  }
+
+  ForwardedSliceTracker forwardedSlices() {
+    return forwardedSlices;
   }
 
   LateWriteTracker lateWrites() {

@@ -265,15 +265,11 @@ final class SimLedger {
   }
 
   double delayBySlowSend(TrackedRecord record) {
-    return slowSendsDueAt(record.due).getOrDefault(record.number, 0.0);
+    return delayBySlowSend(record, record.due);
   }
 
-  /** The longest delay of any message with this due time. */
-  double delayBySlowSend(Instant due) {
-    return slowSendsDueAt(due).values().stream().reduce(0.0, Math::max);
-  }
-
-  private Map<Integer, Double> slowSendsDueAt(Instant due) {
-    return slowSends.getOrDefault(due.toEpochMilli(), Map.of());
+  /** The record of a series has many due times. */
+  double delayBySlowSend(TrackedRecord record, Instant due) {
+    return slowSends.getOrDefault(due.toEpochMilli(), Map.of()).getOrDefault(record.number, 0.0);
   }
 }

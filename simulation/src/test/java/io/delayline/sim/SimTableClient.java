@@ -69,6 +69,7 @@ final class SimTableClient implements ParkedStore, CheckpointStore {
 
   private List<SendOutcome> applyPut(List<ParkedRow> rows) {
     for (ParkedRow row : rows) {
+      env.forwardedSlices().stored(row.bundle());
       trace(row.bundle(), "written to the table, " + row.key());
     }
     return env.table().put(rows, env);
@@ -150,7 +151,7 @@ final class SimTableClient implements ParkedStore, CheckpointStore {
         return frontier.map(
             known -> new Frontier(known.second() - STALE_FRONTIER_SECONDS, known.shards()));
       }
-      frontier.ifPresent(known -> env.lateWrites().checked(rows, known));
+      env.lateWrites().checked(rows, frontier);
       return frontier;
     } catch (ServiceUnavailableException e) {
       env.lateWrites().checkFailed(rows);

@@ -1,5 +1,7 @@
 package io.delayline.ops.recovery;
 
+import java.util.stream.Stream;
+import io.delayline.model.DelayedMessage;
 import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.headers.DecodedRecord;
 import io.delayline.intake.SourcePartition;
@@ -9,19 +11,49 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Moves expired offsets from the time of the damage to the last record that the replicas are known
- * to have handled. A replica would judge those records again by today's settings, so it could
- * deliver a dead letter, or give a retry another due time. The recovery restores the ones that are
- * missing instead.
+ * Moves expired offsets from the time of the damage past the records that the replicas are known to
+ * have handled, and past those that today's settings give another due time. A replica would judge
+ * them again, so it could deliver a dead letter, or deliver a retry early. The recovery restores
+ * the ones that are missing instead.
  */
 final class ExpiredOffsets {
   private final RecoveryContext context;
   private final TableInventory inventory;
   private final PastResults results;
-  private final Map<SourcePartition, Long> lastHandled = new ConcurrentHashMap<>();
+  private final Map<SourcePartition, Findings> partitions = new ConcurrentHashMap<>();
 
-  /** Records settle out of order, and only a replica can make a dead letter of an invalid one. */
-  private final Map<SourcePartition, Long> firstToReject = new ConcurrentHashMap<>();
+  /**
+   * The offsets that decide where a partition resumes. Records settle out of order, and only a
+   * replica can make a dead letter, so it must read an invalid record that may have none.
+   */
+  private static final class Findings {
+    private long afterHandled;
+    private long afterChanged;
+    private long firstWithoutDeadLetter = Long.MAX_VALUE;
+    private long firstPerhapsWithout = Long.MAX_VALUE;
+
+    synchronized void handled(long offset) {
+      afterHandled = Math.max(afterHandled, offset + 1);
+    }
+
+    synchronized void changed(long offset) {
+      afterChanged = Math.max(afterChanged, offset + 1);
+    }
+
+    synchronized void invalid(long offset, boolean neverDeadLetter) {
+      firstPerhapsWithout = Math.min(firstPerhapsWithout, offset);
+      if (neverDeadLetter) {
+        firstWithoutDeadLetter = Math.min(firstWithoutDeadLetter, offset);
+      }
+    }
+
+    /** No replica may have read as far as a changed record, so any doubt stops that skip. */
+    synchronized long next() {
+      return Math.max(
+          Math.min(afterHandled, firstWithoutDeadLetter),
+          Math.min(afterChanged, firstPerhapsWithout));
+    }
+  }
 
   /**
    * @param inventory must be complete
@@ -35,23 +67,37 @@ final class ExpiredOffsets {
   void skipHandledRecords() {
     new SourceReader(context, _ -> true)
         .readTopics("Looking for the last offsets", Optional.of(context.damagedAt()), this::visit);
-    lastHandled.forEach((partition, last) ->
-        context
-            .kafka()
-            .raiseExpiredOffset(
-                partition,
-                Math.min(last + 1, firstToReject.getOrDefault(partition, Long.MAX_VALUE))));
+    partitions.forEach(
+        (partition, findings) -> context.kafka().raiseExpiredOffset(partition, findings.next()));
   }
 
   private void visit(SourceReader.TopicRecord record) {
     SourceRecord source = record.source();
-    var partition = SourcePartition.of(source.origin());
+    long offset = source.origin().offset();
+    Findings findings =
+        partitions.computeIfAbsent(SourcePartition.of(source.origin()), _ -> new Findings());
     if (wasHandled(record)) {
-      lastHandled.merge(partition, source.origin().offset(), Math::max);
-    } else if (record.decoded() instanceof DecodedRecord.Rejected
-        && results.wasNeverDeadLetter(source)) {
-      firstToReject.merge(partition, source.origin().offset(), Math::min);
+      findings.handled(offset);
+    } else if (record.decoded() instanceof DecodedRecord.Rejected) {
+      findings.invalid(offset, results.wasNeverDeadLetter(source));
+    } else if (hasAnotherDueTimeToday(record)) {
+      findings.changed(offset);
     }
+  }
+
+  private boolean hasAnotherDueTimeToday(SourceReader.TopicRecord record) {
+    if (!SourceReader.takesDelayFromSettings(record.source())) {
+      return false;
+    }
+    DecodedRecord today =
+        context.settings().currentDecoder().decodeSettled(record.source(), context.startedAt());
+    return Stream.concat(
+                Stream.of(today, record.decoded()).flatMap(each -> each.messageToDeliver().stream()),
+                record.earlier().stream())
+            .map(DelayedMessage::due)
+            .distinct()
+            .count()
+        > 1;
   }
 
   /** Index entries and markers prove nothing, because an interrupted recovery writes them too. */

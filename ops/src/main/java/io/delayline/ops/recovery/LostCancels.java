@@ -114,6 +114,10 @@ final class LostCancels {
     return request.position().timestamp().isBefore(message.subject().id().due().minus(window))
         && !tooLate.contains(request.position())
         && !tooLate.contains(message.position())
-        && reported.wasInTime(message.subject(), message.position()).orElse(true);
+        && reported
+            .wasInTime(
+                message.subject(),
+                request.due().isPresent() ? request.position() : message.position())
+            .orElse(true);
   }
 }

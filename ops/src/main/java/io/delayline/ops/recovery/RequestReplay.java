@@ -142,7 +142,7 @@ final class RequestReplay {
       case ScannedItem.Entry(IndexEntry entry, var series) -> {
         restore(entry);
         series.filter(SeriesState::hasEnded).ifPresent(ended -> stopper.end(entry, ended.endsAt()));
-        series.ifPresent(copied -> progress.skipUpTo(entry, copied.lastClaimed()));
+        series.ifPresent(copied -> progress.restoreCopied(copied));
       }
       default -> {}
     }

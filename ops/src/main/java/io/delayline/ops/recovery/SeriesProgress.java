@@ -1,5 +1,6 @@
 package io.delayline.ops.recovery;
 
+import io.delayline.series.SeriesState;
 import io.delayline.cancel.CancelKey;
 import io.delayline.cancel.CancelStatusQuery;
 import io.delayline.index.IndexEntry;
@@ -90,8 +91,21 @@ final class SeriesProgress {
     return !index.states(earlier, 1).isEmpty();
   }
 
+  /**
+   * Skips what the copy had passed, except for a recent claim, which proves no delivery. {@link
+   * #restore} skips that occurrence too if it finds it delivered.
+   */
+  void restoreCopied(SeriesState copied) {
+    boolean isRecentClaim =
+        copied.claimed().isAfter(copied.startsAfter())
+            && copied.claimed().isAfter(context.cutoff());
+    skipUpTo(
+        copied.definition(),
+        isRecentClaim ? copied.claimed().minusMillis(1) : copied.lastClaimed());
+  }
+
   /** Writes only if the series would otherwise deliver an occurrence that is due by this time. */
-  void skipUpTo(IndexEntry definition, Instant delivered) {
+  private void skipUpTo(IndexEntry definition, Instant delivered) {
     index
         .state(definition)
         .flatMap(state ->
