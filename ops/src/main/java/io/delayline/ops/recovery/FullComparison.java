@@ -45,7 +45,8 @@ public final class FullComparison implements Recovery {
       Optional<RecoveryTable> table,
       PromotionStart start,
       PurgeRecovery purges,
-      PastResults results) {
+      PastResults results,
+      PastCancelResults reported) {
     this.tally =
         new MessageTally(
             context, purges.isComplete() ? purges.rules() : List.of(), cancels::onMessage);
@@ -58,20 +59,18 @@ public final class FullComparison implements Recovery {
         new MissingMessages(
             context, table, new SearchScope.Stopped(start), results, tally, repeats::onSeen);
     this.series = new SeriesSurvey(context);
-    this.requests = new RequestSurvey(context, search.inventory, start, results);
-    this.lostCancels = new LostCancels(context, search.inventory, tally, requests.reported);
+    this.requests = new RequestSurvey(context, search.inventory, start, results, reported);
+    this.lostCancels = new LostCancels(context, search.inventory, tally, reported);
   }
 
   static FullComparison survey(
       RecoveryContext context, Optional<RecoveryTable> table, PromotionStart start) {
     RecoveryEstimate.requireHeap(context, table);
+    PurgeRecovery purges = PurgeRecovery.of(context, table);
+    PastResults results = PastResults.read(context, Optional.empty());
     var comparison =
         new FullComparison(
-            context,
-            table,
-            start,
-            PurgeRecovery.of(context, table),
-            PastResults.read(context, Optional.empty()));
+            context, table, start, purges, results, PastCancelResults.read(context, results));
     comparison.readTableAndTopics();
     return comparison;
   }

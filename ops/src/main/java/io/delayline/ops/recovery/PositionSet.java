@@ -54,6 +54,7 @@ final class PositionSet {
 
   synchronized void removeAll(PositionSet other) {
     pages.forEach((page, bits) -> bits.andNot(other.copyOf(page)));
+    pages.values().removeIf(BitSet::isEmpty);
   }
 
   private synchronized BitSet copyOf(Page page) {
@@ -79,7 +80,6 @@ final class PositionSet {
 
   /** The pages that have a position. */
   synchronized Stream<Page> pages() {
-    pages.values().removeIf(BitSet::isEmpty);
     return List.copyOf(pages.keySet()).stream();
   }
 

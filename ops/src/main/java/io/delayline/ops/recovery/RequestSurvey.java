@@ -32,7 +32,7 @@ final class RequestSurvey {
 
   final CancellableIds cancellable;
   final MarkerSet tableMarkers;
-  final PastCancelResults reported;
+  private final PastCancelResults reported;
   private final UnreadRequests unread;
 
   private final RecoveryContext context;
@@ -50,11 +50,12 @@ final class RequestSurvey {
       RecoveryContext context,
       TableInventory inventory,
       PromotionStart start,
-      PastResults results) {
+      PastResults results,
+      PastCancelResults reported) {
     this.unread = new UnreadRequests(results);
     this.context = context;
     this.results = results;
-    this.reported = PastCancelResults.read(context, results);
+    this.reported = reported;
     this.tableMarkers = new MarkerSet(context.cutoff());
     this.inventory = inventory;
     this.cancellable =
