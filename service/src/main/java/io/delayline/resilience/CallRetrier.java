@@ -159,18 +159,23 @@ public final class CallRetrier {
 
     /** Waits before the next attempt. Returns false if there is to be none. */
     boolean awaitNext() {
-      long delayMillis = context.onResult(Duration.ofNanos(host.nanos().getAsLong() - start));
+      long delayMillis = context.onResult(elapsed());
       if (delayMillis < 0) {
         consecutiveFailedCalls.updateAndGet(calls -> Math.min(OUTAGE_CALLS, calls + 1));
         return false;
       }
       try {
         host.newSleeper().sleep(Duration.ofMillis(delayMillis));
-        return true;
+        // After a freeze, the delay or the lease that the caller has computed is out of date.
+        return elapsed().compareTo(policy.window.plus(BACKOFF.max())) < 0;
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         return false;
       }
+    }
+
+    private Duration elapsed() {
+      return Duration.ofNanos(host.nanos().getAsLong() - start);
     }
   }
 }

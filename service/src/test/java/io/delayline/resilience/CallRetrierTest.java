@@ -9,6 +9,7 @@ import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.resilience.CallRetrier.Policy;
 import io.delayline.runtime.FakeHost;
+import io.delayline.runtime.FakeSleeper;
 import io.delayline.runtime.ManualClock;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +19,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class CallRetrierTest {
   private static final ServiceUnavailableException FAILURE =
@@ -38,6 +41,20 @@ class CallRetrierTest {
   void retriesTimeoutsOnlyUnderTheExtendedPolicy() {
     assertThat(attempts(standard, FAILURE, Duration.ofSeconds(3))).isEqualTo(1);
     assertThat(attempts(retrier(Policy.EXTENDED), FAILURE, Duration.ofSeconds(3))).isEqualTo(3);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void doesNotRetryAfterAFreezeDuringTheBackoff(Policy policy) {
+    var host =
+        new FakeHost(
+            clock,
+            () -> {
+              clock.advance(Duration.ofSeconds(10));
+              return new FakeSleeper(clock);
+            });
+
+    assertThat(attempts(new CallRetrier(host, policy), FAILURE, Duration.ZERO)).isEqualTo(1);
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.delayline.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.sim.CallFaultSchedule.CallFault;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,18 @@ class FailoverSimulationTest {
       assertThat(s.env().fleet().all().getLast().replica().notReady()).isEmpty();
       return s.violationsExceptLateness();
     });
+  }
+
+  /** The replica freezes between two attempts to receive, for longer than a lease. */
+  @ScenarioTest
+  void aFreezeDoesNotUseUpTheLeasesThatAreTakenAfterIt(ScenarioRun run) {
+    Scenario s = run.scenario(ScenarioConfig.DEFAULT.replicas(1)).withSteadyServices();
+    s.skipFirstPromotion();
+    s.failCalls(3.5, 6, RemoteOperation.RECEIVE, CallFault.THROTTLE, 1);
+    s.at(4.8, () -> s.env().fleet().pause("a", 18));
+    s.produce(0, 2, 24);
+
+    run.assertNoViolations(s.run(45).violations());
   }
 
   @ParameterizedTest
