@@ -4,6 +4,7 @@ import io.delayline.delivery.DeliveryTimer;
 import io.delayline.delivery.MessageDeliverer;
 import io.delayline.delivery.PurgeTask;
 import io.delayline.headers.SeriesHeaderParser;
+import io.delayline.index.IndexEntry;
 import io.delayline.model.DeadLetter;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.OnceOnlyCallback;
@@ -109,12 +110,10 @@ public final class OccurrenceHandler {
                         () ->
                             callTable(message, callback, done -> claim(message, delivery, done))));
     if (deliverer.purges().covers(message)) {
+      Consumer<IndexEntry> end =
+          definition -> ender.end(definition, message.due(), SeriesReporter.PURGED);
       timer.schedule(
-          new PurgeTask(
-              deliverer.purges(),
-              message,
-              afterDrop(message, SeriesReporter.PURGED, callback),
-              claim));
+          new PurgeTask(deliverer.purges(), message, afterDrop(message, end, callback), claim));
     } else {
       claim.run();
     }
@@ -125,7 +124,10 @@ public final class OccurrenceHandler {
       DelayedMessage message, Rejection rejection, Consumer<SendOutcome> callback) {
     deliverer.reject(
         DeadLetter.of(new Occurrence(message).asSingleMessage().source(), rejection),
-        afterDrop(message, rejection.reason().name(), callback));
+        afterDrop(
+            message,
+            definition -> ender.endBefore(definition, message.due(), rejection.reason().name()),
+            callback));
   }
 
   /**
@@ -133,7 +135,7 @@ public final class OccurrenceHandler {
    * nothing about the next, but it may still owe the series a successor.
    */
   private Consumer<SendOutcome> afterDrop(
-      DelayedMessage message, String reason, Consumer<SendOutcome> callback) {
+      DelayedMessage message, Consumer<IndexEntry> end, Consumer<SendOutcome> callback) {
     var definition = SeriesStore.entryOf(message);
     return outcome -> {
       if (!(outcome instanceof SendOutcome.Settled)) {
@@ -148,7 +150,7 @@ public final class OccurrenceHandler {
                 .state(definition)
                 .filter(state -> message.due().isAfter(state.lastClaimed()))
                 .isPresent()) {
-              ender.end(definition, message.due(), reason);
+              end.accept(definition);
               done.accept(outcome);
             } else {
               claim(message, (_, delivered) -> delivered.accept(outcome), done);
@@ -168,7 +170,9 @@ public final class OccurrenceHandler {
         store.claim(occurrence.definition(), message.due(), occurrence.token(), now);
     reporter.claimed(claim.isPresent());
     if (claim.isEmpty()) {
-      reportIfOvertaken(occurrence);
+      if (!wasDelivered(message)) {
+        store.state(occurrence.definition()).ifPresent(state -> reportRefusal(occurrence, state, now));
+      }
       callback.accept(SendOutcome.Dropped.DUPLICATE);
       return;
     }
@@ -189,14 +193,16 @@ public final class OccurrenceHandler {
     }
   }
 
-  /** A copy that had the claim is skipped if the sweep's copy of a later occurrence has it now. */
-  private void reportIfOvertaken(Occurrence refused) {
-    if (!wasDelivered(refused.message())
-        && store
-            .state(refused.definition())
-            .filter(state -> state.continuation().keptTokens().contains(refused.token()))
-            .isPresent()) {
-      reporter.missed(refused.message(), 1);
+  private void reportRefusal(Occurrence refused, SeriesState state, Instant now) {
+    DelayedMessage message = refused.message();
+    if (state.continuation().keptTokens().contains(refused.token())) {
+      // This copy had the claim, and the sweep's copy of a later occurrence has it now.
+      reporter.missed(message, 1);
+    } else if (message.due().isAfter(state.claimed())
+        && SeriesEnder.mayHaveEnded(state, state.claimed())
+        && SeriesHeaderParser.recurrenceOf(message).flatMap(times -> times.after(now)).isPresent()) {
+      // The schedule has not finished, so a write that had timed out has ended the series.
+      ender.repeatUnlessStopped(refused.definition(), state.claimed());
     }
   }
 

@@ -13,7 +13,20 @@ public record SeriesEnder(SeriesStopper stopper, SeriesReporter reporter) {
    * @throws io.delayline.model.ServiceUnavailableException if the table is unavailable
    */
   public void end(IndexEntry definition, Instant lastDue, String reason) {
-    Instant endsAt = endAfter(lastDue);
+    end(definition, endAfter(lastDue), lastDue, reason);
+  }
+
+  /**
+   * Ends a series at an occurrence that was dead-lettered before it was due. A duplicate of it gets
+   * no claim, and so cannot take this end for that of a purge.
+   *
+   * @throws io.delayline.model.ServiceUnavailableException if the table is unavailable
+   */
+  void endBefore(IndexEntry definition, Instant due, String reason) {
+    end(definition, due, due, reason);
+  }
+
+  private void end(IndexEntry definition, Instant endsAt, Instant lastDue, String reason) {
     stopper
         .end(definition, endsAt)
         .filter(state -> state.endsAt().equals(endsAt))
@@ -26,8 +39,8 @@ public record SeriesEnder(SeriesStopper stopper, SeriesReporter reporter) {
   }
 
   /**
-   * Repeats the end of a series whose purge was undone before a replica learned that the end was
-   * stored, and could report it. A request that stores the same end has that timestamp.
+   * Repeats an end that may not have been reported, because its purge was undone before a replica
+   * learned that the end was stored. A request that stores the same end has that timestamp.
    *
    * @throws io.delayline.model.ServiceUnavailableException if the table is unavailable
    */

@@ -445,6 +445,54 @@ class SeriesSimulationTest {
         });
   }
 
+  /** The write of the end times out, and takes effect after the next attempt has continued. */
+  @Test
+  void reportsAnEndThatIsStoredAfterItsOccurrenceWasClaimed() {
+    once(
+        SETUP.replicas(1),
+        (_, _) -> Guarantees.AFTER_OUTAGE,
+        s -> {
+          Request series = s.env().series().define("a", "t0", on(0, 5), every(30, 30));
+          var index = s.env().table().idIndex();
+          s.env().purges().undo(32, s.env().purges().add(11, "t0", 0, 10));
+          s.failCalls(29, 38, RemoteOperation.PUT_INDEX_ENTRY, CallFault.LOST_REQUEST, 1);
+          s.run(50);
+          assertThat(series.delivered()).containsExactly(30.0);
+
+          index.end(
+              index.allSeries().getFirst().definition(),
+              SimEnvironment.instant(30).plusMillis(1),
+              SimEnvironment.instant(86_400));
+          s.run(65);
+          assertThat(eventProperty(s, "reason")).containsExactly("purged");
+        });
+  }
+
+  /** The replica is killed before it deletes the refused copy, and the next one can store it. */
+  @Test
+  void aDuplicateOfARefusedOccurrenceIsNotReportedAsPurged() {
+    once(
+        ScenarioConfig.DEFAULT.replicas(1).with("CANCEL", "on").with("ID_INDEX", "on"),
+        s -> {
+          s.env().series().define("a", "t0", on(0, 5), every(1_900, 10));
+          s.env().deadLetters().expect(RejectReason.UNREADABLE);
+          s.env().table().rejectRows();
+          s.on(
+              20,
+              RemoteOperation.DELETE,
+              CallPhase.BEFORE_REQUEST,
+              1,
+              process -> {
+                s.env().table().acceptRows();
+                s.env().faults().throttleNext(RemoteOperation.DELETE);
+                return s.env().fleet().kill(process, 1);
+              });
+          s.run(1_915);
+          assertThat(s.env().table().parked()).isPositive();
+          assertThat(eventProperty(s, "reason")).containsExactly("UNREADABLE");
+        });
+  }
+
   /** A fast clock gives the stop the very time at which a purge would end the series. */
   @Test
   void aStopJustAfterAnOccurrenceIsNotReportedAsAPurge() {

@@ -123,6 +123,10 @@ final class SimDynamoTable {
     rejectsRows = true;
   }
 
+  void acceptRows() {
+    rejectsRows = false;
+  }
+
   List<SendOutcome> put(List<ParkedRow> batch, SimEnvironment env) {
     List<SendOutcome> outcomes = new ArrayList<>();
     for (ParkedRow row : batch) {
