@@ -69,6 +69,18 @@ class DeliveryDeadlinesTest {
     assertThat(noted).hasSize(chains);
   }
 
+  @ParameterizedTest
+  @CsvSource({"0.4, 0", "0.6, 1"})
+  void aChainNeedsTwoSlowCallsButNoMinimumLength(double second, int chains) {
+    List<Disruption> noted = new ArrayList<>();
+    var calls = new SlowCallChains(noted::add);
+
+    calls.onCall(RemoteOperation.READ_MARKERS, 0, 1.3);
+    calls.onCall(RemoteOperation.READ_MARKERS, 1.3, 1.3 + second);
+
+    assertThat(noted).hasSize(chains);
+  }
+
   private double allowedLateness(TrackedRecord record, List<Disruption> disruptions) {
     return new DeliveryDeadlines(env, ScenarioConfig.SCALED, disruptions, _ -> 0)
         .allowedLateness(record, false);

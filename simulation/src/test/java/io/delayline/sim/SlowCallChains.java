@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Notes a disruption when healthy services answer several consecutive calls of one replica so
- * slowly that no record that needs them all can be on time. Simulated work takes no time, so a call
+ * Notes a disruption when healthy services answer several consecutive calls of one replica slowly.
+ * Together with its ordinary calls, a record that needs them all can be late. Simulated work takes no time, so a call
  * that waited for another one starts as soon as that one ends. All times are in seconds.
  */
 final class SlowCallChains {
@@ -39,7 +39,7 @@ final class SlowCallChains {
     if (end - start > Guarantees.SLOW_CALL) {
       double from = before == null ? start : before.from();
       chains.add(new Chain(from, end, end));
-      if (before != null && end - from > Guarantees.ON_TIME) {
+      if (before != null) {
         disruptions.accept(new Disruption(Disruption.Cause.SLOW_CALLS, from, end));
       }
     } else if (before != null) {
