@@ -98,7 +98,8 @@ final class DeliveryDeadlines {
         || switch (disruption.cause()) {
           case HANDOVER, CRASH, LOST_RESPONSE, NO_REPLICA, QUEUE_OUTAGE, BROKER_OUTAGE -> true;
           case TARGET_OUTAGE -> env.targetFaults().hasFaults(record.target);
-          case BUCKET_OUTAGE -> (isParked(record) || large) && config.tier().bucket().isPresent();
+          case BUCKET_OUTAGE -> 
+              config.tier().bucket().isPresent() && (large || mayWaitInTheBucket(record));
           // Any other record needs only a send, which has its own bound, and a receive.
           case TABLE_OUTAGE, SLOW_CALLS ->
               (isParked(record) && !wasPromotedBeforeAnyFault(record))
@@ -113,14 +114,26 @@ final class DeliveryDeadlines {
 
   /** With the default settings, long delays are on time for the first 14 minutes of an outage. */
   private boolean wasPromotedBeforeAnyFault(TrackedRecord record) {
-    double promoted =
-        seconds(record.due)
-            - setup.scale().shortDelayMax()
-            + setup.scale().tickPeriod()
-            + Guarantees.ON_TIME
-            + slowestClock();
+    return isUndisturbedUntil(
+        seconds(record.due) - setup.scale().shortDelayMax() + setup.scale().tickPeriod());
+  }
+
+  /**
+   * With the default settings, a slice is read about ten minutes before its records are due. The
+   * last to be read is a mixed slice, which waits for the end of a window and then for a tick.
+   */
+  private boolean mayWaitInTheBucket(TrackedRecord record) {
+    SimTimeScale scale = setup.scale();
+    double window = Math.floor(scale.shortDelayMax() / 3);
+    double lastWrite = seconds(record.due) - scale.shortDelayMax();
+    return record.wasInTheBucket
+        && !isUndisturbedUntil(lastWrite + SimTimeScale.LEAD + window + scale.tickPeriod());
+  }
+
+  private boolean isUndisturbedUntil(double step) {
+    double done = step + Guarantees.ON_TIME + slowestClock();
     return failures.disruptions().stream()
-        .noneMatch(disruption -> disruption.to() > 0 && disruption.from() < promoted);
+        .noneMatch(disruption -> disruption.to() > 0 && disruption.from() < done);
   }
 
   private boolean needsTableAtDelivery(TrackedRecord record) {

@@ -32,6 +32,21 @@ class DeliveryDeadlinesTest {
     assertThat(allowedLateness(small, trouble)).isEqualTo(Guarantees.ON_TIME);
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, 1300, 730", "true, 1500, 2", "false, 1300, 2"})
+  void anS3OutageExcusesOnlyTheRecordsThatAreStillInS3(boolean inS3, double from, double allowed) {
+    TrackedRecord record = env.produce(5, 1_995, "t0");
+    record.wasInTheBucket = inS3;
+    var deadlines =
+        new DeliveryDeadlines(
+            env,
+            ScenarioConfig.DEFAULT.with("S3_BUCKET", "bucket"),
+            List.of(new Disruption(Cause.BUCKET_OUTAGE, from, 2_700)),
+            _ -> 0);
+
+    assertThat(deadlines.allowedLateness(record, false)).isEqualTo(allowed);
+  }
+
   @Test
   void aFailingTargetExcusesOnlyItsOwnRecords() {
     env.targetFaults().add(9, 13, "t1", TargetFault.RETRIABLE, 1);

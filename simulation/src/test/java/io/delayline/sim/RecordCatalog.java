@@ -161,6 +161,15 @@ final class RecordCatalog {
     }
   }
 
+  /** Empty if the slice cannot be decoded. */
+  List<Integer> recordsInSlice(byte[] slice) {
+    try {
+      return codec.decodeSlice(slice).stream().filter(this::isGenerated).map(this::number).toList();
+    } catch (UnreadableBundleException e) {
+      return List.of();
+    }
+  }
+
   List<Integer> recordsInBody(String body) {
     try {
       return recordsIn(BundleBase64.parse(body));

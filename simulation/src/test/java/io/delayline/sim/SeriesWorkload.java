@@ -114,8 +114,10 @@ final class SeriesWorkload {
 
     /** Returns one occurrence in the form that the other oracles know, without its deliveries. */
     TrackedRecord occurrence(Instant due) {
-      return new TrackedRecord(
-          tracked.number, tracked.partition, tracked.created, due, tracked.target);
+      var occurrence =
+          new TrackedRecord(tracked.number, tracked.partition, tracked.created, due, tracked.target);
+      occurrence.wasInTheBucket = tracked.wasInTheBucket;
+      return occurrence;
     }
 
     /** Returns the due times of the deliveries, in seconds and in the order of their arrival. */

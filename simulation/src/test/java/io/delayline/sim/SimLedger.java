@@ -48,6 +48,7 @@ final class SimLedger {
     int allowedDuplicates;
     int sqsDuplicates;
     boolean altered;
+    boolean wasInTheBucket;
     boolean cancelsById;
     String id;
     @Nullable CancelIntent cancelIntent;

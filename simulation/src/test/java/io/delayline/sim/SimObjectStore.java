@@ -3,6 +3,7 @@ package io.delayline.sim;
 import io.delayline.model.ObjectRange;
 import io.delayline.runtime.CallPurpose;
 import io.delayline.tier.ObjectStore;
+import java.util.List;
 import java.util.Optional;
 
 /** One process's S3 client, with simulated latency and faults. */
@@ -21,6 +22,11 @@ record SimObjectStore(RemoteCallSimulator calls) implements ObjectStore {
   @Override
   public Optional<byte[]> read(ObjectRange range, CallPurpose purpose) {
     calls.call(RemoteOperation.READ_OBJECT, () -> true);
-    return calls.env().bucket().read(range, purpose);
+    SimEnvironment env = calls.env();
+    Optional<byte[]> slice = env.bucket().read(range, purpose);
+    for (int number : slice.map(env.catalog()::recordsInSlice).orElse(List.of())) {
+      env.ledger().entries().get(number).wasInTheBucket = true;
+    }
+    return slice;
   }
 }

@@ -130,7 +130,7 @@ class TierSimulationTest {
 
     assertThat(problems(s.run(60))).anyMatch(text -> text.contains("GetObject"));
     assertThat(s.env().fleet().all()).allMatch(member -> member.replica().notReady().isEmpty());
-    assertThat(s.outageEndsAt(120).run(170).violations()).isEmpty();
+    assertThat(s.run(170).violationsOfTheManual()).isEmpty();
     assertThat(Scenario.maxLateness(s.env().ledger().entries().subList(300, 400)))
         .isLessThan(Guarantees.ON_TIME);
     assertThat(records(s, "fallback")).isGreaterThan(50);
