@@ -56,7 +56,7 @@ class AuthorizationSimulationTest {
       assertThat(records(s, "t1"))
           .allMatch(entry -> !entry.delivered() && !entry.rejectedBy.isEmpty());
       assertThat(Scenario.maxLateness(records(s, "t0"))).isLessThan(Guarantees.ON_TIME);
-      return s.violationsExceptLateness();
+      return s.violationsOfTheManual();
     });
   }
 

@@ -147,7 +147,7 @@ class BacklogSimulationTest {
     s.stream(16, 1, 0.5, () -> 15);
     s.stream(1_000, 10, 0.01, () -> 18);
     s.failCalls(10, 35, RemoteOperation.SEND, CallFault.SLOW, 1);
-    List<String> violations = s.run().violationsExceptLateness();
+    List<String> violations = s.run().violationsOfTheManual();
     run.assertNoViolations(
         withLatenessCheck(violations, "a drained bundle", Scenario.maxLateness(entries(s, 0, 16))));
   }
@@ -159,7 +159,7 @@ class BacklogSimulationTest {
     s.stream(3_000, 10, 0.004, () -> s.between(60, 80));
     s.stream(40, 10, 0.5, () -> 5);
     s.failCalls(10, 35, RemoteOperation.PUT_ROWS, CallFault.SLOW, 1);
-    List<String> violations = s.run(1_100).violationsExceptLateness();
+    List<String> violations = s.run(1_100).violationsOfTheManual();
     run.assertNoViolations(
         withLatenessCheck(
             violations, "a 5-second record", Scenario.maxLateness(entries(s, 3_000, 3_040))));

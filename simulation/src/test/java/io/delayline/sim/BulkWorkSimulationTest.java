@@ -226,7 +226,7 @@ class BulkWorkSimulationTest {
     run(s, START + 45);
 
     assertThat(Scenario.maxLateness(soon)).isLessThan(Guarantees.ON_TIME);
-    assertThat(s.violationsExceptLateness()).isEmpty();
+    assertThat(s.violationsOfTheManual()).isEmpty();
   }
 
   private static Scenario scenario(ScenarioConfig config) {

@@ -74,7 +74,7 @@ class BurstQueueSimulationTest {
     s.at(QUEUED + 0.09, () -> s.env().fleet().kill("a", 1));
     s.run(60);
 
-    assertThat(s.violationsExceptLateness()).isEmpty();
+    assertThat(s.violationsOfTheManual()).isEmpty();
     assertThat(s.env().burstQueue().size()).isZero();
   }
 
@@ -92,7 +92,7 @@ class BurstQueueSimulationTest {
     s.at(QUEUED - 0.1, () -> s.env().fleet().kill("a", 1));
     s.run(60);
 
-    assertThat(s.violationsExceptLateness()).isEmpty();
+    assertThat(s.violationsOfTheManual()).isEmpty();
     assertThat(s.env().burstQueue().calls(QueueCall.SEND)).isPositive().isEqualTo(sends);
   }
 

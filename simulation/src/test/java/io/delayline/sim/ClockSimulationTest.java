@@ -122,7 +122,7 @@ class ClockSimulationTest {
 
     SimulationRunner.withoutLogs(() -> s.run(100));
 
-    assertThat(s.allowEarly(Guarantees.CLOCK_SKEW).violationsExceptLateness()).isEmpty();
+    assertThat(s.allowEarly(Guarantees.CLOCK_SKEW).violationsOfTheManual()).isEmpty();
     assertThat(waiting.lateness()).isGreaterThan(Duration.ofSeconds(7));
   }
 

@@ -79,7 +79,7 @@ class DecodedMemorySimulationTest {
     }
     s.run(due + 60);
 
-    run.assertNoViolations(s.violationsExceptLateness());
+    run.assertNoViolations(s.violationsOfTheManual());
     // A queue is guaranteed a quarter of the limit, and one large record may always be decoded.
     assertThat(peak.get()).as("%s", run).isBetween(MAX_VALUE / 4.0, LIMIT * 1.25 + MAX_VALUE);
     assertThat(Scenario.maxLateness(others)).as("%s", run).isLessThan(Guarantees.ON_TIME);

@@ -177,6 +177,6 @@ class HandoverSimulationTest {
   private static void assertNoDuplicates(Scenario s, double until) {
     SimulationRunner.withoutLogs(() -> s.run(until));
     assertThat(s.duplicateCount()).isZero();
-    assertThat(s.safetyViolations()).isEmpty();
+    assertThat(s.violationsOfTheManual()).isEmpty();
   }
 }

@@ -177,8 +177,7 @@ class LivenessSimulationTest {
       s.stream(400, 5, 0.1, () -> s.between(1_000, 4_000));
       s.failCalls(0, 3_600, RemoteOperation.READ_ROWS, CallFault.THROTTLE, 1);
       return failing(s, CallFault.THROTTLE, RATE)
-          .recoveredAt(3_600)
-          .catchUpWithin(120)
+          .outageEndsAt(3_600 * (1 + Guarantees.PROMOTION_PER_SECOND))
           .run(4_100)
           .violations();
     });

@@ -168,7 +168,9 @@ class ParkingSimulationTest {
     for (int hour = 1; hour < 8; hour++) {
       s.at(hour * 3_600, () -> s.env().table().rows().deleteExpired());
     }
-    run.assertNoViolations(s.recoveredAt(23_200).catchUpWithin(120).run().violations());
+    // At the usual latency, promotion needs a third of Guarantees.PROMOTION_PER_SECOND.
+    double promotion = 22_500 * Guarantees.PROMOTION_PER_SECOND / 3;
+    run.assertNoViolations(s.outageEndsAt(23_100 + promotion).run().violations());
   }
 
   /**

@@ -93,7 +93,7 @@ class PurgeSimulationTest {
     scenario.stream("late", 20, 4, 0.1, () -> scenario.between(0, 4));
     scenario.env().purges().add(10, "late", 0, 4.95);
     scenario.at(20, () -> scenario.env().targetTopics().create("late", 1));
-    run.assertNoViolations(scenario.run(90).violationsExceptLateness());
+    run.assertNoViolations(scenario.outageEndsAt(20).run(90).violations());
     assertThat(dropped(scenario)).hasSize(10);
   }
 

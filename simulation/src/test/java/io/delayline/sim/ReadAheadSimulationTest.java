@@ -93,7 +93,7 @@ class ReadAheadSimulationTest {
 
     SimulationRunner.withoutLogs(() -> s.run(20));
 
-    assertThat(s.violationsExceptLateness()).isEmpty();
+    assertThat(s.violationsOfTheManual()).isEmpty();
     assertThat(s.env().fleet().all().getFirst().source().readAheadCalls()).isZero();
   }
 

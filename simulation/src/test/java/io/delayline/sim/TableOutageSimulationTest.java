@@ -97,7 +97,7 @@ class TableOutageSimulationTest {
         IntStream.range(0, 300).mapToObj(i -> s.env().produce(12 + 0.1 * i, 1, "t1")).toList();
     others.forEach(record -> s.env().catalog().keepSmall(record.number));
 
-    assertThat(s.run(130).violationsExceptLateness()).isEmpty();
+    assertThat(s.run(130).violationsOfTheManual()).isEmpty();
     assertThat(Scenario.maxLateness(others)).isLessThan(Guarantees.ON_TIME);
   }
 
