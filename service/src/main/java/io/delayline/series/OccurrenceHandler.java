@@ -171,7 +171,9 @@ public final class OccurrenceHandler {
     reporter.claimed(claim.isPresent());
     if (claim.isEmpty()) {
       if (!wasDelivered(message)) {
-        store.state(occurrence.definition()).ifPresent(state -> reportRefusal(occurrence, state, now));
+        store
+            .state(occurrence.definition())
+            .ifPresent(state -> reportRefusal(occurrence, state, now));
       }
       callback.accept(SendOutcome.Dropped.DUPLICATE);
       return;
@@ -200,7 +202,9 @@ public final class OccurrenceHandler {
       reporter.missed(message, 1);
     } else if (message.due().isAfter(state.claimed())
         && SeriesEnder.mayHaveEnded(state, state.claimed())
-        && SeriesHeaderParser.recurrenceOf(message).flatMap(times -> times.after(now)).isPresent()) {
+        && SeriesHeaderParser.recurrenceOf(message)
+            .flatMap(times -> times.after(now))
+            .isPresent()) {
       // The schedule has not finished, so a write that had timed out has ended the series.
       ender.repeatUnlessStopped(refused.definition(), state.claimed());
     }

@@ -98,7 +98,7 @@ final class DeliveryDeadlines {
         || switch (disruption.cause()) {
           case HANDOVER, CRASH, LOST_RESPONSE, NO_REPLICA, QUEUE_OUTAGE, BROKER_OUTAGE -> true;
           case TARGET_OUTAGE -> env.targetFaults().hasFaults(record.target);
-          case BUCKET_OUTAGE -> 
+          case BUCKET_OUTAGE ->
               config.tier().bucket().isPresent() && (large || mayWaitInTheBucket(record));
           // Any other record needs only a send, which has its own bound, and a receive.
           case TABLE_OUTAGE, SLOW_CALLS ->

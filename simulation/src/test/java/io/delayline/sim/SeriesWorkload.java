@@ -115,7 +115,8 @@ final class SeriesWorkload {
     /** Returns one occurrence in the form that the other oracles know, without its deliveries. */
     TrackedRecord occurrence(Instant due) {
       var occurrence =
-          new TrackedRecord(tracked.number, tracked.partition, tracked.created, due, tracked.target);
+          new TrackedRecord(
+              tracked.number, tracked.partition, tracked.created, due, tracked.target);
       occurrence.wasInTheBucket = tracked.wasInTheBucket;
       return occurrence;
     }

@@ -8,8 +8,9 @@ import java.util.function.Consumer;
 
 /**
  * Notes a disruption when healthy services answer several consecutive calls of one replica slowly.
- * Together with its ordinary calls, a record that needs them all can be late. Simulated work takes no time, so a call
- * that waited for another one starts as soon as that one ends. All times are in seconds.
+ * Together with its ordinary calls, a record that needs them all can be late. Simulated work takes
+ * no time, so a call that waited for another one starts as soon as that one ends. All times are in
+ * seconds.
  */
 final class SlowCallChains {
   /** Allows for a few ordinary calls between two slow ones. */
