@@ -32,6 +32,21 @@ class DeliveryDeadlinesTest {
     assertThat(allowedLateness(small, trouble)).isEqualTo(Guarantees.ON_TIME);
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, 1300, 730", "true, 1500, 2", "false, 1300, 2"})
+  void anS3OutageExcusesOnlyTheRecordsThatAreStillInS3(boolean inS3, double from, double allowed) {
+    TrackedRecord record = env.produce(5, 1_995, "t0");
+    record.wasInTheBucket = inS3;
+    var deadlines =
+        new DeliveryDeadlines(
+            env,
+            ScenarioConfig.DEFAULT.with("S3_BUCKET", "bucket"),
+            List.of(new Disruption(Cause.BUCKET_OUTAGE, from, 2_700)),
+            _ -> 0);
+
+    assertThat(deadlines.allowedLateness(record, false)).isEqualTo(allowed);
+  }
+
   @Test
   void aFailingTargetExcusesOnlyItsOwnRecords() {
     env.targetFaults().add(9, 13, "t1", TargetFault.RETRIABLE, 1);
@@ -65,6 +80,18 @@ class DeliveryDeadlinesTest {
 
     calls.onCall(RemoteOperation.PUT_CHUNK, 0, 1.2);
     calls.onCall(second, start, start + 1.2);
+
+    assertThat(noted).hasSize(chains);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.4, 0", "0.6, 1"})
+  void aChainNeedsTwoSlowCallsButNoMinimumLength(double second, int chains) {
+    List<Disruption> noted = new ArrayList<>();
+    var calls = new SlowCallChains(noted::add);
+
+    calls.onCall(RemoteOperation.READ_MARKERS, 0, 1.3);
+    calls.onCall(RemoteOperation.READ_MARKERS, 1.3, 1.3 + second);
 
     assertThat(noted).hasSize(chains);
   }
