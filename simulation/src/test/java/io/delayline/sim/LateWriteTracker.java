@@ -1,6 +1,5 @@
 package io.delayline.sim;
 
-import java.util.Optional;
 import io.delayline.checkpoint.Frontier;
 import io.delayline.park.ParkedRow;
 import io.delayline.park.RowKey;
@@ -13,6 +12,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**

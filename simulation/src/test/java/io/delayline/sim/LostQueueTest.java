@@ -1,6 +1,5 @@
 package io.delayline.sim;
 
-import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +10,7 @@ import io.delayline.sim.IdIndexWorkload.Placement;
 import io.delayline.sim.Incident.Damage;
 import io.delayline.sim.SeriesWorkload.Timetable;
 import io.delayline.sim.SimLedger.TrackedRecord;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -58,7 +58,9 @@ class LostQueueTest extends IncidentTestBase {
 
     assertThat(plan.queueOnly()).isTrue();
     assertThat(plan.needsCopy()).isFalse();
-    assertThat(plan.messages()).as("without the cancelled message").isEqualTo(101 - arrivedWithoutRecovery(promoted));
+    assertThat(plan.messages())
+        .as("without the cancelled message")
+        .isEqualTo(101 - arrivedWithoutRecovery(promoted));
     assertThat(plan.unrecoverable()).hasSize(1);
     assertThat(s.duplicateCount()).isZero();
     assertThat(calls).noneMatch(call -> call.matches("table (scan|markers (put|decide).*)"));

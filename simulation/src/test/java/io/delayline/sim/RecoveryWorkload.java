@@ -367,7 +367,8 @@ final class RecoveryWorkload {
     if (env.purges().forbids(record, at)) {
       return Optional.of("delivered although purged");
     }
-    return timingViolation(List.of(record), seconds(record.due), seconds(record.firstDeliveredAt()), seconds(at));
+    return timingViolation(
+        List.of(record), seconds(record.due), seconds(record.firstDeliveredAt()), seconds(at));
   }
 
   /**
@@ -375,7 +376,8 @@ final class RecoveryWorkload {
    *
    * @param sources the message, or the definitions of the series
    */
-  private Optional<String> timingViolation(List<TrackedRecord> sources, double due, double first, double later) {
+  private Optional<String> timingViolation(
+      List<TrackedRecord> sources, double due, double first, double later) {
     if (first < due - InvariantChecker.seconds(env.fleet().fastestClock())) {
       return Optional.of("early by %.3f s".formatted(due - first));
     }
@@ -390,7 +392,8 @@ final class RecoveryWorkload {
     double allowed =
         Guarantees.ON_TIME
             + sources.stream()
-                .mapToDouble(each -> env.ledger().delayBySlowSend(each, SimEnvironment.instant(due + 1e-4)))
+                .mapToDouble(
+                    each -> env.ledger().delayBySlowSend(each, SimEnvironment.instant(due + 1e-4)))
                 .max()
                 .orElse(0);
     return due > caughtUpAt()
@@ -430,7 +433,9 @@ final class RecoveryWorkload {
       Optional<String> timing =
           timingViolation(
               history.stream().map(request -> request.tracked).toList(),
-              each.getKey(), Collections.min(each.getValue()), Collections.max(each.getValue()));
+              each.getKey(),
+              Collections.min(each.getValue()),
+              Collections.max(each.getValue()));
       if (timing.isPresent()) {
         return timing.map(text -> "the occurrence of " + each.getKey() + " is " + text);
       }

@@ -1,14 +1,14 @@
 package io.delayline.ops.recovery;
 
-import java.util.stream.Stream;
-import io.delayline.model.DelayedMessage;
 import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.headers.DecodedRecord;
 import io.delayline.intake.SourcePartition;
+import io.delayline.model.DelayedMessage;
 import io.delayline.model.SourceRecord;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * Moves expired offsets from the time of the damage past the records that the replicas are known to
@@ -92,7 +92,8 @@ final class ExpiredOffsets {
     DecodedRecord today =
         context.settings().currentDecoder().decodeSettled(record.source(), context.startedAt());
     return Stream.concat(
-                Stream.of(today, record.decoded()).flatMap(each -> each.messageToDeliver().stream()),
+                Stream.of(today, record.decoded())
+                    .flatMap(each -> each.messageToDeliver().stream()),
                 record.earlier().stream())
             .map(DelayedMessage::due)
             .distinct()

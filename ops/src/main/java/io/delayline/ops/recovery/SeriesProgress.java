@@ -1,6 +1,5 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.series.SeriesState;
 import io.delayline.cancel.CancelKey;
 import io.delayline.cancel.CancelStatusQuery;
 import io.delayline.index.IndexEntry;
@@ -8,6 +7,7 @@ import io.delayline.index.IndexKey;
 import io.delayline.index.IndexRange;
 import io.delayline.model.MessageId;
 import io.delayline.series.Occurrence;
+import io.delayline.series.SeriesState;
 import io.delayline.series.SeriesStore;
 import java.time.Instant;
 import java.util.Collections;
