@@ -66,7 +66,8 @@ record LocalReplicaGroup(List<RelayProcess> processes) implements AutoCloseable 
     if (!resources.isClosing()) {
       System.err.println(
           process.name()
-              + " ended unexpectedly. Restart the environment to replace it"
+              + " has ended. To replace it, use the command under \"To start another replica\""
+              + " above"
               + process.lastLines());
     }
   }

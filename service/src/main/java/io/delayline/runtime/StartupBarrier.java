@@ -1,6 +1,7 @@
 package io.delayline.runtime;
 
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
@@ -12,14 +13,16 @@ public final class StartupBarrier implements LoopStep {
   /** Long enough to create the checkpoint and read it back. */
   static final Duration TIMEOUT = Duration.ofSeconds(5);
 
+  private static final long NEVER = Long.MIN_VALUE;
+
   private final LoopStep step;
   private final BooleanSupplier ready;
   private final LongSupplier nanos;
-  private final long createdAt;
+  private final AtomicLong firstRunAt = new AtomicLong(NEVER);
   private volatile boolean started;
 
   /**
-   * Starts the timeout.
+   * The timeout begins with the first run, because the loops that read the items start only then.
    *
    * @param nanos a monotonic clock, such as {@link System#nanoTime}
    */
@@ -27,12 +30,17 @@ public final class StartupBarrier implements LoopStep {
     this.step = step;
     this.ready = ready;
     this.nanos = nanos;
-    this.createdAt = nanos.getAsLong();
   }
 
   @Override
   public boolean runOnce() throws InterruptedException {
-    started = started || ready.getAsBoolean() || nanos.getAsLong() - createdAt >= TIMEOUT.toNanos();
+    started = started || ready.getAsBoolean() || hasTimedOut();
     return started && step.runOnce();
+  }
+
+  private boolean hasTimedOut() {
+    long now = nanos.getAsLong();
+    firstRunAt.compareAndSet(NEVER, now);
+    return now - firstRunAt.get() >= TIMEOUT.toNanos();
   }
 }

@@ -25,11 +25,20 @@ class StartupBarrierTest {
 
   @Test
   void startsAfterTimeoutWithoutCheckpoint() throws Exception {
+    assertThat(step.runOnce()).isFalse();
     clock.advance(StartupBarrier.TIMEOUT.minusMillis(1));
     assertThat(step.runOnce()).isFalse();
     clock.advance(Duration.ofMillis(1));
     assertThat(step.runOnce()).isTrue();
     assertThat(step.runOnce()).isTrue();
     assertThat(iterations).isEqualTo(2);
+  }
+
+  /** The replica reads the table only once its loops run, and SQS can hold up their start. */
+  @Test
+  void waitsEvenAfterASlowStartOfTheReplica() throws Exception {
+    clock.advance(Duration.ofMinutes(5));
+
+    assertThat(step.runOnce()).isFalse();
   }
 }

@@ -283,6 +283,20 @@ class RecoveryEvidenceTest extends IncidentTestBase {
   }
 
   @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void warnsOfARepeatedOccurrenceIfALostQueuesTargetIsUnreadable(boolean isReadable) {
+    purge(NEW_TABLE, 100, 170);
+    s.env().series().define("s", "t0", Placement.on(0, 10), Timetable.every(400, 90));
+    if (!isReadable) {
+      incident.kafka.deny("t0");
+    }
+
+    assertThat(incident.run().unrecoverable())
+        .filteredOn(warning -> warning.contains("may repeat an occurrence instead"))
+        .hasSize(isReadable ? 0 : 1);
+  }
+
+  @ParameterizedTest
   @EnumSource(names = {"UNDER_ANOTHER_NAME", "IN_PLACE"})
   void deliversAnOccurrenceThatOnlyTheCopyShowsAsClaimed(Copy copy) {
     prepare(NEW_TABLE, 100, Damage.TABLE_DELETED);

@@ -491,8 +491,7 @@ final class RecoveryWorkload {
 
   /** Without its target's history, a series can repeat an occurrence that it takes for missed. */
   private boolean repeatedAsThePlanWarns(Map<Double, List<Double>> deliveries) {
-    return incident.damagesTable()
-        && incident.plans.getLast().unrecoverable().stream()
+    return incident.plans.getLast().unrecoverable().stream()
             .anyMatch(warning -> warning.contains("may repeat an occurrence instead"))
         && deliveries.values().stream()
             .anyMatch(times ->

@@ -205,9 +205,14 @@ final class RecoverCommand implements Callable<Integer> {
     String[] range = damagedAt.split("\\.\\.", 2);
     Instant from = TimeArguments.past(range[0], now);
     Instant until = range.length > 1 ? TimeArguments.past(range[1], now) : now.plusSeconds(1);
-    if (from.isAfter(now.plusSeconds(1)) || from.isBefore(MessageId.EARLIEST_DUE)) {
+    if (from.isAfter(now.plusSeconds(1))) {
       throw new IllegalArgumentException(
-          "--damaged-at is %s, which is in the future or before 2001. Check the time zone, and use epoch milliseconds rather than seconds."
+          "--damaged-at is %s, which is in the future: it is now %s. Check the time zone."
+              .formatted(from, now.truncatedTo(ChronoUnit.SECONDS)));
+    }
+    if (from.isBefore(MessageId.EARLIEST_DUE)) {
+      throw new IllegalArgumentException(
+          "--damaged-at is %s, which is before 2001. Use epoch milliseconds rather than seconds."
               .formatted(from));
     }
     if (until.isBefore(from)) {

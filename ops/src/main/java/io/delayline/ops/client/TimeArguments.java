@@ -33,7 +33,11 @@ public final class TimeArguments {
         .filter(_ -> !text.contains(":")) // 10:00:00 could mean a time of day
         .map(duration -> now.plus(duration.multipliedBy(direction)))
         .or(() -> InstantParser.parse(text))
-        .orElseThrow(() -> invalid(text, " A duration from now, such as 90m or 7d, also works."));
+        .orElseThrow(() ->
+            invalid(
+                text,
+                " A duration also works, such as 90m for 90 minutes %s."
+                    .formatted(direction < 0 ? "ago" : "from now")));
   }
 
   private static IllegalArgumentException invalid(String text, String alternative) {

@@ -123,7 +123,7 @@ final class DeliveredOccurrences {
     return incompleteTopics.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "The past occurrences in %s cannot be read, or were removed. If the table has lost the progress of a series, it continues from --damaged-at, and may repeat an occurrence instead of the first that it missed."
+            "The past occurrences in %s cannot be read, or were removed. As a result, a series may repeat an occurrence instead of delivering the first that it missed."
                 .formatted(String.join(", ", incompleteTopics)));
   }
 }

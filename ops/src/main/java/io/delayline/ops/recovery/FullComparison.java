@@ -163,14 +163,14 @@ public final class FullComparison implements Recovery {
             context.kafka().haveOffsetsExpired(),
             repeats.count(newCheckpoints),
             requests.lacking(),
-            readingTime,
-            requests.delivered().warning()),
+            readingTime),
         context.sources(plannedTable),
         start,
         purges,
         search.findings(),
         series.running().size(),
         series.withoutContent(search.inventory),
+        requests.delivered().warning(),
         topicSince());
   }
 

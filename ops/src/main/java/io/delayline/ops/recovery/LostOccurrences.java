@@ -59,8 +59,11 @@ final class LostOccurrences {
   private final Collection<NextOccurrence> occurrences = new ConcurrentLinkedQueue<>();
   private final Map<DefinitionId, IndexEntry> unstored = new ConcurrentHashMap<>();
   private final Map<DefinitionId, DelayedMessage> contents = new ConcurrentHashMap<>();
+  private final Optional<String> warning;
 
-  private LostOccurrences(RecoveryContext context, SeriesStore index, SourceReader reader) {
+  private LostOccurrences(
+      RecoveryContext context, SeriesStore index, SourceReader reader, Optional<String> warning) {
+    this.warning = warning;
     this.context = context;
     this.index = index;
     this.reader = reader;
@@ -69,15 +72,17 @@ final class LostOccurrences {
   /** Reads the list of series, and the state of each. Changes nothing. */
   static LostOccurrences find(RecoveryContext context, SeriesStore index, PastResults results) {
     SourceReader reader = context.reader();
-    var lost = new LostOccurrences(context, index, reader);
     Collection<SeriesState> states = new ConcurrentLinkedQueue<>();
     reader.forEach(
         "Listing the series",
-        IntStream.range(0, SeriesStore.LIST_SHARDS).mapToObj(lost::list).flatMap(List::stream),
+        IntStream.range(0, SeriesStore.LIST_SHARDS)
+            .mapToObj(shard -> list(index, shard))
+            .flatMap(List::stream),
         listed -> index.state(listed).ifPresent(states::add));
     var delivered =
         DeliveredOccurrences.read(
             context, results, states.stream().map(SeriesState::definition).toList());
+    var lost = new LostOccurrences(context, index, reader, delivered.warning());
     states.forEach(lost::add);
     reader.forEach(
         "Reading the claims",
@@ -89,7 +94,7 @@ final class LostOccurrences {
     return lost;
   }
 
-  private List<IndexEntry> list(int shard) {
+  private static List<IndexEntry> list(SeriesStore index, int shard) {
     List<IndexEntry> listed = new ArrayList<>();
     List<IndexEntry> page;
     do {
@@ -146,6 +151,11 @@ final class LostOccurrences {
             .filter(this::hasContent)
             .distinct()
             .count();
+  }
+
+  /** A repeated claim can skip the next occurrence if that is overdue too. */
+  Optional<String> warning() {
+    return warning;
   }
 
   /** Describes the series that cannot be continued, because 0.3.0 stored no definitions. */

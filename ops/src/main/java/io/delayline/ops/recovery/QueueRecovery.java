@@ -157,6 +157,7 @@ public final class QueueRecovery implements Recovery {
                 .orElseThrow(),
             occurrences.count(),
             occurrences.withoutContent(),
+            occurrences.warning(),
             topicSince),
         context.damagedAt(),
         context.restoreTo());

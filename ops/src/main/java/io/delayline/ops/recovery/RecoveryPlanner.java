@@ -40,6 +40,7 @@ final class RecoveryPlanner {
             yield Optional.of(comparison);
           }
         };
+    survey.doubtAboutSeries().ifPresent(warnings::add);
     survey.seriesWithoutContent().ifPresent(gaps::add);
     if (survey.messages().vanished() > 0) {
       gaps.add(
@@ -115,10 +116,9 @@ final class RecoveryPlanner {
     survey.topicSince().ifPresent(since -> checkRetention(full, since));
     if (!survey.purges().isComplete()) {
       warnings.add(
-          "The delay topic does not record purges, and the table has no record of them%s. If there were any, repeat those purges and undos before you start the replicas. The log lines 'The purge rules are now' show them."
+          "The delay topic does not record purges, and the table has no record of them%s. If there were any, repeat those purges and undos when the command tells you to start the replicas, and before you do that. The log lines 'The purge rules are now' show them."
               .formatted(full.copyTime().map(time -> " after " + time).orElse("")));
     }
-    full.doubtAboutSeries().ifPresent(warnings::add);
     checkContents();
   }
 

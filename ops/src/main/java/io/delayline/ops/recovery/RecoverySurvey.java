@@ -20,6 +20,7 @@ record RecoverySurvey(
     Messages messages,
     int series,
     Optional<String> seriesWithoutContent,
+    Optional<String> doubtAboutSeries,
     Optional<Instant> topicSince) {
   /**
    * The missing single messages.
@@ -82,7 +83,6 @@ record RecoverySurvey(
       boolean offsetsExpired,
       long repeats,
       long requests,
-      Duration readingTime,
-      Optional<String> doubtAboutSeries)
+      Duration readingTime)
       implements Mode {}
 }

@@ -104,7 +104,7 @@ final class SettingsCheck {
     List<String> limits = new ArrayList<>();
     if (uncertain.get() > 0) {
       limits.add(
-          "%d records have delay-retry or delay-level, and the table does not show which settings the replicas applied to them. Each gets the latest due time that this shell's or the recorded settings give, and counts as delivered if that time has long passed. If a policy or a level was longer then, run the command with that value."
+          "%d records have delay-retry or delay-level, and the table does not show which settings the replicas applied to them. Each gets the latest due time that this shell's or the recorded settings give, and counts as delivered if that time has long passed. If a delay was longer then, set DELAYLINE_LEVELS or the retry policy to that value, and run the command again."
               .formatted(uncertain.get()));
     }
     if (!invalid.isEmpty()) {

@@ -22,7 +22,8 @@ public final class RecoveryText {
     lines.add(
         "Damage at %s.".formatted(plan.damagedAt())
             + (plan.needsCopy()
-                ? " A copy of the table should be restored to %s.".formatted(plan.restoreTo())
+                ? " You need a copy of the table, restored to %s. If the table was deleted, restore its last backup instead."
+                    .formatted(plan.restoreTo())
                 : ""));
     if (plan.queueOnly()) {
       lines.add(
@@ -48,11 +49,11 @@ public final class RecoveryText {
   private static List<String> actions(RecoveryPlan plan) {
     List<String> lines = new ArrayList<>();
     if (plan.replacesCheckpoint()) {
-      lines.add("  write a new frontier and new cursors");
+      lines.add("  write a new checkpoint, from which the replicas promote rows");
     }
     if (!plan.queueOnly()) {
       lines.add(
-          "  keep these purge rules in effect: "
+          "  keep the purge rules that it has found: "
               + (plan.purges().isEmpty() ? "none" : String.join(", ", plan.purges())));
       lines.add("  apply all cancels, replacements and stops again");
       lines.add(
