@@ -80,6 +80,9 @@ final class Incident {
   /** The end of any other faults. */
   double faultsEndAt;
 
+  /** Until then, no replica reads the first partition of the delay topic. */
+  double lagEndsAt;
+
   Copy copy = Copy.NONE;
   double copiedAt;
   double stoppedAt;

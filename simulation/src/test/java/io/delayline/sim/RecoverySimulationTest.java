@@ -262,6 +262,7 @@ class RecoverySimulationTest {
     if (lag.equals("lag")) {
       s.at(from, () -> s.env().topics().withhold(partition));
       s.at(to, () -> s.env().topics().offer(partition));
+      incident.lagEndsAt = to;
     } else if (lag.equals("overflow")) {
 
       s.failCalls(from, to, RemoteOperation.PUT_ROWS, CallFaultSchedule.CallFault.THROTTLE, 1);

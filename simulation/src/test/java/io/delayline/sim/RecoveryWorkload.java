@@ -404,8 +404,9 @@ final class RecoveryWorkload {
   }
 
   /** A replica can claim occurrences until it reads the stop, or a full comparison applies it. */
-  private double stopsBy(double written) {
-    double readBy = incident.faultsEndAt + Guarantees.AFTER_OUTAGE;
+  private double stopsBy(double written, boolean mayLag) {
+    double readBy =
+        Math.max(incident.faultsEndAt + Guarantees.AFTER_OUTAGE, mayLag ? incident.lagEndsAt : 0);
     return Math.max(written, incident.stopsReplicas ? Math.min(readBy, incident.stoppedAt) : readBy)
         + 3;
   }
@@ -426,7 +427,7 @@ final class RecoveryWorkload {
       boolean deliveredAfter = Collections.min(each.getValue()) > incident.recoveredAt;
       if (deliveredAfter
           && last.timetable == null
-          && each.getKey() > stopsBy(end)
+          && each.getKey() > stopsBy(end, last.tracked.partition.partition() == 0)
           && end < incident.recoveredAt) {
         return Optional.of("restarted with the occurrence of " + each.getKey());
       }
