@@ -1,7 +1,7 @@
 package io.delayline.runtime;
 
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
@@ -13,12 +13,10 @@ public final class StartupBarrier implements LoopStep {
   /** Long enough to create the checkpoint and read it back. */
   static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  private static final long NEVER = Long.MIN_VALUE;
-
   private final LoopStep step;
   private final BooleanSupplier ready;
   private final LongSupplier nanos;
-  private final AtomicLong firstRunAt = new AtomicLong(NEVER);
+  private OptionalLong firstRunAt = OptionalLong.empty();
   private volatile boolean started;
 
   /**
@@ -38,9 +36,9 @@ public final class StartupBarrier implements LoopStep {
     return started && step.runOnce();
   }
 
-  private boolean hasTimedOut() {
+  private synchronized boolean hasTimedOut() {
     long now = nanos.getAsLong();
-    firstRunAt.compareAndSet(NEVER, now);
-    return now - firstRunAt.get() >= TIMEOUT.toNanos();
+    firstRunAt = OptionalLong.of(firstRunAt.orElse(now));
+    return now - firstRunAt.getAsLong() >= TIMEOUT.toNanos();
   }
 }
