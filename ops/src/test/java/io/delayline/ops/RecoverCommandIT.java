@@ -97,6 +97,8 @@ class RecoverCommandIT {
       assertThat(cli.run(0, "backlog --partitions")).contains("no committed offset");
       assertThat(cli.run(2, recover)).contains("Add --yes or --dry-run");
       assertThat(cli.run(2, "recover --damaged-at 2999-01-01T00:00:00Z")).contains("in the future");
+      assertThat(cli.run(2, "recover --damaged-at 1800000000")).contains("epoch milliseconds");
+      assertThat(cli.run(2, "recover --damaged-at noon")).contains("90m for 90 minutes ago");
       assertThat(cli.run(2, "recover --damaged-at 1m..2m")).contains("earlier time first");
       assertThat(cli.run(1, recover + " --dry-run --restored-table absent"))
           .contains("absent", "Check --restored-table");

@@ -30,6 +30,11 @@ public record SeriesState(
     return endsAt.isBefore(OPEN);
   }
 
+  /** Returns whether this series has itself claimed an occurrence that is due after this time. */
+  public boolean hasClaimAfter(Instant time) {
+    return claimed.isAfter(time) && claimed.isAfter(startsAfter);
+  }
+
   /** Returns the time after which the next occurrence that this series can deliver is due. */
   public Instant lastClaimed() {
     return claimed.isAfter(startsAfter) ? claimed : startsAfter;

@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 public record SeriesStopper(SeriesStore store, InstantSource wall, Duration retention) {
   /** Bounds the cost of a stop. More instances would have to define one series within seconds. */
-  private static final int MAX_EARLIER_REQUESTS = 256;
+  public static final int MAX_EARLIER_REQUESTS = 256;
 
   /** Returns a stopper that keeps entries as long as cancel markers. */
   public static SeriesStopper of(SeriesStore store, InstantSource wall, Duration ttlGrace) {

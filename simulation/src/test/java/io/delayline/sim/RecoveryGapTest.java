@@ -2,14 +2,18 @@ package io.delayline.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.model.SourceLog;
 import io.delayline.ops.recovery.RecoveryPlan;
+import io.delayline.sim.IdIndexWorkload.Placement;
 import io.delayline.sim.Incident.Copy;
 import io.delayline.sim.Incident.Damage;
+import io.delayline.sim.SeriesWorkload.Timetable;
 import io.delayline.sim.SimLedger.TrackedRecord;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -161,5 +165,70 @@ class RecoveryGapTest extends IncidentTestBase {
 
     assertThat(finalGaps())
         .anyMatch(gap -> gap.contains("written before " + SimEnvironment.instant(170)));
+  }
+
+  /** The table has no message of the old topic. */
+  @ParameterizedTest
+  @CsvSource({"true, true", "false, true", "true, false", "false, false"})
+  void reportsADelayTopicWhoseLogHasChanged(boolean replicasRun, boolean isRecreated) {
+    prepare(NEW_TABLE, 200, Damage.QUEUES_PURGED);
+    if (replicasRun) {
+      incident.whileRunning(260);
+    }
+    // The group has commits, as after an upgrade, so even the first log has a start.
+    s.env().topics().reportLog(new SourceLog(SimEnvironment.DELAY_TOPIC, "old", true, false));
+    workload.messageWithoutId(130, 800);
+    if (isRecreated) {
+      var log = new SourceLog(SimEnvironment.DELAY_TOPIC, "new", false, false);
+      s.at(150, incident.kafka::recreateDelayTopic);
+      s.at(150, () -> s.env().topics().reportLog(log));
+    }
+    s.at(151, () -> s.env().fleet().stop("a", 1));
+
+    assertThat(String.join(" ", finalGaps()))
+        .matches(
+            isRecreated ? "The delay topic has deleted records that were written before .*" : "");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+  void reportsTheLostLastOccurrenceOfAnEndedSeries(boolean isStopped, boolean isLost) {
+    purge(NEW_TABLE, 100, 170);
+    SeriesWorkload series = s.env().series();
+    var daily = series.define("s", "t0", Placement.on(0, 10), Timetable.every(86_400, 90));
+    if (isLost) {
+      HangingService.TARGET.refuse(s, 80, 110, "t0");
+    }
+    s.at(99, () -> s.env().fleet().kill("a", 5));
+    if (isStopped) {
+      series.stop("s", "t0", Placement.on(0, 95));
+    } else {
+      series.define("s", "t0", Placement.on(0, 95), Timetable.every(86_400, 5_000));
+    }
+
+    assertThat(finalGaps())
+        .hasSize(isLost ? 1 : 0)
+        .allMatch(gap -> gap.contains("last occurrence of 1 stopped or replaced series"));
+
+    s.run(250);
+    incident.stopReplicas();
+    s.run(300);
+    incident.recoverUntilInterrupted(-1);
+    s.env().fleet().startAll();
+    s.run(430);
+    assertThat(incident.plans.getLast().gaps()).isEmpty();
+    assertThat(daily.delivered()).containsExactly(90.0);
+  }
+
+  @Test
+  void reportsNoLastOccurrenceThatWasMoved() {
+    purge(NEW_TABLE, 100, 170);
+    SeriesWorkload series = s.env().series();
+    var daily = series.define("s", "t0", Placement.on(0, 10), Timetable.every(86_400, 90));
+    new IdIndexWorkload(s.env()).move("s", Placement.on(0, 30), 90, 60);
+    series.stop("s", "t0", Placement.on(0, 95));
+
+    assertThat(finalGaps()).isEmpty();
+    assertThat(daily.delivered()).isEmpty();
   }
 }

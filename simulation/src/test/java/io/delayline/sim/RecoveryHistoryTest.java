@@ -226,6 +226,25 @@ class RecoveryHistoryTest extends IncidentTestBase {
     assertThat(invalid.rejectedBy).hasSize(2);
   }
 
+  /** The dead-letter topic cannot show whether a replica has read the invalid record. */
+  @Test
+  void passesNoInvalidRecordForAChangedLevel() {
+    ScenarioConfig setup = NEW_TABLE.with("TARGETS_ALLOWED", "t0");
+    prepare(setup.with("LEVELS", "800s"), 5, Damage.OFFSETS_EXPIRED);
+    incident.stoppedAt = 200;
+    incident.recoveredAt = 300;
+    incident.restartedAt = 310;
+    incident.kafka.deny("delay.dlt");
+    TrackedRecord invalid = workload.forbiddenMessage(10, 5);
+    workload.messageWithLevel(20, 800);
+    incident.deploy(150, setup.with("LEVELS", "890s"));
+
+    incident.run();
+    s.run(400);
+
+    assertThat(invalid.rejectedBy).hasSize(2);
+  }
+
   @Test
   void asksAgainToRepeatThePurgesAfterAnEarlierRun() {
     prepare(NEW_TABLE, 600, Damage.TABLE_DELETED);

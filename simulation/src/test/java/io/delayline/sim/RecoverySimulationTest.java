@@ -109,7 +109,7 @@ class RecoverySimulationTest {
     }
 
     assertThat(workload.violations(plan, events).stream().limit(5)).as(description).isEmpty();
-    assertThat(unexplainedGaps(incident)).as("gaps of " + description).isEmpty();
+    assertThat(unexplainedGaps(incident, workload)).as("gaps of " + description).isEmpty();
     assertThat(stillMissing).as("missing after the recovery of " + description).isZero();
   }
 
@@ -117,11 +117,13 @@ class RecoverySimulationTest {
    * A running replica deletes the chunks of a message that it delivers. If neither the target nor
    * the delay topic has that message, the command cannot tell this from a loss, and must say so.
    */
-  private static Stream<String> unexplainedGaps(Incident incident) {
+  private static Stream<String> unexplainedGaps(Incident incident, RecoveryWorkload workload) {
     boolean lacksEvidence =
         !incident.kafka.showsAllRecordsOf("t0") && incident.kafka.completeSince().isPresent();
     return incident.plans.getLast().gaps().stream()
-        .filter(gap -> !(lacksEvidence && gap.contains("deleted from their sources")));
+        .filter(gap -> !(lacksEvidence && gap.contains("deleted from their sources")))
+        .filter(gap ->
+            !(gap.contains(RecoveryWorkload.ENDED_SERIES) && workload.hasEndedWithoutProof()));
   }
 
   private static void denyTopics(Incident incident, boolean events, boolean target) {

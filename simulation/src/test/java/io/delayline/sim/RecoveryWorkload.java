@@ -7,6 +7,7 @@ import io.delayline.index.IndexRange;
 import io.delayline.intake.SourcePartition;
 import io.delayline.model.Header;
 import io.delayline.model.MessageId;
+import io.delayline.model.PrintableText;
 import io.delayline.ops.recovery.RecoveryPlan;
 import io.delayline.sim.IdIndexWorkload.Placement;
 import io.delayline.sim.SeriesWorkload.Timetable;
@@ -29,6 +30,9 @@ import java.util.stream.Collectors;
  * recovery. All times are in seconds.
  */
 final class RecoveryWorkload {
+
+  /** A part of the gap for the last occurrences that only a full comparison restores. */
+  static final String ENDED_SERIES = "stopped or replaced series";
 
   private static final int PARTITIONS = 4;
   private static final double MARGIN = 300;
@@ -457,7 +461,7 @@ final class RecoveryWorkload {
     if (!missed.isEmpty()
         && !startedLate(deliveries.getOrDefault(due.getFirst(), List.of(0.0)).getFirst(), missed)
         && !repeatedAsThePlanWarns(deliveries)
-        && !endedWithALostClaim(history.getFirst().id, missed)
+        && !isNamedInAGap(history.getFirst().id)
         && missed.stream().noneMatch(deliveries::containsKey)) {
       return Optional.of(
           "delivered none of the occurrences %s, but %s".formatted(missed, deliveries));
@@ -499,12 +503,32 @@ final class RecoveryWorkload {
                 times.getFirst() < incident.recoveredAt && times.getLast() > incident.recoveredAt);
   }
 
-  /** A limit in docs/recovery.md: such a series is no longer listed, and has no stored content. */
-  private boolean endedWithALostClaim(String id, List<Double> missed) {
-    IndexRange definitions = IndexRange.all(new IndexKey("t0", id), IndexEntry.EntryKind.REQUEST);
-    return incident.plans.stream().allMatch(RecoveryPlan::queueOnly)
-        && env.table().idIndex().states(definitions, 2).stream()
-            .anyMatch(state -> state.hasEnded() && missed.contains(seconds(state.claimed())));
+  private boolean isNamedInAGap(String id) {
+    return incident.plans.getLast().gaps().stream()
+        .anyMatch(gap -> gap.contains(ENDED_SERIES) && gap.contains(PrintableText.quoted(id)));
+  }
+
+  /** Whether a series has ended, and its target did not show its last claim to the recovery. */
+  boolean hasEndedWithoutProof() {
+    return env.series().requests().stream()
+        .anyMatch(request ->
+            env
+                .table()
+                .idIndex()
+                .states(
+                    IndexRange.all(new IndexKey("t0", request.id), IndexEntry.EntryKind.REQUEST), 2)
+                .stream()
+                .filter(state -> state.hasEnded() && state.hasClaimAfter(Instant.EPOCH))
+                .filter(state ->
+                    state.definition().position().timestamp().equals(request.tracked.created))
+                .anyMatch(state -> !wasShownAsDelivered(request, state.claimed())));
+  }
+
+  private boolean wasShownAsDelivered(SeriesWorkload.Request definition, Instant due) {
+    return incident.kafka.showsAllRecordsOf("t0")
+        && definition.outputs.stream()
+            .anyMatch(
+                output -> output.due().equals(due) && seconds(output.at()) < incident.recoveredAt);
   }
 
   /** Restored rows wait for promotion, which a failed replica can block. */

@@ -112,9 +112,8 @@ final class DeliveredOccurrences {
    * A claim proves no delivery: the occurrence may have gone back to a queue that was then lost.
    */
   boolean lacksClaimed(SeriesState state) {
-    return state.claimed().isAfter(context.cutoff())
+    return state.hasClaimAfter(context.cutoff())
         && state.claimed().isBefore(context.startedAt())
-        && state.claimed().isAfter(state.startsAfter())
         && lastDue(state.definition()).isBefore(state.claimed());
   }
 

@@ -47,7 +47,10 @@ final class ExpiredOffsets {
       }
     }
 
-    /** No replica may have read as far as a changed record, so any doubt stops that skip. */
+    /**
+     * A changed record does not prove that a replica has read that far. The offset therefore passes
+     * it only if every invalid record before it is known to have a dead letter.
+     */
     synchronized long next() {
       return Math.max(
           Math.min(afterHandled, firstWithoutDeadLetter),
@@ -64,7 +67,7 @@ final class ExpiredOffsets {
     this.results = results;
   }
 
-  void skipHandledRecords() {
+  void raise() {
     new SourceReader(context, _ -> true)
         .readTopics("Looking for the last offsets", Optional.of(context.damagedAt()), this::visit);
     partitions.forEach(

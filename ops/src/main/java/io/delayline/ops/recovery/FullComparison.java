@@ -89,7 +89,7 @@ public final class FullComparison implements Recovery {
     search.endTable();
     requests.cancellable.endScan();
     if (context.kafka().haveOffsetsExpired()) {
-      new ExpiredOffsets(context, search.inventory, search.results).skipHandledRecords();
+      new ExpiredOffsets(context, search.inventory, search.results).raise();
     }
     context.reader().readTopics("Looking for missing messages", Optional.empty(), this::onRecord);
     readingTime = Duration.between(context.startedAt(), context.now());
@@ -169,7 +169,7 @@ public final class FullComparison implements Recovery {
         purges,
         search.findings(),
         series.running().size(),
-        series.withoutContent(search.inventory),
+        series.withoutContent(search.inventory).stream().toList(),
         requests.delivered().warning(),
         topicSince());
   }

@@ -55,6 +55,7 @@ final class LostOccurrences {
   private final RecoveryContext context;
   private final SeriesStore index;
   private final Set<NextOccurrence> sent = new HashSet<>();
+  private final Set<DefinitionId> resentClaims = ConcurrentHashMap.newKeySet();
   private final SourceReader reader;
   private final Collection<NextOccurrence> occurrences = new ConcurrentLinkedQueue<>();
   private final Map<DefinitionId, IndexEntry> unstored = new ConcurrentHashMap<>();
@@ -155,7 +156,7 @@ final class LostOccurrences {
 
   /** A repeated claim can skip the next occurrence if that is overdue too. */
   Optional<String> warning() {
-    return warning;
+    return warning.filter(_ -> occurrences.stream().anyMatch(next -> next.token().isPresent()));
   }
 
   /** Describes the series that cannot be continued, because 0.3.0 stored no definitions. */
@@ -194,7 +195,13 @@ final class LostOccurrences {
         });
   }
 
+  /** Whether {@link #restore} has sent the occurrence that this definition had claimed. */
+  boolean hasResentClaim(IndexEntry definition) {
+    return resentClaims.contains(DefinitionId.of(definition));
+  }
+
   private DelayedMessage copyOf(Occurrence stored, NextOccurrence next) {
+    next.token().ifPresent(_ -> resentClaims.add(DefinitionId.of(next.definition())));
     return next.token()
         .map(token -> stored.successor(next.due(), token))
         .orElseGet(() -> stored.newCopy(next.due(), context.host().random()));

@@ -121,9 +121,11 @@ final class LostQueue {
     return isRegular;
   }
 
-  /** The time from which an irregular record may have stayed in the queue until the loss. */
-  Instant irregularFrom() {
-    return Collections.min(List.of(writtenFrom(), context.cutoff().minus(IRREGULAR_RANGE)));
+  /** Like {@link #writtenFrom}, but includes irregular records unless the queue has had none. */
+  Instant anyWrittenFrom() {
+    return isRegular
+        ? writtenFrom()
+        : Collections.min(List.of(writtenFrom(), context.cutoff().minus(IRREGULAR_RANGE)));
   }
 
   /** The timestamp from which records of the delay topic may have been in the queue. */

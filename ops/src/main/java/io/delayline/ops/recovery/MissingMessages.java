@@ -59,7 +59,7 @@ final class MissingMessages {
     this.contents = new RowContents(context, table);
     this.reader =
         new SourceReader(context, context.kafka()::isSettled, scope instanceof SearchScope.Running);
-    this.coverage = new TopicCoverage(context, scope.writtenFrom().orElse(Instant.MIN));
+    this.coverage = new TopicCoverage(context, table, scope.writtenFrom().orElse(Instant.MIN));
     this.inventory = new TableInventory(scope, contents, onSeen.andThen(coverage::onStored));
     this.evidence = new MessageEvidence(context, table, scope, contents, results);
     this.settings = new SettingsCheck(context, inventory, results);

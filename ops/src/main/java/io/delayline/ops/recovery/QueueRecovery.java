@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 
 /**
@@ -32,6 +33,7 @@ public final class QueueRecovery implements Recovery {
   private final List<MissingMessages> searches = new ArrayList<>();
   private long foundFirst;
   private Optional<Instant> topicSince = Optional.empty();
+  private Optional<String> endedSeriesGap = Optional.empty();
   private Instant rollbacksEndAt = Instant.MIN;
 
   private QueueRecovery(
@@ -144,7 +146,7 @@ public final class QueueRecovery implements Recovery {
         new RecoverySurvey(
             new RecoverySurvey.QueueOnly(
                 searchesFurther(),
-                loss.isRegular() ? loss.writtenFrom() : loss.irregularFrom(),
+                loss.anyWrittenFrom(),
                 backlog.counted(),
                 lacksRows ? foundFirst : backlog.found(),
                 lacksRows),
@@ -156,7 +158,7 @@ public final class QueueRecovery implements Recovery {
                 .reduce(RecoverySurvey.Messages::followedBy)
                 .orElseThrow(),
             occurrences.count(),
-            occurrences.withoutContent(),
+            Stream.concat(occurrences.withoutContent().stream(), endedSeriesGap.stream()).toList(),
             occurrences.warning(),
             topicSince),
         context.damagedAt(),
@@ -188,5 +190,9 @@ public final class QueueRecovery implements Recovery {
     MissingMessages search = searches.getLast();
     search.restore(own, new RowWriter(context, own, search.inventory));
     loss.noteRestoredSlices();
+    if (searches.size() == 1) {
+      endedSeriesGap =
+          new EndedSeries(context, own).findGap(loss.anyWrittenFrom(), occurrences::hasResentClaim);
+    }
   }
 }

@@ -41,7 +41,7 @@ final class RecoveryPlanner {
           }
         };
     survey.doubtAboutSeries().ifPresent(warnings::add);
-    survey.seriesWithoutContent().ifPresent(gaps::add);
+    gaps.addAll(survey.gapsInSeries());
     if (survey.messages().vanished() > 0) {
       gaps.add(
           "%d messages were deleted from their sources before they could be restored. Raise the delay topic's retention, and run the command again. Send those messages again that still do not arrive."
@@ -116,7 +116,7 @@ final class RecoveryPlanner {
     survey.topicSince().ifPresent(since -> checkRetention(full, since));
     if (!survey.purges().isComplete()) {
       warnings.add(
-          "The delay topic does not record purges, and the table has no record of them%s. If there were any, repeat those purges and undos when the command tells you to start the replicas, and before you do that. The log lines 'The purge rules are now' show them."
+          "The delay topic does not record purges, and the table has no record of them%s. If there were any, repeat those purges and undos just before you start the replicas. The log lines 'The purge rules are now' show them."
               .formatted(full.copyTime().map(time -> " after " + time).orElse("")));
     }
     checkContents();

@@ -19,7 +19,7 @@ record RecoverySurvey(
     PurgeRecovery purges,
     Messages messages,
     int series,
-    Optional<String> seriesWithoutContent,
+    List<String> gapsInSeries,
     Optional<String> doubtAboutSeries,
     Optional<Instant> topicSince) {
   /**

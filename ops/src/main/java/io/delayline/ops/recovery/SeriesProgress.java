@@ -96,12 +96,11 @@ final class SeriesProgress {
    * #restore} skips that occurrence too if it finds it delivered.
    */
   void restoreCopied(SeriesState copied) {
-    boolean isRecentClaim =
-        copied.claimed().isAfter(copied.startsAfter())
-            && copied.claimed().isAfter(context.cutoff());
     skipUpTo(
         copied.definition(),
-        isRecentClaim ? copied.claimed().minusMillis(1) : copied.lastClaimed());
+        copied.hasClaimAfter(context.cutoff())
+            ? copied.claimed().minusMillis(1)
+            : copied.lastClaimed());
   }
 
   /** Writes only if the series would otherwise deliver an occurrence that is due by this time. */

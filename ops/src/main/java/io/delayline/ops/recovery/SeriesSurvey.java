@@ -75,6 +75,18 @@ final class SeriesSurvey {
   }
 
   static Optional<String> describeWithoutContent(Stream<IndexEntry> series) {
+    return describe(
+        series,
+        "No source has the content of %d series, such as %s. Send their definitions again, unless"
+            + " you have stopped them.");
+  }
+
+  /**
+   * Describes the series, unless there are none.
+   *
+   * @param format receives the number of series, and the first of their names
+   */
+  static Optional<String> describe(Stream<IndexEntry> series, String format) {
     List<String> names =
         series
             .map(entry ->
@@ -84,9 +96,8 @@ final class SeriesSurvey {
     return names.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "No source has the content of %d series, such as %s. Send their definitions again, unless you have stopped them."
-                .formatted(
-                    names.size(),
-                    String.join(", ", names.subList(0, Math.min(MAX_NAMED_SERIES, names.size())))));
+            format.formatted(
+                names.size(),
+                String.join(", ", names.subList(0, Math.min(MAX_NAMED_SERIES, names.size())))));
   }
 }

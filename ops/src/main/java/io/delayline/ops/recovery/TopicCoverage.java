@@ -1,8 +1,11 @@
 package io.delayline.ops.recovery;
 
+import io.delayline.cancel.DelayTopicLog;
 import io.delayline.cancel.RecordWriteOrder;
+import io.delayline.journal.JournalEntry;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.SourceRecord;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
@@ -11,13 +14,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 
 /**
- * Finds stored messages whose records the delay topics lack. Kafka reports no deletion for a topic
- * that was recreated or truncated, so such a message is the only sign of it. Thread-safe.
+ * Finds signs that a delay topic was recreated or truncated, for which Kafka reports no deletion:
+ * the replicas have noted another log, or a stored message has no record. Thread-safe.
  */
 final class TopicCoverage {
+  /** A replica notes the log that it reads within this time after its settings. */
+  private static final Duration FIRST_LOG_TIME = Duration.ofMinutes(1);
+
   private final RecoveryContext context;
+  private final Optional<RecoveryTable> table;
   private final Instant readFrom;
   private final PositionSet stored = new PositionSet();
   private final PositionSet read = new PositionSet();
@@ -26,8 +34,9 @@ final class TopicCoverage {
   /**
    * @param readFrom the timestamp from which the delay topics are read
    */
-  TopicCoverage(RecoveryContext context, Instant readFrom) {
+  TopicCoverage(RecoveryContext context, Optional<RecoveryTable> table, Instant readFrom) {
     this.context = context;
+    this.table = table;
     this.readFrom = readFrom;
   }
 
@@ -48,13 +57,31 @@ final class TopicCoverage {
 
   /** Returns the time before which records may be missing; empty if there is no sign of that. */
   Optional<Instant> completeSince() {
-    return stored
-        .without(read)
-        .pages()
-        .filter(page -> context.config().topics().delayTopics().contains(page.topic()))
-        .map(page ->
-            Collections.max(
-                List.of(page.end(), firstByTopic.getOrDefault(page.topic(), context.startedAt()))))
+    return Stream.concat(
+            stored
+                .without(read)
+                .pages()
+                .filter(page -> isDelayTopic(page.topic()))
+                .map(page ->
+                    Collections.max(
+                        List.of(
+                            page.end(),
+                            firstByTopic.getOrDefault(page.topic(), context.startedAt())))),
+            Stream.concat(table.stream(), context.copy().stream()).flatMap(this::logChanges))
         .max(Comparator.naturalOrder());
+  }
+
+  /** The first log of a table is no change, although it can have a start after an upgrade. */
+  private Stream<Instant> logChanges(RecoveryTable source) {
+    return source.stores().markerStore().readLogs().stream()
+        .filter(log -> isDelayTopic(log.topic()))
+        .map(DelayTopicLog::since)
+        .filter(since ->
+            source.stores().journal().read(JournalEntry.Settings.class, Instant.EPOCH).stream()
+                .anyMatch(settings -> settings.at().plus(FIRST_LOG_TIME).isBefore(since)));
+  }
+
+  private boolean isDelayTopic(String topic) {
+    return context.config().topics().delayTopics().contains(topic);
   }
 }

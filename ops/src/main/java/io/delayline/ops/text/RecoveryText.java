@@ -86,7 +86,7 @@ public final class RecoveryText {
     if (plan.commitsOffsets()) {
       lines.add(
           "  set the consumer group's missing offsets to the time of the damage, or after the last"
-              + " record that is known to be handled");
+              + " record that is known to be handled or whose delay setting has changed");
     }
     return lines;
   }
