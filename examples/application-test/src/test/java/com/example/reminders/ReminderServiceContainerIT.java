@@ -23,8 +23,12 @@ class ReminderServiceContainerIT {
   private static final int PORT = 8080;
   private static final Network network = Network.newNetwork();
 
+  // On a busy machine, the container can run its start script while Testcontainers still writes it.
   private static final KafkaContainer kafka =
-      new KafkaContainer("apache/kafka:4.4.0").withNetwork(network).withListener("kafka:19092");
+      new KafkaContainer("apache/kafka:4.4.0")
+          .withNetwork(network)
+          .withListener("kafka:19092")
+          .withStartupAttempts(3);
 
   private static final GenericContainer<?> container =
       new GenericContainer<>(System.getProperty("delayline.image", "delayline"))
