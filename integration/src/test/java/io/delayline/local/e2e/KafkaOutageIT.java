@@ -17,7 +17,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
@@ -35,6 +34,9 @@ class KafkaOutageIT {
 
   /** A call that failed during the outage and is not repeated affects readiness for this long. */
   private static final Duration READY_WITHIN = Duration.ofSeconds(35);
+
+  /** Leaves enough records that become due during the outage. */
+  private static final Duration QUEUED_WITHIN = Duration.ofSeconds(45);
 
   private static final int RECORDS = 500;
   private static final Pattern FAILURE_REPORT = Pattern.compile(" - (.+) has failed for \\d+ s");
@@ -77,11 +79,11 @@ class KafkaOutageIT {
 
   private static void awaitAllInTheQueue(List<RelayProcess> relays) {
     Awaitility.await("all records are accepted and committed")
-        .atMost(20, TimeUnit.SECONDS)
-        .until(() -> {
+        .atMost(QUEUED_WITHIN)
+        .untilAsserted(() -> {
           Counters counters = Counters.of(relays);
-          return counters.sum("delayline_records_accepted_total") == RECORDS
-              && counters.sum("delayline_uncommitted") == 0;
+          assertThat(counters.sum("delayline_records_accepted_total")).isEqualTo(RECORDS);
+          assertThat(counters.sum("delayline_uncommitted")).isZero();
         });
   }
 

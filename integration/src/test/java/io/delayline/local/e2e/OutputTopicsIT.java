@@ -210,17 +210,28 @@ class OutputTopicsIT {
   void keylessRecordsDoNotDelayKeyedOnesOnACompactedTarget(int perRound) throws Exception {
     String target = site.target("compact" + perRound, 1, Map.of("cleanup.policy", "compact"));
     sendRounds(10, perRound, i -> dueNow(target).key(i % 20 == 7 ? null : key(i)));
-    assertAllOnTime(target, 10 * perRound * 19 / 20);
+    try (TestConsumer mailbox = new TestConsumer(site.kafka(), List.of(target))) {
+      assertOnceAndOnTime(mailbox.await(10 * perRound * 19 / 20));
+    }
   }
 
-  /** About seven records fit the target's batches, so the producer needs 300 requests a second. */
+  /**
+   * About seven records fit the target's batches, so a round of 500 needs over 150 requests in a
+   * row. Each round waits for the previous one, or the lateness would measure the machine's speed.
+   */
   @ParameterizedTest
   @ValueSource(ints = {20, 500})
   @ResourceLock(TestLocks.CPU)
   void oversizedRecordsDoNotDelaySmallOnes(int perRound) throws Exception {
     String target = site.target("small" + perRound, 1, Map.of("max.message.bytes", "2000"));
-    sendRounds(10, perRound, i -> dueNow(target).value(random(i % 20 == 7 ? 5_000 : 100)));
-    assertAllOnTime(target, 10 * perRound * 19 / 20);
+    try (TestConsumer mailbox = new TestConsumer(site.kafka(), List.of(target))) {
+      List<ObservedRecord> all = List.of();
+      for (int round = 1; round <= 10; round++) {
+        sendRounds(1, perRound, i -> dueNow(target).value(random(i % 20 == 7 ? 5_000 : 100)));
+        all = mailbox.await(round * perRound * 19 / 20);
+      }
+      assertOnceAndOnTime(all);
+    }
   }
 
   @Test
@@ -437,12 +448,9 @@ class OutputTopicsIT {
     assertThat(deliver(site.deadLetterTopic(), draft).error()).isEqualTo(error);
   }
 
-  private static void assertAllOnTime(String target, int count) {
-    try (TestConsumer mailbox = new TestConsumer(site.kafka(), List.of(target))) {
-      List<ObservedRecord> all = mailbox.await(count);
-      assertThat(all).extracting(each -> each.header("delayed-id")).doesNotHaveDuplicates();
-      assertOnTime(all);
-    }
+  private static void assertOnceAndOnTime(List<ObservedRecord> records) {
+    assertThat(records).extracting(each -> each.header("delayed-id")).doesNotHaveDuplicates();
+    assertOnTime(records);
   }
 
   private static void assertOnTime(List<ObservedRecord> records) {
