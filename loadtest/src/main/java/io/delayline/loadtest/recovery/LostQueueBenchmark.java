@@ -1,15 +1,18 @@
 package io.delayline.loadtest.recovery;
 
 import static io.delayline.loadtest.recovery.Installation.secondsBetween;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.delayline.loadtest.deployment.RunningScript;
 import io.delayline.local.drill.AwsProxy;
+import io.delayline.local.drill.Fault;
 import io.delayline.local.drill.Ledger;
 import io.delayline.local.drill.Sender;
 import io.delayline.local.drill.TargetTopicReader;
 import io.delayline.local.drill.Verdict;
 import io.delayline.ops.terminal.ProgressReporter;
 import io.delayline.runtime.MeterNames;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -48,6 +51,19 @@ final class LostQueueBenchmark implements Callable<Integer> {
 
   private static final Duration DUPLICATE_WAIT = Duration.ofSeconds(5);
 
+  /**
+   * While a long poll waits, ElasticMQ sorts the whole queue for each message that it is sent.
+   * Filling the queue would then take so long that many of its messages became due.
+   */
+  private static final Fault WITHOUT_LONG_POLLS =
+      (call, api) -> {
+        if (!call.action().equals("ReceiveMessage") || call.text().contains(".fifo")) {
+          return api.answer(call);
+        }
+        Thread.sleep(Duration.ofSeconds(1));
+        return new Fault.Reply(HttpURLConnection.HTTP_OK, Map.of(), "{}".getBytes(UTF_8));
+      };
+
   @Option(
       names = "--lost",
       paramLabel = "N",
@@ -83,7 +99,9 @@ final class LostQueueBenchmark implements Callable<Integer> {
       installation.sendDistant(distant);
       var ledger = new Ledger();
       String target = installation.site().target("lost", 4);
+      replicaSqs.fault(WITHOUT_LONG_POLLS);
       fillQueue(installation, target, ledger);
+      replicaSqs.fault(Fault.NONE);
       System.out.printf(
           "%,d lost, %,d waiting (ElasticMQ and dynalite; %,.0f bundles had overflowed)%n",
           lost, distant, installation.counters().count(MeterNames.OVERFLOW));
