@@ -172,8 +172,17 @@ class CiRunTest {
     assertThat(result.output())
         .contains(
             "=== reproducible\nthe archives differ", "reproducible: FAILED", "console: passed")
-        .contains("=== The end of reproducible, which failed\nthe archives differ\n=== Results");
+        .contains("=== Why reproducible failed\nthe archives differ\n=== Results");
     assertThat(result.exitCode()).isOne();
+  }
+
+  @Test
+  void repeatsTheFailedTestsOfAnEarlyModuleAtTheEnd() throws Exception {
+    String failures = "[ERROR] Failures: \n[ERROR]   DrillIT.late\n[ERROR] Tests run: 1\n";
+    fake("bin/mvn", "printf '" + failures + "'; seq 100; exit 1");
+
+    assertThat(run("verify").output())
+        .contains("=== Why verify failed\n" + failures + "=== Results");
   }
 
   @ParameterizedTest
