@@ -38,6 +38,12 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
   private static final long ON_TIME_MILLIS = 2_000;
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
+  /**
+   * The delay of the records that the outgoing version stores for the incoming one. It must outlast
+   * the deployment on a slow machine too. A short drill waits for it beside another drill.
+   */
+  private static final Duration STORED_DELAY = Duration.ofSeconds(150);
+
   /** Counters that must increase on both versions while they run side by side. */
   private static final Map<String, ToDoubleFunction<Counters>> PATHS =
       Map.of(
@@ -89,23 +95,31 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
         hasSeries() ? Optional.of(new SeriesAndPurge(context)) : Optional.empty();
     context.awaitServing();
     boolean rollsBack = rollsBack(context.scale());
+    Instant began = Instant.now();
     Instant stored = upgrade(context, features, rollsBack);
+    Duration upgradeTime = Duration.between(began, Instant.now());
     if (rollsOutTier) {
       setTierWrites(context, "on");
     }
     if (rollsBack) {
       turn.release();
-      awaitDue("the stored records", stored);
+      Sleep.until(stored);
       turn.take();
       if (rollsOutTier) {
         setTierWrites(context, "off");
         DrillContext.await("the S3 tier is drained", TIMEOUT, context::isDrained);
       }
-      rollBack(context, features, released);
+      rollBack(context, features, released, rollbackDelay(context.scale(), upgradeTime));
     }
     turn.release();
     features.ifPresent(SeriesAndPurge::stopAndCheck);
     return release == ReleasedJar.V0_2_0 ? REPLICAS : 0;
+  }
+
+  /** CI waits for the records of a short rollback, so their delay follows the machine's speed. */
+  private static Duration rollbackDelay(DrillScale scale, Duration upgradeTime) {
+    long seconds = Math.clamp(upgradeTime.toSeconds() * 3 / 2, 100, STORED_DELAY.toSeconds());
+    return scale == DrillScale.FULL ? STORED_DELAY : Duration.ofSeconds(seconds);
   }
 
   boolean rollsBack(DrillScale scale) {
@@ -147,6 +161,7 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
               context,
               traffic,
               features,
+              STORED_DELAY,
               () -> {
                 start(context, packed).dynamo().fault(packs);
                 context.awaitServing();
@@ -160,16 +175,20 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
       if (rollsBack && !hasPacks()) {
         replaceBoth(context, new Version(RelayJar.find(), "on", tierWrites()));
         Instant written = packs.last().orElseThrow();
-        awaitDue("the packed cancels", written.plusMillis(UpgradeTraffic.CANCELLED_DELAY_MILLIS));
+        Sleep.until(written.plusMillis(UpgradeTraffic.CANCELLED_DELAY_MILLIS));
       }
       if (context.scale() == DrillScale.FULL) {
-        awaitDue("the stored records", stored);
+        Sleep.until(stored);
       }
       return stored;
     }
   }
 
-  private void rollBack(DrillContext context, Optional<SeriesAndPurge> features, Version released) {
+  private void rollBack(
+      DrillContext context,
+      Optional<SeriesAndPurge> features,
+      Version released,
+      Duration storedDelay) {
     try (UpgradeTraffic traffic = startTraffic(context, features)) {
       traffic.cancelTogether(hasPacks());
       Instant stored =
@@ -177,13 +196,14 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
               context,
               traffic,
               features,
+              storedDelay,
               () -> {
                 start(context, released);
                 context.awaitServing();
               });
       Sleep.forDuration(Duration.ofSeconds(5));
       if (context.scale() == DrillScale.FULL) {
-        awaitDue("the stored records", stored);
+        Sleep.until(stored);
       }
     }
   }
@@ -204,12 +224,13 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
       DrillContext context,
       UpgradeTraffic traffic,
       Optional<SeriesAndPurge> features,
+      Duration storedDelay,
       Runnable addReplica) {
     if (hasPacks()) {
       awaitPacks(context);
     }
     // The outgoing version stores these records, and only the incoming one can deliver them.
-    Instant afterDeployment = Instant.now().plus(context.scale().seconds(100, 120));
+    Instant afterDeployment = Instant.now().plus(storedDelay);
     traffic.sendOneOfEachKind(afterDeployment);
     Sleep.forDuration(context.scale().seconds(5, 20));
 
@@ -238,10 +259,6 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
     writes.forEach((replica, packs) ->
         DrillContext.await(
             replica.name() + " should write a pack", TIMEOUT, () -> packs.last().isPresent()));
-  }
-
-  private static void awaitDue(String what, Instant due) {
-    DrillContext.await(what + " are due", TIMEOUT, () -> Instant.now().isAfter(due));
   }
 
   /** Replaces both replicas under load, and fills the tier while only one of them writes to it. */
