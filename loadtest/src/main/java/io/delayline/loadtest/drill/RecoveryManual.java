@@ -35,7 +35,7 @@ record RecoveryManual(
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh\n(.*?)^```");
   private static final Pattern RESTORE_TO = Pattern.compile("restored to (\\S+Z)");
   private static final String START_REPLICAS = "Start the replicas now";
-  private static final String UNKNOWN_PURGES = "does not record purges";
+  private static final String UNKNOWN_PURGES = "repeat those purges and undos";
 
   /** Follows a section that restores no copy. */
   RecoveryManual(DrillContext context, Map<String, String> settings) {

@@ -225,7 +225,7 @@ public final class FullComparison implements Recovery {
    */
   @Override
   public void restoreRequests(RecoveryTable table) {
-    context.requireNoReplicas("they have started since the plan was made");
+    context.requireNoReplicas("it is a full comparison. They have started since the plan was made");
     requireUnchanged(table, start.stored());
     purges.store(table, context.startedAt());
     copyTime()
@@ -257,7 +257,8 @@ public final class FullComparison implements Recovery {
     rows.flush();
     inventory.backlog.readStored(table.stores().backlog(), context.startedAt());
 
-    context.requireNoReplicas("they have started too early");
+    context.requireNoReplicas(
+        "it was still restoring cancels and series. They have started too early");
     requireUnchanged(table, checkpoint);
     requireChoice();
     if (context.kafka().haveOffsetsExpired()) {

@@ -92,7 +92,9 @@ final class LostQueue {
     // The rows of a window and of its mixed slices are promoted up to one more range earlier.
     Instant promoted = context.damagedAt().minus(context.queueRange().multipliedBy(2));
     if (!context.settings().areKnownAt(promoted)) {
-      return Optional.of("the table does not show that the replicas have kept their promoted rows");
+      return Optional.of(
+          "the table does not show that the replicas have kept their promoted rows since %s. It lacks their settings of that time, as after an upgrade or the recovery of a table"
+              .formatted(promoted));
     }
     Instant readBy =
         context.host().wall().instant().plusSeconds(context.sliceSchedule().windowSeconds());

@@ -117,7 +117,7 @@ public record RecoveryContext(
     int replicas = kafka.runningReplicas();
     if (replicas > 0) {
       throw new ConfigurationException(
-          "This recovery needs all replicas stopped, but the consumer group has %d members, and %s. Stop them, and keep auto scaling from starting new ones. A killed replica leaves the group after 10 s."
+          "This recovery needs all replicas stopped (running: %d), because %s. Stop them, keep auto scaling from starting new ones, and run the command again. A killed replica leaves the group after 10 s."
               .formatted(replicas, reason));
     }
   }

@@ -81,7 +81,7 @@ final class RecoveryPlanner {
   private void checkTimes() {
     Instant cutoff = damagedAt.minus(RecoveryContext.MARGIN);
     warnings.add(
-        "Messages that were due before %s count as delivered. If deliveries or promotion were already late then, pass the time when that began as --damaged-at."
+        "Messages that were due before %s (five minutes before --damaged-at) count as delivered. If deliveries or promotion were already late then, pass the time when that began as --damaged-at."
             .formatted(cutoff));
     if (survey.start().lowestCursor().isBefore(cutoff)) {
       warnings.add(
@@ -116,7 +116,7 @@ final class RecoveryPlanner {
     survey.topicSince().ifPresent(since -> checkRetention(full, since));
     if (!survey.purges().isComplete()) {
       warnings.add(
-          "The delay topic does not record purges, and the table has no record of them%s. If there were any, repeat those purges and undos just before you start the replicas. The log lines 'The purge rules are now' show them."
+          "The table has no record of 'delayline purge' commands%s, and the delay topic never has one. If there were any, repeat those purges and undos just before you start the replicas. The log lines 'The purge rules are now' show them."
               .formatted(full.copyTime().map(time -> " after " + time).orElse("")));
     }
     checkContents();

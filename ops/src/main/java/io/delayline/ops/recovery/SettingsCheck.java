@@ -109,7 +109,7 @@ final class SettingsCheck {
     }
     if (!invalid.isEmpty()) {
       limits.add(
-          "Records that are invalid under these settings are skipped: %s. That is correct if they are dead letters. Otherwise use the replicas' settings."
+          "These invalid records are skipped: %s. Check that 'delayline dead-letters' lists them. If it does not, use the settings that the replicas had then."
               .formatted(
                   invalid.entrySet().stream()
                       .map(each -> each.getValue() + " " + each.getKey())

@@ -19,12 +19,7 @@ public final class RecoveryText {
    */
   public static List<String> plan(RecoveryPlan plan, List<String> creates) {
     List<String> lines = new ArrayList<>();
-    lines.add(
-        "Damage at %s.".formatted(plan.damagedAt())
-            + (plan.needsCopy()
-                ? " You need a copy of the table, restored to %s. If the table was deleted, restore its last backup instead."
-                    .formatted(plan.restoreTo())
-                : ""));
+    lines.add("Damage at %s.".formatted(plan.damagedAt()) + adviceOnCopy(plan));
     if (plan.queueOnly()) {
       lines.add(
           "The replicas are running, so this plan covers only a purged or deleted queue. If table"
@@ -46,33 +41,47 @@ public final class RecoveryText {
     return lines;
   }
 
+  private static String adviceOnCopy(RecoveryPlan plan) {
+    if (!plan.needsCopy()) {
+      return "";
+    }
+    String need =
+        plan.gaps().isEmpty()
+            ? " The delay topic has deleted no record, so a copy of the table adds only the purge"
+                + " rules and the earlier settings."
+            : " You need a copy of the table.";
+    return need
+        + " Use one that is restored to %s, or the last backup of a deleted table."
+            .formatted(plan.restoreTo());
+  }
+
   private static List<String> actions(RecoveryPlan plan) {
     List<String> lines = new ArrayList<>();
     if (plan.replacesCheckpoint()) {
       lines.add("  write a new checkpoint, from which the replicas promote rows");
     }
     if (!plan.queueOnly()) {
-      lines.add(
-          "  keep the purge rules that it has found: "
-              + (plan.purges().isEmpty() ? "none" : String.join(", ", plan.purges())));
+      if (!plan.purges().isEmpty()) {
+        lines.add("  keep these purge rules: " + String.join(", ", plan.purges()));
+      }
       lines.add("  apply all cancels, replacements and stops again");
       lines.add(
           String.format(
               Locale.ROOT,
-              "  continue up to %,d series, each with at most two duplicates",
+              "  continue up to %,d series; at most two occurrences of each arrive twice",
               plan.series()));
     } else if (plan.series() > 0) {
       lines.add(
           String.format(
               Locale.ROOT,
-              "  continue %,d series, each with at most one duplicate",
+              "  continue %,d series; at most one occurrence of each arrives twice",
               plan.series()));
     }
     lines.add(
         String.format(
             Locale.ROOT,
-            "  store %,d messages again, and cause up to about %,d duplicates with the same"
-                + " delayed-id",
+            "  store %,d messages again; up to about %,d may arrive twice, with the same delayed-id"
+                + " header",
             plan.messages(),
             plan.possibleDuplicates()));
     if (plan.messages() > 0 && !plan.queueOnly()) {
@@ -123,8 +132,8 @@ public final class RecoveryText {
     return plan.queueOnly()
         ? List.of()
         : List.of(
-            "Cancels and series are restored. Start the replicas now, after any purges that the"
-                + " plan asks you to repeat. Leave this command running: it restores the"
+            "Cancels and series are restored. If the plan asks you to repeat purges, do that first."
+                + " Start the replicas now, and leave this command running: it restores the"
                 + " messages.");
   }
 
