@@ -457,7 +457,10 @@ final class RecoveryWorkload {
             .map(RecoveryWorkload::seconds)
             .toList();
     List<Double> missed =
-        due.stream().filter(time -> time >= incident.punctualAt && time <= caughtUpAt()).toList();
+        due.stream()
+            .filter(time -> time >= incident.punctualAt && time <= caughtUpAt())
+            .filter(time -> !wasSkippedBeforeDamage(time, deliveries))
+            .toList();
     if (!missed.isEmpty()
         && !startedLate(deliveries.getOrDefault(due.getFirst(), List.of(0.0)).getFirst(), missed)
         && !repeatedAsThePlanWarns(deliveries)
@@ -481,6 +484,15 @@ final class RecoveryWorkload {
             > history.stream().mapToInt(request -> request.tracked.allowedDuplicates).sum()
         ? Optional.of("forked: " + deliveries)
         : Optional.empty();
+  }
+
+  /** An overdue occurrence skips those that have become due meanwhile. */
+  private boolean wasSkippedBeforeDamage(double due, Map<Double, List<Double>> deliveries) {
+    return !deliveries.containsKey(due)
+        && deliveries.entrySet().stream()
+            .filter(earlier -> earlier.getKey() < due)
+            .map(earlier -> earlier.getValue().getFirst())
+            .anyMatch(at -> at > due && at < incident.damagedAt);
   }
 
   /**
