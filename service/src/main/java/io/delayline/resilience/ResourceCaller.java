@@ -148,7 +148,9 @@ public final class ResourceCaller {
   }
 
   private CallRetrier retrier(ExternalCall call, Policy policy) {
+    // A replica's loop repeats a call that has timed out, whereas a command would end with it.
+    Policy applied = resource == null && policy == Policy.STANDARD ? Policy.EXTENDED : policy;
     return retriers.computeIfAbsent(
-        new RetrierKey(call.action(), policy), _ -> new CallRetrier(host, policy));
+        new RetrierKey(call.action(), applied), _ -> new CallRetrier(host, applied));
   }
 }

@@ -1,5 +1,8 @@
 package io.delayline.resilience;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import java.time.Duration;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -34,6 +37,24 @@ class ResourceCallerTest {
                 .hasMessage("DynamoDB is unavailable (circuit breaker open)"));
 
     assertThat(readDuringAnotherCall(guarded)).isEqualTo("item");
+  }
+
+  @Test
+  void aCommandRepeatsAReadThatHasTimedOut() {
+    var clock = new ManualClock(Instant.EPOCH);
+    var attempts = new AtomicInteger();
+    Supplier<String> slowAtFirst =
+        () -> {
+          if (attempts.incrementAndGet() < 3) {
+            clock.advance(Duration.ofSeconds(3));
+            throw new ServiceUnavailableException("timed out");
+          }
+          return "rows";
+        };
+
+    var command = ResourceCaller.unmonitored(new FakeHost(clock));
+
+    assertThat(command.get(ExternalCall.READ_ROWS, slowAtFirst)).isEqualTo("rows");
   }
 
   @Test
