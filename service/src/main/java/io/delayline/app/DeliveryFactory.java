@@ -86,6 +86,7 @@ final class DeliveryFactory {
             context.newWarningLogger(DeadLetterPublisher.class),
             host.nanos());
     context.lifecycle().addProblemCheck(deadLetters::problem);
+    context.lifecycle().addProblemCheck(ports.emitter()::quotaProblem);
     return new MessageDeliverer(
         context.config().targetRules(),
         new TargetStatusCache(

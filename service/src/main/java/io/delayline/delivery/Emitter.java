@@ -1,5 +1,7 @@
 package io.delayline.delivery;
 
+import java.util.Optional;
+
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
 import io.delayline.model.SendOutcome;
@@ -19,6 +21,7 @@ public interface Emitter {
   interface PreparedSend {
     /**
      * Sends the message and calls back exactly once, on any thread, within the delivery timeout.
+     * Only a Kafka quota can hold a sent record longer, and its outcome is then awaited.
      * Success means an acknowledgement with {@code acks=all}. Never throws, and blocks for at most
      * the producer's {@code max.block.ms}.
      */
@@ -31,6 +34,11 @@ public interface Emitter {
    * @param headers the record's headers, from {@link OutgoingHeaders#delivered}
    */
   PreparedSend prepare(DelayedMessage message, List<Header> headers);
+
+  /** Describes a Kafka quota that has recently made records late. */
+  default Optional<String> quotaProblem() {
+    return Optional.empty();
+  }
 
   /** Starts to fetch the producer's metadata of an existing topic, if it is not cached. */
   default void prefetchMetadata(String topic) {}

@@ -13,6 +13,7 @@ enum FailureAdvice {
   CREDENTIALS(
       "AuthenticationException|ExpiredToken|InvalidClientTokenId|UnrecognizedClient|InvalidSignature|SignatureDoesNotMatch|(load|AWS)"
           + " credentials"),
+  KAFKA_QUOTA("a Kafka quota"),
   THROTTLED(
       "Throttl|SlowDown|ThroughputExceeded|LimitExceeded|Too many connects|OverLimit|left"
           + " unprocessed"),
@@ -45,6 +46,7 @@ enum FailureAdvice {
       case MISSING_QUEUE ->
           "If the queue was deleted, run delayline recover to create it and restore its messages.";
       case MISSING -> "Create the resource or correct its name.";
+      case KAFKA_QUOTA -> "Raise the relay's Kafka quota, or spread the due times.";
       case THROTTLED -> "Raise the capacity or quota, or reduce the load.";
       case REPLICAS -> "Check the topic's leaders and in-sync replicas.";
       case INVALID -> "Compare the rejected data with the resource's limits and settings.";

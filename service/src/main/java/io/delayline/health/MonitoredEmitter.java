@@ -1,5 +1,7 @@
 package io.delayline.health;
 
+import java.util.Optional;
+
 import io.delayline.delivery.Emitter;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
@@ -12,6 +14,11 @@ public record MonitoredEmitter(Emitter delegate, CallFailureMonitor monitor) imp
     PreparedSend prepared = delegate.prepare(message, headers);
     String topic = message.target().topic();
     return callback -> monitor.topic(topic).send(ExternalCall.DELIVER, prepared::send, callback);
+  }
+
+  @Override
+  public Optional<String> quotaProblem() {
+    return delegate.quotaProblem();
   }
 
   @Override

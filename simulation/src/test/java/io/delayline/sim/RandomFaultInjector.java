@@ -33,6 +33,7 @@ final class RandomFaultInjector {
     FAILING_CALL,
     FAILING_BATCH_ENTRIES,
     FAILING_TARGET,
+    KAFKA_QUOTA,
     LOST_RESPONSES,
     LIGHT_THROTTLING,
     HANGING_BURST_QUEUE,
@@ -148,6 +149,10 @@ final class RandomFaultInjector {
       case FAILING_CALL -> failCalls(EnumSet.of(pick(random, RemoteOperation.values())), from, to);
       case FAILING_BATCH_ENTRIES -> failBatchEntries(from, to);
       case FAILING_TARGET -> failTarget(from, to);
+      case KAFKA_QUOTA -> {
+        env.targetFaults().add(from, to, TargetFaultSchedule.ALL, TargetFault.THROTTLED, 1);
+        disrupt(Cause.BROKER_OUTAGE, from, to);
+      }
       case LOST_RESPONSES -> {
         env.faults()
             .add(from, from + 0.3, sqsOrDynamo().operations(), CallFault.LOST_RESPONSE, 0.5);

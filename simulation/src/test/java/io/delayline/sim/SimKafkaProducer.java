@@ -1,5 +1,7 @@
 package io.delayline.sim;
 
+import java.util.OptionalLong;
+
 import io.delayline.delivery.DeadLetterSink;
 import io.delayline.delivery.Emitter;
 import io.delayline.delivery.TopicMetadataLookup;
@@ -20,6 +22,9 @@ import java.util.function.Consumer;
 final class SimKafkaProducer implements Emitter, DeadLetterSink, TopicMetadataLookup {
   private static final Duration FLUSH_POLL_INTERVAL = Duration.ofMillis(10);
 
+  /** Longer than a lease, which the replica must therefore renew. */
+  private static final Duration MAX_THROTTLED_WAIT = Duration.ofSeconds(40);
+
   private final RemoteCallSimulator calls;
   private final SimEnvironment env;
   private final SimProcess process;
@@ -28,6 +33,7 @@ final class SimKafkaProducer implements Emitter, DeadLetterSink, TopicMetadataLo
   private final ObservedCounts observed;
   private int sendsInFlight;
   private long busyUntil;
+  private long quotaUsedUntil;
 
   SimKafkaProducer(
       RemoteCallSimulator calls, SimHost host, Duration deliveryTimeout, ObservedCounts observed) {
@@ -58,6 +64,15 @@ final class SimKafkaProducer implements Emitter, DeadLetterSink, TopicMetadataLo
     SendOutcome outcome = SendOutcome.ACKNOWLEDGED;
     switch (mode) {
       case NONE, SLOW -> {}
+      case THROTTLED -> {
+        OptionalLong wait = throttledWait(message);
+        queued = wait.orElse(deliveryTimeout.toNanos());
+        responseAfter = queued + latency;
+        if (wait.isEmpty()) {
+          append = () -> {};
+          outcome = SendOutcome.notApplied("a Kafka quota kept the record from being sent");
+        }
+      }
       case RETRIABLE -> {
         append = () -> {};
         outcome = SendOutcome.notApplied("no leader");
@@ -87,6 +102,30 @@ final class SimKafkaProducer implements Emitter, DeadLetterSink, TopicMetadataLo
         new SimulatedSend(append, queued + latency / 2, responseAfter, observed::deliver),
         outcome,
         callback);
+  }
+
+  /** Returns how long a record waits for the quota; empty if it expires unsent. */
+  private OptionalLong throttledWait(DelayedMessage message) {
+    long now = env.scheduler().now();
+    long spacing = SimEnvironment.nanos(1.0 / TargetFaultSchedule.THROTTLED_RATE);
+    long turn =
+        Math.min(Math.max(quotaUsedUntil, now) + spacing, env.targetFaults().throttledUntil());
+    if (turn - now > deliveryTimeout.toNanos()) {
+      boolean isInFlight = env.scheduler().random().nextInt(3) == 0;
+      if (!isInFlight || turn - now > MAX_THROTTLED_WAIT.toNanos()) {
+        return OptionalLong.empty();
+      }
+      if (env.disruptions().stream().anyMatch(SimKafkaProducer::canEndLease)) {
+        env.ledger()
+            .allowDuplicate(List.of(env.catalog().number(message)), "throttled beyond its lease");
+      }
+    }
+    quotaUsedUntil = turn;
+    return OptionalLong.of(turn - now);
+  }
+
+  private static boolean canEndLease(Disruption disruption) {
+    return disruption.cause() != Disruption.Cause.BROKER_OUTAGE;
   }
 
   private record SimulatedSend(

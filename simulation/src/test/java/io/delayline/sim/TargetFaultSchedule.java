@@ -19,8 +19,15 @@ final class TargetFaultSchedule {
     /** The broker denies the send, as if Write permission had been revoked. */
     DENIED,
     /** The send succeeds after up to 1.3 s. */
-    SLOW
+    SLOW,
+    /**
+     * A quota lets each producer write {@link #THROTTLED_RATE} records a second. The others expire
+     * unsent, except those in flight, which are written long after the delivery timeout.
+     */
+    THROTTLED
   }
+
+  static final int THROTTLED_RATE = 2;
 
   /** Every target. */
   static final String ALL = "*";
@@ -84,12 +91,22 @@ final class TargetFaultSchedule {
     return TargetFault.NONE;
   }
 
+  /** Returns when the quota that is in force is lifted, in simulated nanoseconds. */
+  long throttledUntil() {
+    return windows.stream()
+        .filter(window -> window.mode() == TargetFault.THROTTLED && window.from() <= scheduler.now())
+        .mapToLong(TargetFaultWindow::to)
+        .max()
+        .orElseThrow();
+  }
+
   /** Whether the whole cluster is unavailable. */
   boolean clusterDown() {
     return windows.stream()
         .anyMatch(window ->
             window.target().equals(ALL)
                 && window.mode() != TargetFault.SLOW
+                && window.mode() != TargetFault.THROTTLED
                 && window.from() <= scheduler.now()
                 && scheduler.now() < window.to());
   }

@@ -1,5 +1,7 @@
 package io.delayline.adapter.kafka.producer;
 
+import java.util.Optional;
+
 import io.delayline.adapter.kafka.internals.KeyPartitioner;
 import io.delayline.delivery.Emitter;
 import io.delayline.model.DelayedMessage;
@@ -28,6 +30,11 @@ public record KafkaEmitter(RecordSender sender, List<PartitionerRule> partitione
             message.target(), message.source().key(), message.source().value(), headers);
     KeyHash hash = hashFor(message);
     return callback -> sender.send(outgoing, hash, callback);
+  }
+
+  @Override
+  public Optional<String> quotaProblem() {
+    return sender.quotaProblem();
   }
 
   @Override

@@ -1,5 +1,8 @@
 package io.delayline.adapter.kafka.producer;
 
+import java.util.Optional;
+import io.delayline.adapter.kafka.internals.ProducerThrottle;
+
 import io.delayline.adapter.kafka.KafkaClientFactory;
 import io.delayline.adapter.kafka.KafkaErrorClassifier;
 import io.delayline.adapter.kafka.KafkaSettings;
@@ -91,6 +94,8 @@ public final class RecordSender {
   private final long timeoutNanos;
   private final LongSupplier nanos;
   private final RecentSendFailures failures;
+  private final ProducerThrottle throttle;
+  private final QuotaReporter quota;
 
   /** A key is present exactly while a thread drains its queue. Guarded by itself. */
   private final Map<QueueKey, Queue<PendingSend>> queues = new HashMap<>();
@@ -111,6 +116,7 @@ public final class RecordSender {
       Map<String, Object> config,
       String fallbackCompression,
       Duration deliveryTimeout,
+      ProducerThrottle throttle,
       LongSupplier nanos) {
     var fallbackConfig = KafkaSettings.forFallbackProducer(config, fallbackCompression);
     this.primary = new RecoveringProducer(() -> factory.apply(config), deliveryTimeout, nanos);
@@ -121,13 +127,15 @@ public final class RecordSender {
     this.timeoutNanos = deliveryTimeout.toNanos();
     this.nanos = nanos;
     this.failures = new RecentSendFailures(nanos);
+    this.throttle = throttle;
+    this.quota = new QuotaReporter(nanos);
   }
 
   /**
    * Opens the producer for target topics. It falls back to gzip, the most widely supported codec.
    *
-   * @param deliveryTimeout the time within which every send completes; shorter than a bundle's
-   *     lease
+   * @param deliveryTimeout the time within which every send completes, unless a quota holds it
+   *     in flight; shorter than a bundle's lease
    * @param bufferBytes memory for records in flight; at least the caller's in-flight byte limit
    */
   public static RecordSender forTargets(
@@ -160,11 +168,13 @@ public final class RecordSender {
       String fallbackCompression,
       Duration deliveryTimeout) {
     var clients = new KafkaClientFactory(settings);
+    var throttle = new ProducerThrottle(deliveryTimeout, System::nanoTime);
     return new RecordSender(
-        each -> PipeliningGate.install(clients.producer(each)),
+        each -> throttle.install(PipeliningGate.install(clients.producer(each))),
         config,
         fallbackCompression,
         deliveryTimeout,
+        throttle,
         System::nanoTime);
   }
 
@@ -191,6 +201,11 @@ public final class RecordSender {
     for (RecoveringProducer producers : List.of(primary, fallback)) {
       producers.close(Duration.ofNanos(Math.max(0, end - nanos.getAsLong())));
     }
+  }
+
+  /** Describes a Kafka quota that has recently made records late. */
+  Optional<String> quotaProblem() {
+    return quota.problem();
   }
 
   RecoveringProducer producers() {
@@ -344,19 +359,40 @@ public final class RecordSender {
     void defer() {
       if (deferred.add(this)) {
         var _ = reported.whenComplete((_, _) -> deferred.remove(this));
-        String cause =
-            "Topic "
-                + outgoing.target().topic()
-                + ": the broker did not acknowledge the record within the delivery timeout";
-        var _ =
-            outcome.completeOnTimeout(
-                SendOutcome.unknownOutcome(cause),
-                remainingNanos() + TIMEOUT_GRACE_NANOS,
-                TimeUnit.NANOSECONDS);
+        timeOutAfter(remainingNanos() + TIMEOUT_GRACE_NANOS);
+      }
+    }
+
+    /** Waits for as long as a quota may hold the record in flight; see {@link ProducerThrottle}. */
+    private void timeOutAfter(long delayNanos) {
+      var timer = new CompletableFuture<Boolean>();
+      // Completing the timer cancels its task, which would keep the record in memory.
+      var _ = outcome.thenRun(() -> timer.complete(true));
+      var _ =
+          timer
+              .completeOnTimeout(false, delayNanos, TimeUnit.NANOSECONDS)
+              .thenRun(this::onTimeout);
+    }
+
+    private void onTimeout() {
+      if (outcome.isDone()) {
+        return;
+      }
+      if (throttle.isActive()) {
+        timeOutAfter(timeoutNanos);
+      } else {
+        complete(
+            SendOutcome.unknownOutcome(
+                "Topic "
+                    + outgoing.target().topic()
+                    + ": the broker did not acknowledge the record within the delivery timeout"));
       }
     }
 
     void complete(SendOutcome result) {
+      if (throttle.isActive()) {
+        quota.onThrottledSend(startedAt);
+      }
       outcome.complete(result);
     }
 
@@ -452,6 +488,10 @@ public final class RecordSender {
       boolean buffered = sendReturned || Thread.currentThread() != sender;
       producers.onError(handle, cause);
       if (buffered && resend(cause)) {
+        return;
+      }
+      if (throttle.hasKeptBack(cause, send.startedAt)) {
+        send.failUnsent("a Kafka quota kept the record from being sent within the delivery timeout");
         return;
       }
       SendOutcome outcome =

@@ -1,5 +1,7 @@
 package io.delayline.adapter.kafka.producer;
 
+import io.delayline.adapter.kafka.internals.ProducerThrottle;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -56,6 +58,7 @@ class KafkaEmitterTest {
               Map.of(),
               "gzip",
               Duration.ofMinutes(1),
+              new ProducerThrottle(Duration.ofMinutes(1), () -> 0),
               () -> 0),
           List.of(
               rule("*.java", KeyHash.MURMUR2),

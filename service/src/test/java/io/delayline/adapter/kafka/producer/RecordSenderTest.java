@@ -1,5 +1,7 @@
 package io.delayline.adapter.kafka.producer;
 
+import io.delayline.adapter.kafka.internals.ProducerThrottle;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.kafka.internals.ProducerWithMetadata;
@@ -42,12 +44,14 @@ class RecordSenderTest {
   private final AtomicLong nanos = new AtomicLong();
   private boolean canCreateProducer = true;
   private Cluster metadata = orders(2);
+  private final ProducerThrottle throttle = new ProducerThrottle(Duration.ofMinutes(1), nanos::get);
   private final RecordSender sender =
       new RecordSender(
               _ -> new ProducerWithMetadata(createProducer(), () -> metadata),
               Map.of(),
               "gzip",
               Duration.ofMinutes(1),
+              throttle,
               nanos::get)
           .connect();
 
@@ -263,19 +267,77 @@ class RecordSenderTest {
 
   @Test
   void appliesTheDeliveryTimeoutToQueuedRecords() {
+    assertThat(((SendOutcome.Retriable) queueWithShortTimeout().await()).unknown()).isTrue();
+  }
+
+  @Test
+  void aQueuedRecordTimesOutOnlyAfterTheThrottle() {
+    throttle.onThrottle(Duration.ofSeconds(5));
+    OutcomeCaptor callback = queueWithShortTimeout();
+    Awaitility.await().during(Duration.ofMillis(700)).until(() -> callback.pendingCount() == 0);
+
+    nanos.addAndGet(Duration.ofMinutes(2).toNanos());
+
+    assertThat(((SendOutcome.Retriable) callback.await()).unknown()).isTrue();
+  }
+
+  private OutcomeCaptor queueWithShortTimeout() {
     var shortTimeout =
         new RecordSender(
             _ -> new ProducerWithMetadata(createProducer(), Cluster::empty),
             Map.of(),
             "gzip",
             Duration.ofMillis(1),
+            throttle,
             nanos::get);
     OutcomeCaptor callback = new OutcomeCaptor();
     shortTimeout.send(
         new RecordSender.OutgoingRecord(new DeliveryTarget("orders", null), null, null, List.of()),
         callback);
+    return callback;
+  }
 
-    assertThat(((SendOutcome.Retriable) callback.await()).unknown()).isTrue();
+  @Test
+  void aRecordThatExpiresUnderAQuotaWasNotWrittenUnlessABatchWasRetried() {
+    var expired = new TimeoutException("Expiring 1 record(s) for orders-0");
+    OutcomeCaptor unthrottled = send();
+    producers.getFirst().errorNext(expired);
+    throttle.onThrottle(Duration.ofSeconds(5));
+    OutcomeCaptor keptBack = send();
+    producers.getFirst().errorNext(expired);
+    OutcomeCaptor retried = send();
+    throttle.onRetry();
+    producers.getFirst().errorNext(expired);
+
+    assertThat(((SendOutcome.Retriable) unthrottled.await()).unknown()).isTrue();
+    assertThat(keptBack.await())
+        .isEqualTo(
+            SendOutcome.notApplied(
+                "Topic orders: a Kafka quota kept the record from being sent within the delivery"
+                    + " timeout"));
+    assertThat(((SendOutcome.Retriable) retried.await()).unknown()).isTrue();
+  }
+
+  @Test
+  void reportsAQuotaOnlyWhileItDelaysRecords() {
+    acknowledgeAfter(Duration.ofSeconds(2));
+    assertThat(sender.quotaProblem()).as("slow, but not throttled").isEmpty();
+
+    throttle.onThrottle(Duration.ofMillis(50));
+    acknowledgeAfter(Duration.ofMillis(100));
+    assertThat(sender.quotaProblem()).as("throttled, but in time").isEmpty();
+
+    acknowledgeAfter(Duration.ofSeconds(2));
+    assertThat(sender.quotaProblem()).get().asString().contains("producer_byte_rate");
+
+    nanos.addAndGet(Duration.ofMinutes(1).toNanos());
+    assertThat(sender.quotaProblem()).isEmpty();
+  }
+
+  private void acknowledgeAfter(Duration wait) {
+    send();
+    nanos.addAndGet(wait.toNanos());
+    producers.getFirst().completeNext();
   }
 
   @Test
