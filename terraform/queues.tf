@@ -1,3 +1,8 @@
+locals {
+  # A replica with another table refuses these queues. Replicas would set the tag themselves, which a plan would show as drift.
+  queue_tags = { "delayline:table" = aws_dynamodb_table.parked.name }
+}
+
 # Holds records due within 15 minutes. No redrive policy: messages are received many times while their target is unavailable,
 # and the relay dead-letters unreadable messages itself. The relay does not start if the queue has such a policy.
 resource "aws_sqs_queue" "delay" {
@@ -7,6 +12,7 @@ resource "aws_sqs_queue" "delay" {
   max_message_size           = var.queue_message_bytes
   sqs_managed_sse_enabled    = var.kms_key_arn == null ? true : null
   kms_master_key_id          = var.kms_key_arn
+  tags                       = local.queue_tags
 }
 
 # Takes large bursts. It exists whatever `burst_queue` is, so that switching it off never deletes records.
@@ -17,6 +23,7 @@ resource "aws_sqs_queue" "burst" {
   max_message_size          = var.queue_message_bytes
   sqs_managed_sse_enabled   = var.kms_key_arn == null ? true : null
   kms_master_key_id         = var.kms_key_arn
+  tags                      = local.queue_tags
 }
 
 # Carries shard assignments and one tick per minute. Every task sends the tick; FIFO deduplication keeps one.
@@ -27,4 +34,5 @@ resource "aws_sqs_queue" "ticks" {
   visibility_timeout_seconds = 300
   sqs_managed_sse_enabled    = var.kms_key_arn == null ? true : null
   kms_master_key_id          = var.kms_key_arn
+  tags                       = local.queue_tags
 }

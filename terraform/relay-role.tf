@@ -21,9 +21,17 @@ locals {
         "sqs:DeleteMessage",
         "sqs:GetQueueAttributes",
         "sqs:GetQueueUrl",
+        "sqs:ListQueueTags",
         "sqs:ReceiveMessage",
         "sqs:SendMessage",
       ]
+    },
+    {
+      Sid       = "QueueOwner"
+      Effect    = "Allow"
+      Resource  = [aws_sqs_queue.delay.arn, aws_sqs_queue.burst.arn, aws_sqs_queue.ticks.arn]
+      Action    = ["sqs:TagQueue"]
+      Condition = { "ForAllValues:StringEquals" = { "aws:TagKeys" = keys(local.queue_tags) } }
     },
     {
       Sid      = "Table"
@@ -108,6 +116,12 @@ resource "aws_iam_role_policy" "relay_kafka" {
         Effect   = "Allow"
         Resource = ["${local.msk.group}/${local.group_id}"]
         Action   = ["kafka-cluster:AlterGroup", "kafka-cluster:DescribeGroup"]
+      },
+      {
+        Sid      = "OtherGroups" # shows whether another installation reads the delay topics
+        Effect   = "Allow"
+        Resource = ["${local.msk.group}/*"]
+        Action   = ["kafka-cluster:DescribeGroup"]
       },
       {
         Sid      = "Write"

@@ -44,7 +44,8 @@ locals {
           Resource = [for topic in distinct(concat(local.setup_topics, var.targets_allowed)) : "${msk.topic}/${topic}"]
           Action   = ["kafka-cluster:DescribeTopic", "kafka-cluster:DescribeTopicDynamicConfiguration", "kafka-cluster:ReadData"]
         },
-        { Resource = ["${msk.group}/${local.group_id}"], Action = ["kafka-cluster:DescribeGroup"] },
+        # `check` looks for another installation's group on the delay topics.
+        { Resource = ["${msk.group}/*"], Action = ["kafka-cluster:DescribeGroup"] },
         # MSK lists AlterGroup as a requirement of ReadData. The commands join no group, and no installation can have this name.
         { Resource = ["${msk.group}/${local.group_id}.operator"], Action = ["kafka-cluster:AlterGroup", "kafka-cluster:DescribeGroup"] },
       ]]),

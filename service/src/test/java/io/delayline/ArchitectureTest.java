@@ -66,7 +66,7 @@ class ArchitectureTest {
           List.of("app"),
           List.of("config", "telemetry", "adapter", "cli"),
           List.of("health", "resilience"),
-          List.of("intake"),
+          List.of("intake", "installation"),
           List.of("promote"),
           List.of("drain"),
           List.of("series"),

@@ -1,5 +1,13 @@
 package io.delayline.app;
 
+import io.delayline.installation.ChangeCheck;
+import io.delayline.adapter.kafka.ClusterAdmin;
+import io.delayline.installation.Findings;
+import io.delayline.installation.Installation;
+import io.delayline.adapter.kafka.KafkaClientFactory;
+import io.delayline.installation.SharingCheck;
+import io.delayline.runtime.Sleeper;
+
 import io.delayline.adapter.aws.cloudwatch.CloudWatchPublisher;
 import io.delayline.adapter.aws.dynamodb.DynamoPermissionChecker;
 import io.delayline.adapter.aws.dynamodb.DynamoStores;
@@ -47,6 +55,9 @@ final class InstallationCheck {
   private final Set<String> problems = new LinkedHashSet<>();
   private String groupId;
 
+  /** Whether the cluster has answered and has the topics. */
+  private boolean hasKafka;
+
   /** Empty unless the delay queue could be opened. */
   private Optional<QueueSizeCheck> queueSize = Optional.empty();
 
@@ -62,6 +73,7 @@ final class InstallationCheck {
     KafkaAdapters.warnings(config).forEach(this::warning);
     runCheck(this::checkTopics);
     runCheck(() -> groupId = ConsumerGroupCheck.resolveGroupId(config, this::warning));
+    hasKafka = problems.isEmpty();
     runCheck(this::checkKafkaPermissions);
     runCheck(this::checkAws);
     runCheck(this::checkCloudWatch);
@@ -180,8 +192,37 @@ final class InstallationCheck {
           .ifPresent(problems::add);
       ConsumerGroupCheck.newGroupWarnings(config, groupId, stores.checkpoints())
           .forEach(this::warning);
+      if (hasKafka) {
+        checkOwnership(aws, table);
+      }
     }
     problems.addAll(missing);
+  }
+
+  private void checkOwnership(AwsResources aws, DynamoStores table) {
+    var clients = new KafkaClientFactory(KafkaAdapters.settings(config));
+    try (ClusterAdmin admin = clients.admin(ServiceAdapters.ADMIN_TIMEOUT)) {
+      Installation own = InstallationFactory.create(config, groupId, aws, table, admin);
+      Sleeper sleeper = Sleeper.real();
+      Findings shared =
+          new SharingCheck(own, SharingCheck.Scope.ALL_TOPICS, InstantSource.system())
+              .run(time -> {
+                sleeper.sleep(time);
+                return false;
+              });
+      shared.warnings().forEach(this::warning);
+      if (config.service().refusesSharedResources() && !shared.problems().isEmpty()) {
+        shared.problems().forEach(problem -> problems.add(problem + InstallationFactory.OVERRIDE));
+        return; // The other installation's settings are no former settings of this one.
+      }
+      shared.problems().forEach(this::warning);
+      Findings changes = new ChangeCheck(own, InstantSource.system()).run();
+      changes.warnings().forEach(this::warning);
+      problems.addAll(changes.problems());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      problems.add("The check was interrupted.");
+    }
   }
 
   /** Validates the checkpoint and reports the shard count, which the first replica initializes. */

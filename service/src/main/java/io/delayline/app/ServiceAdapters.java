@@ -1,5 +1,9 @@
 package io.delayline.app;
 
+import io.delayline.adapter.kafka.ClusterAdmin;
+import io.delayline.runtime.Host;
+import io.delayline.runtime.ReplicaLifecycle;
+
 import io.delayline.adapter.aws.dynamodb.DynamoStores;
 import io.delayline.adapter.aws.sqs.SqsDelayQueue;
 import io.delayline.adapter.aws.sqs.SqsQueueSettingsReader;
@@ -36,13 +40,18 @@ record ServiceAdapters(
   static final Duration ADMIN_TIMEOUT = Duration.ofSeconds(5);
 
   /**
-   * Opens all clients and waits until the queues, the table and the topics are reachable. Returns
+   * Opens all clients and waits until the queues, the table and the topics are reachable, and are
+   * known not to be another installation's. Returns
    * empty if a stop is requested first.
    *
    * @throws io.delayline.runtime.ConfigurationException if retrying cannot help
    */
   static Optional<ServiceAdapters> open(
-      Config config, ReplicaTelemetry telemetry, StartupConnector connector)
+      Config config,
+      ReplicaTelemetry telemetry,
+      StartupConnector connector,
+      ReplicaLifecycle lifecycle,
+      Host host)
       throws InterruptedException {
     Optional<String> group = awaitGroupId(config, connector);
     if (group.isEmpty()) {
@@ -62,7 +71,13 @@ record ServiceAdapters(
     Optional<SqsTickQueue> ticks = connector.connect("SQS", aws::tickQueue);
     Optional<DynamoStores> table = connector.connect("DynamoDB", aws::table);
     // After a stop request no connection is made, so the last one stands for all.
-    if (!awaitTopics(config, kafka, connector)) {
+    ClusterAdmin admin = kafka.topics().admin().withTimeout(ADMIN_TIMEOUT);
+    if (!awaitTopics(config, admin, connector)
+        || !InstallationFactory.admit(
+            InstallationFactory.create(config, group.get(), aws, table.get(), admin),
+            config,
+            lifecycle,
+            host)) {
       kafka.closeUnused();
       aws.close();
       return Optional.empty();
@@ -80,11 +95,11 @@ record ServiceAdapters(
         : connector.connect("Kafka", () -> ConsumerGroupCheck.resolveGroupId(config, log::warn));
   }
 
-  private static boolean awaitTopics(Config config, KafkaAdapters kafka, StartupConnector connector)
+  private static boolean awaitTopics(Config config, ClusterAdmin admin, StartupConnector connector)
       throws InterruptedException {
     var validator =
         new TopicValidator(
-            kafka.topics().admin().withTimeout(ADMIN_TIMEOUT), KafkaAdapters.settings(config));
+            admin, KafkaAdapters.settings(config));
     return connector
         .connect(
             "Kafka",

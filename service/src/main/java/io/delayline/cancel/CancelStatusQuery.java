@@ -66,9 +66,7 @@ public final class CancelStatusQuery {
             found.add(new Cancel(marker.due(), marker.upTo()));
           }
         };
-    Stream.of(
-            MarkerPlace.Log.all(), MarkerPlace.Window.allOf(second), CancelMarkerKey.allOf(second))
-        .flatMap(List::stream)
+    MarkerPlace.allOf(second)
         .forEach(place ->
             MarkerRange.all(place)
                 .readAll(

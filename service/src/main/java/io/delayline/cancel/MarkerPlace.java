@@ -1,5 +1,7 @@
 package io.delayline.cancel;
 
+import java.util.stream.Stream;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +21,13 @@ public sealed interface MarkerPlace permits MarkerPlace.Log, MarkerPlace.Window,
       Pattern.compile("(?:cancellog1|(cancel|cancelwindow1)#(-?\\d{1,18}))#(\\d{1,9})");
 
   String partitionKey();
+
+  /** Returns every place that can have a marker of this epoch second, in the order of reading. */
+  static List<MarkerPlace> allOf(long second) {
+    return Stream.of(Log.all(), Window.allOf(second), CancelMarkerKey.allOf(second))
+        .flatMap(List::stream)
+        .toList();
+  }
 
   static Optional<MarkerPlace> parse(String partitionKey) {
     Matcher parts = PARTITION_KEY.matcher(partitionKey);

@@ -1,5 +1,7 @@
 package io.delayline.config;
 
+import io.delayline.installation.InstallationSettings;
+
 import static java.util.stream.Collectors.toCollection;
 
 import io.delayline.cancel.CancelPolicy;
@@ -64,6 +66,19 @@ public record Config(
     Set<String> all = new HashSet<>(rules.deadLetterTopics());
     cancellation.eventsTopic().ifPresent(all::add);
     return all;
+  }
+
+  public InstallationSettings installation() {
+    return new InstallationSettings(
+        topics.groupId(),
+        topics.delayTopics(),
+        shortDelay.delayQueue(),
+        burst.queue(),
+        parking.tickQueue(),
+        tier.bucket(),
+        cancellation.mode() != CancelMode.OFF,
+        parking.tickPeriod(),
+        shortDelay.limits());
   }
 
   public TargetRules targetRules() {
@@ -294,10 +309,21 @@ public record Config(
       int httpPort,
       Duration maxClockSkew,
       Duration shutdownBudget,
-      AwsPrices prices) {
+      AwsPrices prices,
+      SharingPolicy sharedResources) {
+    public boolean refusesSharedResources() {
+      return sharedResources == SharingPolicy.REFUSE;
+    }
+
     public InetSocketAddress httpAddress() {
       return new InetSocketAddress(httpBindAddress, httpPort);
     }
+  }
+
+  /** What a starting replica does if another running installation uses one of its resources. */
+  public enum SharingPolicy {
+    REFUSE,
+    WARN
   }
 
   /**

@@ -252,6 +252,13 @@ final class ConfigKeys {
           ConfigValueType.duration(ofSeconds(1), ofMinutes(5)),
           "The largest tolerated difference between the local clock and AWS. Processing pauses"
               + " above it, and no record is earlier than this.");
+  static final ConfigKey<Config.SharingPolicy> SHARED_RESOURCES =
+      PROCESS.define(
+          "SHARED_RESOURCES",
+          "refuse",
+          ConfigValueType.oneOf(Config.SharingPolicy.class),
+          "What a starting replica does if another running installation uses its table, queues,"
+              + " consumer group or delay topics.");
   static final ConfigKey<Duration> SHUTDOWN_BUDGET =
       PROCESS.define(
           "SHUTDOWN_BUDGET",

@@ -115,7 +115,8 @@ public record ConfigReader(long heapBytes, Function<String, Optional<String>> lo
         settings.get(ConfigKeys.HTTP_PORT),
         settings.get(ConfigKeys.MAX_CLOCK_SKEW),
         settings.get(ConfigKeys.SHUTDOWN_BUDGET),
-        settings.get(ConfigKeys.PRICES));
+        settings.get(ConfigKeys.PRICES),
+        settings.get(ConfigKeys.SHARED_RESOURCES));
   }
 
   private static Config.MetricSettings metrics(RawSettings settings) {

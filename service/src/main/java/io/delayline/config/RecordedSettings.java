@@ -1,5 +1,7 @@
 package io.delayline.config;
 
+import java.util.Optional;
+
 import io.delayline.model.PrintableText;
 import java.util.Collections;
 import java.util.List;
@@ -39,12 +41,26 @@ public final class RecordedSettings {
           ConfigKeys.EVENTS_TOPIC,
           ConfigKeys.HISTORY);
 
+  /** The recorded settings were valid for the heap of the replica that recorded them. */
+  private static final long UNLIMITED_HEAP = 1L << 50;
+
   private RecordedSettings() {}
 
   /** Whether a variable such as {@code DELAYLINE_TOPIC} is recorded. */
   public static boolean includes(String variable) {
     return RetryPolicyKeys.covers(variable)
         || KEYS.stream().anyMatch(key -> key.variable().equals(variable));
+  }
+
+  /**
+   * Reads the values of a journal entry, and ignores those that only a later release records.
+   *
+   * @throws io.delayline.runtime.ConfigurationException if a value is invalid in this release
+   */
+  public static Config parse(Map<String, String> recorded) {
+    Map<String, String> values = new TreeMap<>(select(recorded));
+    values.put("DELAYLINE_KAFKA_BOOTSTRAP_SERVERS", "unknown:9092");
+    return new ConfigReader(UNLIMITED_HEAP, _ -> Optional.empty()).read(values);
   }
 
   /** Returns the recorded values as they were written, but for credentials in a queue's URL. */

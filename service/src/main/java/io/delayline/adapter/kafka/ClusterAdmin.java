@@ -1,5 +1,10 @@
 package io.delayline.adapter.kafka;
 
+import java.util.function.Function;
+import java.util.Objects;
+import java.util.TreeMap;
+
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import io.delayline.adapter.kafka.internals.AuthenticationRetrier.TransientFailure;
 import java.time.Duration;
 import java.util.Collection;
@@ -160,6 +165,40 @@ public final class ClusterAdmin implements AutoCloseable {
           }
         });
     return offsets;
+  }
+
+  /** Returns the offsets of many groups in some partitions, by group. Omits as {@link #ofEach}. */
+  public Map<String, Map<TopicPartition, OffsetAndMetadata>> committedOffsets(
+      Collection<String> groups, Collection<TopicPartition> partitions) {
+    var spec = new ListConsumerGroupOffsetsSpec().topicPartitions(partitions);
+    var specs = groups.stream().distinct().collect(Collectors.toMap(group -> group, _ -> spec));
+    var options = new ListConsumerGroupOffsetsOptions().timeoutMs(timeoutMs);
+    var result = admin.listConsumerGroupOffsets(specs, options);
+    var offsets = ofEach(groups, result::partitionsToOffsetAndMetadata);
+    offsets.replaceAll((_, commits) -> new HashMap<>(commits));
+    offsets.values().forEach(commits -> commits.values().removeIf(Objects::isNull));
+    return offsets;
+  }
+
+  /** Describes many groups. Omits as {@link #ofEach}. */
+  public Collection<ConsumerGroupDescription> describeGroups(Collection<String> groups) {
+    var options = new DescribeConsumerGroupsOptions().timeoutMs(timeoutMs);
+    var described = admin.describeConsumerGroups(groups, options).describedGroups();
+    return ofEach(groups, group -> Objects.requireNonNull(described.get(group))).values();
+  }
+
+  /** Omits the groups that have just been deleted, or that this principal may not describe. */
+  private <T> Map<String, T> ofEach(
+      Collection<String> groups, Function<String, KafkaFuture<T>> futures) {
+    Map<String, T> results = new TreeMap<>();
+    for (String group : groups) {
+      try {
+        results.put(group, result(futures.apply(group), timeoutMs));
+      } catch (GroupAuthorizationException | GroupIdNotFoundException expected) {
+        // A principal with Describe on the cluster lists groups that it may not describe.
+      }
+    }
+    return results;
   }
 
   /** Sets committed offsets. Kafka refuses that while the group has members. */

@@ -1,5 +1,9 @@
 package io.delayline.adapter.aws.dynamodb;
 
+import io.delayline.adapter.aws.AwsErrorClassifier;
+import io.delayline.runtime.ConfigurationException;
+import java.util.Optional;
+
 import io.delayline.backlog.BacklogStore;
 import io.delayline.cancel.MarkerStore;
 import io.delayline.checkpoint.CheckpointStore;
@@ -71,6 +75,20 @@ public record DynamoStores(
         new DynamoPurgeStore(calls),
         new DynamoJournalStore(calls),
         warnings);
+  }
+
+  /** Like {@link #open}, but returns empty if the table does not exist. */
+  public static Optional<DynamoStores> openIfExists(
+      DynamoClients clients, String table, MeterRegistry registry) {
+    try {
+      return Optional.of(open(clients, table, registry));
+    } catch (ConfigurationException e) {
+      if (e.getCause() instanceof RuntimeException cause
+          && AwsErrorClassifier.hasCode(cause, DynamoErrorCodes.MISSING_TABLE)) {
+        return Optional.empty();
+      }
+      throw e;
+    }
   }
 
   /** Returns the table with retries around every call, for command-line tools. */

@@ -12,6 +12,9 @@ final class SqsAction {
       new AwsAction("GetQueueUrl", "sqs:GetQueueUrl", CallPurpose.IDLE);
   static final AwsAction GET_QUEUE_ATTRIBUTES =
       new AwsAction("GetQueueAttributes", "sqs:GetQueueAttributes", CallPurpose.IDLE);
+  static final AwsAction LIST_TAGS =
+      new AwsAction("ListQueueTags", "sqs:ListQueueTags", CallPurpose.IDLE);
+  static final AwsAction TAG = new AwsAction("TagQueue", "sqs:TagQueue", CallPurpose.IDLE);
   static final AwsAction SEND =
       new AwsAction("SendMessageBatch", "sqs:SendMessage", CallPurpose.INTAKE);
   static final AwsAction RECEIVE =

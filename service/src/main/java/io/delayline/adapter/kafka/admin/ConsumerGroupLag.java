@@ -127,7 +127,7 @@ public final class ConsumerGroupLag {
         settings, "Reading the offsets of Kafka consumer group " + group, cause);
   }
 
-  private static List<PartitionLag> of(
+  static List<PartitionLag> of(
       List<TopicPartition> partitions,
       ClusterAdmin admin,
       Map<TopicPartition, OffsetAndMetadata> committed) {

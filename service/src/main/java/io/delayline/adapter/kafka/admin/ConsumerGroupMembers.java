@@ -38,6 +38,11 @@ public record ConsumerGroupMembers(List<String> addresses, boolean isStable) {
               + PackingMembers.SUFFIX
               + ")?");
 
+  /** Whether a member has a client id that only replicas have. The operator can replace it. */
+  static boolean isReplica(String clientId) {
+    return ADVERTISING_CLIENT_ID.matcher(clientId).matches();
+  }
+
   /** Whether the consumer's client id is free, because the operator has set none. */
   public static boolean canAdvertise(KafkaSettings settings) {
     return !settings.common().containsKey(CLIENT_ID) && !settings.consumer().containsKey(CLIENT_ID);

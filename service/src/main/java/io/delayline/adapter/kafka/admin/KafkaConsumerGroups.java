@@ -1,0 +1,146 @@
+package io.delayline.adapter.kafka.admin;
+
+import java.util.ArrayList;
+import io.delayline.adapter.kafka.ClusterAdmin;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.KafkaException;
+import io.delayline.adapter.kafka.KafkaProblems;
+import io.delayline.adapter.kafka.KafkaSettings;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.MemberDescription;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.stream.Stream;
+import java.util.function.Supplier;
+import org.apache.kafka.common.TopicPartition;
+
+import io.delayline.installation.ConsumerGroups;
+
+/** Examines consumer groups with an admin client, which the caller closes. Thread-safe. */
+public record KafkaConsumerGroups(ClusterAdmin admin, KafkaSettings settings)
+    implements ConsumerGroups {
+
+  @Override
+  public String clusterId() {
+    return call("Describing the Kafka cluster", admin::clusterId);
+  }
+
+  @Override
+  public List<String> members(String group) {
+    return call(
+        "Describing Kafka consumer group " + group,
+        () -> {
+          try {
+            return admin.describeGroup(group).members().stream()
+                .map(member -> member.host().substring(member.host().indexOf('/') + 1))
+                .distinct()
+                .toList();
+          } catch (GroupIdNotFoundException _) {
+            return List.of();
+          }
+        });
+  }
+
+  @Override
+  public Set<String> committedTopics(String group) {
+    return offsets(group).keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet());
+  }
+
+  private Map<TopicPartition, OffsetAndMetadata> offsets(String group) {
+    return call(
+        "Reading the offsets of Kafka consumer group " + group,
+        () -> {
+          try {
+            return admin.committedOffsets(group);
+          } catch (GroupIdNotFoundException _) {
+            return Map.of();
+          }
+        });
+  }
+
+  @Override
+  public long lag(String group, String topic) {
+    Map<TopicPartition, OffsetAndMetadata> committed = offsets(group);
+    return committed.keySet().stream().anyMatch(partition -> partition.topic().equals(topic))
+        ? lag(topic, committed)
+        : 0;
+  }
+
+  @Override
+  public boolean hasRecords(String topic) {
+    return lag(topic, Map.of()) > 0;
+  }
+
+  private long lag(String topic, Map<TopicPartition, OffsetAndMetadata> committed) {
+    return call(
+        "Reading the offsets of Kafka topic " + topic,
+        () ->
+            ConsumerGroupLag.of(partitions(Set.of(topic)), admin, committed).stream()
+                .mapToLong(ConsumerGroupLag.PartitionLag::lag)
+                .sum());
+  }
+
+  private List<TopicPartition> partitions(Set<String> topics) {
+    return topics.stream()
+        .flatMap(topic ->
+            IntStream.range(0, admin.partitionCount(topic))
+                .mapToObj(partition -> new TopicPartition(topic, partition)))
+        .toList();
+  }
+
+  @Override
+  public List<TopicReader> readers(Set<String> topics) {
+    return call("Listing Kafka consumer groups", () -> listReaders(topics));
+  }
+
+  /** Replicas are known by the log id in their commits or, until they commit, by their client id. */
+  private List<TopicReader> listReaders(Set<String> topics) {
+    List<String> groups = admin.consumerGroups();
+    if (groups.isEmpty()) {
+      return List.of();
+    }
+    var offsets = admin.committedOffsets(groups, partitions(topics));
+    Pattern logId = Pattern.compile("(?:.* )?" + Pattern.quote(admin.clusterId()) + "/\\S+");
+    List<TopicReader> readers = new ArrayList<>();
+    for (ConsumerGroupDescription group : admin.describeGroups(groups)) {
+      Stream<TopicPartition> committed =
+          offsets.getOrDefault(group.groupId(), Map.of()).entrySet().stream()
+              .filter(commit -> logId.matcher(commit.getValue().metadata()).matches())
+              .map(Map.Entry::getKey);
+      List<TopicPartition> assigned =
+          group.members().stream()
+              .flatMap(member -> member.assignment().topicPartitions().stream())
+              .toList();
+      boolean hasReplicas =
+          group.members().stream().map(MemberDescription::clientId).anyMatch(ConsumerGroupMembers::isReplica);
+      Stream.concat(committed, hasReplicas ? assigned.stream() : Stream.empty())
+          .map(TopicPartition::topic)
+          .filter(topics::contains)
+          .distinct()
+          .map(topic -> new TopicReader(group.groupId(), topic, isReading(group, assigned, topic)))
+          .forEach(readers::add);
+    }
+    return readers;
+  }
+
+  /** A group keeps its offsets in a topic that it has left. A rebalance hides its assignments. */
+  private static boolean isReading(
+      ConsumerGroupDescription group, List<TopicPartition> assigned, String topic) {
+    return assigned.isEmpty()
+        ? !group.members().isEmpty()
+        : assigned.stream().anyMatch(partition -> partition.topic().equals(topic));
+  }
+
+  private <T> T call(String action, Supplier<T> call) {
+    try {
+      return call.get();
+    } catch (KafkaException e) {
+      throw KafkaProblems.unavailable(settings, action, e);
+    }
+  }
+}

@@ -1,0 +1,101 @@
+package io.delayline.app;
+
+import io.delayline.installation.ChangeCheck;
+import io.delayline.installation.ChangeMonitor;
+import io.delayline.adapter.kafka.ClusterAdmin;
+import java.util.concurrent.ConcurrentHashMap;
+import io.delayline.runtime.ConfigurationException;
+import io.delayline.adapter.aws.dynamodb.DynamoStores;
+import io.delayline.installation.Findings;
+import io.delayline.runtime.Host;
+import io.delayline.installation.Installation;
+import io.delayline.installation.InstallationTable;
+import io.delayline.adapter.kafka.admin.KafkaConsumerGroups;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import java.util.Map;
+import java.util.Optional;
+import io.delayline.config.RecordedSettings;
+import io.delayline.runtime.ReplicaLifecycle;
+import io.delayline.installation.ResourceClaim;
+import io.delayline.installation.SharingCheck;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.delayline.adapter.aws.sqs.SqsQueueOwners;
+
+import io.delayline.config.Config;
+
+/** Builds the checks that a replica's resources belong together, and runs them at its start. */
+final class InstallationFactory {
+  private static final Logger log = LoggerFactory.getLogger(InstallationFactory.class);
+
+  static final String OVERRIDE = " DELAYLINE_SHARED_RESOURCES=warn overrides this check.";
+
+  private InstallationFactory() {}
+
+  static Installation create(
+      Config config, String groupId, AwsResources aws, DynamoStores table, ClusterAdmin admin) {
+    Map<String, Optional<InstallationTable>> opened = new ConcurrentHashMap<>();
+    return new Installation(
+        config.installation(),
+        groupId,
+        table(table),
+        new KafkaConsumerGroups(admin, KafkaAdapters.settings(config)),
+        new SqsQueueOwners(aws.sqs(), aws.registry()),
+        name ->
+            opened.computeIfAbsent(
+                name,
+                _ ->
+                    // A denied call on another table must not raise this installation's alarms.
+                    DynamoStores.openIfExists(aws.dynamo(), name, new SimpleMeterRegistry())
+                        .map(InstallationFactory::table)));
+  }
+
+  private static InstallationTable table(DynamoStores table) {
+    DynamoStores stores = table.withRetries();
+    return new InstallationTable(
+        stores.name(),
+        stores.journal(),
+        stores.markerStore(),
+        stores.checkpoints(),
+        stores.backlog(),
+        stores.parkedStore(),
+        values -> RecordedSettings.parse(values).installation());
+  }
+
+  /**
+   * Runs the checks before a replica receives or reads anything, and then claims its resources.
+   *
+   * @return false if a stop was requested meanwhile
+   * @throws ConfigurationException if another running installation uses a resource
+   */
+  static boolean admit(Installation own, Config config, ReplicaLifecycle lifecycle, Host host)
+      throws InterruptedException {
+    Findings shared =
+        new SharingCheck(own, SharingCheck.Scope.UNREAD_TOPICS, host.wall())
+            .run(lifecycle::awaitStop);
+    if (lifecycle.stopRequested()) {
+      return false;
+    }
+    shared.warnings().forEach(line -> log.warn("{}", line));
+    if (!shared.problems().isEmpty() && config.service().refusesSharedResources()) {
+      throw new ConfigurationException(String.join("\n", shared.problems()) + OVERRIDE);
+    }
+    shared.problems().forEach(line -> log.warn("{}", line));
+    var changes = new ChangeMonitor(new ChangeCheck(own, host.wall())::run);
+    changes.check();
+    if (shared.problems().isEmpty()) {
+      new ResourceClaim(own, host.wall()).run().forEach(line -> log.warn("{}", line));
+    }
+    lifecycle.addProblemSource(changes::problems);
+    host.start("changes", () -> repeat(changes, lifecycle));
+    return true;
+  }
+
+  private static void repeat(ChangeMonitor changes, ReplicaLifecycle lifecycle) {
+    try {
+      changes.repeat(lifecycle::awaitStop);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

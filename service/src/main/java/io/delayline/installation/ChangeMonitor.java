@@ -1,0 +1,64 @@
+package io.delayline.installation;
+
+import io.delayline.runtime.Backoff;
+import java.time.Duration;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Logs and shows what a {@link ChangeCheck} finds. It repeats the check while there is a problem,
+ * and while a change is deployed, because the old replicas still store messages under the former settings.
+ */
+public final class ChangeMonitor {
+  private static final Logger log = LoggerFactory.getLogger(ChangeMonitor.class);
+
+  private static final Backoff PAUSES = new Backoff(Duration.ofSeconds(30), Duration.ofMinutes(10));
+
+  /** The pauses before these checks add up to about 15 minutes. */
+  private static final int CHECKS_DURING_DEPLOYMENT = 5;
+
+  private final Supplier<Findings> check;
+  private Set<String> failedChecks = Set.of();
+  private boolean isFirst = true;
+  private boolean isDeployingChange;
+  private volatile List<String> problems = List.of();
+
+  public ChangeMonitor(Supplier<Findings> check) {
+    this.check = check;
+  }
+
+  /** Makes one check. Calls must not overlap. */
+  public void check() {
+    Findings findings = check.get();
+    boolean hasNewFailure = !failedChecks.containsAll(findings.failedChecks());
+    if (isFirst || hasNewFailure) {
+      findings.warnings().forEach(line -> log.warn("{}", line));
+    }
+    findings.problems().forEach(line -> log.error("{}", line));
+    // A check that has begun to fail does not show that its problem is over.
+    if (!hasNewFailure || problems.isEmpty() || !findings.problems().isEmpty()) {
+      problems = findings.problems();
+      failedChecks = findings.failedChecks();
+    }
+    isFirst = false;
+    isDeployingChange |= findings.isChange();
+  }
+
+  /** Blocks while further checks are needed. */
+  public void repeat(SharingCheck.Pause pause) throws InterruptedException {
+    for (int i = 1; (isDeployingChange && i <= CHECKS_DURING_DEPLOYMENT) || !problems.isEmpty(); i++) {
+      if (pause.await(PAUSES.delay(i))) {
+        return;
+      }
+      check();
+    }
+  }
+
+  /** Thread-safe. */
+  public List<String> problems() {
+    return problems;
+  }
+}

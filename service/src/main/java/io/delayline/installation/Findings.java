@@ -1,0 +1,69 @@
+package io.delayline.installation;
+
+import io.delayline.runtime.ConfigurationException;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import io.delayline.model.PrintableText;
+import io.delayline.model.ServiceUnavailableException;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Collects the results of checks. A check that cannot be made becomes a warning. */
+public final class Findings {
+  private final Set<String> problems = new LinkedHashSet<>();
+  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Map<String, String> failures = new LinkedHashMap<>();
+  private boolean isChange;
+
+  /**
+   * @param question completes "Cannot check whether"
+   */
+  void check(String question, Runnable check) {
+    attempt("Cannot check whether " + question, check);
+  }
+
+  void attempt(String ifFailed, Runnable action) {
+    try {
+      action.run();
+    } catch (ServiceUnavailableException | ConfigurationException e) {
+      failures.put(ifFailed, printable("%s. Cause: %s".formatted(ifFailed, e.getMessage())));
+    }
+  }
+
+  /** Notes that the replicas that started last had other settings. */
+  void settingsHaveChanged() {
+    isChange = true;
+  }
+
+  boolean isChange() {
+    return isChange;
+  }
+
+  /** The checks that could not be made, without their causes, which have request ids. */
+  Set<String> failedChecks() {
+    return Set.copyOf(failures.keySet());
+  }
+
+  void problem(String message) {
+    problems.add(printable(message));
+  }
+
+  void warning(String message) {
+    warnings.add(printable(message));
+  }
+
+  /** Names come from tags, groups and items, which others can write. */
+  private static String printable(String message) {
+    return PrintableText.sanitize(message, 2_000);
+  }
+
+  public List<String> problems() {
+    return List.copyOf(problems);
+  }
+
+  public List<String> warnings() {
+    return Stream.concat(warnings.stream(), failures.values().stream()).toList();
+  }
+}

@@ -1,0 +1,40 @@
+package io.delayline.installation;
+
+import java.util.function.Function;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The resources that a replica is about to use, and the ports through which they are examined.
+ *
+ * @param groupId the group that the replica joins, which may have kept its quotes
+ * @param otherTables opens a table; empty if it does not exist. Throws as the ports do.
+ */
+public record Installation(
+    InstallationSettings settings,
+    String groupId,
+    InstallationTable table,
+    ConsumerGroups groups,
+    QueueOwners queues,
+    Function<String, Optional<InstallationTable>> otherTables) {
+
+  /** Returns the table that a queue's tag names, unless that is this installation's. */
+  Optional<String> otherOwner(String queue) {
+    return queues.table(queue).filter(owner -> !owner.equals(table.name()));
+  }
+
+  /** The delay topics in which the group has no offsets, so that it reads them from the start. */
+  Set<String> unreadTopics() {
+    Set<String> topics = new TreeSet<>(settings.delayTopics());
+    topics.removeAll(groups.committedTopics(groupId));
+    return topics;
+  }
+
+  List<ConsumerGroups.TopicReader> otherReaders(Set<String> topics) {
+    return topics.isEmpty()
+        ? List.of()
+        : groups.readers(topics).stream().filter(each -> !each.group().equals(groupId)).toList();
+  }
+}

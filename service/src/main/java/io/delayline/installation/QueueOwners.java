@@ -1,0 +1,20 @@
+package io.delayline.installation;
+
+import java.util.Optional;
+
+/**
+ * The port for the tag by which a queue names its table. A queue is given by its name or URL. Every
+ * method throws {@link io.delayline.model.ServiceUnavailableException} if the call fails or is
+ * denied.
+ */
+public interface QueueOwners {
+  String TAG = "delayline:table";
+
+  /** Returns empty if the queue has no such tag or does not exist. */
+  Optional<String> table(String queue);
+
+  void setTable(String queue, String table);
+
+  /** Estimates the visible, delayed and in-flight messages; 0 if the queue does not exist. */
+  long messages(String queue);
+}

@@ -1,0 +1,118 @@
+package io.delayline.installation;
+
+import io.delayline.cancel.CancelMarker;
+import io.delayline.checkpoint.Frontier;
+import java.util.stream.Gatherers;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.stream.IntStream;
+import java.util.List;
+import java.util.stream.LongStream;
+import java.util.function.LongUnaryOperator;
+import io.delayline.cancel.MarkerPage;
+import io.delayline.cancel.MarkerPlace;
+import io.delayline.cancel.MarkerRange;
+import java.util.Optional;
+import java.util.function.Predicate;
+import io.delayline.tier.ReferenceRowFactory;
+import io.delayline.model.RowPartitionKey;
+import io.delayline.tier.SliceSchedule;
+import java.util.stream.Stream;
+
+
+/**
+ * Searches a table for waiting items that a setting would hide. The relay may not scan, so the
+ * search queries the keys of the due times in the backlog counts, earliest first, up to a limit.
+ *
+ * @param settings those under which the items were written
+ */
+record TableSearch(InstallationTable table, InstallationSettings settings, InstantSource wall) {
+  static final int MAX_KEYS = 2_000;
+  private static final int CONCURRENT_READS = 16;
+
+  /** The backlog counts omit the records that were due within a minute when they were read. */
+  private static final int UNCOUNTED_SECONDS = 62;
+
+  enum SearchResult {
+    FOUND,
+    NONE,
+    TOO_MANY_KEYS
+  }
+
+  /** Searches for the cancel of a message that no replica has dropped yet. */
+  SearchResult cancelMarkers() {
+    Instant now = wall.instant();
+    long from =
+        table
+            .checkpoints()
+            .frontier()
+            .map(frontier -> TableActivity.nextTick(frontier.second(), settings, now))
+            .filter(now::isAfter)
+            .orElse(now)
+            .getEpochSecond();
+    Stream<MarkerPlace> places =
+        LongStream.concat(
+                LongStream.range(from, from + UNCOUNTED_SECONDS), table.dueSecondsFrom(from))
+            .boxed()
+            .flatMap(second -> MarkerPlace.allOf(second).stream())
+            .distinct();
+    return search(places, place -> hasCancel(place, from));
+  }
+
+  private boolean hasCancel(MarkerPlace place, long from) {
+    Optional<MarkerRange> rest = Optional.of(MarkerRange.all(place));
+    while (rest.isPresent()) {
+      MarkerPage page = table.markers().read(rest.get());
+      if (page.markers().containsValue(CancelMarker.MarkerState.CANCELLED)
+          || page.packs().stream()
+              .flatMap(pack -> pack.effectiveMarkers().stream())
+              .anyMatch(marker -> marker.key().second() >= from)) {
+        return true;
+      }
+      rest = page.next();
+    }
+    return false;
+  }
+
+  /** Searches for a row that refers to a slice in S3 and has not been promoted. */
+  SearchResult sliceRows() {
+    Optional<Frontier> frontier = table.checkpoints().frontier();
+    if (frontier.isEmpty()) {
+      return SearchResult.NONE;
+    }
+    long from = frontier.get().second();
+    var schedule = new SliceSchedule(settings.limits(), wall);
+    long length = schedule.windowSeconds();
+    LongUnaryOperator windowOf = second -> schedule.windowOf(Instant.ofEpochSecond(second));
+    long margin = settings.tickPeriod().plus(settings.limits().lead().multipliedBy(2)).toSeconds();
+    LongStream mixed =
+        LongStream.rangeClosed(from, from + margin + length)
+            .map(second -> windowOf.applyAsLong(second) + length - 1);
+    Stream<RowPartitionKey> keys =
+        LongStream.concat(mixed, table.dueSecondsFrom(from).map(windowOf))
+            .filter(second -> second >= from)
+            .distinct()
+            .boxed()
+            .flatMap(second ->
+                IntStream.range(0, frontier.get().shards())
+                    .mapToObj(shard -> new RowPartitionKey(second, shard)));
+    Optional<String> afterInlineRows = Optional.of(ReferenceRowFactory.SORT_KEY_PREFIX);
+    return search(keys, key -> !table.rows().read(key, afterInlineRows).rows().isEmpty());
+  }
+
+  private static <K> SearchResult search(Stream<K> candidates, Predicate<K> hasItem) {
+    List<K> keys = candidates.limit(MAX_KEYS + 1).toList();
+    boolean found =
+        keys.stream()
+            .gather(Gatherers.windowFixed(CONCURRENT_READS))
+            .anyMatch(group ->
+                group.stream()
+                    .gather(Gatherers.mapConcurrent(CONCURRENT_READS, hasItem::test))
+                    .toList()
+                    .contains(true));
+    if (found) {
+      return SearchResult.FOUND;
+    }
+    return keys.size() > MAX_KEYS ? SearchResult.TOO_MANY_KEYS : SearchResult.NONE;
+  }
+}

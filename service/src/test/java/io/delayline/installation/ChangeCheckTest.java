@@ -1,0 +1,226 @@
+package io.delayline.installation;
+
+import java.util.ArrayList;
+import io.delayline.backlog.BacklogMinute;
+import io.delayline.model.Bundle;
+import io.delayline.cancel.CancelMarker;
+import io.delayline.cancel.CancelMarkerKey;
+import org.junit.jupiter.params.provider.CsvSource;
+import java.time.Duration;
+import java.time.Instant;
+import io.delayline.journal.JournalEntry;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.delayline.park.ParkedRow;
+import io.delayline.model.RecordOrigin;
+import io.delayline.cancel.RecordWriteOrder;
+import io.delayline.tier.ReferenceRowFactory;
+import io.delayline.model.RowPartitionKey;
+import io.delayline.codec.SampleMessages;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class ChangeCheckTest {
+  private final FakeAccount account = new FakeAccount();
+
+  @ParameterizedTest
+  @CsvSource({"DELAY_QUEUE, delayline-delay", "BURST_QUEUE, burst"})
+  void aFormerQueueIsAProblemUntilItIsEmpty(String setting, String former) {
+    account.start("BURST_QUEUE", "burst");
+    account.queued.put(former, 10L);
+    String[] changed = {"BURST_QUEUE", "burst", setting, "new"};
+
+    assertThat(problems(changed))
+        .singleElement()
+        .asString()
+        .contains(former, "about 10", "Set DELAYLINE_" + setting + " back");
+    account.start(changed);
+    assertThat(problems(changed)).as("after the change was recorded").hasSize(1);
+    assertThat(problems("DELAY_QUEUE", "new", "BURST_QUEUE", former)).isEmpty();
+
+    account.queued.clear();
+    assertThat(problems(changed)).isEmpty();
+  }
+
+  @Test
+  void aQueueIsTheSameUnderItsUrlAndIsNoLongerOursOnceAnotherTableHasIt() {
+    account.start();
+    account.queued.put("delayline-delay", 10L);
+    assertThat(problems("DELAY_QUEUE", "https://sqs.example/1/delayline-delay")).isEmpty();
+
+    account.tags.put("delayline-delay", "other");
+    assertThat(problems("DELAY_QUEUE", "new")).isEmpty();
+  }
+
+  @Test
+  void aRemovedDelayTopicIsAProblemWhileNoGroupReadsItsRecords() {
+    account.start("TOPIC", "delay,old");
+    assertThat(problems()).isEmpty();
+
+    account.lags.put("delayline", Map.of("delay", 0L, "old", 3L));
+    assertThat(problems()).singleElement().asString().contains("'old' has up to 3 unread");
+
+    account.lags.put("successor", Map.of("old", 0L));
+    assertThat(problems()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {30, 600, 30 * 86_400})
+  void turningCancelsOffIsAProblemUntilTheLastCancelledMessageIsDue(int delaySeconds) {
+    Installation before = account.start("CANCEL", "on");
+    Instant due = account.clock.instant().plusSeconds(delaySeconds);
+    if (delaySeconds > 60) {
+      count(before, due);
+    }
+    assertThat(problems()).as("nothing is cancelled").isEmpty();
+
+    cancel(before, due);
+    assertThat(problems()).singleElement().asString().contains("Cancelled messages are waiting");
+    assertThat(problems("CANCEL", "obey")).isEmpty();
+
+    account.clock.advance(Duration.ofSeconds(delaySeconds + 60));
+    account.tick(before);
+    assertThat(problems()).isEmpty();
+  }
+
+  @Test
+  void aCancelledMessageThatBecameDueWhileNoReplicaRanIsStillWaiting() {
+    Installation before = account.start("CANCEL", "on");
+    Instant due = account.clock.instant().plusSeconds(600);
+    count(before, due);
+    cancel(before, due);
+
+    account.clock.advance(Duration.ofHours(1));
+
+    assertThat(problems()).hasSize(1);
+  }
+
+  @Test
+  void aSearchThatEndsAtItsLimitSaysSo() {
+    Installation before = account.start("CANCEL", "on");
+    for (int second = 0; second < TableSearch.MAX_KEYS; second++) {
+      count(before, account.clock.instant().plusSeconds(second));
+    }
+
+    Findings findings = new ChangeCheck(account.installation(), account.clock).run();
+
+    assertThat(findings.problems()).isEmpty();
+    assertThat(findings.warnings()).singleElement().asString().contains("may be waiting");
+  }
+
+  /** The second is that of a mixed slice, or the first of the window of the due time. */
+  @ParameterizedTest
+  @ValueSource(strings = {"2027-03-01T09:19:59Z", "2027-03-02T12:00:00Z"})
+  void removingTheBucketIsAProblemWhileARowRefersToIt(Instant filedAt) {
+    Installation before = account.start("S3_BUCKET", "tier");
+    count(before, Instant.parse("2027-03-02T12:03:20Z"));
+    park(before, filedAt, "delay-0-1 #inline");
+    assertThat(problems()).isEmpty();
+
+    park(before, filedAt, ReferenceRowFactory.SORT_KEY_PREFIX + "abc");
+
+    assertThat(problems()).singleElement().asString().contains("DELAYLINE_S3_BUCKET back to 'tier'");
+    assertThat(problems("S3_BUCKET", "tier", "S3_WRITES", "off")).isEmpty();
+  }
+
+  @Test
+  void aFormerTableIsAProblemWhileItHasParkedMessagesUnlessItWasCopied() {
+    Installation before = account.start();
+    count(before, account.clock.instant().plusSeconds(600));
+    assertThat(problems("TABLE", "new")).as("that message is in the queue").isEmpty();
+
+    count(before, account.clock.instant().plusSeconds(3_600));
+    Installation after = account.start("TABLE", "new");
+    assertThat(problems("TABLE", "new"))
+        .singleElement()
+        .asString()
+        .contains("table 'delayline'", "about 1 ", "Set DELAYLINE_TABLE back");
+
+    before
+        .table()
+        .journal()
+        .read(JournalEntry.Settings.class, Instant.EPOCH)
+        .forEach(after.table().journal()::put);
+    assertThat(problems("TABLE", "new")).isEmpty();
+  }
+
+  @Test
+  void aNewTableForAGroupWithOffsetsIsAWarningIfTheFormerOneIsUnknown() {
+    account.start();
+
+    Installation own = account.installation("TABLE", "new", "DELAY_QUEUE", "new");
+
+    assertThat(new ChangeCheck(own, account.clock).run().warnings())
+        .singleElement()
+        .asString()
+        .contains("The table 'new' is new");
+  }
+
+  @Test
+  void aNewGroupOnATopicThatAStoppedGroupHasReadIsAProblem() {
+    account.start("TOPIC", "delay,empty");
+    account.members.clear();
+
+    assertThat(problems("TOPIC", "delay,empty", "GROUP_ID", "new"))
+        .singleElement()
+        .asString()
+        .contains("'delayline' has already read the delay topic 'delay'", "cancelled");
+  }
+
+  @Test
+  void theMonitorFindsWhatOldReplicasStoreLaterAndEndsWithTheProblem() throws Exception {
+    account.start();
+    var monitor =
+        new ChangeMonitor(
+            new ChangeCheck(account.installation("DELAY_QUEUE", "new"), account.clock)::run);
+    monitor.check();
+    List<Integer> shown = new ArrayList<>();
+
+    monitor.repeat(_ -> {
+      shown.add(monitor.problems().size());
+      account.queued.put("delayline-delay", shown.size() < 7 ? 1L : 0L);
+      account.deniesTags = shown.size() == 7;
+      return false;
+    });
+
+    assertThat(shown).as("a new failure keeps the problem").containsExactly(0, 1, 1, 1, 1, 1, 1, 1);
+    assertThat(monitor.problems()).isEmpty();
+  }
+
+  @Test
+  void theMonitorMakesNoFurtherCallsIfNothingHasChanged() throws Exception {
+    var monitor = new ChangeMonitor(new ChangeCheck(account.start(), account.clock)::run);
+    monitor.check();
+    List<Duration> pauses = new ArrayList<>();
+
+    monitor.repeat(pauses::add);
+
+    assertThat(pauses).isEmpty();
+  }
+
+  private List<String> problems(String... settings) {
+    return new ChangeCheck(account.installation(settings), account.clock).run().problems();
+  }
+
+  private static void count(Installation installation, Instant due) {
+    installation.table().backlog().add(List.of(BacklogMinute.of(due, 1)));
+  }
+
+  private static void cancel(Installation installation, Instant due) {
+    var key = new CancelMarkerKey(due.getEpochSecond(), 3);
+    var position = new RecordWriteOrder(Instant.EPOCH, new RecordOrigin("delay", 0, 1));
+    var marker = new CancelMarker(key, due.toEpochMilli() + " orders 1:a", position);
+    installation.table().markers().createIfAbsent(marker, Instant.MAX);
+    installation.table().markers().decide(marker, CancelMarker.MarkerState.CANCELLED);
+  }
+
+  private static void park(Installation installation, Instant second, String sortKey) {
+    var key = new RowPartitionKey(second.getEpochSecond(), 2);
+    Bundle bundle = SampleMessages.bundle(SampleMessages.message(1, second, 1));
+    var row = new ParkedRow(key, sortKey, second, 1, bundle, second.plusSeconds(86_400), 1);
+    installation.table().rows().put(List.of(row));
+  }
+}

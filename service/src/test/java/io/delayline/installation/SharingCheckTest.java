@@ -1,0 +1,217 @@
+package io.delayline.installation;
+
+import org.junit.jupiter.params.provider.CsvSource;
+import io.delayline.cancel.DelayTopicLog;
+import java.time.Instant;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class SharingCheckTest {
+  private static final String[] OWN_AWS = {
+    "TABLE", "other", "DELAY_QUEUE", "other-delay", "TICK_QUEUE", "other-ticks.fifo"
+  };
+
+  private final FakeAccount account = new FakeAccount();
+  private final Installation production = account.start();
+  private Runnable eachSecond = () -> account.tick(production);
+  private int secondsWaited;
+
+  @Test
+  void anotherReplicaOfTheInstallationStartsAtOnceWithoutListingGroups() throws Exception {
+    Findings findings = check("CANCEL", "on", "BURST_QUEUE", "burst");
+
+    assertThat(findings.problems()).isEmpty();
+    assertThat(findings.warnings()).isEmpty();
+    assertThat(secondsWaited).isZero();
+    assertThat(account.groupListings).isZero();
+  }
+
+  @Test
+  void anAddedOrRecreatedDelayTopicIsNoConflict() throws Exception {
+    production.table().markers().putLog(new DelayTopicLog("delay", "blue/new", Instant.EPOCH));
+
+    assertThat(check("TOPIC", "delay,more").problems()).isEmpty();
+    assertThat(secondsWaited).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"delay", "staging-delay"})
+  void refusesTheTableOfAnotherClusterAndNamesBoth(String topic) throws Exception {
+    account.switchCluster("green");
+
+    assertThat(check("TOPIC", topic).problems())
+        .singleElement()
+        .asString()
+        .contains("The table 'delayline'", "cluster blue", "cluster green", "DELAYLINE_TABLE");
+  }
+
+  @Test
+  void refusesARunningTableThatDoesNotKnowItsClusterUnlessThisGroupHasRun() throws Exception {
+    var unknown = new DelayTopicLog("delay", DelayTopicLog.UNKNOWN_ID, Instant.EPOCH);
+    production.table().markers().putLog(unknown);
+    assertThat(check().problems()).isEmpty();
+    assertThat(secondsWaited).isZero();
+
+    account.switchCluster("green");
+    assertThat(check().problems()).singleElement().asString().contains("The table 'delayline'");
+  }
+
+  @Test
+  void aMoveToAnotherClusterWaitsUntilTheOldReplicasHaveMissedATick() throws Exception {
+    account.switchCluster("green");
+    eachSecond = () -> {};
+
+    assertThat(check().problems()).isEmpty();
+    assertThat(secondsWaited).isBetween(79, 81);
+
+    secondsWaited = 0;
+    assertThat(check().problems()).isEmpty();
+    assertThat(secondsWaited).as("the tick is already overdue").isZero();
+  }
+
+  @Test
+  void theTicksOfASiblingThatHasMovedFirstAreNotThoseOfTheOldCluster() throws Exception {
+    account.switchCluster("green");
+    Installation sibling = account.installation();
+    eachSecond =
+        () -> {
+          if (secondsWaited == 70) {
+            new ResourceClaim(sibling, account.clock).run();
+            account.tick(sibling);
+          } else if (secondsWaited == 71) {
+            account.start();
+          }
+        };
+
+    assertThat(check().problems()).isEmpty();
+  }
+
+  @Test
+  void theFormerClusterIsRefusedAfterAMoveWithOtherTopicNames() throws Exception {
+    account.switchCluster("green");
+    account.start("TOPIC", "moved");
+    account.switchCluster("blue");
+
+    assertThat(check().problems()).singleElement().asString().contains("cluster green");
+  }
+
+  @Test
+  void refusesTheTableOfAnotherGroupUntilThatHasStopped() throws Exception {
+    String[] staging = {"GROUP_ID", "staging", "TOPIC", "staging-delay"};
+    assertThat(check(staging).problems())
+        .singleElement()
+        .asString()
+        .contains("The table 'delayline'", "group 'delayline'", "group 'staging'");
+
+    account.members.clear();
+    assertThat(check(staging).problems()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "DELAY_QUEUE, delayline-delay",
+    "BURST_QUEUE, delayline-delay",
+    "TICK_QUEUE, delayline-ticks.fifo"
+  })
+  void refusesEachQueueOfAnotherTable(String setting, String queue) throws Exception {
+    account.switchCluster("green");
+
+    assertThat(check(withOwnAws(setting, queue)).problems())
+        .singleElement()
+        .asString()
+        .contains(queue, "table 'delayline'", "table 'other'", "Set DELAYLINE_" + setting);
+  }
+
+  @Test
+  void onlyANewInstallationIsRefusedAQueueWhoseTableItCannotRead() throws Exception {
+    account.deniedTables.add("delayline");
+    account.members.clear();
+    Findings renamedTable = check("TABLE", "restored");
+    assertThat(renamedTable.problems()).isEmpty();
+    assertThat(renamedTable.warnings()).singleElement().asString().startsWith("Cannot check");
+
+    account.switchCluster("green");
+    assertThat(check("TABLE", "staging").problems())
+        .hasSize(2)
+        .allMatch(problem -> problem.contains("table 'delayline', which these credentials"));
+  }
+
+  @Test
+  void theQueuesOfADeletedTableAreFree() throws Exception {
+    account.tables.clear();
+    account.members.clear();
+
+    assertThat(check("TABLE", "restored").problems()).isEmpty();
+    account.start("TABLE", "restored");
+    assertThat(account.tags.values()).containsOnly("restored");
+  }
+
+  @Test
+  void warnsAndStartsWithoutThePermissionForTags() throws Exception {
+    account.deniesTags = true;
+
+    Findings findings = check();
+
+    assertThat(findings.problems()).isEmpty();
+    assertThat(findings.warnings()).singleElement().asString().contains("sqs:ListQueueTags");
+    assertThat(new ResourceClaim(production, account.clock).run()).hasSize(1);
+  }
+
+  @Test
+  void refusesADelayTopicThatAnotherGroupReads() throws Exception {
+    assertThat(check(withOwnAws("GROUP_ID", "second")).problems())
+        .singleElement()
+        .asString()
+        .contains("topic 'delay'", "group 'delayline'", "group 'second'", "DELAYLINE_TOPIC");
+  }
+
+  @Test
+  void refusesAGroupWhoseMembersUseAnotherTable() throws Exception {
+    assertThat(check(OWN_AWS).problems())
+        .singleElement()
+        .asString()
+        .contains("The consumer group 'delayline'", "10.0.0.7", "DELAYLINE_GROUP_ID");
+
+    account.start(withOwnAws("GROUP_ID", "second", "TOPIC", "second-delay"));
+    account.members.remove("second");
+    assertThat(check(OWN_AWS).problems()).as("with a table that has been used").hasSize(1);
+  }
+
+  @Test
+  void aKilledMemberThatKafkaStillListsIsNoRunningInstallation() throws Exception {
+    eachSecond =
+        () -> {
+          if (secondsWaited == 10) {
+            account.members.clear();
+          }
+        };
+
+    assertThat(check(OWN_AWS).problems()).isEmpty();
+  }
+
+  @Test
+  void aSeparateInstallationStartsAtOnce() throws Exception {
+    assertThat(check(withOwnAws("GROUP_ID", "second", "TOPIC", "second-delay")).problems())
+        .isEmpty();
+    assertThat(secondsWaited).isZero();
+  }
+
+  private static String[] withOwnAws(String... more) {
+    return Stream.concat(Stream.of(OWN_AWS), Stream.of(more)).toArray(String[]::new);
+  }
+
+  private Findings check(String... settings) throws InterruptedException {
+    Installation own = account.installation(settings);
+    return new SharingCheck(own, SharingCheck.Scope.UNREAD_TOPICS, account.clock)
+        .run(time -> {
+          account.clock.advance(time);
+          secondsWaited++;
+          eachSecond.run();
+          return false;
+        });
+  }
+}
