@@ -23,7 +23,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 class ConsumerGroupIT {
   @Test
   void keepsAQuotedGroupWithOffsetsAndWarnsOfANewGroup(World world) throws Exception {
-    try (Site site = Site.in(world, "quoted");
+    try (Site site = PromotedSite.in(world, "quoted");
         var producer = site.kafka().producer(Map.of());
         Admin admin = Admin.create(Map.of("bootstrap.servers", world.kafka().bootstrap()))) {
       String target = site.target("orders", 1);

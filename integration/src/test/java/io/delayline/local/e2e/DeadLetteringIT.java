@@ -30,7 +30,7 @@ class DeadLetteringIT {
 
   @BeforeAll
   static void start(World world) {
-    site = Site.in(world, "reject");
+    site = PromotedSite.in(world, "reject");
     site.createDelayTopic(SECOND_TOPIC, 1);
     target = site.target("good", 2);
     producer = site.kafka().producer(Map.of());

@@ -32,8 +32,13 @@ final class DelayTopicFixture implements AutoCloseable {
   final TestConsumer delivered;
   final TestConsumer deadLetters;
 
+  /** For replicas with the default times. */
   DelayTopicFixture(World world, String name) {
-    site = Site.in(world, name);
+    this(PromotedSite.in(world, name));
+  }
+
+  DelayTopicFixture(Site site) {
+    this.site = site;
     topic = site.delayTopic();
     target = site.target("out", 1, Map.of("max.message.bytes", "17000000"));
     admin = site.kafka().admin();

@@ -40,7 +40,7 @@ class GracefulShutdownIT {
   @Test
   void stopsUnderLoadWithoutLossOrDuplicates(World world) {
     Ledger ledger = new Ledger();
-    try (Site site = Site.in(world, "stop")) {
+    try (Site site = PromotedSite.in(world, "stop")) {
       List<RelayProcess> two = site.startTwo(Map.of());
       String target = site.target("a", 4);
       try (Sender sender = new Sender(site.kafka(), site.delayTopic(), ledger);
@@ -69,7 +69,7 @@ class GracefulShutdownIT {
   @Test
   void stoppingTheLastReplicaRequeuesNothing(World world) {
     Ledger ledger = new Ledger();
-    try (Site site = Site.in(world, "stop-all")) {
+    try (Site site = PromotedSite.in(world, "stop-all")) {
       RelayProcess relay = site.start(Map.of());
       site.awaitServing(List.of(relay));
       String target = site.target("a", 4);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 class HistoryOffIT {
   @Test
   void publishesOnlyTheResultsOfCancels(World world) {
-    try (Site site = Site.in(world, "history-off")) {
+    try (Site site = PromotedSite.in(world, "history-off")) {
       String target = site.target("target", 1);
       String eventsTopic = site.target("events", 1);
       site.start(Map.of("DELAYLINE_CANCEL", "on", "DELAYLINE_EVENTS_TOPIC", eventsTopic));

@@ -46,7 +46,7 @@ class KafkaOutageIT {
   @Test
   void pausesReceivingDuringTheOutageThenDeliversOnce() {
     try (World world = Emulators.world(SharedWorldExtension.directory());
-        Site site = Site.in(world, "outage")) {
+        Site site = PromotedSite.in(world, "outage")) {
       List<RelayProcess> two = site.startTwo(Map.of());
       Ledger backlog = new Ledger();
       String target = site.target("a", 4);

@@ -65,7 +65,7 @@ class KafkaSecurityIT {
     cluster = new SecureCluster(directory);
     world = World.start(new WorldOptions(directory, cluster.controller(), 0, 0));
     cluster.start(world.kafka());
-    site = Site.in(world, "secure");
+    site = PromotedSite.in(world, "secure");
     admin = site.kafka().admin();
     Map<String, String> environment = new HashMap<>(cluster.environment("rotated"));
     environment.put("DELAYLINE_TARGET_GRACE", "40s");

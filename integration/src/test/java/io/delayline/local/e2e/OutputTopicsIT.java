@@ -83,7 +83,7 @@ class OutputTopicsIT {
         World.start(
             new WorldOptions(
                 SharedWorldExtension.directory(), new BrokerOptions(0, 0, acls), 0, 0));
-    site = Site.in(world, "output");
+    site = PromotedSite.in(world, "output");
     events = site.target("events", 2);
     relay =
         site.start(

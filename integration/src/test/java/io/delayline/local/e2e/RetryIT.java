@@ -39,7 +39,7 @@ class RetryIT {
 
   @BeforeAll
   static void start(World world) {
-    site = Site.in(world, "retry");
+    site = PromotedSite.in(world, "retry");
     orders = site.target("orders", 4);
     deadLetters = site.target("orders.dlt", 1);
     site.start(Map.of("DELAYLINE_RETRY_ORDERS", "0ms,0ms,0ms; dead-letter=" + deadLetters))

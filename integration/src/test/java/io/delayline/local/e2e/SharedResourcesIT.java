@@ -36,7 +36,7 @@ class SharedResourcesIT {
   @Test
   void anotherClusterGetsTheTableOnlyAfterItsReplicasHaveStopped(World world, @TempDir Path data)
       throws Exception {
-    try (var production = new DelayTopicFixture(world, "production");
+    try (var production = new DelayTopicFixture(Site.in(world, "production"));
         KafkaBroker broker = KafkaBroker.start(data);
         Admin admin = new KafkaClients(broker.bootstrap()).admin()) {
       Site site = production.site;
@@ -92,7 +92,7 @@ class SharedResourcesIT {
 
   @Test
   void aSecondInstallationInTheSameClusterNeedsItsOwnTopicAndGroup(World world) {
-    try (var first = new DelayTopicFixture(world, "first-team")) {
+    try (var first = new DelayTopicFixture(Site.in(world, "first-team"))) {
       RelayProcess relay = first.start(ScaledTimes.EIGHT_SECONDS);
       first.send(0, "delivered");
       first.awaitCommitted(0, 1);

@@ -35,7 +35,7 @@ class ShutdownDuringLongPollIT {
 
   @Test
   void releasesAMessageReceivedDuringShutdown(World world) {
-    try (Site site = Site.in(world, "stop-receiving");
+    try (Site site = PromotedSite.in(world, "stop-receiving");
         AwsProxy proxy = site.sqsProxy()) {
       proxy.fault(counting());
       RelayProcess relay = site.start(proxy.environment());

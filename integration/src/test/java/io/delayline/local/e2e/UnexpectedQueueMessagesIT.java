@@ -41,7 +41,7 @@ class UnexpectedQueueMessagesIT {
 
   @BeforeAll
   static void start(World world) {
-    site = Site.in(world, "planted");
+    site = PromotedSite.in(world, "planted");
     relay = site.start(Map.of("DELAYLINE_TARGETS_ALLOWED", "planted-*"));
     relay.awaitReady(Site.START_LIMIT);
   }

@@ -1,0 +1,30 @@
+package io.delayline.local.e2e;
+
+import io.delayline.local.World;
+import io.delayline.local.drill.Site;
+import java.time.Instant;
+import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
+
+/**
+ * Creates a site whose table looks as if replicas with the default times had just stopped. On a new
+ * table, the first tick reads 3,600 empty keys, which costs a test about 20 s of CPU time.
+ */
+final class PromotedSite {
+  private static final int SHARDS = 4;
+
+  /** The frontier of a tick 90 s ago. With a later one, a replica would wait for the next tick. */
+  private static final int SECONDS_AHEAD = 900 - 90;
+
+  private PromotedSite() {}
+
+  static Site in(World world, String name) {
+    Site site = Site.in(world, name);
+    long second = Instant.now().getEpochSecond() + SECONDS_AHEAD;
+    for (int shard = 0; shard < SHARDS; shard++) {
+      site.rows().cursor(shard, second);
+    }
+    site.rows().control("frontier", "second", AttributeValue.fromN(String.valueOf(second)));
+    site.rows().control("frontier", "shards", AttributeValue.fromN(String.valueOf(SHARDS)));
+    return site;
+  }
+}
