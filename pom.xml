@@ -38,23 +38,23 @@
 
     <!-- Runtime dependencies -->
     <aws-msk-iam-auth.version>2.4.0</aws-msk-iam-auth.version>
-    <awssdk.version>2.57.8</awssdk.version>
+    <awssdk.version>2.59.7</awssdk.version>
     <elasticmq.version>1.7.1</elasticmq.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>2.23.0</jackson.version>
     <jspecify.version>1.0.1</jspecify.version>
     <kafka.version>4.4.0</kafka.version>
-    <logback.version>1.6.6</logback.version>
-    <micrometer.version>1.17.2</micrometer.version>
-    <!-- This artifact has no 1.17.2 release. -->
+    <logback.version>1.6.8</logback.version>
+    <micrometer.version>1.18.0</micrometer.version>
+    <!-- The newest version of this artifact that the build can resolve. -->
     <micrometer-cloudwatch.version>1.17.1</micrometer-cloudwatch.version>
     <picocli.version>4.7.7</picocli.version>
-    <progressbar.version>0.10.1</progressbar.version>
+    <progressbar.version>0.10.2</progressbar.version>
     <resilience4j.version>2.4.0</resilience4j.version>
     <s3proxy.version>4.1.0</s3proxy.version>
     <slf4j.version>2.0.20</slf4j.version>
     <uplot.version>1.6.30</uplot.version>
-    <zstd-jni.version>1.5.7-28</zstd-jni.version>
+    <zstd-jni.version>1.6.0-1</zstd-jni.version>
 
     <!-- Transitive dependencies, raised because the versions that Kafka and S3Proxy ask for have security advisories -->
     <guava.version>33.8.0-jre</guava.version>
@@ -62,9 +62,9 @@
     <snappy-java.version>1.1.10.12</snappy-java.version>
 
     <!-- Test dependencies -->
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.0</awaitility.version>
     <jacoco.version>0.8.16</jacoco.version>
     <junit.version>6.1.3</junit.version>
     <spring.version>7.1.0</spring.version>
@@ -632,6 +632,8 @@
                 <!-- Found at run time only: the logging backend behind slf4j, and the SASL login that MSK IAM names in Kafka's configuration. -->
                 <dependency>ch.qos.logback:logback-classic</dependency>
                 <dependency>software.amazon.msk:aws-msk-iam-auth</dependency>
+                <!-- The SDK loads it by name, for profiles from `aws login`. -->
+                <dependency>software.amazon.awssdk:signin</dependency>
                 <!-- An aggregate without classes; the tests use the artifacts that it brings. -->
                 <dependency>org.junit.jupiter:junit-jupiter</dependency>
                 <!-- javac needs these classes for the Kafka signatures that localstack calls. -->
