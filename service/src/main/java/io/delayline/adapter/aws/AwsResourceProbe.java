@@ -3,10 +3,12 @@ package io.delayline.adapter.aws;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.resilience.CallRetrier;
 import io.delayline.runtime.ConfigurationException;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 
 /**
@@ -30,43 +32,71 @@ public record AwsResourceProbe(
     return CallRetrier.forCommand(() -> callOnce(action, call));
   }
 
-  /** A call that changes nothing. */
-  public record TrialCall(AwsAction action, Supplier<?> call) {}
+  /**
+   * A call that changes nothing.
+   *
+   * @param expectedErrors the codes that the call provokes on purpose. They count as a success,
+   *     because AWS sends them only after it has authorized the call.
+   */
+  public record TrialCall(AwsAction action, Set<String> expectedErrors, Supplier<?> call) {
+    /** A call that must succeed. */
+    public TrialCall(AwsAction action, Supplier<?> call) {
+      this(action, Set.of(), call);
+    }
+  }
 
   /**
-   * Returns one message for each trial call that is denied.
+   * Returns one message for each trial call that is denied, or refused in any unexpected way.
    *
    * @throws ServiceUnavailableException if the service is unavailable
    */
   public List<String> missingPermissions(List<TrialCall> trials) {
-    List<String> missing = new ArrayList<>();
-    for (TrialCall trial : trials) {
-      try {
-        checkPermission(trial.action(), trial.call());
-      } catch (ConfigurationException e) {
-        missing.add(String.valueOf(e.getMessage()));
-      }
-    }
-    return missing;
+    return trials.stream().flatMap(trial -> refusal(trial).stream()).toList();
   }
 
-  /**
-   * Like {@link #call}, but an invalid request counts as a success: AWS validates a request only
-   * after authorizing it.
-   */
-  private void checkPermission(AwsAction action, Supplier<?> call) {
-    CallRetrier.forCommand(() -> {
-      try {
-        callOnce(action, call);
-      } catch (ServiceUnavailableException e) {
-        if (!(e.getCause() instanceof AwsServiceException response)
-            || response.statusCode() >= SERVER_ERROR
-            || AwsErrorClassifier.isThrottled(response)) {
-          throw e;
-        }
+  private Optional<String> refusal(TrialCall trial) {
+    try {
+      call(trial.action(), () -> attempt(trial));
+      return Optional.empty();
+    } catch (ConfigurationException e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    } catch (ServiceUnavailableException e) {
+      if (e.getCause() instanceof AwsServiceException response
+          && response.statusCode() < SERVER_ERROR
+          && !AwsErrorClassifier.isThrottled(response)) {
+        return Optional.of(describeRefusal(trial.action(), response));
       }
-      return true;
-    });
+      throw e;
+    }
+  }
+
+  private static boolean attempt(TrialCall trial) {
+    try {
+      var _ = trial.call().get();
+    } catch (AwsServiceException e) {
+      if (!AwsErrorClassifier.hasCode(e, trial.expectedErrors())) {
+        throw e;
+      }
+    }
+    return true;
+  }
+
+  private String describeRefusal(AwsAction action, AwsServiceException response) {
+    Optional<String> code =
+        Optional.ofNullable(response.awsErrorDetails()).map(AwsErrorDetails::errorCode);
+    String fix =
+        code.filter(name -> name.toUpperCase(Locale.ROOT).startsWith("KMS")).isPresent()
+            ? "Enable its KMS key, and allow these credentials to use the key."
+            : "Check its policy and its encryption, the credentials, and any VPC endpoint or proxy"
+                + " on the way.";
+    return "The %s refuses %s with HTTP status %d%s. %s"
+        .formatted(
+            resource,
+            action.permission(),
+            response.statusCode(),
+            code.map(name -> ", " + name + ": " + AwsErrorClassifier.message(response))
+                .orElse(" and no error code"),
+            fix);
   }
 
   /** Like {@link #call}, without retries. */

@@ -13,9 +13,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import software.amazon.awssdk.services.sqs.model.SqsException;
 
 class IamPermissionCheckerTest {
+  private static final Set<String> EXPECTED = Set.of("ReceiptHandleIsInvalid");
+
   private final AwsResourceProbe probe =
       new AwsResourceProbe(
           new AwsCallMetrics(new SimpleMeterRegistry(), "calls", "failures"),
@@ -41,6 +45,20 @@ class IamPermissionCheckerTest {
                 + " the IAM policy of these credentials.",
             "The IAM action x:DeniedTheKey on the queue 'q' is not allowed: because. Add the action"
                 + " to the IAM policy of these credentials.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "400, KmsDisabled, Enable its KMS key",
+    "400, ExpiredToken, the credentials",
+    "404, ProxyPage, proxy"
+  })
+  void reportsAnErrorThatTheCallDoesNotExpect(int status, String code, String fix) {
+    assertThat(probe.missingPermissions(List.of(refused("Call", status, code))))
+        .singleElement()
+        .asString()
+        .startsWith("The queue 'q' refuses x:Call with HTTP status " + status + ", " + code)
+        .contains(fix);
   }
 
   @Test
@@ -75,6 +93,7 @@ class IamPermissionCheckerTest {
             .map(name ->
                 new TrialCall(
                     action(name),
+                    EXPECTED,
                     () -> {
                       calls.add(name);
                       throw errors.remove();
@@ -88,6 +107,7 @@ class IamPermissionCheckerTest {
   private static TrialCall refused(String call, int status, String code) {
     return new TrialCall(
         action(call),
+        EXPECTED,
         () -> {
           throw AwsErrors.error(SqsException.builder(), status, code);
         });

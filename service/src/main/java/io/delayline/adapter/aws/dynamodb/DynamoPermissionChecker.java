@@ -17,6 +17,8 @@ public record DynamoPermissionChecker(DynamoClients clients, MeterRegistry regis
 
   private static final String IF_EXISTS = "attribute_exists(" + TableAttributes.PK + ")";
 
+  private static final Set<String> NO_SUCH_ITEM = Set.of("ConditionalCheckFailedException");
+
   /** Returns one message per missing permission. */
   public List<String> missing(String table) {
     AwsResourceProbe probe =
@@ -24,7 +26,7 @@ public record DynamoPermissionChecker(DynamoClients clients, MeterRegistry regis
             new DynamoMetrics(registry).calls(),
             "table '" + table + "'",
             clients.region(),
-            Set.of());
+            DynamoErrorCodes.MISSING_TABLE);
     return probe.missingPermissions(trials(clients.client(), table));
   }
 
@@ -51,11 +53,13 @@ public record DynamoPermissionChecker(DynamoClients clients, MeterRegistry regis
             () -> dynamo.deleteItem(request -> request.tableName(table).key(KEY))),
         new TrialCall(
             DynamoAction.PUT,
+            NO_SUCH_ITEM,
             () ->
                 dynamo.putItem(
                     request -> request.tableName(table).item(KEY).conditionExpression(IF_EXISTS))),
         new TrialCall(
             DynamoAction.UPDATE,
+            NO_SUCH_ITEM,
             () ->
                 dynamo.updateItem(request ->
                     request

@@ -14,6 +14,15 @@ public record SqsPermissionChecker(SqsClients clients, MeterRegistry registry) {
   /** A receipt handle that matches no message. */
   private static final String RECEIPT = "none";
 
+  /** The answers to {@link #RECEIPT}, which differ by call and by protocol. */
+  private static final Set<String> UNKNOWN_RECEIPT =
+      Set.of(
+          "InvalidIdFormat",
+          "InvalidParameterValue",
+          "InvalidParameterValueException",
+          "MessageNotInflight",
+          "ReceiptHandleIsInvalid");
+
   /**
    * Checks the receive, delete and visibility permissions. Sending is not checked, because replicas
    * would treat a trial message in the delay queue as a bundle.
@@ -38,7 +47,10 @@ public record SqsPermissionChecker(SqsClients clients, MeterRegistry registry) {
 
   private AwsResourceProbe probe(String name) {
     return new AwsResourceProbe(
-        new SqsMetrics(registry).calls(), "queue '" + name + "'", clients.region(), Set.of());
+        new SqsMetrics(registry).calls(),
+        "queue '" + name + "'",
+        clients.region(),
+        SqsErrorCodes.MISSING_QUEUE);
   }
 
   static Stream<TrialCall> trials(SqsClient sqs, String url) {
@@ -54,9 +66,11 @@ public record SqsPermissionChecker(SqsClients clients, MeterRegistry registry) {
                         .visibilityTimeout(0))),
         new TrialCall(
             SqsAction.DELETE_ONE,
+            UNKNOWN_RECEIPT,
             () -> sqs.deleteMessage(request -> request.queueUrl(url).receiptHandle(RECEIPT))),
         new TrialCall(
             SqsAction.CHANGE_VISIBILITY_OF_ONE,
+            UNKNOWN_RECEIPT,
             () ->
                 sqs.changeMessageVisibility(
                     request -> request.queueUrl(url).receiptHandle(RECEIPT).visibilityTimeout(0))));
