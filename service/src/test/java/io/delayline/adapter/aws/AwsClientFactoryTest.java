@@ -14,7 +14,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -183,6 +186,28 @@ class AwsClientFactoryTest {
     useConfig("[profile other]\naws_access_key_id = a\naws_secret_access_key = " + SECRET);
     System.setProperty("aws.profile", "typo");
     assertThat(failure()).contains("no credentials for profile 'typo'").doesNotContain("other");
+  }
+
+  @Test
+  void usesAProfileFromAwsLogin() throws IOException, NoSuchAlgorithmException {
+    String session = "arn:aws:iam::123456789012:user/operator";
+    byte[] hash = MessageDigest.getInstance("SHA-256").digest(session.getBytes(UTF_8));
+    file(
+        HexFormat.of().formatHex(hash) + ".json",
+        """
+        {"accessToken": {"accessKeyId": "test", "secretAccessKey": "%s", "sessionToken": "test",
+                         "accountId": "123456789012", "expiresAt": "2999-01-01T00:00:00Z"},
+         "clientId": "test", "refreshToken": "test", "dpopKey": "test"}
+        """
+            .formatted(SECRET));
+    System.setProperty("aws.loginCacheDirectory", directory.toString());
+    System.setProperty("aws.endpointUrlSignin", url);
+    useConfig("[default]\nregion = eu-central-1\nlogin_session = " + session);
+
+    var provider = CredentialSource.findProvider(_ -> {});
+
+    assertThat(provider.resolveCredentials().secretAccessKey()).isEqualTo(SECRET);
+    CredentialSource.close(provider);
   }
 
   @Test
