@@ -29,6 +29,7 @@ import io.delayline.tier.ObjectStore;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -70,6 +71,12 @@ final class WarmUp {
     if (config.burst().queue().isEmpty() || !WarmUpPacer.hasOptimizingCompiler()) {
       return;
     }
+    if (hasAgent(ManagementFactory.getRuntimeMXBean().getInputArguments())) {
+      log.info(
+          "Skipped the warm-up for bursts, because the JVM has an agent, which could trace the"
+              + " synthetic records. This replica's first burst will be slower.");
+      return;
+    }
     host.start(
         "warm-up",
         () -> {
@@ -83,6 +90,16 @@ final class WarmUp {
                 e);
           }
         });
+  }
+
+  /**
+   * Tracing agents instrument every Kafka producer, and have no common way to exempt one.
+   *
+   * @param jvmOptions including those from {@code JAVA_TOOL_OPTIONS}, which injected agents use
+   */
+  static boolean hasAgent(List<String> jvmOptions) {
+    return jvmOptions.stream()
+        .anyMatch(option -> option.matches("(?s)-(javaagent|agent(path|lib)):.*"));
   }
 
   /** Returns the number of synthetic records that were delivered. */

@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class WarmUpTest {
   private static Config config(int brokerPort) {
@@ -45,6 +47,18 @@ class WarmUpTest {
       realBroker.setSoTimeout(1);
       assertThatThrownBy(realBroker::accept).isInstanceOf(SocketTimeoutException.class);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "-javaagent:/otel/opentelemetry-javaagent.jar, true",
+    "-javaagent:dd-java-agent.jar=dd.service=relay, true",
+    "-agentpath:/opt/oneagent/liboneagentloader.so, true",
+    "-agentlib:instrument=agent.jar, true",
+    "-Dotel.javaagent.enabled=true, false"
+  })
+  void recognizesAnAgentThatCouldTraceTheSyntheticRecords(String option, boolean isAgent) {
+    assertThat(WarmUp.hasAgent(List.of("-Xmx600m", option))).isEqualTo(isAgent);
   }
 
   @Test
