@@ -21,27 +21,34 @@ public final class ConsumerGroupCheck {
   private ConsumerGroupCheck() {}
 
   /**
-   * Returns the group to use. Earlier releases took quotes around the name literally, so a group
-   * with offsets under the quoted name is kept. Calls Kafka only if the name was quoted.
+   * Returns the group to use. If an earlier release read the name differently, and has committed
+   * offsets under it, that name is kept. Calls Kafka only if there can be such a name.
    *
    * @throws ServiceUnavailableException if Kafka is unavailable
    */
   public static String resolveGroupId(Config config, Consumer<String> warnings) {
     Config.TopicSettings topics = config.topics();
     Optional<String> kept =
-        topics
-            .quotedGroupId()
+        topics.earlierGroupIds().stream()
             .filter(group ->
                 ConsumerGroupLag.hasOffsets(
                     KafkaAdapters.settings(config),
                     group,
                     topics.delayTopics(),
-                    ServiceAdapters.ADMIN_TIMEOUT));
-    kept.ifPresent(group ->
-        warnings.accept(
-            "DELAYLINE_GROUP_ID keeps its quotes, because the consumer group %s has committed offsets under the quoted name. Before you remove the quotes, stop all replicas and copy the offsets to %s."
-                .formatted(PrintableText.quoted(group), PrintableText.quoted(topics.groupId()))));
+                    ServiceAdapters.ADMIN_TIMEOUT))
+            .findFirst();
+    kept.ifPresent(group -> warnings.accept(keptGroupWarning(group, topics)));
     return kept.orElse(topics.groupId());
+  }
+
+  private static String keptGroupWarning(String group, Config.TopicSettings topics) {
+    String kept = PrintableText.quoted(group);
+    String meant = PrintableText.quoted(topics.groupId());
+    return topics.quotedGroupId().filter(group::equals).isPresent()
+        ? "DELAYLINE_GROUP_ID keeps its quotes, because the consumer group %s has committed offsets under the quoted name. Before you remove the quotes, stop all replicas and copy the offsets to %s."
+            .formatted(kept, meant)
+        : "DELAYLINE_GROUP_ID stands for the consumer group %s, because a release without a locale has committed offsets under that name. To use %s, stop all replicas, copy the offsets to it, and delete the old group."
+            .formatted(kept, meant);
   }
 
   /** Warns of each delay topic that has records but no offsets, although the table is in use. */

@@ -75,7 +75,7 @@ record ServiceAdapters(
 
   private static Optional<String> awaitGroupId(Config config, StartupConnector connector)
       throws InterruptedException {
-    return config.topics().quotedGroupId().isEmpty()
+    return config.topics().earlierGroupIds().isEmpty()
         ? Optional.of(config.topics().groupId())
         : connector.connect("Kafka", () -> ConsumerGroupCheck.resolveGroupId(config, log::warn));
   }

@@ -1,5 +1,7 @@
 package io.delayline.config;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.toCollection;
 
 import io.delayline.cancel.CancelPolicy;
@@ -28,6 +30,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The validated configuration. {@link ConfigReader} builds it from {@link ConfigKeys}.
@@ -127,6 +130,18 @@ public record Config(
     public TopicSettings {
       deadLetterByDelayTopic =
           Collections.unmodifiableMap(new LinkedHashMap<>(deadLetterByDelayTopic));
+    }
+
+    /**
+     * The other names under which an earlier release may have committed offsets. It kept quotes,
+     * and without a locale it replaced each byte of a variable that is not ASCII.
+     */
+    public List<String> earlierGroupIds() {
+      return Stream.concat(quotedGroupId.stream(), Stream.of(groupId))
+          .flatMap(name -> Stream.of(name, new String(name.getBytes(UTF_8), US_ASCII)))
+          .filter(name -> !name.equals(groupId))
+          .distinct()
+          .toList();
     }
 
     /** The dead-letter topic of each delay topic, in the order given. */

@@ -2,9 +2,14 @@ package io.delayline.local.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.kafka.KafkaSettings;
+import io.delayline.app.ConsumerGroupCheck;
+import io.delayline.config.Config;
+import io.delayline.config.ConfigReader;
 import io.delayline.local.RelayProcess;
 import io.delayline.local.World;
 import io.delayline.local.drill.Site;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -46,6 +51,26 @@ class ConsumerGroupIT {
       renamed.put("DELAYLINE_GROUP_ID", "\"renamed\"");
       assertThat(RelayCommandResult.run(renamed, "--check").out())
           .contains("warning  Consumer group 'renamed' has no committed offsets");
+    }
+  }
+
+  @Test
+  void keepsAGroupWhoseNameAReleaseWithoutALocaleHasMisread(World world) throws Exception {
+    try (Site site = Site.in(world, "misread");
+        Admin admin = Admin.create(Map.of("bootstrap.servers", world.kafka().bootstrap()))) {
+      Map<String, String> settings = site.environment();
+      settings.keySet().removeIf(name -> !name.startsWith("DELAYLINE_"));
+      settings.put("DELAYLINE_GROUP_ID", "müller");
+      Config config = new ConfigReader(1L << 30, KafkaSettings::lockReason).read(settings);
+      List<String> warnings = new ArrayList<>();
+      assertThat(ConsumerGroupCheck.resolveGroupId(config, warnings::add)).isEqualTo("müller");
+
+      String misread = "m" + Character.toString(0xFFFD).repeat(2) + "ller";
+      var offsets = Map.of(new TopicPartition(site.delayTopic(), 0), new OffsetAndMetadata(0));
+      admin.alterConsumerGroupOffsets(misread, offsets).all().get();
+
+      assertThat(ConsumerGroupCheck.resolveGroupId(config, warnings::add)).isEqualTo(misread);
+      assertThat(warnings).singleElement().asString().contains("a release without a locale");
     }
   }
 }
