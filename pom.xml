@@ -819,7 +819,7 @@
               <excludes>
                 <exclude>**/*$*</exclude>
                 <exclude>**/sim/**</exclude>
-                <exclude>**/BrowserTest*, **/CiRunTest*, **/LaunchTest*, **/Released*CommandsTest*, **/RelayCommandsTest*, **/ShutdownHookTest*</exclude>
+                <exclude>**/BrowserTest*, **/CiRunTest*, **/LaunchTest*, **/ProcessInputTest*, **/StartScriptTest*, **/Released*CommandsTest*, **/RelayCommandsTest*, **/ShutdownHookTest*</exclude>
               </excludes>
               <forkCount>2</forkCount>
               <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>

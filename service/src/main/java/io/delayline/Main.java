@@ -3,7 +3,9 @@ package io.delayline;
 import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.app.RelayCli;
 import io.delayline.app.RelayCommands;
+import io.delayline.cli.ProcessInput;
 import io.delayline.config.ConfigReader;
+import io.delayline.runtime.ConfigurationException;
 
 /** The relay's entry point. */
 public final class Main {
@@ -13,7 +15,11 @@ public final class Main {
   public static void main(String[] args) {
     ConfigReader reader =
         new ConfigReader(Runtime.getRuntime().maxMemory(), KafkaSettings::lockReason);
-    RelayCli cli = new RelayCli(reader, System.getenv(), new RelayCommands(), System.out);
-    System.exit(cli.execute(System.err, args));
+    try {
+      var cli = new RelayCli(reader, ProcessInput.environment(), new RelayCommands(), System.out);
+      System.exit(cli.execute(System.err, ProcessInput.arguments(args)));
+    } catch (ConfigurationException e) {
+      System.exit(RelayCli.printError(System.err, e));
+    }
   }
 }

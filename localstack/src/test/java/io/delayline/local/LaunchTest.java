@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the on-demand build of the {@code launch} script in a checkout with fake tools. */
@@ -91,6 +93,14 @@ class LaunchTest {
     assertThat(launch("backlog").getInputStream()).asString(UTF_8).isEqualTo("installed backlog\n");
   }
 
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void javaGetsAUtf8LocaleInsteadOfNone() throws IOException {
+    program("bin/java", "locale charmap");
+
+    assertThat(launch("up").getInputStream()).asString(UTF_8).endsWith("\nUTF-8\n");
+  }
+
   private static void assertStarted(Process... commands) throws IOException, InterruptedException {
     for (Process command : commands) {
       assertThat(new String(command.getInputStream().readAllBytes(), UTF_8)).endsWith("started\n");
@@ -104,6 +114,7 @@ class LaunchTest {
             .redirectErrorStream(true);
     launch.environment().merge("PATH", root.resolve("bin") + ":", (path, first) -> first + path);
     launch.environment().put("XDG_CACHE_HOME", root.resolve("cache").toString());
+    launch.environment().put("LC_ALL", "C");
     return launch.start();
   }
 

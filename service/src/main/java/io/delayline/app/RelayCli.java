@@ -6,6 +6,7 @@ import io.delayline.adapter.kafka.admin.TopicSetupOptions;
 import io.delayline.checkpoint.ShardExpander;
 import io.delayline.cli.CommandAdvice;
 import io.delayline.cli.ManifestVersion;
+import io.delayline.cli.ProcessInput;
 import io.delayline.config.Config;
 import io.delayline.config.ConfigHelp;
 import io.delayline.config.ConfigReader;
@@ -116,6 +117,7 @@ public final class RelayCli implements Callable<Integer> {
    */
   public int execute(PrintStream err, String... args) {
     CommandLine line = new CommandLine(this);
+    line.registerConverter(Path.class, ProcessInput::path);
     line.setOut(new PrintWriter(out, true, UTF_8));
     line.getCommandSpec()
         .usageMessage()
@@ -170,7 +172,8 @@ public final class RelayCli implements Callable<Integer> {
                         .formatted(option, PrintableText.quoted(text), max)));
   }
 
-  private static int printError(PrintStream err, Exception error) {
+  /** Prints a usage or configuration error, and returns its exit code. */
+  public static int printError(PrintStream err, Exception error) {
     List<String> problems =
         error instanceof ConfigurationException invalid
             ? invalid.problems()

@@ -1,5 +1,6 @@
 /**
- * What the relay's jar shares with the tools: its version, its advice, and a client of its routes.
+ * What the relay's jar shares with the tools: its input, its version, its advice, and a client of
+ * its routes.
  */
 @NullMarked
 package io.delayline.cli;

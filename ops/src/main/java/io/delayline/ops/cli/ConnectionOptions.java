@@ -3,6 +3,7 @@ package io.delayline.ops.cli;
 import static io.delayline.ops.client.EnvironmentDiscoveryFile.BOOTSTRAP_SERVERS;
 
 import io.delayline.adapter.kafka.KafkaSettings;
+import io.delayline.cli.ProcessInput;
 import io.delayline.config.Config;
 import io.delayline.config.ConfigReader;
 import io.delayline.config.ConfigSources;
@@ -87,7 +88,7 @@ final class ConnectionOptions {
     if (file != null) {
       settings.addFile(file);
     }
-    settings.addVariables("environment", System.getenv());
+    settings.addVariables("environment", ProcessInput.environment());
     if (bootstrap != null) {
       settings.addVariables("option --bootstrap", Map.of(BOOTSTRAP_SERVERS, bootstrap));
     }
@@ -105,7 +106,7 @@ final class ConnectionOptions {
 
   /** Points the AWS SDK at the installation, and returns its environment variables. */
   private Map<String, String> selectInstallation() {
-    Map<String, String> environment = new HashMap<>(System.getenv());
+    Map<String, String> environment = new HashMap<>(ProcessInput.environment());
     Optional<Map<String, String>> local = selectLocal(environment, runningEnvironments());
     if (local.isPresent()) {
       if (bootstrap == null

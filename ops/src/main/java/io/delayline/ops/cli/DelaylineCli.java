@@ -60,7 +60,7 @@ public final class DelaylineCli {
   private DelaylineCli() {}
 
   public static void main(String[] arguments) {
-    System.exit(execute(arguments));
+    CommandRunner.exitAfter(arguments, DelaylineCli::execute);
   }
 
   /** Runs a command and returns its exit code. */

@@ -3,6 +3,7 @@ package io.delayline.ops.cli;
 import static io.delayline.ops.client.EnvironmentDiscoveryFile.BOOTSTRAP_SERVERS;
 
 import io.delayline.adapter.kafka.KafkaSettings;
+import io.delayline.cli.ProcessInput;
 import io.delayline.config.Config;
 import io.delayline.config.ConfigReader;
 import io.delayline.config.ConfigSources;
@@ -150,7 +151,7 @@ final class TestRelayCommand implements Callable<Integer> {
   }
 
   private Config readConfig() {
-    Map<String, String> environment = new HashMap<>(System.getenv());
+    Map<String, String> environment = new HashMap<>(ProcessInput.environment());
     if (bootstrap != null) {
       environment.put(BOOTSTRAP_SERVERS, bootstrap);
     }

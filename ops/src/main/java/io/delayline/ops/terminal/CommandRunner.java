@@ -1,12 +1,15 @@
 package io.delayline.ops.terminal;
 
+import io.delayline.cli.ProcessInput;
 import io.delayline.model.DurationFormat;
 import io.delayline.model.PrintableText;
 import io.delayline.model.TargetRules;
 import io.delayline.runtime.ConfigurationException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.slf4j.LoggerFactory;
@@ -24,7 +27,17 @@ public final class CommandRunner {
   private CommandRunner() {}
 
   public static void runAndExit(Object command, String... arguments) {
-    System.exit(create(command).execute(arguments));
+    exitAfter(arguments, create(command)::execute);
+  }
+
+  /** Runs a command with the arguments of {@code main}, unless one cannot be decoded. */
+  public static void exitAfter(String[] arguments, ToIntFunction<String[]> command) {
+    try {
+      System.exit(command.applyAsInt(ProcessInput.arguments(arguments)));
+    } catch (ConfigurationException e) {
+      System.err.println(e.getMessage());
+      System.exit(CommandLine.ExitCode.USAGE);
+    }
   }
 
   /** Adds {@code --help}, duration parsing and error handling to a command and its subcommands. */
@@ -39,6 +52,7 @@ public final class CommandRunner {
     addHelp(line);
 
     return line.registerConverter(Duration.class, CommandRunner::duration)
+        .registerConverter(Path.class, ProcessInput::path)
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setExecutionStrategy(CommandRunner::execute)
         .setParameterExceptionHandler((e, _) -> reportUsageError(e, e.getCommandLine()))
