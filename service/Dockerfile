@@ -98,8 +98,7 @@ COPY --from=files /opt/delayline/ops /opt/delayline/lib
 COPY --from=files /opt/delayline/bin /opt/delayline/bin
 COPY --from=files /opt/delayline/scripts /opt/delayline/ops
 COPY --from=files /opt/delayline/entrypoint /opt/delayline/logback-tools.xml /opt/delayline/
-ENV PATH=/opt/delayline/bin:$PATH JAVA_HOME=/opt/java \
-  JAVA_OPTS="-XX:-UsePerfData -Djava.library.path=/opt/delayline/native -Dorg.xerial.snappy.use.systemlib=true"
+ENV PATH=/opt/delayline/bin:$PATH JAVA_HOME=/opt/java LANG=C.UTF-8
 COPY --from=trained /opt/delayline/delayline.aot /opt/delayline/
 # A JVM that its cache does not fit starts without it, and slowly. This one ends instead, and the build with it.
 RUN ["/opt/java/bin/java", "-Xmx600m", "-XX:AOTMode=on", "-XX:AOTCache=/opt/delayline/delayline.aot", "@/opt/delayline/java.options", "--version"]
