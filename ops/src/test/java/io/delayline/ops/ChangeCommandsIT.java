@@ -10,6 +10,8 @@ import io.delayline.cancel.FixtureMarkers;
 import io.delayline.cancel.MarkerRange;
 import io.delayline.client.DelayedRecordFactory;
 import io.delayline.client.Schedule;
+import io.delayline.journal.JournalEntry.Settings;
+import io.delayline.journal.JournalStore;
 import io.delayline.local.drill.Site;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
@@ -19,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -214,7 +217,7 @@ class ChangeCommandsIT {
     assertThat(cli.run(0, "pending --to 11d")).doesNotContain("report");
   }
 
-  /** The command reads the same setting as replicas that no longer accept the target. */
+  /** The journal has the settings of replicas that no longer accept the target. */
   @ParameterizedTest
   @ValueSource(strings = {"TOPIC_TARGETS", "TARGETS_ALLOWED", "ID_INDEX"})
   void stopsASeriesWhoseTargetWasTakenOutOfASetting(String setting) {
@@ -223,8 +226,19 @@ class ChangeCommandsIT {
     await("series show " + series, "ACTIVE");
     String value = setting.equals("TOPIC_TARGETS") ? site.delayTopic() + "=other" : "other";
 
-    BashRunner.ScriptResult result =
-        cli.with(Map.of("DELAYLINE_" + setting, value)).run("series stop --yes " + series);
+    BashRunner.ScriptResult result;
+    try (var client = DeploymentClient.create(null, site.environment())) {
+      JournalStore journal = client.table().journal();
+      Settings actual = journal.read(Settings.class, Instant.EPOCH).getLast();
+      Map<String, String> changed = new HashMap<>(actual.values());
+      changed.put("DELAYLINE_" + setting, value);
+      journal.put(new Settings(actual.at().plusMillis(1), changed, false));
+      try {
+        result = cli.run("series stop --yes " + series);
+      } finally {
+        journal.put(new Settings(actual.at().plusMillis(2), actual.values(), false));
+      }
+    }
 
     assertThat(result.output()).contains("STOPPED: ", "stopped in the table");
     assertThat(result.exitCode()).isZero();

@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
 import io.delayline.headers.RecordDecoder;
+import io.delayline.journal.FakeJournalStore;
+import io.delayline.journal.JournalEntry;
 import io.delayline.model.Bundle;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryTarget;
@@ -13,12 +15,14 @@ import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.client.ReplicaRules;
 import io.delayline.ops.deadletter.DeadLetterMetadata;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Sample messages, bundles and dead letters. */
 public final class OpsFixtures {
@@ -60,6 +64,21 @@ public final class OpsFixtures {
     Map<String, String> all = new HashMap<>(settings);
     all.put("DELAYLINE_KAFKA_BOOTSTRAP_SERVERS", "127.0.0.1:1");
     return DeploymentClient.create(null, all);
+  }
+
+  /** The rules of replicas that have this client's settings. */
+  public static ReplicaRules rulesOf(DeploymentClient client) {
+    return new ReplicaRules(client, client.config().recordDecoder(), Optional.empty());
+  }
+
+  /** What this client learns from a journal in which replicas have recorded these settings. */
+  public static ReplicaRules recordedRules(
+      DeploymentClient client, List<Map<String, String>> history) {
+    var journal = new FakeJournalStore();
+    for (int i = 0; i < history.size(); i++) {
+      journal.put(new JournalEntry.Settings(Instant.ofEpochSecond(i), history.get(i), i == 0));
+    }
+    return ReplicaRules.from(journal, client, client.config().topics().delayTopics());
   }
 
   public static RecordDecoder decoder() {

@@ -144,6 +144,43 @@ class ResendIT {
     assertThat(query.resend(letter, overrides, _ -> {}).sent()).isZero();
   }
 
+  @Test
+  void aShellWithoutTheFeatureSettingsFollowsTheReplicas() {
+    InProcessCli shell = shellWithoutFeatures();
+    String resend = "dead-letters resend --yes --unset delay-typo " + rejectedCancel("recorded");
+
+    assertThat(shell.run(0, resend)).doesNotContain("reject it", "may reject", "are unknown");
+    awaitPending(orders, "recorded");
+
+    assertThat(shell.run(0, "send " + orders + " --id bare --for 2d --header delay-replaces=any"))
+        .doesNotContain("rejected");
+    awaitPending(orders, "bare", 2L);
+    assertThat(shell.run(0, "cancel " + orders + " --id bare")).contains("CANCELLED");
+  }
+
+  @Test
+  void aShellThatCannotReadTheSettingsWarnsAndResends() {
+    InProcessCli shell = shellWithoutFeatures().with(Map.of("DELAYLINE_TABLE", "missing"));
+    String resend = "dead-letters resend --yes --unset delay-typo " + rejectedCancel("unread");
+
+    assertThat(shell.run(0, resend))
+        .contains(
+            "settings are unknown", "no table 'missing'", "may reject a copy with BAD_HEADER");
+    awaitPending(orders, "unread");
+  }
+
+  private static InProcessCli shellWithoutFeatures() {
+    return new InProcessCli(site.environment()).with(Map.of("DELAYLINE_TOPIC", CREATE_TIME));
+  }
+
+  /** Stores a message, and returns the dead letter of a cancel by its id with an unknown header. */
+  private static RecordOrigin rejectedCancel(String id) {
+    send(CREATE_TIME, orders, id, "delay-for", "1d");
+    awaitPending(orders, id, 1L);
+    String origin = send(CREATE_TIME, orders, id, "delay-cancel", "true", "delay-typo", "x");
+    return awaitDeadLetter(origin).positions().iterator().next();
+  }
+
   /** Waits until exactly the messages that are due in these numbers of days are pending. */
   private static void awaitPending(String target, String id, Long... days) {
     var index = new IndexedMessageLookup(client);

@@ -25,6 +25,7 @@ import io.delayline.ops.change.ChangeResult.AffectedMessage;
 import io.delayline.ops.client.ConcurrentReads;
 import io.delayline.ops.client.DelayTopicSelector;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.client.ReplicaRules;
 import io.delayline.ops.find.IndexedMessageLookup;
 import io.delayline.ops.find.MessageContentReader;
 import io.delayline.ops.series.SeriesQuery;
@@ -42,6 +43,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Headers;
@@ -80,6 +82,16 @@ public record CancelAndRescheduleService(DeploymentClient client, Duration timeo
       List<IndexedMessage> cancelled,
       boolean latestIsCancelled,
       Optional<StoredSeries> series) {}
+
+  /** Makes a change, which is checked against the {@link ReplicaRules}. */
+  public static ChangeResult run(
+      DeploymentClient client,
+      Duration timeout,
+      Function<CancelAndRescheduleService, ChangeResult> change) {
+    try (var rules = ReplicaRules.read(client)) {
+      return change.apply(new CancelAndRescheduleService(rules.client(), timeout));
+    }
+  }
 
   /**
    * Cancels the pending messages with this id, and stops its series.

@@ -51,7 +51,7 @@ final class ChangeOptions {
   int run(Function<CancelAndRescheduleService, ChangeResult> change) {
     try (var _ = ProgressReporter.start("Waiting for the result");
         DeploymentClient client = connection.createClient()) {
-      ChangeResult result = change.apply(new CancelAndRescheduleService(client, timeout));
+      ChangeResult result = CancelAndRescheduleService.run(client, timeout, change);
       output.print(result, ChangeText.lines(result));
       return result.outcome().isSuccess() ? 0 : 1;
     }

@@ -134,8 +134,9 @@ public final class DeadLettersCommand {
             + " time is relative and the delay topic no longer has its original, the time of the"
             + " rejection stands in for its timestamp. A retry becomes a first delivery.%n",
         "A record that the relay would reject again is not sent, and stays open. The prediction"
-            + " follows from this command's settings, which must be the relay's, and from the"
-            + " topics and topic configs that it may describe.%n",
+            + " follows from the settings that the replicas have recorded in the table, and"
+            + " from the topics and topic configs that this command may describe. If it cannot"
+            + " read the table, a rejection that depends on the settings is only a warning.%n",
         "A resent cancel or replacement affects only messages that were written before its"
             + " original. The command warns if a purge covers an original, or if a newer message or"
             + " cancel has the same id. It looks for those in the id index and in the newest 50,000"

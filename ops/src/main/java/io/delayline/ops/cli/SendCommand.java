@@ -5,6 +5,7 @@ import io.delayline.adapter.kafka.KafkaProblems;
 import io.delayline.adapter.kafka.OperatorClients;
 import io.delayline.ops.client.DelayTopicSelector;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.client.ReplicaRules;
 import io.delayline.ops.client.TopicAdmin;
 import io.delayline.ops.send.BulkSender;
 import io.delayline.ops.send.DryRunResult;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -62,9 +64,10 @@ import picocli.CommandLine.Option;
         or Ctrl-C, send prints the --from-line with which to continue.
 
         A record that the relay will reject is still sent, with a warning and exit
-        code 1. The prediction follows from this command's settings, which should be
-        the relay's, and from the topics and topic configs that it may describe.
-        A missing target, or a feature that may be off, causes just the warning.
+        code 1. The prediction follows from the settings that the replicas have
+        recorded in the table, and from the topics and topic configs that this
+        command may describe. A missing target causes just the warning. So does
+        a rejection that depends on the settings, if the table cannot be read.
 
         Exit codes: 0 success, 1 failure or a predicted rejection, 2 invalid usage.\
         """)
@@ -173,12 +176,14 @@ final class SendCommand implements Callable<Integer> {
     String target = defaults.target();
     try (DeploymentClient client = connection.createClient();
         TopicAdmin admin = client.topicsAsProducer();
+        ReplicaRules rules = readRules(client);
         var progress = ProgressReporter.start(dryRun ? "Checking" : "Sending")) {
       String delayTopic =
           Objects.requireNonNullElse(
-              delayTopicOption, new DelayTopicSelector(client.config()).select(target));
-      RecordChecker checker = checker(RejectionForecast.of(client, admin), delayTopic, target);
+              delayTopicOption, new DelayTopicSelector(rules.client().config()).select(target));
+      RecordChecker checker = checker(RejectionForecast.of(rules, admin), delayTopic, target);
       if (dryRun) {
+        checker.warnIfRulesAreUnknown();
         DryRunResult checked = DryRunResult.of(source, checker, delayTopic);
         var nothingSent = new SendResult(0, null, null, checker.rejections(), null);
         report(new SendText(nothingSent, delayTopic, target), checked, SendText.dryRun(checked));
@@ -198,6 +203,12 @@ final class SendCommand implements Callable<Integer> {
         return result.failure() == null && !checker.hasCertainRejection() ? 0 : 1;
       }
     }
+  }
+
+  private ReplicaRules readRules(DeploymentClient client) {
+    return delayTopicOption == null
+        ? ReplicaRules.read(client)
+        : ReplicaRules.read(client, Set.of(delayTopicOption));
   }
 
   private RecordChecker checker(RejectionForecast forecast, String delayTopic, String target) {

@@ -164,7 +164,8 @@ public final class SeriesCommand {
       }
       try (var _ = ProgressReporter.start("Waiting for the result")) {
         ChangeResult result =
-            new CancelAndRescheduleService(client, timeout).stopSeries(name.topic, name.id);
+            CancelAndRescheduleService.run(
+                client, timeout, changer -> changer.stopSeries(name.topic, name.id));
         output.print(result, ChangeText.lines(result));
         return result.outcome().isSuccess() ? 0 : 1;
       }

@@ -42,7 +42,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.errors.InterruptException;
@@ -63,9 +62,6 @@ public final class DeploymentClient implements AutoCloseable {
 
   private static final String BOOTSTRAP_SERVERS = "DELAYLINE_KAFKA_BOOTSTRAP_SERVERS";
 
-  private static final Pattern RELAY_SETTING =
-      Pattern.compile("DELAYLINE_(?!TOPIC$|KAFKA_|PRODUCER_|CONSUMER_|ADMIN_).*");
-
   private final Map<String, String> settings;
   private final Config config;
   private final ClockSkewMonitor clock;
@@ -75,9 +71,9 @@ public final class DeploymentClient implements AutoCloseable {
   private @Nullable DynamoStores table;
   private @Nullable S3ObjectStore objects;
 
-  private DeploymentClient(Map<String, String> settings) {
+  private DeploymentClient(Map<String, String> settings, Config config) {
     this.settings = Map.copyOf(settings);
-    this.config = readConfig(settings);
+    this.config = config;
     this.clock = config.newSkewMonitor();
   }
 
@@ -94,7 +90,7 @@ public final class DeploymentClient implements AutoCloseable {
   /** Like {@link #create(Path, Map)}, for sources that are already loaded. */
   public static DeploymentClient create(ConfigSources sources) {
     sources.configureAwsSdk();
-    return new DeploymentClient(sources.settings());
+    return new DeploymentClient(sources.settings(), readConfig(sources.settings()));
   }
 
   /** Validates settings as a command does. Throws as {@link #create(Path, Map)} does. */
@@ -113,9 +109,29 @@ public final class DeploymentClient implements AutoCloseable {
     return config;
   }
 
-  /** Whether any setting was given beyond those that a mere Kafka client needs. */
-  public boolean hasRelaySettings() {
-    return settings.keySet().stream().anyMatch(RELAY_SETTING.asMatchPredicate());
+  /**
+   * Returns a client for the same resources, with other rules for records and cancellation. It uses
+   * this one's table if that is open, so close it first.
+   */
+  synchronized DeploymentClient withRulesOf(Config other) {
+    var merged =
+        new Config(
+            config.topics(),
+            other.rules(),
+            config.shortDelay(),
+            config.burst(),
+            config.parking(),
+            config.tier(),
+            other.cancellation(),
+            config.inFlight(),
+            config.service(),
+            config.metrics(),
+            config.scaling(),
+            config.kafka(),
+            config.recordedValues());
+    var copy = new DeploymentClient(settings, merged);
+    copy.table = table;
+    return copy;
   }
 
   /** Returns the replicas' consumer group, which keeps a quoted name if it has offsets under it. */

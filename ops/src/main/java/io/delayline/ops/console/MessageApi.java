@@ -9,6 +9,7 @@ import io.delayline.ops.change.CancelAndRescheduleService;
 import io.delayline.ops.change.ChangeResult;
 import io.delayline.ops.client.DelayTopicSelector;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.client.ReplicaRules;
 import io.delayline.ops.find.FindOptions;
 import io.delayline.ops.find.FindResult;
 import io.delayline.ops.find.MessageFinder;
@@ -17,6 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +48,12 @@ record MessageApi(DeploymentClient client, boolean showPayloads, ConsoleAuditLog
     return changes.run(
         "cancel",
         request,
-        () -> changer().cancel(request.required("topic"), request.required("id"), due(request)));
+        () -> {
+          String topic = request.required("topic");
+          String id = request.required("id");
+          Instant due = due(request);
+          return change(changer -> changer.cancel(topic, id, due));
+        });
   }
 
   ChangeResult reschedule(ApiRequest request) {
@@ -54,30 +61,36 @@ record MessageApi(DeploymentClient client, boolean showPayloads, ConsoleAuditLog
     return changes.run(
         "reschedule",
         request,
-        () ->
-            changer()
-                .reschedule(
-                    request.required("topic"),
-                    request.required("id"),
-                    due(request),
-                    request.time("to")));
+        () -> {
+          String topic = request.required("topic");
+          String id = request.required("id");
+          Instant due = due(request);
+          Instant to = request.time("to");
+          return change(changer -> changer.reschedule(topic, id, due, to));
+        });
   }
 
   SentMessage send(ApiRequest request) {
     request.allowOnly("topic", "id", "due", "key", "value");
     String topic = request.required("topic");
-    String delayTopic = new DelayTopicSelector(client.config()).require(topic);
+    Instant due = request.time("due");
     String id = request.optional("id").orElseGet(() -> "test-" + UUID.randomUUID());
-    var records = new DelayedRecordFactory(delayTopic);
+    var records = new DelayedRecordFactory(delayTopic(topic));
     var message =
         new ProducerRecord<byte[], byte[]>(topic, bytes(request, "key"), bytes(request, "value"));
-    var delayed = records.delay(message, Schedule.at(request.time("due")).withId(id));
+    var delayed = records.delay(message, Schedule.at(due).withId(id));
     return changes.run(
         "send", request, () -> new SentMessage(client.produce(List.of(delayed)).origin(), id));
   }
 
-  private CancelAndRescheduleService changer() {
-    return new CancelAndRescheduleService(client, DECISION_TIMEOUT);
+  private String delayTopic(String target) {
+    try (var rules = ReplicaRules.read(client)) {
+      return new DelayTopicSelector(rules.client().config()).require(target);
+    }
+  }
+
+  private ChangeResult change(Function<CancelAndRescheduleService, ChangeResult> change) {
+    return CancelAndRescheduleService.run(client, DECISION_TIMEOUT, change);
   }
 
   private static @Nullable Instant due(ApiRequest request) {

@@ -35,10 +35,14 @@ record SeriesApi(DeploymentClient client, ConsoleAuditLog changes) {
 
   ChangeResult stop(ApiRequest request) {
     request.allowOnly("topic", "id");
-    var changer = new CancelAndRescheduleService(client, MessageApi.DECISION_TIMEOUT);
     return changes.run(
         "stop",
         request,
-        () -> changer.stopSeries(request.required("topic"), request.required("id")));
+        () -> {
+          String topic = request.required("topic");
+          String id = request.required("id");
+          return CancelAndRescheduleService.run(
+              client, MessageApi.DECISION_TIMEOUT, changer -> changer.stopSeries(topic, id));
+        });
   }
 }

@@ -6,6 +6,7 @@ import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.Deadline;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.client.ReplicaRules;
 import io.delayline.ops.client.TopicScanner.ScanLimit;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
@@ -50,8 +51,9 @@ public record DeadLetterQuery(DeploymentClient client) {
    */
   public ResendResult resend(
       DeadLetterFilter filter, HeaderOverrides overrides, Consumer<ResendProgress> progress) {
-    try (var reader = KafkaRecordReader.open(client.kafka())) {
-      var resend = new ResendOperation(client, reader, overrides);
+    try (var reader = KafkaRecordReader.open(client.kafka());
+        var rules = ReplicaRules.read(client)) {
+      var resend = new ResendOperation(rules, reader, overrides);
       try (var resender = DeadLetterResender.open(client, reader, resend.builder())) {
         // Listing after fencing sees the markers of every earlier resend.
         DeadLetterListing listing = DeadLetterListing.find(client, filter);
@@ -66,8 +68,9 @@ public record DeadLetterQuery(DeploymentClient client) {
    * @param limit the time after which no further dead letter is checked
    */
   public ResendResult dryRun(DeadLetterListing listing, HeaderOverrides overrides, Duration limit) {
-    try (var reader = KafkaRecordReader.open(client.kafka())) {
-      return new ResendOperation(client, reader, overrides)
+    try (var reader = KafkaRecordReader.open(client.kafka());
+        var rules = ReplicaRules.read(client)) {
+      return new ResendOperation(rules, reader, overrides)
           .run(listing, limit, _ -> Map.of())
           .withNothingSent();
     } catch (ConfigurationException | ServiceUnavailableException e) {
@@ -88,12 +91,13 @@ public record DeadLetterQuery(DeploymentClient client) {
           "Dismissed dead letters are not resent. Undo the dismissal first, with dismiss --undo or"
               + " Reopen in the console.");
     }
-    try (var consumer = OperatorClients.consumer(client.kafka())) {
+    try (var consumer = OperatorClients.consumer(client.kafka());
+        var rules = ReplicaRules.read(client)) {
       var writeOrders = WriteOrderLookup.of(consumer, client.config().topics().delayTopics());
       var warnings =
           new ArrayList<>(
               PurgeCheck.warnings(open, () -> client.table().purges().read(), writeOrders));
-      warnings.addAll(new NewerRecordCheck(client, overrides).warnings(open, writeOrders));
+      warnings.addAll(new NewerRecordCheck(rules.client(), overrides).warnings(open, writeOrders));
       return warnings;
     }
   }

@@ -9,9 +9,18 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
-/** Builds the copies of a dead letter without sending them, and predicts their outcome. */
-record ResendCheck(RecordReader reader, ResendRecordBuilder builder, RejectionForecast forecast) {
+/**
+ * Builds the copies of a dead letter without sending them, and predicts their outcome.
+ *
+ * @param doubts receives the rejections that depend on settings that could not be read
+ */
+record ResendCheck(
+    RecordReader reader,
+    ResendRecordBuilder builder,
+    RejectionForecast forecast,
+    Consumer<Rejection> doubts) {
   /**
    * Returns the due times of the copies.
    *
@@ -25,6 +34,7 @@ record ResendCheck(RecordReader reader, ResendRecordBuilder builder, RejectionFo
       if (error.isPresent()) {
         throw new NotResendableException(error.get());
       }
+      forecast.doubt(copy).ifPresent(doubts);
       forecast.decode(copy).messageToDeliver().ifPresent(message -> dueTimes.add(message.due()));
     }
     return dueTimes;

@@ -9,9 +9,12 @@ import io.delayline.index.IndexEntry;
 import io.delayline.intake.RecordReader;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.RecordOrigin;
+import io.delayline.model.RejectReason;
+import io.delayline.model.Rejection;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.Deadline;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.client.ReplicaRules;
 import io.delayline.ops.client.TopicAdmin;
 import io.delayline.ops.deadletter.ResendRecordBuilder.NotResendableException;
 import io.delayline.ops.send.RejectionForecast;
@@ -19,8 +22,10 @@ import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,17 +39,21 @@ import java.util.function.Function;
  *
  * @param reader reads the dead letters
  */
-record ResendOperation(DeploymentClient client, RecordReader reader, HeaderOverrides overrides) {
+record ResendOperation(ReplicaRules rules, RecordReader reader, HeaderOverrides overrides) {
   /** After this time, {@link OriginalDueTime} does without the remaining originals. */
   private static final Duration TIMESTAMP_LOOKUP = Duration.ofSeconds(30);
 
+  private DeploymentClient client() {
+    return rules.client();
+  }
+
   ResendRecordBuilder builder() {
-    boolean cancellation = client.config().cancellation().mode() != Config.CancelMode.OFF;
+    boolean cancellation = client().config().cancellation().mode() != Config.CancelMode.OFF;
     return new ResendRecordBuilder(
-        client.config().topics().inOrder(),
+        client().config().topics().inOrder(),
         overrides,
-        client.config().recordDecoder(),
-        () -> cancellation ? client.cancels()::isCancelled : _ -> false);
+        rules.decoder(),
+        () -> cancellation ? client().cancels()::isCancelled : _ -> false);
   }
 
   /**
@@ -63,8 +72,14 @@ record ResendOperation(DeploymentClient client, RecordReader reader, HeaderOverr
     List<PlannedResend> inOffsetOrder = new ArrayList<>(plan); // the fastest to read
     inOffsetOrder.sort(
         Comparator.comparing(resend -> resend.letter().position(), WriteOrderLookup.OFFSET_ORDER));
-    try (TopicAdmin admin = client.topicsAsProducer()) {
-      var check = new ResendCheck(reader, builder, RejectionForecast.of(client, admin));
+    Map<RejectReason, Rejection> doubts = new EnumMap<>(RejectReason.class);
+    try (TopicAdmin admin = client().topicsAsProducer()) {
+      var check =
+          new ResendCheck(
+              reader,
+              builder,
+              RejectionForecast.of(rules, admin),
+              doubt -> doubts.putIfAbsent(doubt.reason(), doubt));
       Deadline deadline = Deadline.after(limit);
       for (PlannedResend resend : inOffsetOrder) {
         if (deadline.hasPassed()) {
@@ -83,19 +98,29 @@ record ResendOperation(DeploymentClient client, RecordReader reader, HeaderOverr
         send.apply(
             plan.stream().filter(each -> dueTimes.containsKey(each.letter().position())).toList()));
     return ResendResult.of(listing, plan, builder, errors, dueTimes)
-        .withWarnings(
-            unchecked == 0
-                ? List.of()
-                : List.of(
-                    "%,d of the dead letters will only be checked when they are resent."
-                        .formatted(unchecked)));
+        .withWarnings(plan.isEmpty() ? List.of() : warnings(doubts.values(), unchecked));
+  }
+
+  private List<String> warnings(Collection<Rejection> doubts, int unchecked) {
+    List<String> warnings = new ArrayList<>();
+    rules.warning().ifPresent(warnings::add);
+    for (Rejection doubt : doubts) {
+      warnings.add(
+          "The relay may reject a copy with %s. %s".formatted(doubt.reason(), doubt.detail()));
+    }
+    if (unchecked > 0) {
+      warnings.add(
+          "%,d of the dead letters will only be checked when they are resent."
+              .formatted(unchecked));
+    }
+    return warnings;
   }
 
   private List<PlannedResend> plan(
       List<DeadLetterMetadata> letters, ResendRecordBuilder builder, Duration limit) {
-    Set<String> delayTopics = client.config().topics().delayTopics();
-    try (var consumer = OperatorClients.consumer(client.kafka());
-        var originals = KafkaRecordReader.open(client.kafka())) {
+    Set<String> delayTopics = client().config().topics().delayTopics();
+    try (var consumer = OperatorClients.consumer(client().kafka());
+        var originals = KafkaRecordReader.open(client().kafka())) {
       Map<RecordOrigin, Instant> timestamps =
           WriteOrderLookup.bestEffort(originals, delayTopics)
               .within(Collections.min(List.of(limit, TIMESTAMP_LOOKUP)))
@@ -107,8 +132,8 @@ record ResendOperation(DeploymentClient client, RecordReader reader, HeaderOverr
                   reader
                       .read(resend.letter().position())
                       .flatMap(letter -> builder.draft(letter, resend, Instant.now()))
-                      .map(client::decode),
-              client.config().cancellation().window())
+                      .map(copy -> rules.decoder().decode(copy, copy.timestamp())),
+              client().config().cancellation().window())
           .plan(
               letters,
               timestamps,
@@ -119,7 +144,7 @@ record ResendOperation(DeploymentClient client, RecordReader reader, HeaderOverr
   /** A resend also works without access to the table. Timestamps then decide. */
   private OffsetOrder offsetOrder() {
     try {
-      return client.cancels().offsetOrder();
+      return client().cancels().offsetOrder();
     } catch (ConfigurationException | ServiceUnavailableException e) {
       return OffsetOrder.NONE;
     }
@@ -134,8 +159,8 @@ record ResendOperation(DeploymentClient client, RecordReader reader, HeaderOverr
     var written = resend.upTo().orElse(new RecordWriteOrder(letter.time(), letter.position()));
     Optional<RecordWriteOrder> newer =
         letter.record().key(overrides).stream()
-            .filter(key -> client.config().cancellation().idIndex().matches(key.topic()))
-            .flatMap(key -> NewerRecordCheck.lastEntries(client.table().idIndex(), key).stream())
+            .filter(key -> client().config().cancellation().idIndex().matches(key.topic()))
+            .flatMap(key -> NewerRecordCheck.lastEntries(client().table().idIndex(), key).stream())
             .map(IndexEntry::position)
             .filter(position -> offsetOrder().isAfter(position, written))
             .findFirst();

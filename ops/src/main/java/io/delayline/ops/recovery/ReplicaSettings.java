@@ -1,10 +1,10 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.config.Config;
-import io.delayline.config.RecordedSettings;
 import io.delayline.headers.RecordDecoder;
 import io.delayline.journal.JournalEntry;
 import io.delayline.journal.JournalStore;
+import io.delayline.ops.client.ReplicaRules;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -53,10 +53,7 @@ public final class ReplicaSettings {
     List<JournalEntry.Settings> history = read(journals, JournalEntry.Settings.class);
     List<JournalEntry.Lag> lags = read(journals, JournalEntry.Lag.class);
     for (int i = 0; i < history.size(); i++) {
-      Map<String, String> then = new HashMap<>(shell);
-      then.keySet().removeIf(RecordedSettings::includes);
-      then.putAll(known(history.get(i)));
-      Config config = reader.apply(then);
+      Config config = reader.apply(ReplicaRules.replace(shell, history.get(i)));
       Instant to = i + 1 < history.size() ? history.get(i + 1).at().plus(ROLLOUT) : Instant.MAX;
       Instant from = i == 0 ? Instant.MIN : oldestRead(history.get(i).at(), to, lags);
       periods.add(new Period(config, config.recordDecoder(), from, to));
@@ -71,7 +68,7 @@ public final class ReplicaSettings {
       boolean isIntact = read(table.stream().toList(), JournalEntry.Settings.class).contains(first);
       this.knownFrom = isFirstStart ? Instant.MIN : first.at().plus(ROLLOUT);
       this.knownUntil = isIntact ? Instant.MAX : history.getLast().at();
-      values.putAll(known(history.getLast()));
+      values.putAll(ReplicaRules.replace(shell, history.getLast()));
     }
     values.putAll(shell);
     Config config = reader.apply(values);
@@ -84,13 +81,6 @@ public final class ReplicaSettings {
         .distinct()
         .sorted(Comparator.comparing(JournalEntry::at))
         .toList();
-  }
-
-  /** A later release may record more, and no item may change how this command connects. */
-  private static Map<String, String> known(JournalEntry.Settings entry) {
-    Map<String, String> known = new HashMap<>(entry.values());
-    known.keySet().removeIf(Predicate.not(RecordedSettings::includes));
-    return known;
   }
 
   /** Replicas note only a lag of more than a minute. */

@@ -21,7 +21,8 @@ public final class RecordChecker {
   private final int warningsPerCode;
   private final Consumer<String> warnings;
   private final Map<RejectReason, Long> rejections = new EnumMap<>(RejectReason.class);
-  private final Set<String> zoneWarnings = new HashSet<>();
+  private final Map<RejectReason, Long> doubts = new EnumMap<>(RejectReason.class);
+  private final Set<String> printedOnce = new HashSet<>();
   private boolean hasCertainRejection;
 
   /**
@@ -46,21 +47,40 @@ public final class RecordChecker {
       throw new BadInputException(refusal.get());
     }
     Optional<Rejection> expected = forecast.check(draft);
-    hasCertainRejection |= expected.filter(forecast::isCertain).isPresent();
-    expected
-        .filter(rejection -> rejections.merge(rejection.reason(), 1L, Long::sum) <= warningsPerCode)
-        .ifPresent(rejection ->
-            warnings.accept(
-                "The record%s will be rejected with %s. %s"
-                    .formatted(
-                        line == 0 ? "" : " on line " + line,
-                        rejection.reason(),
-                        rejection.detail())));
+    if (expected.isPresent()) {
+      // A missing target can still be created.
+      hasCertainRejection |= expected.get().reason() != RejectReason.TARGET_UNKNOWN;
+      warn(rejections, "will", expected.get(), line);
+    } else {
+      forecast.doubt(draft).ifPresent(rejection -> warnOfDoubt(rejection, line));
+    }
     SeriesHeaderParser.recurrenceOf(draft.headers(), now, record.target(), "")
         .flatMap(TimeZoneRules::signWarning)
-        .filter(zoneWarnings::add)
+        .filter(printedOnce::add)
         .ifPresent(warnings);
     return draft;
+  }
+
+  private void warnOfDoubt(Rejection rejection, long line) {
+    warnIfRulesAreUnknown();
+    warn(doubts, "may", rejection, line);
+  }
+
+  /** Warns at most once. Without this call, only a doubtful record causes the warning. */
+  public void warnIfRulesAreUnknown() {
+    forecast.warning().filter(printedOnce::add).ifPresent(warnings);
+  }
+
+  private void warn(Map<RejectReason, Long> counts, String verb, Rejection rejection, long line) {
+    if (counts.merge(rejection.reason(), 1L, Long::sum) <= warningsPerCode) {
+      warnings.accept(
+          "The record%s %s be rejected with %s. %s"
+              .formatted(
+                  line == 0 ? "" : " on line " + line,
+                  verb,
+                  rejection.reason(),
+                  rejection.detail()));
+    }
   }
 
   RejectionForecast forecast() {

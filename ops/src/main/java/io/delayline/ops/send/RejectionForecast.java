@@ -11,6 +11,7 @@ import io.delayline.model.RejectReason;
 import io.delayline.model.Rejection;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.client.ReplicaRules;
 import io.delayline.ops.client.TopicAdmin;
 import java.time.Duration;
 import java.util.HashMap;
@@ -18,22 +19,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 
 /**
  * Predicts whether a record that a command writes will be rejected, with the relay's own header
- * parser and the topics' settings. Timestamp limits never apply, because the commands and the relay
- * write the current time. Not thread-safe.
+ * parser, the {@link ReplicaRules} and the topics' settings. Timestamp limits never apply, because
+ * the commands and the relay write the current time. Not thread-safe.
  */
 public final class RejectionForecast {
   /** The relay compresses a record like this if the target has refused its size. */
   private static final String FALLBACK_COMPRESSION = "gzip";
 
-  private static final Pattern FEATURE_SETTING =
-      Pattern.compile("DELAYLINE_(CANCEL|ID_INDEX|RETRY_)");
-
+  private final ReplicaRules rules;
   private final DeploymentClient client;
-  private final RecordDecoder decoder;
+  private final RecordDecoder ownDecoder;
   private final String compression;
   private final int maxRequestBytes;
   private final Function<String, TopicFacts> describe;
@@ -42,17 +40,18 @@ public final class RejectionForecast {
   /**
    * @param describe is called once for each topic
    */
-  public RejectionForecast(DeploymentClient client, Function<String, TopicFacts> describe) {
-    this.client = client;
-    this.decoder = client.config().recordDecoder();
+  public RejectionForecast(ReplicaRules rules, Function<String, TopicFacts> describe) {
+    this.rules = rules;
+    this.client = rules.client();
+    this.ownDecoder = client.config().recordDecoder();
     this.compression = client.kafka().producerCompression().orElse(TopicFacts.NO_COMPRESSION);
     this.maxRequestBytes = client.kafka().maxRequestBytes();
     this.describe = describe;
   }
 
   /** Returns a forecast that describes topics with an admin client, which must stay open. */
-  public static RejectionForecast of(DeploymentClient client, TopicAdmin admin) {
-    return new RejectionForecast(client, topic -> TopicFacts.of(admin, topic));
+  public static RejectionForecast of(ReplicaRules rules, TopicAdmin admin) {
+    return new RejectionForecast(rules, topic -> TopicFacts.of(admin, topic));
   }
 
   /** Returns the state that the topic had at the first call. */
@@ -69,18 +68,36 @@ public final class RejectionForecast {
   public Optional<Rejection> check(SourceRecord record) {
     DecodedRecord decoded = decode(record);
     return decoded instanceof DecodedRecord.Rejected(var rejection)
-        ? Optional.of(rejection)
+        ? Optional.of(rejection).filter(_ -> rules.warning().isEmpty() || !isGuess(rejection))
         : decoded.messageToDeliver().flatMap(message -> expiry(message).or(() -> target(message)));
   }
 
-  /** A missing target can still be created, and Kafka's address does not tell the features. */
-  boolean isCertain(Rejection rejection) {
-    return rejection.reason() != RejectReason.TARGET_UNKNOWN
-        && (client.hasRelaySettings() || !FEATURE_SETTING.matcher(rejection.detail()).find());
+  /**
+   * If the replicas' rules are unknown, returns why replicas with this command's settings would
+   * reject a record that has passed {@link #check}. That deserves only a warning.
+   */
+  public Optional<Rejection> doubt(SourceRecord record) {
+    return rules.warning().isPresent()
+            && ownDecoder.decode(record, record.timestamp())
+                instanceof DecodedRecord.Rejected(var rejection)
+        ? Optional.of(rejection)
+        : Optional.empty();
+  }
+
+  /** Says why the replicas' rules are unknown; empty if they are known. */
+  public Optional<String> warning() {
+    return rules.warning();
+  }
+
+  /** No decoder accepts every level and retry policy. */
+  private static boolean isGuess(Rejection rejection) {
+    return rejection.reason() == RejectReason.RETRY_UNKNOWN
+        || rejection.reason() == RejectReason.RETRIES_EXHAUSTED
+        || rejection.detail().contains("DELAYLINE_LEVELS");
   }
 
   public DecodedRecord decode(SourceRecord record) {
-    return decoder.decode(record, record.timestamp());
+    return rules.decoder().decode(record, record.timestamp());
   }
 
   private Optional<String> sizeError(SourceRecord record, String name, List<String> compressions) {

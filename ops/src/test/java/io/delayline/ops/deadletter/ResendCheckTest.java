@@ -105,7 +105,9 @@ class ResendCheckTest {
                 client.config().recordDecoder(),
                 () -> _ -> false),
             new RejectionForecast(
-                client, name -> topics.getOrDefault(name, new TopicFacts(false, 2, Map.of()))));
+                OpsFixtures.rulesOf(client),
+                name -> topics.getOrDefault(name, new TopicFacts(false, 2, Map.of()))),
+            _ -> {});
     return check
         .dueTimes(new PlannedResend(metadata, Optional.empty(), timestamp, false), NOW.plusNanos(1))
         .getFirst();

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.ops.OpsFixtures;
+import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.client.ReplicaRules;
 import io.delayline.ops.terminal.ProgressReporter;
 import io.delayline.ops.text.SendText;
 import java.io.ByteArrayInputStream;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.Callback;
@@ -35,6 +38,7 @@ class BulkSenderTest {
           false, 1, Map.of("max.message.bytes", "1000", "compression.type", "uncompressed"));
 
   private final List<String> warnings = new ArrayList<>();
+  private Function<DeploymentClient, ReplicaRules> rules = OpsFixtures::rulesOf;
   private Map<String, String> settings = Map.of();
   private TopicFacts target = new TopicFacts(false, 4, Map.of("cleanup.policy", "compact"));
   private MockProducer<byte[], byte[]> producer =
@@ -199,7 +203,8 @@ class BulkSenderTest {
   private RecordChecker checker() {
     try (var client = OpsFixtures.offlineClient(settings)) {
       var forecast =
-          new RejectionForecast(client, name -> name.equals("delay") ? delayTopic : target);
+          new RejectionForecast(
+              rules.apply(client), name -> name.equals("delay") ? delayTopic : target);
       return new RecordChecker(forecast, 1, warnings::add);
     }
   }
@@ -270,17 +275,63 @@ class BulkSenderTest {
           """
           "id":"a","every":"1h"                       | false
           "id":"a","headers":{"delay-replaces":"any"} | false
+          "for":"500d"                                | false
+          "level":99                                  | false
           "headers":{"delay-reason":"x"}              | true
           "partition":4                               | true
           """)
-  void aFeatureIsCertainlyOffOnlyForACommandWithTheRelaysSettings(String fields, boolean certain) {
-    for (String setting : List.of("DELAYLINE_TOPIC", "DELAYLINE_TABLE")) {
-      settings = Map.of(setting, "delay");
-      RecordChecker checker = checker();
-      DryRunResult.of(source("{\"value\":1," + fields + "}"), checker, "delay");
-      assertThat(checker.rejections()).hasSize(1);
-      assertThat(checker.hasCertainRejection())
-          .isEqualTo(certain || setting.equals("DELAYLINE_TABLE"));
-    }
+  void onlyWarnsOfWhatDependsOnSettingsThatAreUnknown(String fields, boolean certain) {
+    settings = Map.of("DELAYLINE_TABLE", "delay");
+    rules = client -> OpsFixtures.recordedRules(client, List.of());
+
+    RecordChecker checker = check(fields);
+
+    assertThat(checker.hasCertainRejection()).isEqualTo(certain);
+    assertThat(checker.rejections()).hasSize(certain ? 1 : 0);
+    assertThat(String.join(" ", warnings))
+        .containsPattern(certain ? "will be rejected" : "settings are unknown.* may be rejected");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          "id":"a","every":"1h" | DELAYLINE_ID_INDEX        | on  | off
+          "for":"500d"          | DELAYLINE_HORIZON         | 600d | 400d
+          "level":2             | DELAYLINE_LEVELS          | 1s,2s | 1s
+          "key":"k"             | DELAYLINE_TARGETS_ALLOWED | orders | other
+          """)
+  void predictsFromTheLatestRecordedSettingsAndNotFromItsOwn(
+      String fields, String setting, String accepts, String rejects) {
+    var accepting = Map.of("DELAYLINE_CANCEL", "on", setting, accepts);
+    var rejecting = Map.of("DELAYLINE_CANCEL", "on", setting, rejects);
+
+    settings = rejecting;
+    rules = client -> OpsFixtures.recordedRules(client, List.of(rejecting, accepting));
+    assertThat(check(fields).rejections()).isEmpty();
+    assertThat(warnings).isEmpty();
+
+    settings = accepting;
+    rules = client -> OpsFixtures.recordedRules(client, List.of(accepting, rejecting));
+    assertThat(check(fields).hasCertainRejection()).isTrue();
+  }
+
+  @Test
+  void ignoresTheSettingsOfReplicasThatReadOtherTopics() {
+    var other = Map.of("DELAYLINE_TOPIC", "staging", "DELAYLINE_TARGETS_ALLOWED", "other");
+    rules = client -> OpsFixtures.recordedRules(client, List.of(other));
+
+    RecordChecker checker = check("\"key\":\"k\"");
+    checker.warnIfRulesAreUnknown();
+
+    assertThat(checker.rejections()).isEmpty();
+    assertThat(warnings).singleElement().asString().contains("read [staging], and not [delay]");
+  }
+
+  private RecordChecker check(String fields) {
+    RecordChecker checker = checker();
+    DryRunResult.of(source("{\"value\":1," + fields + "}"), checker, "delay");
+    return checker;
   }
 }

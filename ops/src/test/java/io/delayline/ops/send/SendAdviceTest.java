@@ -236,7 +236,7 @@ class SendAdviceTest {
   private String send(InputStream in) {
     try (var client = OpsFixtures.offlineClient(Map.of());
         var progress = ProgressReporter.start("Sending")) {
-      var forecast = new RejectionForecast(client, _ -> TopicFacts.UNKNOWN);
+      var forecast = new RejectionForecast(OpsFixtures.rulesOf(client), _ -> TopicFacts.UNKNOWN);
       var checker = new RecordChecker(forecast, 1, _ -> {});
       SendResult result =
           new BulkSender(new SlowProducer(), "delay", checker, stop)

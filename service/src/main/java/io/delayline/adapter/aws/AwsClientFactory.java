@@ -15,7 +15,10 @@ import software.amazon.awssdk.core.client.builder.SdkSyncClientBuilder;
 import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.regions.providers.AwsProfileRegionProvider;
+import software.amazon.awssdk.regions.providers.AwsRegionProviderChain;
 import software.amazon.awssdk.regions.providers.DefaultAwsRegionProviderChain;
+import software.amazon.awssdk.regions.providers.SystemSettingsRegionProvider;
 
 /**
  * Builds all AWS clients. Endpoint, region and credentials come from the SDK's default sources,
@@ -73,6 +76,18 @@ public final class AwsClientFactory implements AutoCloseable {
             TIMEOUT_THREADS, Thread.ofPlatform().daemon().name("aws-timeouts-", 0).factory());
     scheduler.setRemoveOnCancelPolicy(true);
     return scheduler;
+  }
+
+  /** Whether a variable, a property or the profile names the region. Makes no call. */
+  public static boolean hasConfiguredRegion() {
+    try {
+      var chain =
+          new AwsRegionProviderChain(
+              new SystemSettingsRegionProvider(), new AwsProfileRegionProvider());
+      return chain.getRegion() != null;
+    } catch (SdkClientException _) {
+      return false;
+    }
   }
 
   private static Region findRegion() {

@@ -1,0 +1,106 @@
+package io.delayline.ops.client;
+
+import io.delayline.adapter.aws.AwsClientFactory;
+import io.delayline.config.Config;
+import io.delayline.config.RecordedSettings;
+import io.delayline.headers.RecordDecoder;
+import io.delayline.journal.JournalEntry;
+import io.delayline.journal.JournalStore;
+import io.delayline.model.DurationFormat;
+import io.delayline.model.ServiceUnavailableException;
+import io.delayline.model.TargetRules;
+import io.delayline.model.TopicPatterns;
+import io.delayline.runtime.ConfigurationException;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The rules by which the replicas accept records, from the settings that they last recorded in the
+ * journal. They never change which cluster, table or delay topics a command uses.
+ *
+ * @param client has the replicas' rules, or the command's own if those are unknown
+ * @param decoder if the rules are unknown, has every feature on, and allows any target and delay
+ * @param warning why the rules are unknown; empty if they are known
+ */
+public record ReplicaRules(DeploymentClient client, RecordDecoder decoder, Optional<String> warning)
+    implements AutoCloseable {
+  /** Reads the rules for the command's delay topics. A failure only makes them unknown. */
+  public static ReplicaRules read(DeploymentClient own) {
+    return read(own, own.config().topics().delayTopics());
+  }
+
+  /** Like {@link #read(DeploymentClient)}, for a command that writes to these delay topics. */
+  public static ReplicaRules read(DeploymentClient own, Set<String> delayTopics) {
+    // A sender may have only Kafka, and must not wait for the search for an EC2 instance's region.
+    if (!AwsClientFactory.hasConfiguredRegion()) {
+      return unknown(own, "No AWS region is set. Set AWS_REGION and DELAYLINE_TABLE.");
+    }
+    try {
+      return from(own.table().journal(), own, delayTopics);
+    } catch (ConfigurationException | ServiceUnavailableException e) {
+      return unknown(own, String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** The table may be that of another installation, if the command has only the default name. */
+  public static ReplicaRules from(
+      JournalStore journal, DeploymentClient own, Set<String> delayTopics) {
+    String table = own.config().parking().table();
+    List<JournalEntry.Settings> history = journal.read(JournalEntry.Settings.class, Instant.EPOCH);
+    if (history.isEmpty()) {
+      return unknown(own, "No replica has recorded its settings in table %s.".formatted(table));
+    }
+    Config replicas = DeploymentClient.readConfig(replace(own.settings(), history.getLast()));
+    if (Collections.disjoint(replicas.topics().delayTopics(), delayTopics)) {
+      return unknown(
+          own,
+          "The replicas of table %s read %s, and not %s. Check DELAYLINE_TABLE and DELAYLINE_TOPIC."
+              .formatted(table, replicas.topics().delayTopics(), delayTopics));
+    }
+    return new ReplicaRules(own.withRulesOf(replicas), replicas.recordDecoder(), Optional.empty());
+  }
+
+  private static ReplicaRules unknown(DeploymentClient own, String cause) {
+    Config config = own.config();
+    var targets =
+        new TargetRules(config.topics().delayTopics(), config.deadLetterTopics(), List.of("*"));
+    var lenient =
+        new RecordDecoder(
+            targets,
+            config.rules().levels(),
+            DurationFormat.LONGEST,
+            config.rules().retries(),
+            true);
+    return new ReplicaRules(
+        own.withRulesOf(config),
+        lenient.withIdIndex(TopicPatterns.ALL),
+        Optional.of(
+            "The replicas' settings are unknown, so not every rejection can be predicted. "
+                + cause));
+  }
+
+  /** Returns a command's settings, with the entry's in place of all that replicas record. */
+  public static Map<String, String> replace(Map<String, String> own, JournalEntry.Settings entry) {
+    Map<String, String> values = new HashMap<>(own);
+    values.keySet().removeIf(RecordedSettings::includes);
+    values.putAll(known(entry));
+    return values;
+  }
+
+  /** A later release may record more, and no item may change how this command connects. */
+  private static Map<String, String> known(JournalEntry.Settings entry) {
+    Map<String, String> known = new HashMap<>(entry.values());
+    known.keySet().removeIf(variable -> !RecordedSettings.includes(variable));
+    return known;
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}
