@@ -9,7 +9,7 @@ import java.util.TreeSet;
 /**
  * The resources that a replica is about to use, and the ports through which they are examined.
  *
- * @param groupId the group that the replica joins, which may have kept its quotes
+ * @param groupId the group that the replica joins, which may have kept an earlier spelling
  * @param otherTables opens a table; empty if it does not exist. Throws as the ports do.
  */
 public record Installation(
@@ -23,6 +23,11 @@ public record Installation(
   /** Returns the table that a queue's tag names, unless that is this installation's. */
   Optional<String> otherOwner(String queue) {
     return queues.table(queue).filter(owner -> !owner.equals(table.name()));
+  }
+
+  /** Whether recorded settings name this installation's group, perhaps in an earlier spelling. */
+  boolean hasGroupOf(InstallationSettings recorded) {
+    return recorded.group().equals(settings.group()) || recorded.group().equals(groupId);
   }
 
   /** The delay topics in which the group has no offsets, so that it reads them from the start. */

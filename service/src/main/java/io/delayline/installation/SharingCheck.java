@@ -99,9 +99,8 @@ public final class SharingCheck {
     } else {
       own.table()
           .latestSettings()
-          .map(InstallationSettings::group)
-          .filter(group -> !group.equals(own.settings().group()))
-          .ifPresent(group -> reportTable(stateOfGroupOnTable(group)));
+          .filter(recorded -> !own.hasGroupOf(recorded))
+          .ifPresent(recorded -> reportTable(stateOfGroupOnTable(recorded.group())));
     }
   }
 
@@ -147,7 +146,7 @@ public final class SharingCheck {
         history.isEmpty()
             ? own.table().isUnused()
             : history.stream()
-                .noneMatch(period -> period.settings().group().equals(own.settings().group()));
+                .noneMatch(period -> own.hasGroupOf(period.settings()));
     List<String> members = isNewGroup ? own.groups().members(own.groupId()) : List.of();
     if (!members.isEmpty()) {
       report(

@@ -31,6 +31,16 @@ class SharingCheckTest {
   }
 
   @Test
+  void aGroupThatKeepsItsEarlierSpellingIsTheSameGroup() throws Exception {
+    Installation renamed = account.installation("GROUP_ID", "respelled");
+    var kept =
+        new Installation(
+            renamed.settings(), "delayline", renamed.table(), account, account, renamed.otherTables());
+
+    assertThat(check(kept).problems()).isEmpty();
+  }
+
+  @Test
   void anAddedOrRecreatedDelayTopicIsNoConflict() throws Exception {
     production.table().markers().putLog(new DelayTopicLog("delay", "blue/new", Instant.EPOCH));
 
@@ -205,7 +215,10 @@ class SharingCheckTest {
   }
 
   private Findings check(String... settings) throws InterruptedException {
-    Installation own = account.installation(settings);
+    return check(account.installation(settings));
+  }
+
+  private Findings check(Installation own) throws InterruptedException {
     return new SharingCheck(own, SharingCheck.Scope.UNREAD_TOPICS, account.clock)
         .run(time -> {
           account.clock.advance(time);
