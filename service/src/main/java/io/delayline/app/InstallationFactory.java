@@ -1,28 +1,27 @@
 package io.delayline.app;
 
+import io.delayline.adapter.aws.dynamodb.DynamoStores;
+import io.delayline.adapter.aws.sqs.SqsQueueOwners;
+import io.delayline.adapter.kafka.ClusterAdmin;
+import io.delayline.adapter.kafka.admin.KafkaConsumerGroups;
+import io.delayline.config.Config;
+import io.delayline.config.RecordedSettings;
 import io.delayline.installation.ChangeCheck;
 import io.delayline.installation.ChangeMonitor;
-import io.delayline.adapter.kafka.ClusterAdmin;
-import java.util.concurrent.ConcurrentHashMap;
-import io.delayline.runtime.ConfigurationException;
-import io.delayline.adapter.aws.dynamodb.DynamoStores;
 import io.delayline.installation.Findings;
-import io.delayline.runtime.Host;
 import io.delayline.installation.Installation;
 import io.delayline.installation.InstallationTable;
-import io.delayline.adapter.kafka.admin.KafkaConsumerGroups;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Map;
-import java.util.Optional;
-import io.delayline.config.RecordedSettings;
-import io.delayline.runtime.ReplicaLifecycle;
 import io.delayline.installation.ResourceClaim;
 import io.delayline.installation.SharingCheck;
+import io.delayline.runtime.ConfigurationException;
+import io.delayline.runtime.Host;
+import io.delayline.runtime.ReplicaLifecycle;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.delayline.adapter.aws.sqs.SqsQueueOwners;
-
-import io.delayline.config.Config;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Builds the checks that a replica's resources belong together, and runs them at its start. */
 final class InstallationFactory {

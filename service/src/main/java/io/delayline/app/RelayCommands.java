@@ -46,7 +46,8 @@ public final class RelayCommands implements RelayCli.CommandHandler {
     CallFailureMonitor calls = new CallFailureMonitor(host.nanos());
     try (ReplicaTelemetry telemetry = ReplicaTelemetry.start(config, lifecycle, connector, calls);
         var _ = new CallFailureLogger(calls, host)) {
-      Optional<ServiceAdapters> adapters = ServiceAdapters.open(config, telemetry, connector, lifecycle, host);
+      Optional<ServiceAdapters> adapters =
+          ServiceAdapters.open(config, telemetry, connector, lifecycle, host);
       if (adapters.isPresent()) {
         ServicePorts ports = DecoratedPorts.of(adapters.get().ports(config), config, host, calls);
         var context = new ReplicaContext(config, ports, host, telemetry.registry(), lifecycle);

@@ -1,20 +1,19 @@
 package io.delayline.app;
 
-import io.delayline.adapter.kafka.ClusterAdmin;
-import io.delayline.runtime.Host;
-import io.delayline.runtime.ReplicaLifecycle;
-
 import io.delayline.adapter.aws.dynamodb.DynamoStores;
 import io.delayline.adapter.aws.sqs.SqsDelayQueue;
 import io.delayline.adapter.aws.sqs.SqsQueueSettingsReader;
 import io.delayline.adapter.aws.sqs.SqsTickQueue;
+import io.delayline.adapter.kafka.ClusterAdmin;
 import io.delayline.adapter.kafka.admin.TopicValidator;
 import io.delayline.adapter.kafka.producer.KafkaDeadLetterSink;
 import io.delayline.adapter.kafka.producer.KafkaEmitter;
 import io.delayline.config.Config;
 import io.delayline.queue.DelayQueue;
 import io.delayline.runtime.ClockSkewMonitor;
+import io.delayline.runtime.Host;
 import io.delayline.runtime.MeterNames;
+import io.delayline.runtime.ReplicaLifecycle;
 import io.delayline.runtime.StartupConnector;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -41,8 +40,7 @@ record ServiceAdapters(
 
   /**
    * Opens all clients and waits until the queues, the table and the topics are reachable, and are
-   * known not to be another installation's. Returns
-   * empty if a stop is requested first.
+   * known not to be another installation's. Returns empty if a stop is requested first.
    *
    * @throws io.delayline.runtime.ConfigurationException if retrying cannot help
    */
@@ -97,9 +95,7 @@ record ServiceAdapters(
 
   private static boolean awaitTopics(Config config, ClusterAdmin admin, StartupConnector connector)
       throws InterruptedException {
-    var validator =
-        new TopicValidator(
-            admin, KafkaAdapters.settings(config));
+    var validator = new TopicValidator(admin, KafkaAdapters.settings(config));
     return connector
         .connect(
             "Kafka",

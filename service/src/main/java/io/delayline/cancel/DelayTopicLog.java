@@ -1,8 +1,7 @@
 package io.delayline.cancel;
 
-import java.util.Optional;
-
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * The log that replicas last read under the name of a delay topic. A recreated topic and a mirror
@@ -12,7 +11,10 @@ import java.time.Instant;
  * @param since a record with an earlier timestamp may come from another log
  */
 public record DelayTopicLog(String topic, String id, Instant since) {
-  /** Written by a recovery, and after a move to another cluster. It stands for the log that a replica reads next. */
+  /**
+   * Written by a recovery, and after a move to another cluster. It stands for the log that a
+   * replica reads next.
+   */
   public static final String UNKNOWN_ID = "unknown";
 
   /** Returns the id of the Kafka cluster; empty for {@link #UNKNOWN_ID}. */

@@ -1,13 +1,12 @@
 package io.delayline.cancel;
 
-import java.util.stream.Stream;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A partition key under which markers are stored. A packed marker moves in one direction: from the

@@ -1,7 +1,5 @@
 package io.delayline.config;
 
-import io.delayline.installation.InstallationSettings;
-
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.toCollection;
@@ -11,6 +9,7 @@ import io.delayline.checkpoint.CheckpointStore;
 import io.delayline.checkpoint.ValidatingCheckpointStore;
 import io.delayline.checkpoint.ValidatingCheckpointStore.PlausibleRange;
 import io.delayline.headers.RecordDecoder;
+import io.delayline.installation.InstallationSettings;
 import io.delayline.model.PartitionerRule;
 import io.delayline.model.RetryPolicy;
 import io.delayline.model.Route;

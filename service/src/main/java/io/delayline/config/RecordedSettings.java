@@ -1,11 +1,10 @@
 package io.delayline.config;
 
-import java.util.Optional;
-
 import io.delayline.model.PrintableText;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**

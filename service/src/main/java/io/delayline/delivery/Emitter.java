@@ -1,12 +1,11 @@
 package io.delayline.delivery;
 
-import java.util.Optional;
-
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
 import io.delayline.model.SendOutcome;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -21,9 +20,9 @@ public interface Emitter {
   interface PreparedSend {
     /**
      * Sends the message and calls back exactly once, on any thread, within the delivery timeout.
-     * Only a Kafka quota can hold a sent record longer, and its outcome is then awaited.
-     * Success means an acknowledgement with {@code acks=all}. Never throws, and blocks for at most
-     * the producer's {@code max.block.ms}.
+     * Only a Kafka quota can hold a sent record longer, and its outcome is then awaited. Success
+     * means an acknowledgement with {@code acks=all}. Never throws, and blocks for at most the
+     * producer's {@code max.block.ms}.
      */
     void send(Consumer<SendOutcome> callback);
   }

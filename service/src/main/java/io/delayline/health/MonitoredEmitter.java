@@ -1,11 +1,10 @@
 package io.delayline.health;
 
-import java.util.Optional;
-
 import io.delayline.delivery.Emitter;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
 import java.util.List;
+import java.util.Optional;
 
 /** Records the results of calls to an {@link Emitter}. */
 public record MonitoredEmitter(Emitter delegate, CallFailureMonitor monitor) implements Emitter {

@@ -1,17 +1,16 @@
 package io.delayline.installation;
 
 import io.delayline.backlog.BacklogMinute;
+import io.delayline.installation.InstallationSettings.QueueSetting;
+import io.delayline.installation.InstallationTable.RecordedPeriod;
+import io.delayline.model.ServiceUnavailableException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
-import io.delayline.model.ServiceUnavailableException;
 import java.util.Set;
-
-import io.delayline.installation.InstallationSettings.QueueSetting;
-import io.delayline.installation.InstallationTable.RecordedPeriod;
+import java.util.function.Predicate;
 
 /**
  * Finds the messages that a change of the settings strands, repeats or revives. Each problem names

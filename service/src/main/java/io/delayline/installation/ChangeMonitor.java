@@ -3,14 +3,15 @@ package io.delayline.installation;
 import io.delayline.runtime.Backoff;
 import java.time.Duration;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Logs and shows what a {@link ChangeCheck} finds. It repeats the check while there is a problem,
- * and while a change is deployed, because the old replicas still store messages under the former settings.
+ * and while a change is deployed, because the old replicas still store messages under the former
+ * settings.
  */
 public final class ChangeMonitor {
   private static final Logger log = LoggerFactory.getLogger(ChangeMonitor.class);
@@ -49,7 +50,9 @@ public final class ChangeMonitor {
 
   /** Blocks while further checks are needed. */
   public void repeat(SharingCheck.Pause pause) throws InterruptedException {
-    for (int i = 1; (isDeployingChange && i <= CHECKS_DURING_DEPLOYMENT) || !problems.isEmpty(); i++) {
+    for (int i = 1;
+        (isDeployingChange && i <= CHECKS_DURING_DEPLOYMENT) || !problems.isEmpty();
+        i++) {
       if (pause.await(PAUSES.delay(i))) {
         return;
       }

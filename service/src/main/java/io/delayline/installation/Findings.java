@@ -1,12 +1,12 @@
 package io.delayline.installation;
 
+import io.delayline.model.PrintableText;
+import io.delayline.model.ServiceUnavailableException;
 import io.delayline.runtime.ConfigurationException;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import io.delayline.model.PrintableText;
-import io.delayline.model.ServiceUnavailableException;
 import java.util.Set;
 import java.util.stream.Stream;
 

@@ -1,10 +1,10 @@
 package io.delayline.installation;
 
-import java.util.function.Function;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * The resources that a replica is about to use, and the ports through which they are examined.

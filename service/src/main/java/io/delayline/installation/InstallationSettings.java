@@ -1,10 +1,10 @@
 package io.delayline.installation;
 
-import java.time.Duration;
 import io.delayline.journal.JournalEntry;
+import io.delayline.model.Route;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import io.delayline.model.Route;
 import java.util.Set;
 import java.util.stream.Stream;
 

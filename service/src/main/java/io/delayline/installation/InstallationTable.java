@@ -2,22 +2,22 @@ package io.delayline.installation;
 
 import io.delayline.backlog.BacklogMinute;
 import io.delayline.backlog.BacklogStore;
-import io.delayline.checkpoint.CheckpointStore;
-import java.util.Collections;
-import java.util.Comparator;
 import io.delayline.cancel.DelayTopicLog;
-import java.util.function.Function;
-import java.time.Instant;
-import java.util.stream.IntStream;
+import io.delayline.cancel.MarkerStore;
+import io.delayline.checkpoint.CheckpointStore;
 import io.delayline.journal.JournalEntry;
 import io.delayline.journal.JournalStore;
-import java.util.List;
-import java.util.stream.LongStream;
-import java.util.Map;
-import io.delayline.cancel.MarkerStore;
-import java.util.Optional;
 import io.delayline.park.ParkedStore;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * What a table says about the installation that uses it. Every method reads the table, and throws

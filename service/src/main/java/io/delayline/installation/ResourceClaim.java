@@ -1,7 +1,7 @@
 package io.delayline.installation;
 
-import io.delayline.runtime.ConfigurationException;
 import io.delayline.cancel.DelayTopicLog;
+import io.delayline.runtime.ConfigurationException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;

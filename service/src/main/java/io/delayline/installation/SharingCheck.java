@@ -1,22 +1,20 @@
 package io.delayline.installation;
 
-import java.util.HashMap;
-import java.util.Map;
-
+import io.delayline.installation.InstallationSettings.QueueSetting;
+import io.delayline.installation.TableActivity.State;
+import io.delayline.model.ServiceUnavailableException;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.Map;
 import java.util.Optional;
-import io.delayline.model.ServiceUnavailableException;
 import java.util.Set;
 import java.util.function.Supplier;
-
-import io.delayline.installation.InstallationSettings.QueueSetting;
-import io.delayline.installation.TableActivity.State;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds the resources that a replica would share with another running installation. It changes
@@ -145,8 +143,7 @@ public final class SharingCheck {
     boolean isNewGroup =
         history.isEmpty()
             ? own.table().isUnused()
-            : history.stream()
-                .noneMatch(period -> own.hasGroupOf(period.settings()));
+            : history.stream().noneMatch(period -> own.hasGroupOf(period.settings()));
     List<String> members = isNewGroup ? own.groups().members(own.groupId()) : List.of();
     if (!members.isEmpty()) {
       report(

@@ -1,11 +1,11 @@
 package io.delayline.installation;
 
-import java.util.Collections;
-import java.time.Duration;
 import io.delayline.checkpoint.Frontier;
-import java.util.HashMap;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,24 +1,23 @@
 package io.delayline.installation;
 
 import io.delayline.cancel.CancelMarker;
-import io.delayline.checkpoint.Frontier;
-import java.util.stream.Gatherers;
-import java.time.Instant;
-import java.time.InstantSource;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.stream.LongStream;
-import java.util.function.LongUnaryOperator;
 import io.delayline.cancel.MarkerPage;
 import io.delayline.cancel.MarkerPlace;
 import io.delayline.cancel.MarkerRange;
-import java.util.Optional;
-import java.util.function.Predicate;
-import io.delayline.tier.ReferenceRowFactory;
+import io.delayline.checkpoint.Frontier;
 import io.delayline.model.RowPartitionKey;
+import io.delayline.tier.ReferenceRowFactory;
 import io.delayline.tier.SliceSchedule;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
-
 
 /**
  * Searches a table for waiting items that a setting would hide. The relay may not scan, so the

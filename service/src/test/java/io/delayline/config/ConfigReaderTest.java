@@ -117,7 +117,8 @@ class ConfigReaderTest {
                 8080,
                 Duration.ofSeconds(2),
                 Duration.ofSeconds(25),
-                new AwsPrices(0.4, 0.5, 0.625, 0.125), Config.SharingPolicy.REFUSE));
+                new AwsPrices(0.4, 0.5, 0.625, 0.125),
+                Config.SharingPolicy.REFUSE));
     assertThat(config.kafka())
         .isEqualTo(
             new Config.KafkaProperties(
@@ -161,7 +162,8 @@ class ConfigReaderTest {
                 0,
                 Duration.ofSeconds(5),
                 Duration.ofSeconds(115),
-                new AwsPrices(0, 0.6, 12, 999.999999), Config.SharingPolicy.REFUSE));
+                new AwsPrices(0, 0.6, 12, 999.999999),
+                Config.SharingPolicy.REFUSE));
   }
 
   @Test

@@ -1,27 +1,27 @@
 package io.delayline.installation;
 
-import java.util.ArrayList;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.delayline.backlog.BacklogMinute;
-import io.delayline.model.Bundle;
 import io.delayline.cancel.CancelMarker;
 import io.delayline.cancel.CancelMarkerKey;
-import org.junit.jupiter.params.provider.CsvSource;
+import io.delayline.cancel.RecordWriteOrder;
+import io.delayline.codec.SampleMessages;
+import io.delayline.journal.JournalEntry;
+import io.delayline.model.Bundle;
+import io.delayline.model.RecordOrigin;
+import io.delayline.model.RowPartitionKey;
+import io.delayline.park.ParkedRow;
+import io.delayline.tier.ReferenceRowFactory;
 import java.time.Duration;
 import java.time.Instant;
-import io.delayline.journal.JournalEntry;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.delayline.park.ParkedRow;
-import io.delayline.model.RecordOrigin;
-import io.delayline.cancel.RecordWriteOrder;
-import io.delayline.tier.ReferenceRowFactory;
-import io.delayline.model.RowPartitionKey;
-import io.delayline.codec.SampleMessages;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 class ChangeCheckTest {
   private final FakeAccount account = new FakeAccount();
@@ -122,7 +122,10 @@ class ChangeCheckTest {
 
     park(before, filedAt, ReferenceRowFactory.SORT_KEY_PREFIX + "abc");
 
-    assertThat(problems()).singleElement().asString().contains("DELAYLINE_S3_BUCKET back to 'tier'");
+    assertThat(problems())
+        .singleElement()
+        .asString()
+        .contains("DELAYLINE_S3_BUCKET back to 'tier'");
     assertThat(problems("S3_BUCKET", "tier", "S3_WRITES", "off")).isEmpty();
   }
 

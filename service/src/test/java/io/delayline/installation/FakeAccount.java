@@ -1,29 +1,28 @@
 package io.delayline.installation;
 
-import java.time.temporal.ChronoUnit;
-import io.delayline.config.ConfigReader;
-import io.delayline.runtime.ConfigurationException;
-import io.delayline.cancel.DelayTopicLog;
-import java.time.Duration;
 import io.delayline.backlog.FakeBacklogStore;
-import io.delayline.checkpoint.FakeCheckpointStore;
-import io.delayline.journal.FakeJournalStore;
+import io.delayline.cancel.DelayTopicLog;
 import io.delayline.cancel.FakeMarkerStore;
-import io.delayline.park.FakeParkedStore;
+import io.delayline.checkpoint.FakeCheckpointStore;
 import io.delayline.checkpoint.Frontier;
+import io.delayline.config.Config;
+import io.delayline.config.ConfigReader;
+import io.delayline.config.RecordedSettings;
+import io.delayline.journal.FakeJournalStore;
+import io.delayline.journal.JournalEntry;
+import io.delayline.model.ServiceUnavailableException;
+import io.delayline.park.FakeParkedStore;
+import io.delayline.runtime.ConfigurationException;
+import io.delayline.runtime.ManualClock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.time.Instant;
-import io.delayline.journal.JournalEntry;
 import java.util.List;
-import io.delayline.runtime.ManualClock;
 import java.util.Map;
 import java.util.Optional;
-import io.delayline.config.RecordedSettings;
-import io.delayline.model.ServiceUnavailableException;
 import java.util.Set;
-
-import io.delayline.config.Config;
 
 /** An AWS account and a Kafka cluster, in which tests place installations. */
 final class FakeAccount implements ConsumerGroups, QueueOwners {

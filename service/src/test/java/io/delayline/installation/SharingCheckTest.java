@@ -1,14 +1,14 @@
 package io.delayline.installation;
 
-import org.junit.jupiter.params.provider.CsvSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.delayline.cancel.DelayTopicLog;
 import java.time.Instant;
-import org.junit.jupiter.params.ParameterizedTest;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 class SharingCheckTest {
   private static final String[] OWN_AWS = {
@@ -35,7 +35,12 @@ class SharingCheckTest {
     Installation renamed = account.installation("GROUP_ID", "respelled");
     var kept =
         new Installation(
-            renamed.settings(), "delayline", renamed.table(), account, account, renamed.otherTables());
+            renamed.settings(),
+            "delayline",
+            renamed.table(),
+            account,
+            account,
+            renamed.otherTables());
 
     assertThat(check(kept).problems()).isEmpty();
   }

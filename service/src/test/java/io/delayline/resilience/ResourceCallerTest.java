@@ -1,8 +1,5 @@
 package io.delayline.resilience;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.time.Duration;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,8 +9,10 @@ import io.delayline.model.ServiceUnavailableException;
 import io.delayline.resilience.CallRetrier.Policy;
 import io.delayline.runtime.FakeHost;
 import io.delayline.runtime.ManualClock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 

@@ -1,12 +1,11 @@
 package io.delayline.sim;
 
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.sim.TargetFaultSchedule.TargetFault;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A broker that takes records slowly makes them late, and causes no duplicates. */
 class QuotaSimulationTest {

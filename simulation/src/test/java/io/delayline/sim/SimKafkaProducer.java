@@ -1,7 +1,5 @@
 package io.delayline.sim;
 
-import java.util.OptionalLong;
-
 import io.delayline.delivery.DeadLetterSink;
 import io.delayline.delivery.Emitter;
 import io.delayline.delivery.TopicMetadataLookup;
@@ -16,6 +14,7 @@ import io.delayline.model.ServiceUnavailableException;
 import io.delayline.sim.RemoteCallSimulator.SimCallResult;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /** One process's producers for target, dead-letter and event topics, with simulated faults. */

@@ -94,7 +94,8 @@ final class TargetFaultSchedule {
   /** Returns when the quota that is in force is lifted, in simulated nanoseconds. */
   long throttledUntil() {
     return windows.stream()
-        .filter(window -> window.mode() == TargetFault.THROTTLED && window.from() <= scheduler.now())
+        .filter(
+            window -> window.mode() == TargetFault.THROTTLED && window.from() <= scheduler.now())
         .mapToLong(TargetFaultWindow::to)
         .max()
         .orElseThrow();

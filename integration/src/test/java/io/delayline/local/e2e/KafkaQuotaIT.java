@@ -1,36 +1,30 @@
 package io.delayline.local.e2e;
 
-import java.util.HashMap;
-import io.delayline.local.drill.ScaledTimes;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.local.RelayProcess;
+import io.delayline.local.World;
 import io.delayline.local.drill.Counters;
-
-import java.util.function.LongSupplier;
-
-import org.apache.kafka.clients.admin.Admin;
-import java.util.ArrayList;
-import org.awaitility.Awaitility;
-import java.time.Duration;
-import org.junit.jupiter.api.extension.ExtendWith;
-import java.time.Instant;
 import io.delayline.local.drill.Ledger;
+import io.delayline.local.drill.ScaledTimes;
+import io.delayline.local.drill.Sender;
+import io.delayline.local.drill.Site;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import io.delayline.local.RelayProcess;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
-import java.util.Set;
-import io.delayline.local.drill.Site;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import io.delayline.local.World;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.delayline.local.drill.Sender;
+import java.util.function.LongSupplier;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.ResourceAccessMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** A broker's quota makes a burst late, but does not duplicate it. */
 @Tag("slow")
@@ -53,7 +47,10 @@ class KafkaQuotaIT {
       String target = site.target("orders", 8);
       var client = new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, CLIENT_ID));
       var limit = new ClientQuotaAlteration.Op("producer_byte_rate", QUOTA);
-      admin.alterClientQuotas(List.of(new ClientQuotaAlteration(client, List.of(limit)))).all().get();
+      admin
+          .alterClientQuotas(List.of(new ClientQuotaAlteration(client, List.of(limit))))
+          .all()
+          .get();
       Map<String, String> settings = new HashMap<>(ScaledTimes.TWENTY_SECONDS);
       settings.put("DELAYLINE_PRODUCER_CLIENT_ID", CLIENT_ID);
       RelayProcess relay = site.start(settings);
@@ -72,14 +69,17 @@ class KafkaQuotaIT {
           .until(() -> relay.status().path("problems").toString().contains("Kafka quota"));
       try (var consumer = site.kafka().reader(List.of(target))) {
         LongSupplier written =
-            () -> consumer.endOffsets(consumer.assignment()).values().stream().reduce(0L, Long::sum);
+            () ->
+                consumer.endOffsets(consumer.assignment()).values().stream().reduce(0L, Long::sum);
         Awaitility.await("the queue is empty")
             .atMost(TIMEOUT)
             .pollInSameThread()
             .until(() -> written.getAsLong() >= RECORDS && site.queue().messages() == 0);
         String counters = Counters.of(List.of(relay)).report();
         relay.stop();
-        assertThat(written.getAsLong()).as("records, with at most 3 duplicates:%s", counters).isLessThan(RECORDS + 4);
+        assertThat(written.getAsLong())
+            .as("records, with at most 3 duplicates:%s", counters)
+            .isLessThan(RECORDS + 4);
       }
       try (var delivered = new TestConsumer(site.kafka(), List.of(target))) {
         delivered.awaitDistinct(RECORDS);

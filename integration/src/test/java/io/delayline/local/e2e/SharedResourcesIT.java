@@ -1,27 +1,27 @@
 package io.delayline.local.e2e;
 
-import org.apache.kafka.clients.admin.Admin;
-import java.time.temporal.ChronoUnit;
-import org.junit.jupiter.api.extension.ExtendWith;
-import java.util.HashMap;
-import java.time.Instant;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.delayline.local.KafkaBroker;
-import io.delayline.local.drill.KafkaClients;
-import java.util.List;
-import java.util.Map;
-import java.nio.file.Path;
 import io.delayline.local.RelayProcess;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
-import io.delayline.local.drill.ScaledTimes;
-import io.delayline.local.drill.Site;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import io.delayline.local.Topics;
 import io.delayline.local.World;
-
-import static org.assertj.core.api.Assertions.assertThat;
+import io.delayline.local.drill.KafkaClients;
+import io.delayline.local.drill.ScaledTimes;
+import io.delayline.local.drill.Site;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceAccessMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Follows "A second environment" and "Moving to another Kafka cluster" in docs/deployment.md, and
@@ -137,7 +137,8 @@ class SharedResourcesIT {
 
       for (String problem :
           List.of("The former queue 'changed-queue' still has", "Cancelled messages are waiting")) {
-        assertThat(after.log().lines()).anyMatch(it -> it.contains("ERROR") && it.contains(problem));
+        assertThat(after.log().lines())
+            .anyMatch(it -> it.contains("ERROR") && it.contains(problem));
         assertThat(after.status().path("problems").toString()).contains(problem);
         assertCheck(changed, 1, "PROBLEM  " + problem);
       }

@@ -1,9 +1,6 @@
 package io.delayline.adapter.aws.dynamodb;
 
 import io.delayline.adapter.aws.AwsErrorClassifier;
-import io.delayline.runtime.ConfigurationException;
-import java.util.Optional;
-
 import io.delayline.backlog.BacklogStore;
 import io.delayline.cancel.MarkerStore;
 import io.delayline.checkpoint.CheckpointStore;
@@ -20,10 +17,12 @@ import io.delayline.resilience.ResilientMarkerStore;
 import io.delayline.resilience.ResilientParkedStore;
 import io.delayline.resilience.ResilientPurgeStore;
 import io.delayline.resilience.ResourceCaller;
+import io.delayline.runtime.ConfigurationException;
 import io.delayline.runtime.Host;
 import io.delayline.series.SeriesStore;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The stores that share the DynamoDB table: rows, payload chunks, cancel markers, the id index, the

@@ -2,22 +2,21 @@ package io.delayline.adapter.aws.sqs;
 
 import io.delayline.adapter.aws.AwsAction;
 import io.delayline.adapter.aws.AwsErrorClassifier;
+import io.delayline.installation.QueueOwners;
+import io.delayline.model.PrintableText;
+import io.delayline.model.ServiceUnavailableException;
 import io.delayline.resilience.CallRetrier;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.Map;
-import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Optional;
-import io.delayline.model.PrintableText;
-import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
-import io.delayline.installation.QueueOwners;
-import software.amazon.awssdk.core.exception.SdkException;
-import io.delayline.model.ServiceUnavailableException;
-import software.amazon.awssdk.services.sqs.SqsClient;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
-
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.services.sqs.SqsClient;
+import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
 /**
  * Reads and writes the tag that names a queue's table. Its permissions are optional, and a former
@@ -50,7 +49,10 @@ public final class SqsQueueOwners implements QueueOwners {
   @Override
   public void setTable(String queue, String table) {
     var _ =
-        call(SqsAction.TAG, queue, url -> sqs.tagQueue(r -> r.queueUrl(url).tags(Map.of(TAG, table))));
+        call(
+            SqsAction.TAG,
+            queue,
+            url -> sqs.tagQueue(r -> r.queueUrl(url).tags(Map.of(TAG, table))));
   }
 
   @Override
@@ -59,7 +61,8 @@ public final class SqsQueueOwners implements QueueOwners {
             SqsAction.GET_QUEUE_ATTRIBUTES,
             queue,
             url -> sqs.getQueueAttributes(r -> r.queueUrl(url).attributeNames(COUNTS)).attributes())
-        .map(counts -> COUNTS.stream().mapToLong(name -> Long.parseLong(counts.getOrDefault(name, "0"))).sum())
+        .map(counts ->
+            COUNTS.stream().mapToLong(name -> Long.parseLong(counts.getOrDefault(name, "0"))).sum())
         .orElse(0L);
   }
 

@@ -1,25 +1,24 @@
 package io.delayline.adapter.kafka.admin;
 
-import java.util.ArrayList;
 import io.delayline.adapter.kafka.ClusterAdmin;
-import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.ConsumerGroupDescription;
-import org.apache.kafka.common.errors.GroupIdNotFoundException;
-import java.util.stream.IntStream;
-import org.apache.kafka.common.KafkaException;
 import io.delayline.adapter.kafka.KafkaProblems;
 import io.delayline.adapter.kafka.KafkaSettings;
+import io.delayline.installation.ConsumerGroups;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import java.util.regex.Pattern;
-import java.util.Set;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
-
-import io.delayline.installation.ConsumerGroups;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
 
 /** Examines consumer groups with an admin client, which the caller closes. Thread-safe. */
 public record KafkaConsumerGroups(ClusterAdmin admin, KafkaSettings settings)
@@ -98,7 +97,9 @@ public record KafkaConsumerGroups(ClusterAdmin admin, KafkaSettings settings)
     return call("Listing Kafka consumer groups", () -> listReaders(topics));
   }
 
-  /** Replicas are known by the log id in their commits or, until they commit, by their client id. */
+  /**
+   * Replicas are known by the log id in their commits or, until they commit, by their client id.
+   */
   private List<TopicReader> listReaders(Set<String> topics) {
     List<String> groups = admin.consumerGroups();
     if (groups.isEmpty()) {
@@ -117,7 +118,9 @@ public record KafkaConsumerGroups(ClusterAdmin admin, KafkaSettings settings)
               .flatMap(member -> member.assignment().topicPartitions().stream())
               .toList();
       boolean hasReplicas =
-          group.members().stream().map(MemberDescription::clientId).anyMatch(ConsumerGroupMembers::isReplica);
+          group.members().stream()
+              .map(MemberDescription::clientId)
+              .anyMatch(ConsumerGroupMembers::isReplica);
       Stream.concat(committed, hasReplicas ? assigned.stream() : Stream.empty())
           .map(TopicPartition::topic)
           .filter(topics::contains)

@@ -2,18 +2,17 @@ package io.delayline.adapter.kafka.internals;
 
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.function.LongSupplier;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-
+import java.util.function.DoubleConsumer;
+import java.util.function.LongSupplier;
 import org.apache.kafka.clients.producer.internals.Sender;
 import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.metrics.MeasurableStat;
 import org.apache.kafka.common.metrics.MetricConfig;
 import org.apache.kafka.common.metrics.Metrics;
-import java.util.function.DoubleConsumer;
 
 /**
  * Keeps a Kafka quota from causing duplicates. Thread-safe.
@@ -43,7 +42,8 @@ public final class ProducerThrottle {
   /** Watches a producer that has sent nothing yet, and returns it. */
   public ProducerWithMetadata install(ProducerWithMetadata handle) {
     Metrics metrics = PrivateField.read(handle.producer(), "metrics", Metrics.class);
-    listen(metrics, "produce-throttle-time", millis -> onThrottle(Duration.ofMillis((long) millis)));
+    listen(
+        metrics, "produce-throttle-time", millis -> onThrottle(Duration.ofMillis((long) millis)));
     listen(metrics, "record-retries", _ -> onRetry());
     new PrivateField(Sender.class, "inFlightBatches")
         .set(PrivateField.read(handle.producer(), "sender", Sender.class), new InFlightBatches());

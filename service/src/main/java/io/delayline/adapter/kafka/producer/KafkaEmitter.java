@@ -1,7 +1,5 @@
 package io.delayline.adapter.kafka.producer;
 
-import java.util.Optional;
-
 import io.delayline.adapter.kafka.internals.KeyPartitioner;
 import io.delayline.delivery.Emitter;
 import io.delayline.model.DelayedMessage;
@@ -9,6 +7,7 @@ import io.delayline.model.Header;
 import io.delayline.model.PartitionerRule;
 import io.delayline.model.PartitionerRule.KeyHash;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Writes messages to their target topics. The record timestamp is the time of delivery.

@@ -1,10 +1,10 @@
 package io.delayline.adapter.kafka.producer;
 
-import java.time.Duration;
-import org.slf4j.LoggerFactory;
-import java.util.function.LongSupplier;
-import java.util.Optional;
 import io.delayline.runtime.RateLimitedLogger;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.slf4j.LoggerFactory;
 
 /** Reports a Kafka quota once it delays records. Shorter throttles are harmless. Thread-safe. */
 final class QuotaReporter {

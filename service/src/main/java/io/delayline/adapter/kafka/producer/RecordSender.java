@@ -1,13 +1,11 @@
 package io.delayline.adapter.kafka.producer;
 
-import java.util.Optional;
-import io.delayline.adapter.kafka.internals.ProducerThrottle;
-
 import io.delayline.adapter.kafka.KafkaClientFactory;
 import io.delayline.adapter.kafka.KafkaErrorClassifier;
 import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.adapter.kafka.internals.KeyPartitioner;
 import io.delayline.adapter.kafka.internals.PipeliningGate;
+import io.delayline.adapter.kafka.internals.ProducerThrottle;
 import io.delayline.adapter.kafka.internals.ProducerWithMetadata;
 import io.delayline.model.DeliveryTarget;
 import io.delayline.model.Header;
@@ -19,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -134,8 +133,8 @@ public final class RecordSender {
   /**
    * Opens the producer for target topics. It falls back to gzip, the most widely supported codec.
    *
-   * @param deliveryTimeout the time within which every send completes, unless a quota holds it
-   *     in flight; shorter than a bundle's lease
+   * @param deliveryTimeout the time within which every send completes, unless a quota holds it in
+   *     flight; shorter than a bundle's lease
    * @param bufferBytes memory for records in flight; at least the caller's in-flight byte limit
    */
   public static RecordSender forTargets(
@@ -369,9 +368,7 @@ public final class RecordSender {
       // Completing the timer cancels its task, which would keep the record in memory.
       var _ = outcome.thenRun(() -> timer.complete(true));
       var _ =
-          timer
-              .completeOnTimeout(false, delayNanos, TimeUnit.NANOSECONDS)
-              .thenRun(this::onTimeout);
+          timer.completeOnTimeout(false, delayNanos, TimeUnit.NANOSECONDS).thenRun(this::onTimeout);
     }
 
     private void onTimeout() {
@@ -491,7 +488,8 @@ public final class RecordSender {
         return;
       }
       if (throttle.hasKeptBack(cause, send.startedAt)) {
-        send.failUnsent("a Kafka quota kept the record from being sent within the delivery timeout");
+        send.failUnsent(
+            "a Kafka quota kept the record from being sent within the delivery timeout");
         return;
       }
       SendOutcome outcome =

@@ -1,10 +1,9 @@
 package io.delayline.adapter.kafka.producer;
 
-import io.delayline.adapter.kafka.internals.ProducerThrottle;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.kafka.internals.ProducerThrottle;
 import io.delayline.adapter.kafka.internals.ProducerWithMetadata;
 import io.delayline.delivery.Emitter;
 import io.delayline.delivery.EmitterContract;

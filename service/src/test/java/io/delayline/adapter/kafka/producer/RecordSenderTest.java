@@ -1,9 +1,8 @@
 package io.delayline.adapter.kafka.producer;
 
-import io.delayline.adapter.kafka.internals.ProducerThrottle;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.kafka.internals.ProducerThrottle;
 import io.delayline.adapter.kafka.internals.ProducerWithMetadata;
 import io.delayline.delivery.OutcomeCaptor;
 import io.delayline.model.DeliveryTarget;
