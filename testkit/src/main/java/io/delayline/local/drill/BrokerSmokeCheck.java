@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * Runs a {@link DeploymentSmokeCheck} against a broker that {@code localstack/check-kafka} has
- * started, with the embedded SQS and DynamoDB.
+ * Runs a {@link DeploymentSmokeCheck} and a {@link GroupMembersCheck} against a broker that {@code
+ * localstack/check-kafka} has started, with the embedded SQS and DynamoDB.
  */
 public final class BrokerSmokeCheck {
   private BrokerSmokeCheck() {}
@@ -38,6 +38,9 @@ public final class BrokerSmokeCheck {
               "AWS_SECRET_ACCESS_KEY",
               "test");
       passed = new DeploymentSmokeCheck(environment, arguments[0], directory).passes();
+      if (passed) {
+        new GroupMembersCheck(environment, arguments[0], directory).run();
+      }
     }
     System.exit(passed ? 0 : 1);
   }
