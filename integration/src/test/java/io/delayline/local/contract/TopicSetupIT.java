@@ -145,8 +145,25 @@ class TopicSetupIT {
         .isEqualTo(refused.contains("compression") ? "producer" : "uncompressed");
   }
 
+  @Test
+  void createsADelayTopicOnAClusterThatRefusesUnlimitedRetention() {
+    String delay = SharedKafkaExtension.uniqueName("retention.bytes");
+
+    assertThat(setup(delay, Map.of(), true))
+        .filteredOn(line -> line.startsWith("warning"))
+        .singleElement()
+        .asString()
+        .contains("refused retention.bytes=-1");
+    assertThat(config(delay, "compression.type")).isEqualTo("uncompressed");
+  }
+
   @ParameterizedTest
-  @CsvSource({"retention.ms,1000", "compression.type,gzip", "min.insync.replicas,two"})
+  @CsvSource({
+    "retention.ms,1000",
+    "retention.bytes,1000",
+    "compression.type,gzip",
+    "min.insync.replicas,two"
+  })
   void failsForOtherRefusedOrInvalidConfigs(String name, String value) {
     String delay = SharedKafkaExtension.uniqueName(name);
 

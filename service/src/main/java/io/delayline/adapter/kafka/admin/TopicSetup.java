@@ -94,11 +94,13 @@ public final class TopicSetup implements AutoCloseable {
 
   /**
    * With {@code uncompressed}, the broker applies its size limit after decompression, so it rejects
-   * records that would exceed a replica's memory.
+   * records that would exceed a replica's memory. A cluster's own {@code retention.bytes}, which is
+   * 250 GiB on MSK Serverless, could delete records that a recovery needs.
    */
   private static Map<String, String> delayConfigs(TopicSetupOptions options) {
     Map<String, String> configs = new HashMap<>(sizeLimitConfig(options.maxMessageBytes()));
     configs.put(TopicConfig.COMPRESSION_TYPE_CONFIG, "uncompressed");
+    configs.put(TopicConfig.RETENTION_BYTES_CONFIG, "-1");
     if (options.logAppendTime()) {
       configs.put(TopicConfig.MESSAGE_TIMESTAMP_TYPE_CONFIG, "LogAppendTime");
     }
@@ -182,15 +184,17 @@ public final class TopicSetup implements AutoCloseable {
 
   /**
    * The combinations of configs that may be left to a managed cluster, smallest first: the default
-   * compression.type and message.timestamp.type, and a valid min.insync.replicas. Every other
-   * refusal is an error.
+   * compression.type, message.timestamp.type and retention.bytes, and a valid min.insync.replicas.
+   * Every other refusal is an error.
    */
   private static List<List<String>> omissions(NewTopic topic, TopicSetupOptions options) {
     String minIsr = TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG;
     List<String> optional =
         new ArrayList<>(
             List.of(
-                TopicConfig.COMPRESSION_TYPE_CONFIG, TopicConfig.MESSAGE_TIMESTAMP_TYPE_CONFIG));
+                TopicConfig.COMPRESSION_TYPE_CONFIG,
+                TopicConfig.MESSAGE_TIMESTAMP_TYPE_CONFIG,
+                TopicConfig.RETENTION_BYTES_CONFIG));
     optional.removeIf(
         name -> !topic.configs().containsKey(name) || options.configs().containsKey(name));
     if (topic.configs().getOrDefault(minIsr, "").matches("[1-9][0-9]{0,3}")) {

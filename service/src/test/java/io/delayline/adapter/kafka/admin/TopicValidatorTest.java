@@ -98,11 +98,34 @@ class TopicValidatorTest {
         .isEqualTo(
             new NewTopic("delay", Optional.of(16), Optional.empty())
                 .configs(
-                    Map.of("max.message.bytes", "1000000", "compression.type", "uncompressed")));
+                    Map.of(
+                        "max.message.bytes",
+                        "1000000",
+                        "compression.type",
+                        "uncompressed",
+                        "retention.bytes",
+                        "-1")));
     assertThat(plan.get("dead"))
         .isEqualTo(
             new NewTopic("dead", Optional.of(4), Optional.empty())
                 .configs(Map.of("max.message.bytes", "1065536")));
+  }
+
+  @Test
+  void aPlannedDelayTopicNeedsNoWarningWithTheDefaultsOfMskServerless() {
+    Map<String, String> configs = new LinkedHashMap<>();
+    configs.put("compression.type", "producer");
+    configs.put("retention.bytes", Long.toString(250L << 30));
+    configs.put("retention.ms", "604800000");
+    SequencedMap<String, String> topics = new LinkedHashMap<>(Map.of("delay", "dead"));
+    NewTopic planned =
+        TopicSetup.plan(topics, Set.of(), TopicSetupOptions.defaults()).firstEntry().getValue();
+    configs.putAll(planned.configs());
+
+    TopicDetails created = new TopicDetails("delay", 8, configs);
+
+    assertThat(TopicValidator.retentionWarnings(created)).isEmpty();
+    assertThat(TopicValidator.compressionWarning(created)).isEmpty();
   }
 
   @Test
