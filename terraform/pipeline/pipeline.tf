@@ -11,6 +11,8 @@ locals {
   partition = data.aws_partition.current.partition
   region    = try(lookup(data.aws_region.current, "region"), lookup(data.aws_region.current, "name")) # as in ../main.tf
 
+  state_key = "${var.name}.tfstate"
+
   # Images are built on their target architecture.
   machine = {
     ARM64  = { type = "ARM_CONTAINER", image = "aws/codebuild/amazonlinux-aarch64-standard:3.0" }
@@ -85,9 +87,12 @@ resource "aws_codebuild_project" "build" {
       for_each = {
         REPOSITORY   = "${local.account}.dkr.ecr.${local.region}.amazonaws.com/${var.name}"
         STATE_BUCKET = var.state_bucket
-        STATE_KEY    = "${var.name}.tfstate"
+        STATE_KEY    = local.state_key
         VAR_FILE     = var.var_file
         ARCHITECTURE = var.architecture
+
+        MANAGE_S3_TIER           = var.manage_s3_tier
+        MANAGE_GATEWAY_ENDPOINTS = var.manage_gateway_endpoints
       }
       content {
         name  = environment_variable.key
@@ -152,12 +157,25 @@ resource "aws_codepipeline" "this" {
   stage {
     name = "Test"
 
+    # A wrong state, name or permission fails here, and not only after the tests. Nothing applies this plan.
+    action {
+      name            = "TrialPlan"
+      category        = "Test"
+      owner           = "AWS"
+      provider        = "CodeBuild"
+      version         = "1"
+      run_order       = 1
+      input_artifacts = ["source"]
+      configuration   = { ProjectName = aws_codebuild_project.build["plan"].name, EnvironmentVariables = local.tag }
+    }
+
     action {
       name            = "Test"
       category        = "Test"
       owner           = "AWS"
       provider        = "CodeBuild"
       version         = "1"
+      run_order       = 2
       input_artifacts = ["source"]
       configuration   = { ProjectName = aws_codebuild_project.build["test"].name }
     }

@@ -64,6 +64,13 @@ resource "aws_iam_role" "build" {
 
   name               = "${var.name}-build-${each.key}"
   assume_role_policy = data.aws_iam_policy_document.assume["codebuild"].json
+
+  lifecycle {
+    precondition {
+      condition     = local.deployment_name == var.name
+      error_message = "${var.var_file} deploys \"${local.deployment_name}\", but the pipeline's name is \"${var.name}\". Set name to \"${local.deployment_name}\", or var_file to the file of the deployment \"${var.name}\"."
+    }
+  }
 }
 
 resource "aws_iam_role_policy" "build" {
@@ -90,7 +97,7 @@ locals {
   state = {
     Sid      = "State"
     Effect   = "Allow"
-    Resource = ["arn:${local.partition}:s3:::${var.state_bucket}", "arn:${local.partition}:s3:::${var.state_bucket}/${var.name}.tfstate*"]
+    Resource = ["arn:${local.partition}:s3:::${var.state_bucket}", "arn:${local.partition}:s3:::${var.state_bucket}/${local.state_key}*"]
     Action   = ["s3:DeleteObject", "s3:GetObject", "s3:ListBucket", "s3:PutObject"] # includes the state's lock file
   }
 
@@ -139,6 +146,13 @@ locals {
     Effect   = "Allow"
     Resource = [local.bucket_arn]
     Action   = ["s3:*TagResource", "s3:CreateBucket", "s3:DeleteBucket*", "s3:PutBucket*", "s3:PutEncryptionConfiguration", "s3:PutLifecycleConfiguration"]
+  }
+  # With deletion_protection = false, Terraform empties the bucket before it deletes it.
+  empty_bucket = {
+    Sid      = "EmptyBucket"
+    Effect   = "Allow"
+    Resource = [local.bucket_arn, "${local.bucket_arn}/*"]
+    Action   = ["s3:DeleteObject", "s3:DeleteObjectVersion", "s3:ListBucketVersions"]
   }
   endpoints = {
     Sid      = "Endpoints"
@@ -244,10 +258,10 @@ locals {
   rights = {
     test  = []
     image = local.push
-    plan  = concat([local.state, local.look], var.manage_s3_tier ? [local.read_bucket] : [])
+    plan  = [local.state, local.look, local.read_bucket]
     apply = concat(
-      [local.state, local.look, local.own, local.nameless, local.scaling_alarms, local.service_linked_roles, local.quotas, local.roles],
-      var.manage_s3_tier ? [local.read_bucket, local.write_bucket] : [],
+      [local.state, local.look, local.read_bucket, local.own, local.nameless, local.scaling_alarms, local.service_linked_roles, local.quotas, local.roles],
+      var.manage_s3_tier ? [local.write_bucket, local.empty_bucket] : [],
       var.manage_gateway_endpoints ? [local.endpoints] : [],
     )
   }

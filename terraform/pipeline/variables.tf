@@ -1,5 +1,5 @@
 variable "name" {
-  description = "The `name` of the deployment. Also prefixes the pipeline's resources and IAM roles, so it must be unique in the account."
+  description = "The `name` of the deployment, as in `var_file`. Also prefixes the pipeline's resources and IAM roles, so it must be unique in the account."
   type        = string
   default     = "delayline"
 
@@ -64,13 +64,13 @@ variable "approval_topic_arn" {
 }
 
 variable "manage_s3_tier" {
-  description = "Lets the pipeline manage the bucket. Required if the deployment sets `s3_tier`."
+  description = "Lets the pipeline create, change and delete the bucket of `s3_tier`. Without it, a plan that would do so fails with the cause."
   type        = bool
   default     = false
 }
 
 variable "manage_gateway_endpoints" {
-  description = "Lets the pipeline manage the account's VPC endpoints. Required if the deployment sets `gateway_endpoints` or `sqs_endpoint`."
+  description = "Lets the pipeline manage the account's VPC endpoints. Without it, a plan that changes `gateway_endpoints` or `sqs_endpoint` fails with the cause."
   type        = bool
   default     = false
 }

@@ -1,4 +1,4 @@
-# Tests the pipeline's build architecture and permissions.
+# Tests the pipeline's build architecture, permissions and name. The pipeline runs these tests too, so they do not read env/, which users edit.
 
 mock_provider "aws" {
   mock_data "aws_iam_policy_document" {
@@ -13,6 +13,7 @@ variables {
   connection_arn = "arn:aws:codeconnections:eu-central-1:123456789012:connection/1"
   repository     = "owner/delayline"
   state_bucket   = "state"
+  var_file       = "tests/pipeline.tfvars"
 }
 
 run "arm" {
@@ -26,6 +27,12 @@ run "arm" {
       build.environment[0].type == "ARM_CONTAINER" && !strcontains(build.environment[0].image, "x86_64")
     ])
     error_message = "Images must be built on ARM by default."
+  }
+  assert {
+    condition = [
+      for action in aws_codepipeline.this.stage[1].action : action.configuration.ProjectName if action.run_order == 1
+    ] == [aws_codebuild_project.build["plan"].name]
+    error_message = "The first build must be a plan, so that a wrong combination fails at once."
   }
   assert {
     condition = alltrue([
@@ -72,4 +79,32 @@ run "x86" {
     ])
     error_message = "The plan must receive the image's architecture."
   }
+}
+
+run "name_of_another_deployment" {
+  command = plan
+
+  module {
+    source = "./pipeline"
+  }
+
+  variables {
+    name = "delayline-small"
+  }
+
+  expect_failures = [aws_iam_role.build]
+}
+
+run "missing_var_file" {
+  command = plan
+
+  module {
+    source = "./pipeline"
+  }
+
+  variables {
+    var_file = "env/absent.tfvars"
+  }
+
+  expect_failures = [check.var_file]
 }

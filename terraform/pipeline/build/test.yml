@@ -4,4 +4,5 @@ phases:
   build:
     commands:
       - grep -rlIZ '^#!/' . | xargs -0 chmod +x # the source zip may drop file modes
-      - .ci/run verify shellcheck localstack image # plan.yml checks Terraform; timing drills do not gate a deployment
+      # This build has no Docker engine, which the checks localstack and image need. plan.yml tests the Terraform module.
+      - .ci/run verify shellcheck

@@ -50,6 +50,7 @@
         <include>examples/kcat/*.sh</include>
         <include>terraform/start</include>
         <include>terraform/pipeline/build/install-terraform</include>
+        <include>terraform/pipeline/build/plan</include>
       </includes>
       <fileMode>0755</fileMode>
       <directoryMode>0755</directoryMode>

@@ -1,0 +1,2 @@
+# The deployment of pipeline.tftest.hcl
+name = "delayline"
