@@ -1,6 +1,7 @@
 """Translates between the CBOR protocol, in which AWS provider 6 calls CloudWatch, and the JSON protocol, which moto implements."""
 
 import functools
+import gzip
 import io
 import json
 
@@ -19,7 +20,10 @@ def service_model():
 
 
 def json_request(environ, operation):
-    parameters = RpcV2CBORParser().parse_data_item(io.BufferedReader(io.BytesIO(Request(environ).get_data())))
+    data = Request(environ).get_data()
+    if environ.pop("HTTP_CONTENT_ENCODING", None) == "gzip":
+        data = gzip.decompress(data)
+    parameters = RpcV2CBORParser().parse_data_item(io.BufferedReader(io.BytesIO(data)))
     body = json.dumps(parameters, default=lambda time: time.timestamp()).encode()
     return environ | {
         "PATH_INFO": "/",

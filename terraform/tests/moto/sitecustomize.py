@@ -11,8 +11,10 @@ try:
     from moto.ecs.models import EC2ContainerServiceBackend as Ecs
     from moto.ecs.models import Service
     from moto.ecs.responses import EC2ContainerServiceResponse as EcsResponse
+    from moto.iam.access_control import PermissionResult
     from moto.moto_api import state_manager
     from moto.moto_server.werkzeug_app import DomainDispatcherApplication as Server
+    from moto.s3.models import FakeBucket
 except ImportError:
     pass  # another Python, without moto
 else:
@@ -21,6 +23,8 @@ else:
     Server.__call__ = with_cbor(Server.__call__)
     if not hasattr(Scaling, "list_tags_for_resource"):
         Scaling.list_tags_for_resource = lambda self: '{"Tags": {}}'
+    # moto ignores a bucket policy's conditions, so RequireTls would deny every object. The proxy in ../iam evaluates the policy.
+    FakeBucket.get_permission = lambda self, action, resource: PermissionResult.NEUTRAL
     Service.availability_zone_rebalancing = "DISABLED"
     state_manager.set_transition("ecs::task", {"progression": "immediate"})  # tasks that are run end at once
     # It adds up the memory of containers, which those of Fargate need not have.
@@ -57,7 +61,8 @@ else:
         """AWS provider 6 waits for the deployment whose revision has the ID of the service's primary deployment."""
         (service,), _ = self.ecs_backend.describe_services(self._get_param("cluster"), [self._get_param("service")])
         revision = service.deployments[0]["id"]
-        return json.dumps({"serviceDeployments": [{"serviceDeploymentArn": revision, "targetServiceRevisionArn": revision}]})
+        arn = f"{service.arn.replace(':service/', ':service-deployment/')}/{revision.split('/')[-1]}"
+        return json.dumps({"serviceDeployments": [{"serviceDeploymentArn": arn, "targetServiceRevisionArn": revision}]})
 
     EcsResponse.list_service_deployments = list_service_deployments
     EcsResponse.describe_service_deployments = lambda self: '{"serviceDeployments": [{"status": "SUCCESSFUL"}]}'

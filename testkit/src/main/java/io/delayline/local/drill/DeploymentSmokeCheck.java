@@ -27,6 +27,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
  */
 public final class DeploymentSmokeCheck {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final int MAX_ROUNDS = 3;
   private static final int RECORDS = 100;
   private static final int RECORD_BYTES = 1_000;
 
@@ -65,6 +66,10 @@ public final class DeploymentSmokeCheck {
       Map<String, String> environment = new HashMap<>(System.getenv());
       environment.keySet().removeIf(key -> !key.startsWith("DELAYLINE_") && !isAwsVariable(key));
       passed = new DeploymentSmokeCheck(environment, kafka.bootstrap(), directory).passes();
+      // Each argument is a program that needs the broker too, and gets its address.
+      for (String program : arguments) {
+        passed &= new ProcessBuilder(program, kafka.bootstrap()).inheritIO().start().waitFor() == 0;
+      }
     }
     Directories.delete(directory);
     System.exit(passed ? 0 : 1);
@@ -101,10 +106,13 @@ public final class DeploymentSmokeCheck {
       Random random = new Random(1);
       sender.sendSpread(TARGET, 1, RECORD_BYTES, 0, 1, random);
       verifier.readUntilComplete(TIMEOUT);
-      sender.sendSpread(TARGET, RECORDS, RECORD_BYTES, 0, MAX_DELAY_MILLIS, random);
-      sender.sendSpread(TARGET, 4, LARGE_RECORD_BYTES, 5_000, MAX_DELAY_MILLIS, random);
       sendInvalidRecords(clients, topic);
-      verifier.readUntilComplete(TIMEOUT);
+      // A starved relay reads the records so late that none is left to park.
+      for (int round = 0; round < MAX_ROUNDS && !usedAllPaths(relay); round++) {
+        sender.sendSpread(TARGET, RECORDS, RECORD_BYTES, 0, MAX_DELAY_MILLIS, random);
+        sender.sendSpread(TARGET, 4, LARGE_RECORD_BYTES, 5_000, MAX_DELAY_MILLIS, random);
+        verifier.readUntilComplete(TIMEOUT);
+      }
 
       Set<String> errors = deadLetterErrors(clients, topic + ".dlt");
       Counters counters = Counters.of(List.of(relay));
@@ -112,18 +120,23 @@ public final class DeploymentSmokeCheck {
       System.out.printf(
           "held: %.0f, queued: %.0f, parked: %.0f, dead letters: %s%n",
           counters.delivered("held"), counters.delivered("queue"), counters.parked(), errors);
-      boolean usedAllPaths =
-          counters.delivered("held") > 0
-              && counters.delivered("queue") > 0
-              && counters.parked() > 0;
       boolean passed =
-          ledger.verdict().broken().isEmpty() && usedAllPaths && errors.equals(EXPECTED_ERRORS);
+          ledger.verdict().broken().isEmpty()
+              && usedAllPaths(relay)
+              && errors.equals(EXPECTED_ERRORS);
       if (!passed) {
         System.out.println(ledger.verdict().broken() + relay.lastLines());
       }
       relay.awaitReady(TIMEOUT);
       return relay.stop() == 0 && passed;
     }
+  }
+
+  private static boolean usedAllPaths(RelayProcess relay) {
+    Counters counters = Counters.of(List.of(relay));
+    return counters.delivered("held") > 0
+        && counters.delivered("queue") > 0
+        && counters.parked() > 0;
   }
 
   /** Sends one record that the relay rejects and one that the broker rejects on delivery. */
