@@ -4,7 +4,7 @@
 # can be read-only, without /tmp. Allow 30 s for a stop. JDK_JAVA_OPTIONS takes -Xmx and the options that image/java.options does not set.
 #
 # Build for arm64 on an ARM machine. Under QEMU (docker buildx build --platform linux/arm64), the training replica below was not
-# ready after five minutes. The arm64 image has never delivered a record in this project's tests.
+# ready after five minutes. `.ci/run arm64` runs the stage "files" without Docker, and delivers records with its result under QEMU.
 #
 # Cron series follow the time zone rules of the image's JDK, whose version `delayline check` prints. When a zone's rules change, rebuild
 # with --pull --no-cache after Debian's next JDK update. Then send the definitions again, because a stored occurrence keeps its time.

@@ -143,6 +143,7 @@ class ExternalCallsTest {
           "idIndex.withBreaker",
           "chunks.chunkBytes",
           "deadLetters.topicOf",
+          "emitter.quotaProblem",
           "emitter.partition",
           "emitter.prefetchMetadata", // optional: the send repeats the request and reports its
           // failure
@@ -163,6 +164,8 @@ class ExternalCallsTest {
   private static final Set<String> STARTUP_ACTIONS =
       Set.of(
           "GetQueueUrl",
+          "ListQueueTags",
+          "TagQueue",
           "DescribeTable",
           "DescribeTimeToLive",
           "ListObjectsV2",

@@ -59,6 +59,7 @@ class ConfigKeysTest {
       DELAYLINE_HTTP_BIND_ADDRESS | 0.0.0.0 | IP address, IPv4, IPv6 or localhost
       DELAYLINE_HTTP_ADVERTISED_ADDRESS | on Fargate the task's address, elsewhere the address that the broker sees | IP address, IPv4 or IPv6, without a port or zone; not 0.0.0.0 or ::
       DELAYLINE_MAX_CLOCK_SKEW | 2s | duration, 1s to 5m
+      DELAYLINE_SHARED_RESOURCES | refuse | one word, refuse or warn
       DELAYLINE_SHUTDOWN_BUDGET | 25s | duration, 1s to 115s
       DELAYLINE_PRICES | sqs=0.4,fifo=0.5,write=0.625,read=0.125 | USD per million, all four in this order, 0 to 999.999999 each: requests of SQS standard and FIFO queues, write and read units of DynamoDB
       DELAYLINE_CLOUDWATCH_NAMESPACE | none; CloudWatch is not used | namespace, up to 255 of a-z, A-Z, 0-9, '.', '-', '_', '/', '#'; not beginning with 'AWS/'

@@ -79,7 +79,9 @@ class ManualNamesTest {
   @Test
   void terraformVariablesAndOutputsExist() throws IOException {
     Set<String> known = new HashSet<>(OTHER_NAMES);
-    for (String file : List.of("terraform/variables.tf", "terraform/outputs.tf", "terraform/pipeline/variables.tf")) {
+    for (String file :
+        List.of(
+            "terraform/variables.tf", "terraform/outputs.tf", "terraform/pipeline/variables.tf")) {
       List<String> lines = Files.readAllLines(Released.REPOSITORY.resolve(file));
       find("^(?:variable|output) \"(\\w+)\"", lines.stream()).forEach(known::add);
     }

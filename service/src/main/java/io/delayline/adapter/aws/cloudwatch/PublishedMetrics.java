@@ -29,9 +29,11 @@ final class PublishedMetrics {
           "DeleteMessageBatch",
           "GetQueueAttributes",
           "GetQueueUrl",
+          "ListQueueTags",
           "ReceiveMessage",
           "SendMessage",
-          "SendMessageBatch");
+          "SendMessageBatch",
+          "TagQueue");
 
   /** The values of the {@code action} dimension for DynamoDB throttles. */
   static final List<String> DYNAMODB_CALLS =
