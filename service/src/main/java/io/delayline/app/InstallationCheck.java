@@ -205,7 +205,7 @@ final class InstallationCheck {
       Sleeper sleeper = Sleeper.real();
       Findings shared =
           new SharingCheck(own, SharingCheck.Scope.ALL_TOPICS, InstantSource.system())
-              .run(time -> {
+              .run(this::found, time -> {
                 sleeper.sleep(time);
                 return false;
               });

@@ -71,7 +71,7 @@ final class InstallationFactory {
       throws InterruptedException {
     Findings shared =
         new SharingCheck(own, SharingCheck.Scope.UNREAD_TOPICS, host.wall())
-            .run(lifecycle::awaitStop);
+            .run(found -> log.info("The replica has found {}", found), lifecycle::awaitStop);
     if (lifecycle.stopRequested()) {
       return false;
     }

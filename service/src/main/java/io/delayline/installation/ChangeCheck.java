@@ -25,7 +25,17 @@ public record ChangeCheck(Installation own, InstantSource wall) {
     findings.check("the settings have changed", () -> compare(own.table().history(), findings));
     findings.check("messages wait in a former table", () -> checkFormerTable(findings));
     findings.check("another group has read the delay topics", () -> checkFormerGroups(findings));
+    findings.check("the Kafka cluster has changed", () -> checkFormerCluster(findings));
     return findings;
+  }
+
+  /** A move looks the same as another environment that starts while the table's owner is down. */
+  private void checkFormerCluster(Findings findings) {
+    own.formerCluster()
+        .ifPresent(former ->
+            findings.warning(
+                "The table '%s' was last used with the Kafka cluster %s. Its waiting messages are now delivered to the cluster %s. If that is not meant, correct DELAYLINE_KAFKA_BOOTSTRAP_SERVERS, or DELAYLINE_TABLE and the queues."
+                    .formatted(own.table().name(), former, own.groups().clusterId())));
   }
 
   private void compare(List<RecordedPeriod> history, Findings findings) {
@@ -71,11 +81,15 @@ public record ChangeCheck(Installation own, InstantSource wall) {
   }
 
   private void checkFormerQueue(QueueSetting queue, Findings findings) {
-    long messages = own.queues().messages(queue.queue());
-    if (messages > 0 && !isKnownToBeReused(queue)) {
+    Optional<Long> messages = own.queues().messages(queue.queue());
+    if (messages.isEmpty()) {
+      findings.warning(
+          "The former queue '%s' was deleted, or these credentials cannot see it. If it still has messages, set %s back to it."
+              .formatted(queue.name(), queue.variable()));
+    } else if (messages.get() > 0 && !isKnownToBeReused(queue)) {
       findings.problem(
           "The former queue '%s' still has about %d SQS messages, which this replica does not deliver. Set %s back to it. To keep the new queue, set DELAYLINE_BURST_QUEUE to the former one, with DELAYLINE_BURST_WRITES=off, until it is empty."
-              .formatted(queue.name(), messages, queue.variable()));
+              .formatted(queue.name(), messages.get(), queue.variable()));
     }
   }
 

@@ -1,8 +1,6 @@
 package io.delayline.installation;
 
 import io.delayline.model.PrintableText;
-import io.delayline.model.ServiceUnavailableException;
-import io.delayline.runtime.ConfigurationException;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,7 +25,7 @@ public final class Findings {
   void attempt(String ifFailed, Runnable action) {
     try {
       action.run();
-    } catch (ServiceUnavailableException | ConfigurationException e) {
+    } catch (RuntimeException e) { // No item that another program has written may stop a start.
       failures.put(ifFailed, printable("%s. Cause: %s".formatted(ifFailed, e.getMessage())));
     }
   }

@@ -20,6 +20,12 @@ public record Installation(
     QueueOwners queues,
     Function<String, Optional<InstallationTable>> otherTables) {
 
+  /** Returns the Kafka cluster that the table was last used with, unless it is this one. */
+  Optional<String> formerCluster() {
+    String cluster = groups.clusterId();
+    return table.cluster(cluster, settings.delayTopics()).filter(last -> !last.equals(cluster));
+  }
+
   /** Returns the table that a queue's tag names, unless that is this installation's. */
   Optional<String> otherOwner(String queue) {
     return queues.table(queue).filter(owner -> !owner.equals(table.name()));

@@ -15,6 +15,9 @@ public interface QueueOwners {
 
   void setTable(String queue, String table);
 
-  /** Estimates the visible, delayed and in-flight messages; 0 if the queue does not exist. */
-  long messages(String queue);
+  /**
+   * Estimates the visible, delayed and in-flight messages. Returns empty if SQS says that the queue
+   * does not exist, which it may also say to a caller without permission.
+   */
+  Optional<Long> messages(String queue);
 }

@@ -6,7 +6,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Marks the table and the queues as this installation's, before a replica starts to use them. Call
@@ -29,11 +28,9 @@ public record ResourceClaim(Installation own, InstantSource wall) {
    * former cluster. The replica stores each log's id when it reads the topic.
    */
   private void claimTable() {
-    String cluster = own.groups().clusterId();
-    Set<String> topics = own.settings().delayTopics();
-    if (own.table().cluster(cluster, topics).filter(last -> !last.equals(cluster)).isPresent()) {
+    if (own.formerCluster().isPresent()) {
       Instant now = wall.instant();
-      for (String topic : topics) {
+      for (String topic : own.settings().delayTopics()) {
         own.table().markers().putLog(new DelayTopicLog(topic, DelayTopicLog.UNKNOWN_ID, now));
       }
     }

@@ -1,5 +1,7 @@
 package io.delayline.installation;
 
+import java.util.function.Consumer;
+
 import io.delayline.installation.InstallationSettings.QueueSetting;
 import io.delayline.installation.TableActivity.State;
 import io.delayline.model.ServiceUnavailableException;
@@ -61,11 +63,13 @@ public final class SharingCheck {
   /**
    * Returns one problem for each shared resource. If a resource has another owner, the call blocks
    * until that owner is seen to run or to have stopped, which takes about one tick period.
+   *
+   * @param onWait is told what the check has found, if it has to wait
    */
-  public Findings run(Pause pause) throws InterruptedException {
+  public Findings run(Consumer<String> onWait, Pause pause) throws InterruptedException {
     examine();
     if (isUndecided) {
-      log.info("Waiting to see whether another installation still uses some of these resources");
+      onWait.accept("signs of another installation; waiting to see whether it is running");
     }
     while (isUndecided && !pause.await(POLL_INTERVAL)) {
       examine();

@@ -56,6 +56,33 @@ class ChangeCheckTest {
   }
 
   @Test
+  void aFormerQueueThatSqsHidesIsAWarning() {
+    account.start("DELAY_QUEUE", "hidden");
+
+    assertThat(warnings()).singleElement().asString().contains("cannot see it");
+  }
+
+  @Test
+  void aMoveToAnotherClusterIsAWarningUntilAReplicaHasMadeIt() {
+    account.start();
+    account.switchCluster("green");
+    assertThat(warnings()).singleElement().asString().contains("cluster blue", "cluster green");
+
+    account.start();
+    assertThat(warnings()).isEmpty();
+  }
+
+  @Test
+  void settingsThatThisReleaseCannotReadAreAWarning() {
+    var later = Map.of("DELAYLINE_CANCEL", "a-later-mode");
+    var entry = new JournalEntry.Settings(account.clock.instant(), later, false);
+    account.installation().table().journal().put(entry);
+
+    assertThat(problems()).isEmpty();
+    assertThat(warnings()).isNotEmpty().allMatch(line -> line.startsWith("Cannot check"));
+  }
+
+  @Test
   void aRemovedDelayTopicIsAProblemWhileNoGroupReadsItsRecords() {
     account.start("TOPIC", "delay,old");
     assertThat(problems()).isEmpty();
@@ -202,6 +229,10 @@ class ChangeCheckTest {
     monitor.repeat(pauses::add);
 
     assertThat(pauses).isEmpty();
+  }
+
+  private List<String> warnings() {
+    return new ChangeCheck(account.installation(), account.clock).run().warnings();
   }
 
   private List<String> problems(String... settings) {

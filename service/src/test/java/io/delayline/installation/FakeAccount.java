@@ -167,7 +167,7 @@ final class FakeAccount implements ConsumerGroups, QueueOwners {
   }
 
   @Override
-  public long messages(String queue) {
-    return queued.getOrDefault(queue, 0L);
+  public Optional<Long> messages(String queue) {
+    return Optional.of(queued.getOrDefault(queue, 0L)).filter(_ -> !queue.equals("hidden"));
   }
 }

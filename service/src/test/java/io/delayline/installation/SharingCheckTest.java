@@ -225,7 +225,7 @@ class SharingCheckTest {
 
   private Findings check(Installation own) throws InterruptedException {
     return new SharingCheck(own, SharingCheck.Scope.UNREAD_TOPICS, account.clock)
-        .run(time -> {
+        .run(_ -> {}, time -> {
           account.clock.advance(time);
           secondsWaited++;
           eachSecond.run();

@@ -56,14 +56,13 @@ public final class SqsQueueOwners implements QueueOwners {
   }
 
   @Override
-  public long messages(String queue) {
+  public Optional<Long> messages(String queue) {
     return call(
             SqsAction.GET_QUEUE_ATTRIBUTES,
             queue,
             url -> sqs.getQueueAttributes(r -> r.queueUrl(url).attributeNames(COUNTS)).attributes())
         .map(counts ->
-            COUNTS.stream().mapToLong(name -> Long.parseLong(counts.getOrDefault(name, "0"))).sum())
-        .orElse(0L);
+            COUNTS.stream().mapToLong(name -> Long.parseLong(counts.getOrDefault(name, "0"))).sum());
   }
 
   /** Returns empty if the queue does not exist. */
