@@ -21,6 +21,7 @@ RESOURCES = {
     "aws_s3_bucket.tier[0].arn]": ["arn:aws:s3:::BUCKET"],
     "local.msk.cluster": [MSK.format("cluster")],
     "local.group_id": [MSK.format("group") + "/delayline"],
+    "local.msk.group}/*": [MSK.format("group") + "/*"],
     "var.delay_topics": [f"{TOPIC}/delay"],
     "local.dead_letter_topics": [f"{TOPIC}/delay.dlt"],
     "local.own_topics": [f"{TOPIC}/delay", f"{TOPIC}/delay.dlt"],
@@ -45,6 +46,9 @@ def terraform_statements(file: str) -> list[Any]:
         }
         for operator, key in re.findall(r'Condition = \{ (\w+) = \{ "(.*?)" = var.name', body):
             statement["Condition"] = {operator: {key: "delayline"}}
+        for operator, key in re.findall(r'Condition = \{ "(.*?)" = \{ "(.*?)" = keys\(local.queue_tags', body):
+            tags = re.findall(r'queue_tags = \{ "(.*?)"', (ROOT / "terraform/queues.tf").read_text())
+            statement["Condition"] = {operator: {key: tags}}
         found.append(statement)
     return found
 
