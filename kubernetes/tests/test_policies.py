@@ -41,7 +41,7 @@ def terraform_statements(file: str) -> list[Any]:
         statement = {
             "Sid": sid,
             "Effect": re.findall(r'Effect += "(\w+)"', body)[0],
-            "Action": re.findall(r'"([\w-]+:[A-Z]\w+)"', body),
+            "Action": re.findall(r'"([\w-]+:[A-Z]\w+)"', body.split("Condition")[0]),
             "Resource": [arn for name, arns in RESOURCES.items() if name in resources for arn in arns],
         }
         for operator, key in re.findall(r'Condition = \{ (\w+) = \{ "(.*?)" = var.name', body):
