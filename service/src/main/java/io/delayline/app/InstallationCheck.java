@@ -205,10 +205,12 @@ final class InstallationCheck {
       Sleeper sleeper = Sleeper.real();
       Findings shared =
           new SharingCheck(own, SharingCheck.Scope.ALL_TOPICS, InstantSource.system())
-              .run(this::found, time -> {
-                sleeper.sleep(time);
-                return false;
-              });
+              .run(
+                  this::found,
+                  time -> {
+                    sleeper.sleep(time);
+                    return false;
+                  });
       shared.warnings().forEach(this::warning);
       if (config.service().refusesSharedResources() && !shared.problems().isEmpty()) {
         shared.problems().forEach(problem -> problems.add(problem + InstallationFactory.OVERRIDE));

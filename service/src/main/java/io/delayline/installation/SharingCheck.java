@@ -1,7 +1,5 @@
 package io.delayline.installation;
 
-import java.util.function.Consumer;
-
 import io.delayline.installation.InstallationSettings.QueueSetting;
 import io.delayline.installation.TableActivity.State;
 import io.delayline.model.ServiceUnavailableException;
@@ -14,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

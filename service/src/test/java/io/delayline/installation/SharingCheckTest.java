@@ -225,11 +225,13 @@ class SharingCheckTest {
 
   private Findings check(Installation own) throws InterruptedException {
     return new SharingCheck(own, SharingCheck.Scope.UNREAD_TOPICS, account.clock)
-        .run(_ -> {}, time -> {
-          account.clock.advance(time);
-          secondsWaited++;
-          eachSecond.run();
-          return false;
-        });
+        .run(
+            _ -> {},
+            time -> {
+              account.clock.advance(time);
+              secondsWaited++;
+              eachSecond.run();
+              return false;
+            });
   }
 }

@@ -62,7 +62,9 @@ public final class SqsQueueOwners implements QueueOwners {
             queue,
             url -> sqs.getQueueAttributes(r -> r.queueUrl(url).attributeNames(COUNTS)).attributes())
         .map(counts ->
-            COUNTS.stream().mapToLong(name -> Long.parseLong(counts.getOrDefault(name, "0"))).sum());
+            COUNTS.stream()
+                .mapToLong(name -> Long.parseLong(counts.getOrDefault(name, "0")))
+                .sum());
   }
 
   /** Returns empty if the queue does not exist. */
