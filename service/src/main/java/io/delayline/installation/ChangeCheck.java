@@ -88,8 +88,12 @@ public record ChangeCheck(Installation own, InstantSource wall) {
               .formatted(queue.name(), queue.variable()));
     } else if (messages.get() > 0 && !isKnownToBeReused(queue)) {
       findings.problem(
-          "The former queue '%s' still has about %d SQS messages, which this replica does not deliver. Set %s back to it. To keep the new queue, set DELAYLINE_BURST_QUEUE to the former one, with DELAYLINE_BURST_WRITES=off, until it is empty."
+          "The former queue '%s' still has SQS messages (about %d), which no replica with these settings delivers. Set %s back to it. To keep the new queue, set DELAYLINE_BURST_QUEUE to the former one until that is empty, with DELAYLINE_BURST_WRITES=off; any present burst queue must be empty first."
               .formatted(queue.name(), messages.get(), queue.variable()));
+    } else if (findings.isChange() && !own.groups().members(own.groupId()).isEmpty()) {
+      findings.warning(
+          "The former queue '%s' has no messages of this installation now, but running replicas may still write to it. Run 'delayline check' again when they have stopped."
+              .formatted(queue.name()));
     }
   }
 
@@ -116,8 +120,9 @@ public record ChangeCheck(Installation own, InstantSource wall) {
     if (then.isPresent() || own.table().markers().readWatermark() > 0) {
       report(
           new TableSearch(own.table(), then.orElse(own.settings()), wall).cancelMarkers(),
-          "Cancelled messages %s, and this replica delivers them, because DELAYLINE_CANCEL is off."
-              + " Set it back, or to 'obey' until the last of them is past its due time.",
+          "Cancelled messages %s, and replicas with these settings deliver them, because"
+              + " DELAYLINE_CANCEL is off. Set it back, or to 'obey' until the last of them is past"
+              + " its due time.",
           findings);
     }
   }

@@ -167,7 +167,7 @@ public final class SharingCheck {
           "The delay topic '%s'".formatted(reader.topic()),
           () -> "consumer group '%s'".formatted(reader.group()),
           "Both would deliver its messages, including cancelled ones. Set DELAYLINE_TOPIC to this"
-              + " installation's own, or correct DELAYLINE_GROUP_ID.");
+              + " installation's own, and create that topic with 'delayline setup'.");
     }
   }
 

@@ -56,6 +56,15 @@ class ChangeCheckTest {
   }
 
   @Test
+  void anEmptyFormerQueueIsAWarningWhileReplicasMayStillWriteToIt() {
+    account.start("DELAY_QUEUE", "old");
+    assertThat(warnings()).singleElement().asString().contains("may still write to it");
+
+    account.members.clear();
+    assertThat(warnings()).isEmpty();
+  }
+
+  @Test
   void aFormerQueueThatSqsHidesIsAWarning() {
     account.start("DELAY_QUEUE", "hidden");
 
