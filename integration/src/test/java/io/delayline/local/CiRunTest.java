@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @EnabledOnOs(value = OS.LINUX, disabledReason = ".ci/run needs GNU coreutils")
 class CiRunTest {
   private static final Path CI = Path.of("../.ci");
-  private static final List<String> PARTS = List.of("browser", "upgrade");
+  private static final List<String> PARTS = List.of("arm64", "browser", "upgrade");
   private static final String MAVEN =
       """
       echo "$*" >>maven-calls
