@@ -157,7 +157,9 @@ class CheckCommandIT {
   /** Grants each reported permission, as an operator would, until none is missing. */
   @Test
   void reportsEveryMissingIamPermission() throws IOException {
+    Set<String> optional = Set.of("sqs:ListQueueTags", "sqs:TagQueue");
     Set<String> missing = rolePermissions();
+    missing.removeAll(optional);
     try (AwsProxy sqs = site.sqsProxy();
         AwsProxy dynamo = site.dynamoProxy()) {
       Map<String, String> environment = site.environment();
@@ -175,6 +177,13 @@ class CheckCommandIT {
             .as("lacking %s: %s", missing, check)
             .isTrue();
       }
+
+      // A role that was made for an earlier release must keep working.
+      sqs.fault(Faults.denied(optional));
+      dynamo.fault(Faults.denied(optional));
+      RelayCommandResult check = InProcessRelayCli.execute(environment, "--check");
+      assertThat(check.out()).contains("warning  Cannot check", "Grant sqs:ListQueueTags");
+      assertThat(check.exit()).as(check.toString()).isZero();
     }
   }
 
