@@ -27,10 +27,10 @@ public final class SharingCheck {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   /**
-   * How long a sign of life must last. Kafka drops a killed member within 10 s, and a replica of
-   * this installation that has just started has then recorded its settings.
+   * How long members or ticks must be seen. Kafka drops a killed member within 10 s, and a replica
+   * of this installation that has just started has then recorded its settings.
    */
-  private static final Duration PATIENCE = Duration.ofSeconds(15);
+  private static final Duration CONFIRMATION_TIME = Duration.ofSeconds(15);
 
   /** Which delay topics are searched for other readers, which examines all groups of a cluster. */
   public enum Scope {
@@ -129,7 +129,7 @@ public final class SharingCheck {
   /** The ticks may be those of a replica of this installation that has only just started. */
   private State confirmedActivity() {
     State state = activity.of(own.table(), own.settings());
-    return state == State.RUNNING ? afterPatience("ticks") : state;
+    return state == State.RUNNING ? afterConfirmationTime("ticks") : state;
   }
 
   private void reportTable(State state) {
@@ -150,7 +150,7 @@ public final class SharingCheck {
     List<String> members = isNewGroup ? own.groups().members(own.groupId()) : List.of();
     if (!members.isEmpty()) {
       report(
-          afterPatience("members"),
+          afterConfirmationTime("members"),
           "The consumer group '%s'".formatted(own.groupId()),
           () -> "members on %s, another table".formatted(String.join(" and ", members)),
           "Messages and their cancels would be stored in different tables. Set DELAYLINE_GROUP_ID"
@@ -163,7 +163,7 @@ public final class SharingCheck {
         scope == Scope.ALL_TOPICS ? own.settings().delayTopics() : own.unreadTopics();
     for (ConsumerGroups.TopicReader reader : own.otherReaders(topics)) {
       report(
-          reader.isRunning() ? afterPatience(reader.toString()) : State.STOPPED,
+          reader.isRunning() ? afterConfirmationTime(reader.toString()) : State.STOPPED,
           "The delay topic '%s'".formatted(reader.topic()),
           () -> "consumer group '%s'".formatted(reader.group()),
           "Both would deliver its messages, including cancelled ones. Set DELAYLINE_TOPIC to this"
@@ -197,10 +197,10 @@ public final class SharingCheck {
         other -> report(activity.of(other, own.settings()), resource, () -> describe(other), fix));
   }
 
-  private State afterPatience(String sign) {
+  private State afterConfirmationTime(String observation) {
     Instant now = wall.instant();
-    Instant since = firstSeen.computeIfAbsent(sign, _ -> now);
-    return now.isBefore(since.plus(PATIENCE)) ? State.UNDECIDED : State.RUNNING;
+    Instant since = firstSeen.computeIfAbsent(observation, _ -> now);
+    return now.isBefore(since.plus(CONFIRMATION_TIME)) ? State.UNDECIDED : State.RUNNING;
   }
 
   private void report(State state, String resource, Supplier<String> other, String fix) {

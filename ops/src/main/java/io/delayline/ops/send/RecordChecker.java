@@ -66,7 +66,7 @@ public final class RecordChecker {
     warn(doubts, "may", rejection, line);
   }
 
-  /** Warns at most once. Without this call, only a doubtful record causes the warning. */
+  /** Warns at most once. Without this call, only a record that may be rejected causes it. */
   public void warnIfRulesAreUnknown() {
     forecast.warning().filter(printedOnce::add).ifPresent(warnings);
   }
