@@ -74,6 +74,8 @@ class ArchitectureTest {
           List.of("tier"),
           List.of("park", "index"),
           List.of("cancel"),
+          List.of("marker"),
+          List.of("order"),
           List.of("delivery"),
           List.of("purge"),
           List.of("queue", "payload", "checkpoint", "backlog", "events", "journal"),

@@ -4,18 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.luben.zstd.Zstd;
 import io.delayline.adapter.aws.dynamodb.DynamoStores;
-import io.delayline.cancel.CancelKey;
-import io.delayline.cancel.CancelMarker;
-import io.delayline.cancel.CancelMarker.MarkerState;
 import io.delayline.cancel.CancelStatusQuery;
-import io.delayline.cancel.FixtureMarkers;
-import io.delayline.cancel.MarkerPack;
-import io.delayline.cancel.MarkerPlace;
-import io.delayline.cancel.MarkerRange;
-import io.delayline.cancel.MarkerStore;
-import io.delayline.cancel.RecordWriteOrder;
+import io.delayline.marker.CancelKey;
+import io.delayline.marker.CancelMarker;
+import io.delayline.marker.FixtureMarkers;
+import io.delayline.marker.MarkerPack;
+import io.delayline.marker.MarkerPlace;
+import io.delayline.marker.MarkerRange;
+import io.delayline.marker.MarkerState;
+import io.delayline.marker.MarkerStore;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
+import io.delayline.order.RecordPosition;
 import io.delayline.runtime.Sleeper;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,8 +46,8 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 class CancelLogFormatIT {
   private static final Path FIXTURE = Path.of("src/test/resources/cancel-log-v1.jsonl");
   private static final Instant DUE = Instant.parse("2026-06-01T12:01:02.250Z");
-  private static final RecordWriteOrder WRITTEN =
-      new RecordWriteOrder(DUE.minusSeconds(3_600), new RecordOrigin("delay", 3, 12_345_678_901L));
+  private static final RecordPosition WRITTEN =
+      new RecordPosition(DUE.minusSeconds(3_600), new RecordOrigin("delay", 3, 12_345_678_901L));
 
   private static final CancelKey UNDECIDED = subject("undecided");
   private static final CancelKey IN_LOG = subject("größe 😀@#");
@@ -111,9 +111,9 @@ class CancelLogFormatIT {
     DynamoStores table = tables.create();
     MarkerStore store = table.markerStore();
     MarkerPack decided = FixtureMarkers.logPack(markers(IN_LOG), 1);
-    store.appendToLog(decided);
+    store.appendPack(decided);
     store.decidePack(decided, MarkerState.CANCELLED);
-    store.appendToLog(FixtureMarkers.logPack(markers(UNDECIDED), 2));
+    store.appendPack(FixtureMarkers.logPack(markers(UNDECIDED), 2));
     store.putPacks(
         List.of(
             FixtureMarkers.windowPack(markers(IN_WINDOW)),

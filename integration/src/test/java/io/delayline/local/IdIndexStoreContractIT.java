@@ -3,16 +3,17 @@ package io.delayline.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.aws.dynamodb.DynamoStores;
-import io.delayline.cancel.CancelKey;
-import io.delayline.cancel.CancelMarker;
 import io.delayline.cancel.CancelStatusQuery;
-import io.delayline.cancel.DelayTopicLog;
-import io.delayline.cancel.FixtureMarkers;
 import io.delayline.index.IdIndexStoreContract;
 import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexRange;
+import io.delayline.marker.CancelKey;
+import io.delayline.marker.CancelMarker;
+import io.delayline.marker.FixtureMarkers;
+import io.delayline.marker.MarkerState;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
+import io.delayline.order.DelayTopicLog;
 import io.delayline.runtime.Sleeper;
 import io.delayline.series.SeriesState;
 import io.delayline.series.SeriesStore;
@@ -63,7 +64,7 @@ class IdIndexStoreContractIT extends IdIndexStoreContract {
     var subject = new CancelKey(KEY.topic(), new MessageId(KEY.delayId(), DUE));
     CancelMarker marker = FixtureMarkers.cancellingOnly(subject, ENTRIES.getFirst().position());
     table.markerStore().createIfAbsent(marker, DUE);
-    table.markerStore().decide(marker, CancelMarker.MarkerState.CANCELLED);
+    table.markerStore().decide(marker, MarkerState.CANCELLED);
 
     try (DynamoDbClient client = Tables.client(tables.server)) {
       assertThat(client.scan(request -> request.tableName(table.name())).items())
@@ -83,7 +84,7 @@ class IdIndexStoreContractIT extends IdIndexStoreContract {
     var subject = new CancelKey(KEY.topic(), new MessageId(KEY.delayId(), DUE));
     CancelMarker marker = FixtureMarkers.tagged(subject, ENTRIES.getFirst().position(), "5f3a");
     table.markerStore().putAll(List.of(marker), Duration.ZERO);
-    table.markerStore().decide(marker, CancelMarker.MarkerState.CANCELLED);
+    table.markerStore().decide(marker, MarkerState.CANCELLED);
 
     try (DynamoDbClient client = Tables.client(tables.server)) {
       assertThat(client.scan(request -> request.tableName(table.name())).items())
@@ -98,14 +99,14 @@ class IdIndexStoreContractIT extends IdIndexStoreContract {
   void writesAndReadsADelayTopicLogInFormatVersion1() throws IOException {
     DynamoStores table = tables.create();
     var log = new DelayTopicLog("delay", "cluster/topic", DUE);
-    table.markerStore().putLog(log);
+    table.markerStore().putTopicLog(log);
 
     try (DynamoDbClient client = Tables.client(tables.server)) {
       assertThat(client.scan(request -> request.tableName(table.name())).items())
           .map(DynamoJson::toJson)
           .isEqualTo(Files.readAllLines(Path.of("src/test/resources/delay-topic-log-v1.jsonl")));
     }
-    assertThat(table.markerStore().readLogs()).containsExactly(log);
+    assertThat(table.markerStore().readTopicLogs()).containsExactly(log);
   }
 
   /** The contract reads such items back, so the fixture stays readable too. */

@@ -10,15 +10,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.delayline.adapter.aws.dynamodb.DynamoStores;
 import io.delayline.backlog.BacklogMinute;
-import io.delayline.cancel.CancelKey;
-import io.delayline.cancel.CancelMarker;
-import io.delayline.cancel.CancelMarker.MarkerState;
 import io.delayline.cancel.CancelStatusQuery;
-import io.delayline.cancel.DelayTopicLog;
-import io.delayline.cancel.FixtureMarkers;
-import io.delayline.cancel.MarkerPack;
-import io.delayline.cancel.MarkerRange;
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.checkpoint.Cursor;
 import io.delayline.checkpoint.Frontier;
 import io.delayline.checkpoint.ShardCountCache;
@@ -32,6 +24,12 @@ import io.delayline.index.IndexEntry.EntryKind;
 import io.delayline.index.IndexKey;
 import io.delayline.index.IndexRange;
 import io.delayline.journal.JournalEntry;
+import io.delayline.marker.CancelKey;
+import io.delayline.marker.CancelMarker;
+import io.delayline.marker.FixtureMarkers;
+import io.delayline.marker.MarkerPack;
+import io.delayline.marker.MarkerRange;
+import io.delayline.marker.MarkerState;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryTarget;
 import io.delayline.model.Header;
@@ -39,6 +37,8 @@ import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.model.SourceRecord;
+import io.delayline.order.DelayTopicLog;
+import io.delayline.order.RecordPosition;
 import io.delayline.park.ParkedRow;
 import io.delayline.park.ParkedRowFactory;
 import io.delayline.park.ParkedStore;
@@ -212,10 +212,9 @@ class ReleasedItemsIT {
     var released = load("cancel-markers").markerStore();
     assertThat(released.readWatermark()).isEqualTo(SECOND - 60);
     states.forEach((marker, state) -> {
-      assertThat(FixtureMarkers.read(released, MarkerRange.all(marker.key())))
+      assertThat(FixtureMarkers.read(released, MarkerRange.all(marker.shard())))
           .containsEntry(marker, state);
-      assertThat(
-              FixtureMarkers.read(released, MarkerRange.ofSubject(marker.key(), marker.subject())))
+      assertThat(FixtureMarkers.read(released, MarkerRange.ofSubject(marker.subject())))
           .isEqualTo(Map.of(marker, state));
       assertThat(released.createIfAbsent(marker, EXPIRES_AT)).isEqualTo(state);
     });
@@ -310,7 +309,7 @@ class ReleasedItemsIT {
         .containsExactly(retry, message);
     assertThat(released.idIndex().latest(IndexRange.all(key, EntryKind.REQUEST), 9))
         .containsExactly(replacement, cancel);
-    assertThat(FixtureMarkers.read(released.markerStore(), MarkerRange.all(marker.key())))
+    assertThat(FixtureMarkers.read(released.markerStore(), MarkerRange.all(marker.shard())))
         .isEqualTo(Map.of(marker, MarkerState.ASKED));
   }
 
@@ -396,7 +395,7 @@ class ReleasedItemsIT {
         new IndexEntry(
             key,
             EntryKind.REQUEST,
-            new RecordWriteOrder(CREATED, new RecordOrigin("delay", 3, 31)),
+            new RecordPosition(CREATED, new RecordOrigin("delay", 3, 31)),
             Optional.empty(),
             Optional.empty(),
             Map.of("delay-every", "1h", "delay-ends", Long.toString(CREATED.toEpochMilli())));
@@ -412,7 +411,7 @@ class ReleasedItemsIT {
   @Test
   void taggedMarkersAreCompatible() throws IOException {
     var subject = new CancelKey("orders", new MessageId("größe 😀@#", DUE));
-    var position = new RecordWriteOrder(CREATED, new RecordOrigin("delay", 3, 9));
+    var position = new RecordPosition(CREATED, new RecordOrigin("delay", 3, 9));
     CancelMarker decided = FixtureMarkers.tagged(subject, position, "5f3a");
     CancelMarker undecided = FixtureMarkers.tagged(subject, position, "c0ffee");
 
@@ -424,14 +423,14 @@ class ReleasedItemsIT {
         });
 
     var released = load("0.4.0/tagged-markers").markerStore();
-    assertThat(FixtureMarkers.read(released, MarkerRange.all(decided.key())))
+    assertThat(FixtureMarkers.read(released, MarkerRange.all(decided.shard())))
         .isEqualTo(Map.of(decided, MarkerState.CANCELLED, undecided, MarkerState.ASKED));
     var status = new CancelStatusQuery(released, Sleeper::real);
     var later = new RecordOrigin("delay", 3, 10);
-    assertThat(status.isCancelled(subject, new RecordWriteOrder(CREATED, later)))
+    assertThat(status.isCancelled(subject, new RecordPosition(CREATED, later)))
         .as("a copy in the same millisecond is cancelled")
         .isTrue();
-    assertThat(status.isCancelled(subject, new RecordWriteOrder(CREATED.plusMillis(1), later)))
+    assertThat(status.isCancelled(subject, new RecordPosition(CREATED.plusMillis(1), later)))
         .as("a message of the next millisecond is cancelled")
         .isFalse();
     assertThat(released.decide(undecided, MarkerState.TOO_LATE)).isEqualTo(MarkerState.TOO_LATE);
@@ -439,7 +438,7 @@ class ReleasedItemsIT {
 
   @Test
   void packsAreCompatible() throws IOException {
-    var position = new RecordWriteOrder(CREATED, new RecordOrigin("delay", 3, 12_345_678_901L));
+    var position = new RecordPosition(CREATED, new RecordOrigin("delay", 3, 12_345_678_901L));
     MarkerPack undecided = FixtureMarkers.logPack(markersOfEachForm("undecided", position), 1);
     MarkerPack tooLate = FixtureMarkers.logPack(markersOfEachForm("too-late", position), 2);
     MarkerPack inLog = FixtureMarkers.logPack(markersOfEachForm("größe 😀@#", position), 3);
@@ -450,7 +449,7 @@ class ReleasedItemsIT {
         "0.5.0/packs",
         table -> {
           var store = table.markerStore();
-          List.of(undecided, tooLate, inLog).forEach(store::appendToLog);
+          List.of(undecided, tooLate, inLog).forEach(store::appendPack);
           store.decidePack(tooLate, MarkerState.TOO_LATE);
           store.decidePack(inLog, MarkerState.CANCELLED);
           store.putPacks(List.of(inWindow, inSecond), Duration.ofDays(14));
@@ -473,7 +472,7 @@ class ReleasedItemsIT {
         .containsExactly("too-late");
   }
 
-  private static List<CancelMarker> markersOfEachForm(String id, RecordWriteOrder position) {
+  private static List<CancelMarker> markersOfEachForm(String id, RecordPosition position) {
     return List.of(
         FixtureMarkers.cancelling(subject(id), position),
         FixtureMarkers.tagged(subject(id), position, ""),
@@ -491,9 +490,9 @@ class ReleasedItemsIT {
             new DelayTopicLog("delay", "MkU3OEVBNTcwNTJENDM2Qg/b8tRS7h4TJ2Vt43Dp85v2A", CREATED),
             new DelayTopicLog("delay.eu", "MkU3OEVBNTcwNTJENDM2Qg/Zq0c_1XhQ-u9kLw3nE7aPg", DUE));
 
-    assertWrites("0.5.0/delay-topic-logs", table -> logs.forEach(table.markerStore()::putLog));
+    assertWrites("0.5.0/delay-topic-logs", table -> logs.forEach(table.markerStore()::putTopicLog));
 
-    assertThat(load("0.5.0/delay-topic-logs").markerStore().readLogs())
+    assertThat(load("0.5.0/delay-topic-logs").markerStore().readTopicLogs())
         .containsExactlyInAnyOrderElementsOf(logs);
   }
 
@@ -525,7 +524,7 @@ class ReleasedItemsIT {
     return new IndexEntry(
         key,
         EntryKind.REQUEST,
-        new RecordWriteOrder(CREATED.plusSeconds(offset), new RecordOrigin("delay", 3, offset)),
+        new RecordPosition(CREATED.plusSeconds(offset), new RecordOrigin("delay", 3, offset)),
         Optional.of(new MessageId(key.delayId(), DUE)),
         Optional.empty(),
         schedule);
@@ -549,7 +548,7 @@ class ReleasedItemsIT {
 
   private static IndexEntry indexEntry(
       IndexKey key, EntryKind kind, long offset, Optional<String> delayId) {
-    var order = new RecordWriteOrder(CREATED, new RecordOrigin("delay", 3, offset));
+    var order = new RecordPosition(CREATED, new RecordOrigin("delay", 3, offset));
     return new IndexEntry(key, kind, order, delayId.map(id -> new MessageId(id, DUE)));
   }
 

@@ -1,6 +1,9 @@
 package io.delayline.cancel;
 
-import io.delayline.cancel.CancelMarker.MarkerState;
+import io.delayline.marker.CancelKey;
+import io.delayline.marker.CancelMarker;
+import io.delayline.marker.MarkerState;
+import io.delayline.order.WriteOrder;
 import java.time.Instant;
 import java.util.List;
 
@@ -8,7 +11,7 @@ import java.util.List;
  * Stores the markers that a table lacks: first those of its copy, and then those of the cancels by
  * due time. They take effect only after {@link #flush}. No replica may run. Thread-safe.
  */
-public final class MarkerRestorer implements CancelDecider.MarkerWriter {
+public final class MarkerRestorer implements MarkerWriter {
   private final ReplayedMarkerWriter singles;
   private final WindowPackWriter packs;
   private final boolean writesPacks;
@@ -37,15 +40,16 @@ public final class MarkerRestorer implements CancelDecider.MarkerWriter {
 
   /** Stores the marker of a cancel that was in time, unless it is already decided. */
   public void cancel(CancelRequest request) {
-    new CancelDecider(singles.store(), this).cancel(request.subject(), request.position());
+    new CancelDecider(singles.store(), this, SharedWrites.NONE)
+        .cancel(request.subject(), request.position());
   }
 
   @Override
-  public boolean tryWrite(CancelKey subject, CancelMarker marker, Instant requested) {
+  public boolean tryWrite(CancelMarker marker, Instant requested) {
     if (isStored(marker, MarkerState.CANCELLED)) {
       return true;
     }
-    if (isStored(marker, MarkerState.TOO_LATE) || !singles.wasInTime(subject, marker, requested)) {
+    if (isStored(marker, MarkerState.TOO_LATE) || !singles.wasInTime(marker, requested)) {
       return false;
     }
     write(marker, MarkerState.CANCELLED);
@@ -55,7 +59,7 @@ public final class MarkerRestorer implements CancelDecider.MarkerWriter {
   /** Reads nothing, because {@link #cancel} reports no result. */
   @Override
   public CancelledMessages cancelsOf(CancelKey subject) {
-    return new CancelledMessages(subject, List.of(), OffsetOrder.NONE);
+    return new CancelledMessages(subject, List.of(), WriteOrder.BY_TIMESTAMP);
   }
 
   private boolean isStored(CancelMarker marker, MarkerState state) {

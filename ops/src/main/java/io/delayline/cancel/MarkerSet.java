@@ -2,7 +2,10 @@ package io.delayline.cancel;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.delayline.cancel.CancelMarker.MarkerState;
+import io.delayline.marker.CancelMarker;
+import io.delayline.marker.MarkerCodec;
+import io.delayline.marker.MarkerPlace;
+import io.delayline.marker.MarkerState;
 import io.delayline.model.Sha256;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -35,7 +38,7 @@ public final class MarkerSet {
   }
 
   public void add(CancelMarker marker, MarkerState state) {
-    if (state != MarkerState.CANCELLED || marker.key().second() >= waitingFrom.getEpochSecond()) {
+    if (state != MarkerState.CANCELLED || marker.shard().second() >= waitingFrom.getEpochSecond()) {
       windows.computeIfAbsent(windowOf(marker), _ -> new WindowHashes()).add(hash(marker, state));
     }
   }
@@ -46,7 +49,7 @@ public final class MarkerSet {
   }
 
   private static long windowOf(CancelMarker marker) {
-    return MarkerPlace.Window.startOf(marker.key().second());
+    return MarkerPlace.Window.startOf(marker.shard().second());
   }
 
   private static long hash(CancelMarker marker, MarkerState state) {

@@ -1,7 +1,19 @@
 package io.delayline.cancel;
 
-import io.delayline.cancel.CancelMarker.MarkerState;
+import io.delayline.marker.CancelKey;
+import io.delayline.marker.CancelMarker;
+import io.delayline.marker.MarkerIndex;
+import io.delayline.marker.MarkerPage;
+import io.delayline.marker.MarkerPlace;
+import io.delayline.marker.MarkerRange;
+import io.delayline.marker.MarkerShard;
+import io.delayline.marker.MarkerState;
+import io.delayline.marker.MarkerStore;
+import io.delayline.marker.UnreadablePackException;
 import io.delayline.model.DelayedMessage;
+import io.delayline.order.DelayTopicLog;
+import io.delayline.order.RecordPosition;
+import io.delayline.order.WriteOrder;
 import io.delayline.runtime.Sleeper;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,11 +49,11 @@ public final class MarkerSnapshot {
   private final List<SingleFlight> reads;
   private final SingleFlight orderRead;
   private final AtomicLong freeBytes;
-  private volatile @Nullable OffsetOrder order;
+  private volatile @Nullable WriteOrder order;
 
   /**
    * @param pages see {@link MarkerStore#read}
-   * @param logs see {@link MarkerStore#readLogs}
+   * @param logs see {@link MarkerStore#readTopicLogs}
    * @param maxBytes each running read can exceed it by one page
    */
   public MarkerSnapshot(
@@ -59,12 +71,12 @@ public final class MarkerSnapshot {
 
   /** Returns true only if a decided marker is known to suppress the message. */
   public boolean cancels(DelayedMessage message) {
-    if (!CancelMarkerReader.canBeCancelled(message)) {
+    if (!CancellationCheck.canBeCancelled(message)) {
       return false;
     }
     CancelKey subject = CancelKey.of(message);
     List<CancelMarker> markers = new ArrayList<>();
-    for (MarkerPlace place : inOrderOfMoves(subject.markerKey())) {
+    for (MarkerPlace place : inOrderOfMoves(subject.shard())) {
       Optional<MarkerIndex> index = indexOf(place);
       if (index.isEmpty()) {
         return false; // An unknown marker could show that a known one is only its repeat.
@@ -75,19 +87,19 @@ public final class MarkerSnapshot {
     }
     return !markers.isEmpty()
         && new CancelledMessages(subject, markers, order())
-            .contains(RecordWriteOrder.of(message.source()));
+            .contains(RecordPosition.of(message.source()));
   }
 
   /** Reading in this order finds a marker that a replica moves meanwhile. */
-  private static List<MarkerPlace> inOrderOfMoves(CancelMarkerKey key) {
+  private static List<MarkerPlace> inOrderOfMoves(MarkerShard key) {
     List<MarkerPlace> ordered = new ArrayList<>(MarkerPlace.Log.all());
     ordered.addAll(MarkerPlace.Window.allOf(key.second()));
     ordered.add(key);
     return ordered;
   }
 
-  private OffsetOrder order() {
-    orderRead.runUntil(() -> order != null, () -> order = new OffsetOrder(logs.get()));
+  private WriteOrder order() {
+    orderRead.runUntil(() -> order != null, () -> order = new WriteOrder(logs.get()));
     return Objects.requireNonNull(order);
   }
 

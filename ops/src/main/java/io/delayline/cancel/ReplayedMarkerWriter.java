@@ -1,11 +1,11 @@
 package io.delayline.cancel;
 
-import io.delayline.cancel.CancelMarker.MarkerState;
-import io.delayline.events.EventPublisher;
-import io.delayline.runtime.BoundedExecutor;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.delayline.marker.CancelKey;
+import io.delayline.marker.CancelMarker;
+import io.delayline.marker.MarkerState;
+import io.delayline.marker.MarkerStore;
+import io.delayline.order.RecordPosition;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
@@ -21,27 +21,18 @@ public record ReplayedMarkerWriter(
     MarkerStore store,
     CancelStatusQuery status,
     CancelPolicy policy,
-    BiFunction<CancelKey, RecordWriteOrder, Optional<Boolean>> reportedInTime)
-    implements CancelDecider.MarkerWriter {
-
-  /** Returns a handler that decides with this writer, on the calling thread. */
-  public CancelHandler handler(EventPublisher events, InstantSource wall) {
-    return new CancelHandler(
-        new CancelDecider(store, this),
-        events,
-        new BoundedExecutor(Runnable::run, Integer.MAX_VALUE),
-        wall,
-        new SimpleMeterRegistry());
-  }
+    BiFunction<CancelKey, RecordPosition, Optional<Boolean>> reportedInTime)
+    implements MarkerWriter {
 
   @Override
-  public boolean tryWrite(CancelKey subject, CancelMarker marker, Instant requested) {
-    return wasInTime(subject, marker, requested)
+  public boolean tryWrite(CancelMarker marker, Instant requested) {
+    return wasInTime(marker, requested)
         && write(marker, MarkerState.CANCELLED) == MarkerState.CANCELLED;
   }
 
-  boolean wasInTime(CancelKey subject, CancelMarker marker, Instant requested) {
-    return !CancelDecider.isPastDeadline(subject, marker)
+  boolean wasInTime(CancelMarker marker, Instant requested) {
+    CancelKey subject = marker.subject();
+    return !CancelDecider.isPastDeadline(marker)
         && reportedInTime
             .apply(subject, marker.position())
             .orElse(requested.isBefore(subject.due().minus(policy.window())));

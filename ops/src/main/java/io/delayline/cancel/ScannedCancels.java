@@ -1,6 +1,12 @@
 package io.delayline.cancel;
 
+import io.delayline.marker.CancelKey;
+import io.delayline.marker.CancelMarker;
+import io.delayline.marker.MarkerIndex;
+import io.delayline.marker.MarkerState;
 import io.delayline.model.DelayedMessage;
+import io.delayline.order.RecordPosition;
+import io.delayline.order.WriteOrder;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,17 +20,17 @@ public final class ScannedCancels {
   private static final int MAX_MARKER_BYTES = 16 << 20;
 
   private final MarkerIndex markers = new MarkerIndex();
-  private final Map<RecordWriteOrder, CancelKey> messages = new ConcurrentHashMap<>();
+  private final Map<RecordPosition, CancelKey> messages = new ConcurrentHashMap<>();
 
-  public void onMarker(CancelMarker marker, CancelMarker.MarkerState state) {
-    if (state == CancelMarker.MarkerState.CANCELLED && hasAllMarkers()) {
+  public void onMarker(CancelMarker marker, MarkerState state) {
+    if (state == MarkerState.CANCELLED && hasAllMarkers()) {
       markers.add(marker);
     }
   }
 
   public void onMessage(DelayedMessage message) {
-    if (CancelMarkerReader.canBeCancelled(message) && messages.size() < MAX_MESSAGES) {
-      messages.putIfAbsent(RecordWriteOrder.of(message.source()), CancelKey.of(message));
+    if (CancellationCheck.canBeCancelled(message) && messages.size() < MAX_MESSAGES) {
+      messages.putIfAbsent(RecordPosition.of(message.source()), CancelKey.of(message));
     }
   }
 
@@ -34,8 +40,7 @@ public final class ScannedCancels {
   }
 
   /** Returns the positions of the cancelled messages. */
-  public List<RecordWriteOrder> cancelled(List<DelayTopicLog> logs) {
-    var order = new OffsetOrder(logs);
+  public List<RecordPosition> cancelled(WriteOrder order) {
     return messages.entrySet().stream()
         .filter(each ->
             hasAllMarkers()

@@ -1,6 +1,11 @@
 package io.delayline.cancel;
 
 import io.delayline.codec.BatchSplitter;
+import io.delayline.marker.CancelMarker;
+import io.delayline.marker.MarkerCodec;
+import io.delayline.marker.MarkerPack;
+import io.delayline.marker.MarkerPlace;
+import io.delayline.marker.MarkerStore;
 import io.delayline.park.ParkedStore;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,7 +40,7 @@ final class WindowPackWriter {
 
   /** Blocks while a full buffer is written. */
   synchronized void add(CancelMarker marker) {
-    long window = MarkerPlace.Window.startOf(marker.key().second());
+    long window = MarkerPlace.Window.startOf(marker.shard().second());
     byWindow.computeIfAbsent(window, _ -> new LinkedHashSet<>()).add(marker);
     bytes += MarkerCodec.toBytes(marker).length;
     if (bytes >= BUFFER_BYTES) {

@@ -3,11 +3,19 @@ package io.delayline.cancel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.delayline.cancel.CancelMarker.MarkerState;
-import io.delayline.cancel.FakeMarkerStore.Call;
+import io.delayline.marker.CancelKey;
+import io.delayline.marker.CancelMarker;
+import io.delayline.marker.FakeMarkerStore;
+import io.delayline.marker.FakeMarkerStore.Call;
+import io.delayline.marker.InMemoryMarkerStore;
+import io.delayline.marker.MarkerPack;
+import io.delayline.marker.MarkerPlace;
+import io.delayline.marker.MarkerState;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.order.DelayTopicLog;
+import io.delayline.order.RecordPosition;
 import io.delayline.runtime.Sleeper;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +37,7 @@ class MarkerSnapshotTest {
   private final MarkerSnapshot snapshot = snapshot(Long.MAX_VALUE);
 
   private MarkerSnapshot snapshot(long maxBytes) {
-    return new MarkerSnapshot(store::read, store::readLogs, maxBytes, Sleeper::real);
+    return new MarkerSnapshot(store::read, store::readTopicLogs, maxBytes, Sleeper::real);
   }
 
   private static DelayedMessage message(int id, int second) {
@@ -37,11 +45,11 @@ class MarkerSnapshotTest {
   }
 
   private static CancelMarker marker(DelayedMessage message) {
-    return CancelMarker.of(CancelKey.of(message), RecordWriteOrder.of(message.source()));
+    return CancelMarker.of(CancelKey.of(message), RecordPosition.of(message.source()));
   }
 
   private static MarkerPlace window(CancelMarker marker) {
-    return MarkerPlace.Window.allOf(marker.key().second()).getFirst();
+    return MarkerPlace.Window.allOf(marker.shard().second()).getFirst();
   }
 
   private void put(List<MarkerPack> packs) {
@@ -84,12 +92,12 @@ class MarkerSnapshotTest {
 
   @Test
   void sparesAMessageWithALaterOffsetThanItsCancel() {
-    var cancel = new RecordWriteOrder(NOON.plusSeconds(1), new RecordOrigin("delay", 0, 1));
+    var cancel = new RecordPosition(NOON.plusSeconds(1), new RecordOrigin("delay", 0, 1));
     CancelMarker marker = CancelMarker.of(CancelKey.of(message(1, 0)), cancel);
-    put(MarkerPack.copies(marker.key(), List.of(marker)));
+    put(MarkerPack.copies(marker.shard(), List.of(marker)));
     assertThat(snapshot.cancels(message(1, 0))).isTrue();
 
-    store.putLog(new DelayTopicLog("delay", "log", Instant.EPOCH));
+    store.putTopicLog(new DelayTopicLog("delay", "log", Instant.EPOCH));
 
     assertThat(snapshot(Long.MAX_VALUE).cancels(message(1, 0))).isFalse();
   }
@@ -102,7 +110,7 @@ class MarkerSnapshotTest {
     store.during(
         Call.READ_WINDOW,
         () -> {
-          put(MarkerPack.copies(marker.key(), List.of(marker)));
+          put(MarkerPack.copies(marker.shard(), List.of(marker)));
           store.deletePacks(packs);
         });
 
@@ -153,7 +161,7 @@ class MarkerSnapshotTest {
               }
               return store.read(range);
             },
-            store::readLogs,
+            store::readTopicLogs,
             Long.MAX_VALUE,
             Sleeper::real);
 

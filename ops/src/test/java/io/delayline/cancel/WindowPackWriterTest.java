@@ -2,10 +2,18 @@ package io.delayline.cancel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.marker.CancelKey;
+import io.delayline.marker.CancelMarker;
+import io.delayline.marker.FakeMarkerStore;
+import io.delayline.marker.InMemoryMarkerStore;
+import io.delayline.marker.MarkerPack;
+import io.delayline.marker.MarkerPlace;
+import io.delayline.marker.MarkerStore;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SendOutcome;
 import io.delayline.ops.recovery.RetryingPort;
+import io.delayline.order.RecordPosition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -59,7 +67,7 @@ class WindowPackWriterTest {
       Instant due = START.plusSeconds((i % WINDOWS_PER_WEEK) * MarkerPlace.Window.SECONDS);
       var subject = new CancelKey("order-timeouts", new MessageId(new UUID(i, i).toString(), due));
       writer.add(
-          CancelMarker.of(subject, new RecordWriteOrder(START, new RecordOrigin("delay", 0, i))));
+          CancelMarker.of(subject, new RecordPosition(START, new RecordOrigin("delay", 0, i))));
     }
   }
 

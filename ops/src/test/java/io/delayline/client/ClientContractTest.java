@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.delayline.cancel.CancelKey;
 import io.delayline.delivery.OutgoingHeaders;
 import io.delayline.headers.DecodedRecord;
 import io.delayline.headers.RecordDecoder;
 import io.delayline.headers.SeriesHeaderParser;
 import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexKey;
+import io.delayline.marker.CancelKey;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryTarget;
 import io.delayline.model.Header;

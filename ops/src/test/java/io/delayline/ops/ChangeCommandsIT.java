@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
 import io.delayline.adapter.aws.dynamodb.TableMaintenance;
-import io.delayline.cancel.CancelMarker.MarkerState;
-import io.delayline.cancel.FixtureMarkers;
-import io.delayline.cancel.MarkerRange;
 import io.delayline.client.DelayedRecordFactory;
 import io.delayline.client.Schedule;
 import io.delayline.journal.JournalEntry.Settings;
 import io.delayline.journal.JournalStore;
 import io.delayline.local.drill.Site;
+import io.delayline.marker.FixtureMarkers;
+import io.delayline.marker.MarkerRange;
+import io.delayline.marker.MarkerState;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.client.DeploymentClient;
@@ -169,7 +169,7 @@ class ChangeCommandsIT {
               .atMost(TIMEOUT)
               .until(() -> scanMarkers(client, due), found -> found.size() == ids.size());
       assertThat(markers).allMatch(found -> found.state() == MarkerState.CANCELLED);
-      assertThat(markers.stream().map(found -> found.marker().key()).distinct())
+      assertThat(markers.stream().map(found -> found.marker().shard()).distinct())
           .as("none is a single marker")
           .allMatch(key ->
               FixtureMarkers.read(client.table().markerStore(), MarkerRange.all(key)).isEmpty());
@@ -190,7 +190,7 @@ class ChangeCommandsIT {
           segment,
           item -> {
             if (item instanceof ScannedItem.Marker found
-                && found.marker().key().second() == due.getEpochSecond()) {
+                && found.marker().shard().second() == due.getEpochSecond()) {
               markers.add(found);
             }
           });

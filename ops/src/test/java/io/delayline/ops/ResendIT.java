@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.client.DelayedHeaders;
 import io.delayline.client.DelayedRecordFactory;
+import io.delayline.client.Schedule;
 import io.delayline.index.IndexedMessage;
 import io.delayline.local.RelayProcess;
 import io.delayline.local.drill.Site;
@@ -222,6 +223,31 @@ class ResendIT {
     awaitPending(orders, id, 2L, 3L);
     resendDespiteNewerMessage(replacement, Map.of("delay-for", "4d"));
     awaitPending(orders, id, 3L, 4L);
+  }
+
+  @Test
+  void warnsOfALaterCancelWithAnEarlierTimestamp() {
+    var records = new DelayedRecordFactory(CREATE_TIME);
+    var message = new ProducerRecord<>(orders, "skewed".getBytes(UTF_8), new byte[0]);
+    long now = System.currentTimeMillis();
+    String rejected =
+        send(
+            stamped(
+                records.delay(message, Schedule.after(Duration.ofDays(900)).withId("skewed")),
+                now + 4_000));
+    send(stamped(records.cancel(orders, message.key(), "skewed"), now));
+    var query = new DeadLetterQuery(client);
+    var overrides = new HeaderOverrides(Map.of("delay-for", "1d"), Set.of());
+    assertThat(query.resendWarnings(query.newest(awaitDeadLetter(rejected)), overrides))
+        .singleElement()
+        .asString()
+        .contains("a newer cancel with the id");
+  }
+
+  private static ProducerRecord<byte[], byte[]> stamped(
+      ProducerRecord<byte[], byte[]> record, long timestamp) {
+    return new ProducerRecord<>(
+        record.topic(), null, timestamp, record.key(), record.value(), record.headers());
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.delayline.app;
 
+import io.delayline.cancel.CancelExecutors;
 import io.delayline.cancel.CancelHandler;
 import io.delayline.cancel.CancelLog;
 import io.delayline.cancel.CancellationCheck;
@@ -12,13 +13,10 @@ import io.delayline.events.LifecycleEventRecorder;
 import io.delayline.index.IdIndexer;
 import io.delayline.model.Bundle;
 import io.delayline.model.DelayedMessage;
-import io.delayline.runtime.BoundedExecutor;
+import io.delayline.runtime.Host;
 import io.delayline.runtime.MeterNames;
 import io.delayline.runtime.Tuning;
 import io.delayline.series.DefinitionWriter;
-import io.delayline.series.Redefinition;
-import io.delayline.series.SeriesStore;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
@@ -39,42 +37,34 @@ final class CancellationFactory {
 
   static Cancellation create(ReplicaContext context) {
     Config config = context.config();
-    Config.CancelMode mode = config.cancellation().mode();
-    Duration ttlGrace = config.parking().ttlGrace();
-    var service =
-        new CancellationService(
+    Host host = context.host();
+    var wiring =
+        new CancellationWiring(
+            config,
             context.ports().markers(),
+            context.ports().idIndex().withBreaker(),
             context.wall(),
-            context.clock(),
-            context.newExecutor(Tuning.MARKER_READS),
-            context.host().bulkExecutor(Tuning.MARKER_WRITES),
-            context.host().threads(),
-            context.host().timer(Tuning.MARKER_LINGER),
-            context.host()::newSleeper,
-            context.host().random(),
+            new CancelExecutors(
+                context.newExecutor(Tuning.MARKER_READS),
+                host.bulkExecutor(Tuning.MARKER_WRITES),
+                host.threads(),
+                host.timer(Tuning.MARKER_LINGER),
+                host::newSleeper),
+            host.bulkExecutor(Tuning.INDEX_CALLS),
+            host.timer(Tuning.INDEX_LINGER),
             context.registry(),
-            config.cancelPolicy(),
-            () -> mode == Config.CancelMode.PACKED && context.ports().source().allMembersPack(),
             createPublisher(context));
-    SeriesStore index = context.ports().idIndex().withBreaker();
-    BoundedExecutor indexCalls = context.host().bulkExecutor(Tuning.INDEX_CALLS);
-    var indexer =
-        new IdIndexer(
-            index,
-            service.handler(),
-            Redefinition.rules(index, service.handler().decider(), context.wall(), ttlGrace),
-            context.wall(),
-            ttlGrace,
-            indexCalls,
-            context.host().timer(Tuning.INDEX_LINGER),
-            context.registry());
+    CancellationService service =
+        wiring.newService(context.clock(), host.random(), context.ports().source()::allMembersPack);
     context.lifecycle().addProblemCheck(service.log()::problem);
     return new Cancellation(
-        mode == Config.CancelMode.OFF ? CancellationCheck.NONE : service.check(),
+        config.cancellation().mode() == Config.CancelMode.OFF
+            ? CancellationCheck.NONE
+            : service.check(),
         service.handler(),
         service.log(),
-        indexer,
-        new DefinitionWriter(index, indexCalls, context.wall()));
+        wiring.newIndexer(service.handler()),
+        new DefinitionWriter(wiring.index(), wiring.indexCalls(), context.wall()));
   }
 
   static LifecycleEventRecorder createHistory(ReplicaContext context, BooleanSupplier inBurst) {

@@ -5,7 +5,7 @@ import io.delayline.app.CancellationFactory.Cancellation;
 import io.delayline.app.DeliveryFactory.Delivery;
 import io.delayline.app.StorageFactory.Parking;
 import io.delayline.app.StorageFactory.Storage;
-import io.delayline.cancel.OffsetOrderTracker;
+import io.delayline.cancel.TopicLogTracker;
 import io.delayline.intake.IntakeLoop;
 import io.delayline.intake.IntakeMemoryManager;
 import io.delayline.intake.RecordDispatcher;
@@ -26,7 +26,7 @@ final class IntakeFactory {
   static IntakeLoop create(
       ReplicaContext context, Storage storage, Cancellation cancellation, Delivery delivery) {
     InFlightBudget budget = context.newBudget("intake");
-    watchLogs(context, cancellation.handler().offsetOrder());
+    watchLogs(context, cancellation.handler().topicLogs());
     context
         .ports()
         .source()
@@ -50,7 +50,7 @@ final class IntakeFactory {
         context.registry());
   }
 
-  private static void watchLogs(ReplicaContext context, OffsetOrderTracker tracker) {
+  private static void watchLogs(ReplicaContext context, TopicLogTracker tracker) {
     Host host = context.host();
     context
         .ports()

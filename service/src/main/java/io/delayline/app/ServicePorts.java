@@ -1,7 +1,6 @@
 package io.delayline.app;
 
 import io.delayline.backlog.BacklogStore;
-import io.delayline.cancel.MarkerStore;
 import io.delayline.checkpoint.CheckpointStore;
 import io.delayline.delivery.DeadLetterSink;
 import io.delayline.delivery.Emitter;
@@ -11,6 +10,7 @@ import io.delayline.intake.MessageSource;
 import io.delayline.intake.RecordReader;
 import io.delayline.journal.JournalStore;
 import io.delayline.journal.QueueSettingsReader;
+import io.delayline.marker.MarkerStore;
 import io.delayline.park.ParkedStore;
 import io.delayline.payload.ChunkStore;
 import io.delayline.promote.TickQueue;

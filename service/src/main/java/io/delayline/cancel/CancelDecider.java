@@ -1,16 +1,18 @@
 package io.delayline.cancel;
 
-import io.delayline.cancel.CancelMarker.MarkerState;
+import io.delayline.marker.CancelKey;
+import io.delayline.marker.CancelMarker;
+import io.delayline.marker.MarkerState;
+import io.delayline.marker.MarkerStore;
 import io.delayline.model.MessageId;
-import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.order.RecordPosition;
 import io.delayline.text.QuotedText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a cancel is in time. Idempotent: deciding the same cancel again, after a crash or
@@ -23,78 +25,50 @@ public final class CancelDecider {
    */
   public static final Duration MIN_WINDOW = Duration.ofSeconds(5);
 
-  /** Stores the markers of the requests that are in time. */
-  interface MarkerWriter {
-    /**
-     * Returns whether the marker takes effect. If it does not, no other marker can be added for the
-     * subject.
-     *
-     * @param requested the timestamp of the cancelling record
-     */
-    boolean tryWrite(CancelKey subject, CancelMarker marker, Instant requested);
-
-    /** Returns the effective markers of a subject for which a marker did not take effect. */
-    CancelledMessages cancelsOf(CancelKey subject);
-
-    /** See {@link CancelLogWriter#offer}. */
-    default boolean offerToLog(CancelKey subject, CancelLogWriter.Write write) {
-      return false;
-    }
-
-    /**
-     * Writes an undecided marker with the same effect as this tagged one, without blocking.
-     *
-     * @param callback receives the new marker if its second was still open after the write
-     */
-    default void writeInBatch(
-        CancelKey subject, CancelMarker marker, Consumer<Optional<CancelMarker>> callback) {
-      callback.accept(Optional.empty());
-    }
-
-    default void endLinger() {}
-  }
-
   private final MarkerStore store;
-
   private final MarkerWriter writer;
+  private final SharedWrites shared;
 
-  CancelDecider(MarkerStore store, MarkerWriter writer) {
+  CancelDecider(MarkerStore store, MarkerWriter writer, SharedWrites shared) {
     this.store = store;
-
     this.writer = writer;
-  }
-
-  MarkerStore store() {
-    return store;
+    this.shared = shared;
   }
 
   /**
    * Cancels a message. An id in JSON quotes can mean a message with the quotes or without them.
    *
    * @param position the position of the cancel record
-   * @return the position up to which messages with this key are cancelled, or null if it is too
-   *     late to cancel any of them
+   * @return the timestamp up to which messages with this key are cancelled; empty if it is too late
+   *     to cancel any of them
    * @throws ServiceUnavailableException if the cancel cannot be decided yet
    */
-  public @Nullable RecordWriteOrder cancel(CancelKey subject, RecordWriteOrder position) {
-    Optional<RecordWriteOrder> unquoted =
-        QuotedText.parseJson(subject.id().delayId())
-            .map(id -> new CancelKey(subject.topic(), new MessageId(id, subject.due())))
-            .map(plain -> cancelExactly(plain, position));
-    return unquoted.orElse(cancelExactly(subject, position));
+  public Optional<Instant> cancel(CancelKey subject, RecordPosition position) {
+    Optional<Instant> unquoted = unquoted(subject).flatMap(plain -> cancelExactly(plain, position));
+    Optional<Instant> exact = cancelExactly(subject, position);
+    return unquoted.or(() -> exact);
   }
 
-  /** Offers the marker of {@link #cancel} to the log. See {@link CancelLogWriter#offer}. */
-  boolean offerToLog(CancelKey subject, CancelLogWriter.Write write) {
-    return QuotedText.parseJson(subject.id().delayId()).isEmpty()
-        && writer.offerToLog(subject, write);
+  private static Optional<CancelKey> unquoted(CancelKey subject) {
+    return QuotedText.parseJson(subject.id().delayId())
+        .map(id -> new CancelKey(subject.topic(), new MessageId(id, subject.due())));
   }
 
-  private @Nullable RecordWriteOrder cancelExactly(CancelKey subject, RecordWriteOrder position) {
-    boolean effective =
-        writer.tryWrite(subject, CancelMarker.of(subject, position), position.timestamp());
+  /** Starts {@link #cancel} with a shared write. See {@link SharedWrites#start}. */
+  void startCancel(
+      CancelRequest cancel, BooleanSupplier mayStart, Consumer<SharedWrites.Result> callback) {
+    if (unquoted(cancel.subject()).isPresent()) {
+      callback.accept(SharedWrites.Result.WRITE_ALONE); // It needs two markers.
+    } else {
+      var marker = CancelMarker.of(cancel.subject(), cancel.position());
+      shared.start(marker, cancel.replacement().map(MessageId::due), mayStart, callback);
+    }
+  }
+
+  private Optional<Instant> cancelExactly(CancelKey subject, RecordPosition position) {
+    boolean effective = writer.tryWrite(CancelMarker.of(subject, position), position.timestamp());
     // An earlier cancel may have been in time.
-    return effective ? position : writer.cancelsOf(subject).upTo();
+    return effective ? Optional.of(position.timestamp()) : writer.cancelsOf(subject).upTo();
   }
 
   /**
@@ -105,13 +79,12 @@ public final class CancelDecider {
    * @return true if the message is never delivered, false if it can no longer be cancelled
    * @throws ServiceUnavailableException if the cancel cannot be decided yet
    */
-  public boolean cancelMessage(
-      CancelKey subject, RecordWriteOrder message, RecordWriteOrder request) {
+  public boolean cancelMessage(CancelKey subject, RecordPosition message, RecordPosition request) {
     CancelMarker marker = markerFor(subject, message, request);
-    if (isPastDeadline(subject, marker)) {
+    if (isPastDeadline(marker)) {
       return false; // Such a message is delivered without a check.
     }
-    return writer.tryWrite(subject, marker, request.timestamp())
+    return writer.tryWrite(marker, request.timestamp())
         || writer.cancelsOf(subject).contains(message);
   }
 
@@ -123,7 +96,7 @@ public final class CancelDecider {
    * @throws ServiceUnavailableException if the table is unavailable
    */
   public void extendToDefinition(
-      CancelKey occurrence, RecordWriteOrder definition, Instant expiresAt) {
+      CancelKey occurrence, RecordPosition definition, Instant expiresAt) {
     CancelMarker marker = CancelMarker.forSingleMessage(occurrence, definition);
     if (store.createIfAbsent(marker, expiresAt) == MarkerState.ASKED) {
       store.decide(marker, MarkerState.CANCELLED);
@@ -138,39 +111,27 @@ public final class CancelDecider {
    */
   public void startCancel(
       CancelKey subject,
-      RecordWriteOrder message,
-      RecordWriteOrder request,
+      RecordPosition message,
+      RecordPosition request,
       Consumer<BooleanSupplier> callback) {
-    CancelMarker marker = markerFor(subject, message, request);
-    Consumer<Optional<CancelMarker>> onWritten =
-        written ->
+    shared.start(
+        markerFor(subject, message, request),
+        Optional.empty(),
+        () -> true,
+        result ->
             callback.accept(() ->
-                written.isPresent()
-                    ? confirm(written.get()) || writer.cancelsOf(subject).contains(message)
-                    : cancelMessage(subject, message, request));
-    Runnable alone = () -> onWritten.accept(Optional.empty());
-    Consumer<SendOutcome> onPacked =
-        outcome -> {
-          if (outcome instanceof SendOutcome.Acknowledged) {
-            callback.accept(() -> true);
-          } else {
-            alone.run();
-          }
-        };
-    if (writer.offerToLog(
-        subject, new CancelLogWriter.Write(marker, () -> true, onPacked, alone))) {
-      return;
-    }
-    if (marker.hasTag() && !isPastDeadline(subject, marker)) {
-      writer.writeInBatch(subject, marker, onWritten);
-    } else {
-      alone.run();
-    }
+                switch (result) {
+                  case SharedWrites.Result.InEffect _ -> true;
+                  case SharedWrites.Result.Undecided(var written) ->
+                      confirm(written) || writer.cancelsOf(subject).contains(message);
+                  case SharedWrites.Result.WriteAlone _, SharedWrites.Result.Failed _ ->
+                      cancelMessage(subject, message, request);
+                }));
   }
 
   /** Starts the shared calls of the started cancels without waiting for further ones. */
   public void endLinger() {
-    writer.endLinger();
+    shared.endLinger();
   }
 
   private boolean confirm(CancelMarker marker) {
@@ -179,16 +140,17 @@ public final class CancelDecider {
 
   /** A marker for the request's own millisecond could cancel the replacement itself. */
   private static CancelMarker markerFor(
-      CancelKey subject, RecordWriteOrder message, RecordWriteOrder request) {
+      CancelKey subject, RecordPosition message, RecordPosition request) {
     return message.timestamp().isBefore(request.timestamp())
-        ? CancelMarker.of(subject, message).withTag("")
+        ? new CancelMarker(subject, CancelMarker.Scope.UP_TO_MILLISECOND, message)
         : CancelMarker.forSingleMessage(subject, message);
   }
 
   /** A message from after its own due time can have a fast clock, and is then checked. */
-  static boolean isPastDeadline(CancelKey subject, CancelMarker marker) {
-    Instant written = marker.upTo().timestamp();
-    return written.isAfter(subject.due().minus(MIN_WINDOW))
-        && !(written.isAfter(subject.due()) && marker.isForSingleMessage());
+  static boolean isPastDeadline(CancelMarker marker) {
+    Instant written = marker.position().timestamp();
+    Instant due = marker.subject().due();
+    return written.isAfter(due.minus(MIN_WINDOW))
+        && !(written.isAfter(due) && marker.isForSingleMessage());
   }
 }

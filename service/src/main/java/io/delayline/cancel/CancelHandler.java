@@ -3,6 +3,7 @@ package io.delayline.cancel;
 import io.delayline.events.EventPublisher;
 import io.delayline.events.LifecycleEvent;
 import io.delayline.events.LifecycleEvent.EventType;
+import io.delayline.marker.MarkerStore;
 import io.delayline.model.MessageId;
 import io.delayline.model.SendOutcome;
 import io.delayline.runtime.BoundedExecutor;
@@ -14,12 +15,11 @@ import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Decides cancel requests asynchronously and publishes their result events. Thread-safe. */
 public final class CancelHandler {
   private final CancelDecider decider;
-  private final OffsetOrderTracker offsetOrder;
+  private final TopicLogTracker topicLogs;
   private final EventPublisher events;
   private final BoundedExecutor executor;
   private final InstantSource wall;
@@ -30,16 +30,30 @@ public final class CancelHandler {
    */
   CancelHandler(
       CancelDecider decider,
+      TopicLogTracker topicLogs,
       EventPublisher events,
       BoundedExecutor executor,
       InstantSource wall,
       MeterRegistry registry) {
     this.decider = decider;
-    this.offsetOrder = new OffsetOrderTracker(decider.store(), wall);
+    this.topicLogs = topicLogs;
     this.events = events;
     this.executor = executor;
     this.wall = wall;
     this.registry = registry;
+  }
+
+  /** Returns a handler that leaves every marker to this writer, such as that of a recovery. */
+  public static CancelHandler writingWith(
+      MarkerWriter writer,
+      MarkerStore store,
+      EventPublisher events,
+      BoundedExecutor executor,
+      InstantSource wall,
+      MeterRegistry registry) {
+    var decider = new CancelDecider(store, writer, SharedWrites.NONE);
+    return new CancelHandler(
+        decider, new TopicLogTracker(store, wall), events, executor, wall, registry);
   }
 
   /**
@@ -55,24 +69,20 @@ public final class CancelHandler {
       BooleanSupplier mayStart,
       Consumer<SendOutcome> onResult,
       Runnable onEventDone) {
-    Runnable alone = () -> handleAlone(cancel, mayStart, onResult, onEventDone);
-    Consumer<SendOutcome> onPacked =
-        outcome -> {
-          if (outcome instanceof SendOutcome.Acknowledged) {
-            publishResult(event(cancel, cancel.position()), onEventDone);
+    decider.startCancel(
+        cancel,
+        mayStart,
+        result -> {
+          switch (result) {
+            case SharedWrites.Result.InEffect _ -> {
+              publishResult(event(cancel, Optional.of(cancel.position().timestamp())), onEventDone);
+              onResult.accept(SendOutcome.ACKNOWLEDGED);
+            }
+            case SharedWrites.Result.Failed(var outcome) -> onResult.accept(outcome);
+            case SharedWrites.Result.WriteAlone _, SharedWrites.Result.Undecided _ ->
+                handleAlone(cancel, mayStart, onResult, onEventDone);
           }
-          onResult.accept(outcome);
-        };
-    var marker = CancelMarker.of(cancel.subject(), cancel.position());
-    // A replacement that is due soon cannot spare the linger.
-    boolean isUrgent =
-        cancel.replacement().stream()
-            .anyMatch(next -> next.due().isBefore(wall.instant().plus(CancelDecider.MIN_WINDOW)));
-    if (isUrgent
-        || !decider.offerToLog(
-            cancel.subject(), new CancelLogWriter.Write(marker, mayStart, onPacked, alone))) {
-      alone.run();
-    }
+        });
   }
 
   private void handleAlone(
@@ -120,8 +130,8 @@ public final class CancelHandler {
     return decider;
   }
 
-  public OffsetOrderTracker offsetOrder() {
-    return offsetOrder;
+  public TopicLogTracker topicLogs() {
+    return topicLogs;
   }
 
   /**
@@ -134,16 +144,14 @@ public final class CancelHandler {
     events.publish(event, onEventDone);
   }
 
-  private LifecycleEvent event(CancelRequest cancel, @Nullable RecordWriteOrder upTo) {
+  private LifecycleEvent event(CancelRequest cancel, Optional<Instant> upTo) {
     EventType inTime = cancel.replacement().isPresent() ? EventType.MOVED : EventType.CANCELLED;
     return LifecycleEvent.of(
-            upTo == null ? EventType.TOO_LATE : inTime,
+            upTo.isEmpty() ? EventType.TOO_LATE : inTime,
             cancel.subject().topic(),
             cancel.subject().id(),
             wall.instant())
-        .with(
-            LifecycleEvent.CREATED_UP_TO,
-            Optional.ofNullable(upTo).map(RecordWriteOrder::timestamp))
+        .with(LifecycleEvent.CREATED_UP_TO, upTo)
         .with(LifecycleEvent.MOVED_TO, cancel.replacement().map(MessageId::due));
   }
 }

@@ -1,5 +1,9 @@
 package io.delayline.cancel;
 
+import io.delayline.marker.MarkerPlace;
+import io.delayline.marker.MarkerRange;
+import io.delayline.marker.MarkerStore;
+import io.delayline.marker.UnreadablePackException;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.runtime.Sleeper;
 import java.time.Instant;

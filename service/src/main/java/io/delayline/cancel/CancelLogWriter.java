@@ -1,12 +1,15 @@
 package io.delayline.cancel;
 
-import io.delayline.cancel.CancelMarker.MarkerState;
+import io.delayline.marker.CancelMarker;
+import io.delayline.marker.MarkerCodec;
+import io.delayline.marker.MarkerPack;
+import io.delayline.marker.MarkerState;
+import io.delayline.marker.MarkerStore;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.queue.LingeringBatcher;
+import io.delayline.queue.LingeringBatcher.BatchEntry;
 import io.delayline.runtime.InFlightBudget;
-import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -21,9 +24,6 @@ import java.util.stream.Gatherers;
  * Thread-safe.
  */
 final class CancelLogWriter extends LingeringBatcher<CancelLogWriter.Write, CancelMarker> {
-  /** A cancel needs a margin of this many tick periods, so that a tick can move its marker. */
-  private static final int MIN_TICKS = 2;
-
   /**
    * @param mayStart is asked just before the write; if it refuses, the write fails
    * @param onOutcome receives {@link SendOutcome.Acknowledged} once the marker is in effect. After
@@ -37,40 +37,17 @@ final class CancelLogWriter extends LingeringBatcher<CancelLogWriter.Write, Canc
       Runnable alone) {}
 
   private final MarkerStore store;
-  private final InstantSource wall;
   private final RandomGenerator random;
-  private final Duration margin;
-  private final BooleanSupplier isEnabled;
 
-  /**
-   * @param isEnabled whether every replica reads packs
-   */
-  CancelLogWriter(
-      MarkerStore store,
-      Executor calls,
-      Executor lingerTimer,
-      InstantSource wall,
-      RandomGenerator random,
-      CancelPolicy policy,
-      BooleanSupplier isEnabled) {
+  CancelLogWriter(MarkerStore store, Executor calls, Executor lingerTimer, RandomGenerator random) {
     super(calls, lingerTimer, new InFlightBudget(MarkerCodec.MAX_MARKERS, Long.MAX_VALUE));
     this.store = store;
-    this.wall = wall;
     this.random = random;
-    this.margin = policy.window().plus(policy.tickPeriod().multipliedBy(MIN_TICKS));
-    this.isEnabled = isEnabled;
   }
 
-  /** Adds a marker without blocking. Returns false if the caller must write it. */
-  boolean offer(CancelKey subject, Write write) {
-    boolean accepted =
-        isEnabled.getAsBoolean()
-            && wall.instant().plus(margin).isBefore(subject.due())
-            && !CancelDecider.isPastDeadline(subject, write.marker());
-    if (accepted) {
-      add(List.of(write), 0);
-    }
-    return accepted;
+  /** Adds a marker without blocking. */
+  void write(Write write) {
+    add(List.of(write), 0);
   }
 
   @Override
@@ -102,7 +79,7 @@ final class CancelLogWriter extends LingeringBatcher<CancelLogWriter.Write, Canc
   @Override
   protected List<SendOutcome> call(List<BatchEntry<Write, CancelMarker>> batch) {
     List<CancelMarker> markers = contents(batch);
-    long earliest = markers.stream().mapToLong(each -> each.key().second()).min().orElseThrow();
+    long earliest = markers.stream().mapToLong(each -> each.shard().second()).min().orElseThrow();
     SendOutcome outcome;
     try {
       outcome =
@@ -116,7 +93,7 @@ final class CancelLogWriter extends LingeringBatcher<CancelLogWriter.Write, Canc
   }
 
   private boolean write(MarkerPack pack, long earliestSecond) {
-    return store.appendToLog(pack) instanceof SendOutcome.Acknowledged
+    return store.appendPack(pack) instanceof SendOutcome.Acknowledged
         && store.readWatermark() <= earliestSecond
         && store.decidePack(pack, MarkerState.CANCELLED) == MarkerState.CANCELLED;
   }

@@ -1,6 +1,12 @@
 package io.delayline.cancel;
 
-import io.delayline.cancel.CancelMarker.MarkerState;
+import io.delayline.marker.CancelKey;
+import io.delayline.marker.CancelMarker;
+import io.delayline.marker.MarkerPage;
+import io.delayline.marker.MarkerRange;
+import io.delayline.marker.MarkerState;
+import io.delayline.marker.MarkerStore;
+import io.delayline.order.RecordPosition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,13 +26,12 @@ record CancelMarkerResolver(MarkerStore store) {
     // A request that was retried leaves markers behind whose decision would change nothing.
     Set<CancelMarker> covered =
         markers.keySet().stream()
-            .filter(marker -> marker.hasTag() && markers.get(marker) == MarkerState.CANCELLED)
-            .map(marker -> marker.withTag(""))
+            .filter(marker -> markers.get(marker) == MarkerState.CANCELLED)
+            .map(CancelMarker::withoutTag)
             .collect(Collectors.toSet());
     List<CancelMarker> effective = new ArrayList<>();
     markers.forEach((marker, state) -> {
-      boolean mustDecide =
-          state == MarkerState.ASKED && !(marker.hasTag() && covered.contains(marker.withTag("")));
+      boolean mustDecide = state == MarkerState.ASKED && !covered.contains(marker.withoutTag());
       MarkerState finalState = mustDecide ? store.decide(marker, MarkerState.TOO_LATE) : state;
       if (finalState == MarkerState.CANCELLED) {
         effective.add(marker);
@@ -36,9 +41,9 @@ record CancelMarkerResolver(MarkerStore store) {
   }
 
   /** Reads whether {@link CancelDecider#extendToDefinition} has written its marker. */
-  boolean isExtendedTo(CancelKey occurrence, RecordWriteOrder definition) {
+  boolean isExtendedTo(CancelKey occurrence, RecordPosition definition) {
     List<CancelMarker> stored = new ArrayList<>();
-    MarkerRange.ofSubject(occurrence.markerKey(), occurrence.encoded())
+    MarkerRange.ofSubject(occurrence)
         .readAll(store, page -> stored.addAll(page.markers().keySet()));
     return stored.contains(CancelMarker.forSingleMessage(occurrence, definition));
   }
@@ -46,8 +51,7 @@ record CancelMarkerResolver(MarkerStore store) {
   /** Reads and resolves the single markers of one key. */
   List<CancelMarker> resolve(CancelKey subject) {
     List<CancelMarker> effective = new ArrayList<>();
-    MarkerRange.ofSubject(subject.markerKey(), subject.encoded())
-        .readAll(store, page -> effective.addAll(resolve(page)));
+    MarkerRange.ofSubject(subject).readAll(store, page -> effective.addAll(resolve(page)));
     return effective;
   }
 }

@@ -1,6 +1,8 @@
 package io.delayline.cancel;
 
+import io.delayline.marker.CancelKey;
 import io.delayline.model.MessageId;
+import io.delayline.order.RecordPosition;
 import java.util.Optional;
 
 /**
@@ -10,4 +12,4 @@ import java.util.Optional;
  * @param replacement the id of the replacing message, if any
  */
 public record CancelRequest(
-    CancelKey subject, RecordWriteOrder position, Optional<MessageId> replacement) {}
+    CancelKey subject, RecordPosition position, Optional<MessageId> replacement) {}

@@ -1,8 +1,17 @@
 package io.delayline.cancel;
 
-import io.delayline.cancel.CancelMarker.MarkerState;
+import io.delayline.marker.CancelKey;
+import io.delayline.marker.CancelMarker;
+import io.delayline.marker.MarkerPage;
+import io.delayline.marker.MarkerPlace;
+import io.delayline.marker.MarkerRange;
+import io.delayline.marker.MarkerShard;
+import io.delayline.marker.MarkerState;
+import io.delayline.marker.MarkerStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
+import io.delayline.order.RecordPosition;
+import io.delayline.order.WriteOrder;
 import io.delayline.runtime.Sleeper;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -33,7 +42,7 @@ public final class CancelStatusQuery {
    * @param due messages that are due in another millisecond are unaffected
    * @param upTo messages that were written after it are unaffected
    */
-  public record Cancel(Instant due, RecordWriteOrder upTo) {
+  public record Cancel(Instant due, RecordPosition upTo) {
     /** Whether a user who gives this due time means it. A whole second stands for all of it. */
     public boolean matches(Instant given) {
       return due.equals(given) || due.truncatedTo(ChronoUnit.SECONDS).equals(given);
@@ -57,13 +66,13 @@ public final class CancelStatusQuery {
    * @throws io.delayline.model.ServiceUnavailableException if the table is unavailable
    */
   public Optional<Cancel> latestCancel(String topic, MessageId id) {
-    String wanted = withoutTime(new CancelKey(topic, id).encoded());
+    var wanted = new CancelKey(topic, id);
     long second = id.due().getEpochSecond();
     List<Cancel> found = new ArrayList<>();
     Consumer<CancelMarker> collect =
         marker -> {
-          if (marker.key().second() == second && withoutTime(marker.subject()).equals(wanted)) {
-            found.add(new Cancel(marker.due(), marker.upTo()));
+          if (!marker.isForSingleMessage() && marker.subject().equalsToTheSecond(wanted)) {
+            found.add(new Cancel(marker.subject().due(), marker.position()));
           }
         };
     MarkerPlace.allOf(second)
@@ -79,8 +88,8 @@ public final class CancelStatusQuery {
         .or(() -> latest(found.stream()));
   }
 
-  private static Optional<Cancel> latest(Stream<Cancel> cancels) {
-    return cancels.reduce((last, next) -> next.upTo().isAfter(last.upTo()) ? next : last);
+  private Optional<Cancel> latest(Stream<Cancel> cancels) {
+    return cancels.reduce((last, next) -> writeOrder().laterBy(Cancel::upTo).apply(last, next));
   }
 
   /**
@@ -89,25 +98,24 @@ public final class CancelStatusQuery {
    * @throws io.delayline.model.ServiceUnavailableException if the table is unavailable
    */
   public boolean isCancelled(DelayedMessage message) {
-    return CancelMarkerReader.canBeCancelled(message)
-        && isCancelled(CancelKey.of(message), RecordWriteOrder.of(message.source()));
+    return CancellationCheck.canBeCancelled(message)
+        && isCancelled(CancelKey.of(message), RecordPosition.of(message.source()));
   }
 
   /** Like {@link #isCancelled(DelayedMessage)}, for a message from the id index. */
-  public boolean isCancelled(CancelKey subject, RecordWriteOrder position) {
+  public boolean isCancelled(CancelKey subject, RecordPosition position) {
     return cancelsOf(subject).contains(position);
   }
 
   CancelledMessages cancelsOf(CancelKey subject) {
-    CancelMarkerKey key = subject.markerKey();
+    MarkerShard key = subject.shard();
     Map<MarkerPlace, MarkerCache> window = windowOf(key.second());
     List<CancelMarker> found = new ArrayList<>();
     MarkerPlace.Log.all().forEach(place -> found.addAll(packed(log, place, subject)));
     MarkerPlace.Window.allOf(key.second())
         .forEach(place -> found.addAll(packed(window, place, subject)));
     found.addAll(packed(window, key, subject));
-    MarkerRange.ofSubject(key, subject.encoded())
-        .readAll(store, page -> found.addAll(cancelledIn(page)));
+    MarkerRange.ofSubject(subject).readAll(store, page -> found.addAll(cancelledIn(page)));
     return CancelledMessages.of(subject, found, store);
   }
 
@@ -129,18 +137,14 @@ public final class CancelStatusQuery {
         .markersOf(subject);
   }
 
-  /** Reads where offsets order the records. */
-  public OffsetOrder offsetOrder() {
-    return new OffsetOrder(store.readLogs());
+  /** Reads the order of the records. */
+  public WriteOrder writeOrder() {
+    return new WriteOrder(store.readTopicLogs());
   }
 
   private static List<CancelMarker> cancelledIn(MarkerPage page) {
     return page.markers().keySet().stream()
         .filter(marker -> page.markers().get(marker) == MarkerState.CANCELLED)
         .toList();
-  }
-
-  private static String withoutTime(String subject) {
-    return subject.substring(subject.indexOf(' '));
   }
 }

@@ -1,5 +1,6 @@
 package io.delayline.cancel;
 
+import io.delayline.marker.MarkerStore;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.runtime.ClockSkewMonitor;
 import java.time.Instant;

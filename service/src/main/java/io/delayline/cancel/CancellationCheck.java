@@ -1,12 +1,24 @@
 package io.delayline.cancel;
 
 import io.delayline.model.DelayedMessage;
+import java.time.Instant;
 import java.util.function.Consumer;
 
 /** Checks whether a message that is about to be delivered was cancelled. */
 public interface CancellationCheck {
   /** The check to use when cancellation is disabled. */
   CancellationCheck NONE = (message, callback) -> callback.accept(CancelVerdict.NOT_CANCELLED);
+
+  /**
+   * Cancelling requires a producer-assigned id and a delay of at least the minimum window. A
+   * timestamp after the due time can hide such a delay, because the producer's clock may be fast.
+   * The result must not depend on the current time, or a late copy could escape its cancel.
+   */
+  static boolean canBeCancelled(DelayedMessage message) {
+    Instant written = message.source().timestamp();
+    Instant latest = message.due().minus(CancelDecider.MIN_WINDOW);
+    return (!written.isAfter(latest) || written.isAfter(message.due())) && message.hasProducerId();
+  }
 
   /**
    * Calls back exactly once: on this thread if the verdict is known, otherwise after a table read.

@@ -1,56 +1,51 @@
 package io.delayline.cancel;
 
+import io.delayline.marker.CancelKey;
+import io.delayline.marker.CancelMarker;
+import io.delayline.marker.CancelMarker.Scope;
+import io.delayline.marker.MarkerStore;
+import io.delayline.order.RecordPosition;
+import io.delayline.order.WriteOrder;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 
 /**
  * The messages with one key that its effective markers suppress.
  *
  * @param markers those for all messages with the key, and those for single ones
  */
-record CancelledMessages(CancelKey subject, List<CancelMarker> markers, OffsetOrder order) {
-  /** Reads the {@link OffsetOrder} if there are markers. */
+public record CancelledMessages(CancelKey subject, List<CancelMarker> markers, WriteOrder order) {
+  /** Reads the {@link WriteOrder} if there are markers. */
   static CancelledMessages of(CancelKey subject, List<CancelMarker> markers, MarkerStore store) {
     return new CancelledMessages(
-        subject, markers, markers.isEmpty() ? OffsetOrder.NONE : new OffsetOrder(store.readLogs()));
+        subject,
+        markers,
+        markers.isEmpty() ? WriteOrder.BY_TIMESTAMP : new WriteOrder(store.readTopicLogs()));
   }
 
-  boolean contains(RecordWriteOrder position) {
-    return forAllMessages().anyMatch(marker -> covers(marker, position))
-        || (!markers.isEmpty()
-            && markers.contains(CancelMarker.forSingleMessage(subject, position)));
+  boolean contains(RecordPosition message) {
+    return markers.stream().anyMatch(marker -> covers(marker, message));
   }
 
-  private boolean covers(CancelMarker marker, RecordWriteOrder message) {
-    RecordWriteOrder position = marker.position();
-    boolean isEarlierByTime = !message.isAfter(marker.upTo());
-    if (message.timestamp().equals(position.timestamp())) {
-      return isEarlierByTime;
-    }
-    if (order.isAfter(message, position)) {
-      return false;
-    }
-    // The id index marks each message itself, and a repeat cancels no more than its original.
-    return isEarlierByTime
-        || (!marker.hasTag()
-            && forAllMessages().noneMatch(other -> repeats(position, other, message)));
+  boolean covers(CancelMarker marker, RecordPosition message) {
+    return switch (marker.scope()) {
+      case Scope.BeforeCancel _ -> order.covers(marker.position(), message, cancelRecords());
+      case Scope.UpToMillisecond _ -> order.isUpToMillisecondOf(marker.position(), message);
+      case Scope.SingleMessage _ -> marker.position().equals(message);
+    };
   }
 
-  /** Returns whether the cancel repeats one from before the message, as a mirror may do. */
-  private boolean repeats(RecordWriteOrder cancel, CancelMarker other, RecordWriteOrder message) {
-    RecordWriteOrder original = other.upTo();
-    return original.timestamp().equals(cancel.timestamp())
-        && original.sharesPartition(cancel)
-        && order.isAfter(message, original);
+  private List<RecordPosition> cancelRecords() {
+    return markers.stream().filter(CancelMarker::isByDueTime).map(CancelMarker::position).toList();
   }
 
-  /** Returns the position of the latest marker for all messages with this key, if there is one. */
-  @Nullable RecordWriteOrder upTo() {
-    return forAllMessages().map(CancelMarker::upTo).reduce(RecordWriteOrder::later).orElse(null);
-  }
-
-  private Stream<CancelMarker> forAllMessages() {
-    return markers.stream().filter(marker -> !marker.isForSingleMessage());
+  /** Returns the timestamp up to which all messages with this key are cancelled, if any are. */
+  Optional<Instant> upTo() {
+    return markers.stream()
+        .filter(marker -> !marker.isForSingleMessage())
+        .map(marker -> marker.position().timestamp())
+        .max(Comparator.naturalOrder());
   }
 }

@@ -1,8 +1,11 @@
 package io.delayline.cancel;
 
+import io.delayline.marker.CancelMarker;
+import io.delayline.marker.MarkerStore;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.queue.DeadlineBatcher;
+import io.delayline.queue.LingeringBatcher.BatchEntry;
 import io.delayline.runtime.BoundedExecutor;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,11 +48,17 @@ final class MarkerBatcher extends DeadlineBatcher<MarkerBatcher.Write> {
     this.policy = policy;
   }
 
-  /** See {@link CancelDecider.MarkerWriter#writeInBatch}. */
+  /**
+   * Writes an undecided marker with the same effect as this one, without blocking.
+   *
+   * @param marker its scope must be {@link CancelMarker.Scope.UpToMillisecond}
+   * @param callback receives the new marker if its second was still open after the write
+   */
   void write(CancelMarker marker, Instant windowStart, Consumer<Optional<CancelMarker>> callback) {
     add(
         new Write(
-            marker.withTag(Long.toHexString(random.nextLong())),
+            marker.withScope(
+                new CancelMarker.Scope.UpToMillisecond(Long.toHexString(random.nextLong()))),
             Collections.min(List.of(windowStart, wall.instant().plus(MAX_WAIT))),
             callback));
   }
@@ -67,7 +76,7 @@ final class MarkerBatcher extends DeadlineBatcher<MarkerBatcher.Write> {
     long watermark = outcomes.contains(SendOutcome.ACKNOWLEDGED) ? readWatermark() : Long.MAX_VALUE;
     return IntStream.range(0, markers.size())
         .mapToObj(i ->
-            watermark <= markers.get(i).key().second()
+            watermark <= markers.get(i).shard().second()
                 ? outcomes.get(i)
                 : SendOutcome.unknownOutcome("the second may be closed"))
         .toList();

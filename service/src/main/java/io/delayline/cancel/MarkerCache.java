@@ -1,15 +1,21 @@
 package io.delayline.cancel;
 
+import io.delayline.marker.CancelKey;
+import io.delayline.marker.CancelMarker;
+import io.delayline.marker.MarkerIndex;
+import io.delayline.marker.MarkerPage;
+import io.delayline.marker.MarkerRange;
+import io.delayline.marker.MarkerStore;
 import io.delayline.model.ThrottledException;
 import io.delayline.runtime.Sleeper;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,7 +113,7 @@ final class MarkerCache {
   }
 
   private MarkerIndex scan(Collection<CancelKey> subjects) {
-    Set<String> wanted = subjects.stream().map(CancelKey::encoded).collect(Collectors.toSet());
+    Set<CancelKey> wanted = new HashSet<>(subjects);
     var found = new MarkerIndex();
     MarkerRange scanned = lacksSingleMarkers ? MarkerRange.packsOf(range.place()) : range;
     scanned.readAll(
@@ -116,7 +122,7 @@ final class MarkerCache {
             forEachMarker(
                 page,
                 marker -> {
-                  if (wanted.contains(marker.cancelKey())) {
+                  if (wanted.contains(marker.subject())) {
                     found.add(marker);
                   }
                 }));

@@ -1,6 +1,14 @@
 package io.delayline.cancel;
 
-import io.delayline.cancel.CancelMarker.MarkerState;
+import io.delayline.marker.CancelMarker;
+import io.delayline.marker.MarkerCodec;
+import io.delayline.marker.MarkerPack;
+import io.delayline.marker.MarkerPage;
+import io.delayline.marker.MarkerPlace;
+import io.delayline.marker.MarkerRange;
+import io.delayline.marker.MarkerState;
+import io.delayline.marker.MarkerStore;
+import io.delayline.marker.UnreadablePackException;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.queue.DeadlineBatcher;
@@ -142,10 +150,10 @@ final class PackMover {
   }
 
   private MarkerPlace nextPlace(MarkerPack pack, CancelMarker marker) {
-    long window = MarkerPlace.Window.startOf(marker.key().second());
+    long window = MarkerPlace.Window.startOf(marker.shard().second());
     return pack.place() instanceof MarkerPlace.Log && window >= nearSecond
         ? new MarkerPlace.Window(window, 0)
-        : marker.key();
+        : marker.shard();
   }
 
   private void flush() {
@@ -154,7 +162,7 @@ final class PackMover {
       if (place instanceof MarkerPlace.Window && markers.size() < MarkerPack.MIN_MARKERS) {
         markers.stream()
             .collect(
-                Collectors.groupingBy(CancelMarker::key, LinkedHashMap::new, Collectors.toList()))
+                Collectors.groupingBy(CancelMarker::shard, LinkedHashMap::new, Collectors.toList()))
             .forEach((key, few) -> copies.addAll(MarkerPack.copies(key, few)));
       } else {
         copies.addAll(MarkerPack.copies(place, markers));

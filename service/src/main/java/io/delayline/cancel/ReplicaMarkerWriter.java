@@ -1,27 +1,28 @@
 package io.delayline.cancel;
 
-import io.delayline.cancel.CancelMarker.MarkerState;
+import io.delayline.marker.CancelKey;
+import io.delayline.marker.CancelMarker;
+import io.delayline.marker.MarkerState;
+import io.delayline.marker.MarkerStore;
 import io.delayline.model.ServiceUnavailableException;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Optional;
-import java.util.function.Consumer;
 
 /** Decides by the clock and the cancel watermark whether a cancel is in time. Thread-safe. */
 record ReplicaMarkerWriter(
     MarkerStore store,
-    MarkerBatcher batcher,
-    CancelLogWriter log,
     CancelWatermark watermark,
-    CancelMarkerReader reader,
+    ShardCache shards,
     InstantSource wall,
     CancelPolicy policy)
-    implements CancelDecider.MarkerWriter {
+    implements MarkerWriter {
 
   @Override
-  public boolean tryWrite(CancelKey subject, CancelMarker marker, Instant requested) {
+  public boolean tryWrite(CancelMarker marker, Instant requested) {
+    CancelKey subject = marker.subject();
     Instant now = wall.instant();
-    if (CancelDecider.isPastDeadline(subject, marker) || !now.isBefore(windowStart(subject))) {
+    if (CancelDecider.isPastDeadline(marker)
+        || !now.isBefore(subject.due().minus(policy.window()))) {
       closeDueSecond(subject, now);
       return false;
     }
@@ -30,32 +31,7 @@ record ReplicaMarkerWriter(
 
   @Override
   public CancelledMessages cancelsOf(CancelKey subject) {
-    return reader.cancelsOf(subject);
-  }
-
-  @Override
-  public boolean offerToLog(CancelKey subject, CancelLogWriter.Write write) {
-    return log.offer(subject, write);
-  }
-
-  @Override
-  public void writeInBatch(
-      CancelKey subject, CancelMarker marker, Consumer<Optional<CancelMarker>> callback) {
-    if (wall.instant().isBefore(windowStart(subject))) {
-      batcher.write(marker, windowStart(subject), callback);
-    } else {
-      callback.accept(Optional.empty());
-    }
-  }
-
-  @Override
-  public void endLinger() {
-    batcher.flushNow();
-    log.flushNow();
-  }
-
-  private Instant windowStart(CancelKey subject) {
-    return subject.due().minus(policy.window());
+    return shards.cancelsOf(subject);
   }
 
   /**
@@ -68,7 +44,7 @@ record ReplicaMarkerWriter(
   private boolean writeAndDecide(CancelMarker marker, Instant expiresAt) {
     MarkerState state = store.createIfAbsent(marker, expiresAt);
     if (state == MarkerState.ASKED) {
-      boolean open = watermark.read() <= marker.key().second();
+      boolean open = watermark.read() <= marker.shard().second();
       state = store.decide(marker, open ? MarkerState.CANCELLED : MarkerState.TOO_LATE);
     }
     return state == MarkerState.CANCELLED;

@@ -2,7 +2,7 @@
  * Cancels messages wherever they wait, using markers stored in the table under their due second.
  *
  * <ul>
- *   <li>Before delivering, {@link CancelMarkerReader} closes the due second by raising the cancel
+ *   <li>Before delivering, {@link ShardCache} closes the due second by raising the cancel
  *       watermark, and then reads the second's markers once.
  *   <li>To cancel, {@link CancelDecider} writes a marker, and then reads the watermark. The marker
  *       takes effect only if its second was still open.

@@ -1,9 +1,8 @@
 package io.delayline.headers;
 
 import io.delayline.cancel.CancelDecider;
-import io.delayline.cancel.CancelKey;
 import io.delayline.cancel.CancelRequest;
-import io.delayline.cancel.RecordWriteOrder;
+import io.delayline.marker.CancelKey;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryTarget;
 import io.delayline.model.DurationFormat;
@@ -13,6 +12,7 @@ import io.delayline.model.PrintableText;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.RejectReason;
 import io.delayline.model.SourceRecord;
+import io.delayline.order.RecordPosition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -153,7 +153,7 @@ record CancelHeaderParser(DueTimeParser dueTime, Instant now) {
     return new ParseResult.Valid<>(id.get());
   }
 
-  private ParseResult<RecordWriteOrder> checkDeadline(SourceRecord record, CancelKey subject) {
+  private ParseResult<RecordPosition> checkDeadline(SourceRecord record, CancelKey subject) {
     Instant latest = subject.id().due().minus(CancelDecider.MIN_WINDOW);
     if (record.timestamp().isAfter(latest) && latest.isAfter(now.plus(MAX_WAIT))) {
       return ParseResult.invalid(
@@ -161,6 +161,6 @@ record CancelHeaderParser(DueTimeParser dueTime, Instant now) {
           "The record's timestamp is %s, which is in the future and past the cancel deadline (%s before the due time). Fix the producer's clock, or set message.timestamp.type=LogAppendTime on the delay topic."
               .formatted(record.timestamp(), DurationFormat.of(CancelDecider.MIN_WINDOW)));
     }
-    return new ParseResult.Valid<>(RecordWriteOrder.of(record));
+    return new ParseResult.Valid<>(RecordPosition.of(record));
   }
 }

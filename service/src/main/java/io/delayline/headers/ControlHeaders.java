@@ -2,7 +2,6 @@ package io.delayline.headers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.HeaderNormalizer;
@@ -10,6 +9,7 @@ import io.delayline.model.HeaderProperty;
 import io.delayline.model.PrintableText;
 import io.delayline.model.RejectReason;
 import io.delayline.model.SourceRecord;
+import io.delayline.order.RecordPosition;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.HashMap;
@@ -114,7 +114,7 @@ record ControlHeaders(Map<String, String> values) {
   }
 
   /** Returns the {@link UpToParameter}, unless the record's own timestamp is as strict a limit. */
-  Optional<RecordWriteOrder> upTo(SourceRecord record) {
+  Optional<RecordPosition> upTo(SourceRecord record) {
     return Optional.ofNullable(
             values.getOrDefault(HeaderNames.CANCEL, values.get(HeaderNames.REPLACES)))
         .flatMap(text -> UpToParameter.parse(text).upTo())

@@ -1,8 +1,7 @@
 package io.delayline.headers;
 
 import io.delayline.cancel.CancelDecider;
-import io.delayline.cancel.CancelMarkerReader;
-import io.delayline.cancel.RecordWriteOrder;
+import io.delayline.cancel.CancellationCheck;
 import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexEntry.EntryKind;
 import io.delayline.index.IndexKey;
@@ -14,6 +13,7 @@ import io.delayline.model.PrintableText;
 import io.delayline.model.RejectReason;
 import io.delayline.model.SourceRecord;
 import io.delayline.model.TopicPatterns;
+import io.delayline.order.RecordPosition;
 import io.delayline.text.QuotedText;
 import java.time.Instant;
 import java.util.HashMap;
@@ -114,7 +114,7 @@ record IdIndexHeaderParser(TopicPatterns targets) {
             new IndexEntry(
                     new IndexKey(message.target().topic(), id.get()),
                     EntryKind.MESSAGE,
-                    RecordWriteOrder.of(message.source()),
+                    RecordPosition.of(message.source()),
                     Optional.of(message.id()))
                 .withMovedFrom(movedFrom))
         .<DecodedRecord>map(entry -> new DecodedRecord.Indexed(entry, Optional.of(decoded)))
@@ -123,7 +123,7 @@ record IdIndexHeaderParser(TopicPatterns targets) {
 
   /** The timestamp alone would hide the delay of a message whose producer's clock is fast. */
   private static boolean isCancellable(DelayedMessage message, Instant now) {
-    return CancelMarkerReader.canBeCancelled(message)
+    return CancellationCheck.canBeCancelled(message)
         || !message.due().isBefore(now.plus(CancelDecider.MIN_WINDOW));
   }
 
@@ -155,7 +155,7 @@ record IdIndexHeaderParser(TopicPatterns targets) {
     return new IndexEntry(
         key,
         EntryKind.REQUEST,
-        RecordWriteOrder.of(record),
+        RecordPosition.of(record),
         replacement.map(DelayedMessage::id),
         headers.isSeries() ? Optional.empty() : headers.upTo(record),
         headers.isSeries() ? schedule(headers) : Map.of());

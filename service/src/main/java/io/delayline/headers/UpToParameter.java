@@ -1,7 +1,7 @@
 package io.delayline.headers;
 
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.model.RecordOrigin;
+import io.delayline.order.RecordPosition;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  *
  * @param value the header's value without the suffix
  */
-public record UpToParameter(String value, Optional<RecordWriteOrder> upTo) {
+public record UpToParameter(String value, Optional<RecordPosition> upTo) {
   private static final String SEPARATOR = "; up-to=";
   private static final Pattern ORDER = Pattern.compile("(\\d{1,15}) (\\S{1,300})");
 
@@ -24,15 +24,15 @@ public record UpToParameter(String value, Optional<RecordWriteOrder> upTo) {
   public static UpToParameter parse(String text) {
     int start = text.lastIndexOf(SEPARATOR);
     Matcher parts = ORDER.matcher(start < 0 ? "" : text.substring(start + SEPARATOR.length()));
-    Optional<RecordWriteOrder> upTo =
+    Optional<RecordPosition> upTo =
         (parts.matches() ? RecordOrigin.parse(parts.group(2)) : Optional.<RecordOrigin>empty())
             .map(origin ->
-                new RecordWriteOrder(Instant.ofEpochMilli(Long.parseLong(parts.group(1))), origin));
+                new RecordPosition(Instant.ofEpochMilli(Long.parseLong(parts.group(1))), origin));
     return new UpToParameter(upTo.isPresent() ? text.substring(0, start) : text, upTo);
   }
 
   /** Returns a header's value with this limit in place of any earlier one. */
-  public static String limit(String text, RecordWriteOrder upTo) {
+  public static String limit(String text, RecordPosition upTo) {
     return parse(text).value + SEPARATOR + upTo.timestamp().toEpochMilli() + " " + upTo.origin();
   }
 }

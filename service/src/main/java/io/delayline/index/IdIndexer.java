@@ -4,6 +4,7 @@ import io.delayline.cancel.CancelHandler;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SendOutcome;
 import io.delayline.queue.DeadlineBatcher;
+import io.delayline.queue.LingeringBatcher.BatchEntry;
 import io.delayline.runtime.BoundedExecutor;
 import io.delayline.runtime.MeterNames;
 import io.micrometer.core.instrument.Counter;
@@ -276,7 +277,7 @@ public final class IdIndexer {
                 batch.stream().filter(IndexAttempt::tryStart).toList(),
                 store,
                 cancels.decider(),
-                cancels.offsetOrder(),
+                cancels.topicLogs(),
                 calls,
                 () -> endBatch(scheduled.key(), batch)));
   }

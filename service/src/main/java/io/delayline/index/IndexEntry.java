@@ -1,9 +1,8 @@
 package io.delayline.index;
 
-import io.delayline.cancel.CancelKey;
-import io.delayline.cancel.RecordWriteOrder;
+import io.delayline.marker.CancelKey;
 import io.delayline.model.MessageId;
-import io.delayline.model.RecordOrigin;
+import io.delayline.order.RecordPosition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -26,9 +25,9 @@ import java.util.stream.Stream;
 public record IndexEntry(
     IndexKey key,
     EntryKind kind,
-    RecordWriteOrder position,
+    RecordPosition position,
     Optional<MessageId> scheduled,
-    Optional<RecordWriteOrder> upTo,
+    Optional<RecordPosition> upTo,
     Map<String, String> schedule,
     Optional<Instant> movedFrom) {
   /** A request from further in the future would cancel every message written until then. */
@@ -42,9 +41,9 @@ public record IndexEntry(
   public IndexEntry(
       IndexKey key,
       EntryKind kind,
-      RecordWriteOrder position,
+      RecordPosition position,
       Optional<MessageId> scheduled,
-      Optional<RecordWriteOrder> upTo,
+      Optional<RecordPosition> upTo,
       Map<String, String> schedule) {
     this(key, kind, position, scheduled, upTo, schedule, Optional.empty());
   }
@@ -53,15 +52,15 @@ public record IndexEntry(
   public IndexEntry(
       IndexKey key,
       EntryKind kind,
-      RecordWriteOrder position,
+      RecordPosition position,
       Optional<MessageId> scheduled,
-      Optional<RecordWriteOrder> upTo) {
+      Optional<RecordPosition> upTo) {
     this(key, kind, position, scheduled, upTo, Map.of());
   }
 
   /** Creates the entry of a record that is not a copy. */
   public IndexEntry(
-      IndexKey key, EntryKind kind, RecordWriteOrder position, Optional<MessageId> scheduled) {
+      IndexKey key, EntryKind kind, RecordPosition position, Optional<MessageId> scheduled) {
     this(key, kind, position, scheduled, Optional.empty());
   }
 
@@ -76,33 +75,9 @@ public record IndexEntry(
     REQUEST
   }
 
-  /**
-   * Returns text that sorts by timestamp, delay topic, partition and offset. Unlike {@link
-   * RecordWriteOrder#isAfter}, it orders any two records. The text is stored.
-   */
+  /** Returns the stored text by which the entries of one kind sort. */
   public String order() {
-    return orderAt(position.timestamp());
-  }
-
-  String orderAt(Instant timestamp) {
-    RecordOrigin origin = position.origin();
-    return orderPrefix(timestamp)
-        + " "
-        + origin.topic()
-        + " "
-        + padded(origin.partition(), 10)
-        + " "
-        + padded(origin.offset(), 19);
-  }
-
-  static String orderPrefix(Instant timestamp) {
-    return padded(Math.max(0, timestamp.toEpochMilli()), 15);
-  }
-
-  /** Every comparison of entries calls this, and {@link String#format} is many times slower. */
-  private static String padded(long number, int width) {
-    String digits = Long.toString(number);
-    return "0".repeat(Math.max(0, width - digits.length())) + digits;
+    return position.sortKey();
   }
 
   /** Returns whether the entry starts a series, whose state it then stores too. */

@@ -1,8 +1,8 @@
 package io.delayline.index;
 
 import io.delayline.cancel.CancelDecider;
-import io.delayline.cancel.OffsetOrder;
-import io.delayline.cancel.OffsetOrderTracker;
+import io.delayline.cancel.TopicLogTracker;
+import io.delayline.order.WriteOrder;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -21,7 +21,7 @@ record IndexOperationBatch(
     List<IndexAttempt> attempts,
     IdIndexStore table,
     CancelDecider decider,
-    OffsetOrderTracker offsets,
+    TopicLogTracker offsets,
     Executor executor,
     Runnable onDone) {
   /** An id with this many decisions is busy, and a linger would delay its next batch. */
@@ -84,7 +84,7 @@ record IndexOperationBatch(
     int depth =
         offsets.mayBeSkewed() ? SKEWED_ENTRIES : IndexOperation.EARLIER_REQUESTS + entries.size();
     try {
-      OffsetOrder order = offsets.current();
+      WriteOrder order = offsets.current();
       return order.logs().isEmpty()
           ? byTimestamp
           : OrderedIndexReader.forBatch(reader, entries, depth, order);

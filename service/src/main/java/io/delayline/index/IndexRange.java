@@ -1,6 +1,7 @@
 package io.delayline.index;
 
 import io.delayline.index.IndexEntry.EntryKind;
+import io.delayline.order.RecordPosition;
 import java.time.Instant;
 
 /**
@@ -18,8 +19,8 @@ public record IndexRange(IndexKey key, EntryKind kind, String lower, String uppe
     return new IndexRange(
         key,
         kind,
-        IndexEntry.orderPrefix(timestamp.minusMillis(1)) + "!",
-        IndexEntry.orderPrefix(timestamp) + "!");
+        RecordPosition.sortKeyPrefix(timestamp.minusMillis(1)) + "!",
+        RecordPosition.sortKeyPrefix(timestamp) + "!");
   }
 
   boolean contains(IndexEntry entry) {

@@ -1,15 +1,20 @@
 package io.delayline.index;
 
-import io.delayline.cancel.CancelKey;
-import io.delayline.cancel.RecordWriteOrder;
+import io.delayline.marker.CancelKey;
+import io.delayline.order.RecordPosition;
+import java.time.Instant;
 
 /**
  * A message in the id index. It may be pending, cancelled or delivered.
  *
  * @param series whether the message defines a series; the subject is then its first occurrence
  */
-public record IndexedMessage(CancelKey subject, RecordWriteOrder position, boolean series) {
-  public IndexedMessage(CancelKey subject, RecordWriteOrder position) {
+public record IndexedMessage(CancelKey subject, RecordPosition position, boolean series) {
+  public IndexedMessage(CancelKey subject, RecordPosition position) {
     this(subject, position, false);
+  }
+
+  public Instant due() {
+    return subject.due();
   }
 }

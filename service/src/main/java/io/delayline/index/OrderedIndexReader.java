@@ -1,8 +1,8 @@
 package io.delayline.index;
 
-import io.delayline.cancel.OffsetOrder;
 import io.delayline.index.CancelRules.Lookup;
 import io.delayline.index.IndexEntry.EntryKind;
+import io.delayline.order.WriteOrder;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -28,7 +28,7 @@ final class OrderedIndexReader implements IdIndexReader {
   private record Ranked(String rank, IndexEntry entry) {}
 
   private OrderedIndexReader(
-      IdIndexReader table, List<IndexEntry> entries, int depth, OffsetOrder offsets) {
+      IdIndexReader table, List<IndexEntry> entries, int depth, WriteOrder offsets) {
     this.table = table;
     this.order = new IndexOrder(entries, offsets);
     this.known = entries.stream().map(each -> new Ranked(order.rank(each.order()), each)).toList();
@@ -46,7 +46,7 @@ final class OrderedIndexReader implements IdIndexReader {
    * @param depth how many requests, and how many messages, are ordered
    */
   static Lookup forBatch(
-      IdIndexReader table, Set<IndexEntry> batch, int depth, OffsetOrder offsets) {
+      IdIndexReader table, Set<IndexEntry> batch, int depth, WriteOrder offsets) {
     IndexKey key = batch.iterator().next().key();
     List<IndexEntry> entries =
         new ArrayList<>(table.latest(IndexRange.all(key, EntryKind.REQUEST), depth));
@@ -61,7 +61,7 @@ final class OrderedIndexReader implements IdIndexReader {
   }
 
   private static boolean mayBeReordered(
-      List<IndexEntry> requests, Set<IndexEntry> messages, OffsetOrder offsets) {
+      List<IndexEntry> requests, Set<IndexEntry> messages, WriteOrder offsets) {
     List<IndexEntry> all = Stream.concat(requests.stream(), messages.stream()).toList();
     return !new IndexOrder(all, offsets).followsTimestamps();
   }

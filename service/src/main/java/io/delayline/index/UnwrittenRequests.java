@@ -14,9 +14,9 @@ import java.util.function.BinaryOperator;
  * two. Thread-safe.
  */
 final class UnwrittenRequests {
-  private record Repeats(IndexKey key, IndexOrder.Partition partition, IndexOrder.Content content) {
+  private record Repeats(IndexKey key, String topic, int partition, IndexOrder.Content content) {
     Repeats(IndexEntry entry) {
-      this(entry.key(), IndexOrder.partitionOf(entry), IndexOrder.contentOf(entry));
+      this(entry.key(), entry.position().origin().topic(), entry.position().origin().partition(), IndexOrder.contentOf(entry));
     }
   }
 

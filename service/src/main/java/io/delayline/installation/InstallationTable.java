@@ -2,11 +2,11 @@ package io.delayline.installation;
 
 import io.delayline.backlog.BacklogMinute;
 import io.delayline.backlog.BacklogStore;
-import io.delayline.cancel.DelayTopicLog;
-import io.delayline.cancel.MarkerStore;
 import io.delayline.checkpoint.CheckpointStore;
 import io.delayline.journal.JournalEntry;
 import io.delayline.journal.JournalStore;
+import io.delayline.marker.MarkerStore;
+import io.delayline.order.DelayTopicLog;
 import io.delayline.park.ParkedStore;
 import java.time.Instant;
 import java.util.Collections;
@@ -77,7 +77,7 @@ public record InstallationTable(
    */
   Optional<String> cluster(String cluster, Set<String> topics) {
     Optional<Set<String>> recorded = latestSettings().map(InstallationSettings::delayTopics);
-    return markers.readLogs().stream()
+    return markers.readTopicLogs().stream()
         .filter(log ->
             topics.contains(log.topic())
                 || recorded.map(names -> names.contains(log.topic())).orElse(true))

@@ -1,6 +1,6 @@
 package io.delayline.installation;
 
-import io.delayline.cancel.DelayTopicLog;
+import io.delayline.order.DelayTopicLog;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -31,7 +31,7 @@ public record ResourceClaim(Installation own, InstantSource wall) {
     if (own.formerCluster().isPresent()) {
       Instant now = wall.instant();
       for (String topic : own.settings().delayTopics()) {
-        own.table().markers().putLog(new DelayTopicLog(topic, DelayTopicLog.UNKNOWN_ID, now));
+        own.table().markers().putTopicLog(new DelayTopicLog(topic, DelayTopicLog.UNKNOWN_ID, now));
       }
     }
   }

@@ -1,10 +1,10 @@
 package io.delayline.installation;
 
-import io.delayline.cancel.CancelMarker;
-import io.delayline.cancel.MarkerPage;
-import io.delayline.cancel.MarkerPlace;
-import io.delayline.cancel.MarkerRange;
 import io.delayline.checkpoint.Frontier;
+import io.delayline.marker.MarkerPage;
+import io.delayline.marker.MarkerPlace;
+import io.delayline.marker.MarkerRange;
+import io.delayline.marker.MarkerState;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.tier.ReferenceRowFactory;
 import io.delayline.tier.SliceSchedule;
@@ -62,10 +62,10 @@ record TableSearch(InstallationTable table, InstallationSettings settings, Insta
     Optional<MarkerRange> rest = Optional.of(MarkerRange.all(place));
     while (rest.isPresent()) {
       MarkerPage page = table.markers().read(rest.get());
-      if (page.markers().containsValue(CancelMarker.MarkerState.CANCELLED)
+      if (page.markers().containsValue(MarkerState.CANCELLED)
           || page.packs().stream()
               .flatMap(pack -> pack.effectiveMarkers().stream())
-              .anyMatch(marker -> marker.key().second() >= from)) {
+              .anyMatch(marker -> marker.shard().second() >= from)) {
         return true;
       }
       rest = page.next();

@@ -1,14 +1,14 @@
 package io.delayline.resilience;
 
-import io.delayline.cancel.CancelMarker;
-import io.delayline.cancel.CancelMarker.MarkerState;
-import io.delayline.cancel.DelayTopicLog;
-import io.delayline.cancel.MarkerPack;
-import io.delayline.cancel.MarkerPage;
-import io.delayline.cancel.MarkerRange;
-import io.delayline.cancel.MarkerStore;
 import io.delayline.health.ExternalCall;
+import io.delayline.marker.CancelMarker;
+import io.delayline.marker.MarkerPack;
+import io.delayline.marker.MarkerPage;
+import io.delayline.marker.MarkerRange;
+import io.delayline.marker.MarkerState;
+import io.delayline.marker.MarkerStore;
 import io.delayline.model.SendOutcome;
+import io.delayline.order.DelayTopicLog;
 import io.delayline.resilience.CallRetrier.Policy;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,7 +26,7 @@ public final class ResilientMarkerStore implements MarkerStore {
     this.delegate = delegate;
     this.table = table;
     this.watermark = table.shared(delegate::readWatermark);
-    this.logs = table.shared(delegate::readLogs);
+    this.logs = table.shared(delegate::readTopicLogs);
   }
 
   @Override
@@ -56,9 +56,9 @@ public final class ResilientMarkerStore implements MarkerStore {
 
   /** Is not repeated, for the same reason as {@link #putAll}. */
   @Override
-  public SendOutcome appendToLog(MarkerPack pack) {
+  public SendOutcome appendPack(MarkerPack pack) {
     return table.single(
-        ExternalCall.WRITE_MARKERS, Policy.NOT_IDEMPOTENT, pack, delegate::appendToLog);
+        ExternalCall.WRITE_MARKERS, Policy.NOT_IDEMPOTENT, pack, delegate::appendPack);
   }
 
   @Override
@@ -91,12 +91,12 @@ public final class ResilientMarkerStore implements MarkerStore {
   }
 
   @Override
-  public List<DelayTopicLog> readLogs() {
+  public List<DelayTopicLog> readTopicLogs() {
     return table.get(ExternalCall.READ_MARKERS, logs);
   }
 
   @Override
-  public void putLog(DelayTopicLog log) {
-    table.run(ExternalCall.WRITE_LOG, () -> delegate.putLog(log));
+  public void putTopicLog(DelayTopicLog log) {
+    table.run(ExternalCall.WRITE_LOG, () -> delegate.putTopicLog(log));
   }
 }

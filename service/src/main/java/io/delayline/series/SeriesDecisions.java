@@ -1,7 +1,6 @@
 package io.delayline.series;
 
 import io.delayline.cancel.CancelDecider;
-import io.delayline.cancel.CancelKey;
 import io.delayline.events.LifecycleEvent;
 import io.delayline.index.CancelResultEvents;
 import io.delayline.index.Decision;
@@ -9,6 +8,7 @@ import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexEntry.EntryKind;
 import io.delayline.index.IndexOrder;
 import io.delayline.index.MessageCancel;
+import io.delayline.marker.CancelKey;
 import io.delayline.model.MessageId;
 import io.delayline.payload.PayloadWriter;
 import java.time.Duration;

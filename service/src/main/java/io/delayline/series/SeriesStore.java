@@ -1,11 +1,11 @@
 package io.delayline.series;
 
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.index.IdIndexStore;
 import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexKey;
 import io.delayline.index.IndexRange;
 import io.delayline.model.DelayedMessage;
+import io.delayline.order.RecordPosition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -24,11 +24,11 @@ public interface SeriesStore extends IdIndexStore {
   static IndexEntry entryOf(DelayedMessage occurrence) {
     return entryAt(
         new IndexKey(occurrence.target().topic(), occurrence.id().delayId()),
-        RecordWriteOrder.of(occurrence.source()));
+        RecordPosition.of(occurrence.source()));
   }
 
   /** Returns an entry that identifies the definition at this position. */
-  static IndexEntry entryAt(IndexKey key, RecordWriteOrder position) {
+  static IndexEntry entryAt(IndexKey key, RecordPosition position) {
     return new IndexEntry(key, IndexEntry.EntryKind.REQUEST, position, Optional.empty());
   }
 

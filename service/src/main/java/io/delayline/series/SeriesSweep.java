@@ -1,9 +1,9 @@
 package io.delayline.series;
 
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.index.IndexEntry;
 import io.delayline.model.MessageId;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.order.RecordPosition;
 import io.delayline.runtime.BoundedExecutor;
 import io.delayline.runtime.Host;
 import io.delayline.runtime.ParallelCalls;
@@ -60,7 +60,7 @@ public final class SeriesSweep {
 
   // Only the running sweep uses the other fields.
   /** Saves reading an entry until its next occurrence can be overdue. */
-  private final Map<RecordWriteOrder, Instant> nextChecks = new HashMap<>();
+  private final Map<RecordPosition, Instant> nextChecks = new HashMap<>();
 
   private int shard;
   private Optional<IndexEntry> after = Optional.empty();

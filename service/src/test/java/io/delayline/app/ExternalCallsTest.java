@@ -81,12 +81,12 @@ class ExternalCallsTest {
       markers.read               | Query                        | parked         | dynamodb:Query              | unready
       markers.readWatermark             | GetItem                      | parked         | dynamodb:GetItem            | unready
       markers.raiseWatermark              | UpdateItem                   | parked         | dynamodb:UpdateItem         | unready
-      markers.readLogs           | Query                        | parked         | dynamodb:Query              | unready
-      markers.appendToLog        | BatchWriteItem               | parked         | dynamodb:BatchWriteItem     | unready
+      markers.readTopicLogs           | Query                        | parked         | dynamodb:Query              | unready
+      markers.appendPack        | BatchWriteItem               | parked         | dynamodb:BatchWriteItem     | unready
       markers.putPacks           | BatchWriteItem               | parked         | dynamodb:BatchWriteItem     | unready
       markers.decidePack         | UpdateItem                   | parked         | dynamodb:UpdateItem         | unready
       markers.deletePacks        | BatchWriteItem               | parked         | dynamodb:BatchWriteItem     | unready
-      markers.putLog             | PutItem                      | parked         | dynamodb:PutItem            | unready
+      markers.putTopicLog             | PutItem                      | parked         | dynamodb:PutItem            | unready
       idIndex.put                | PutItem                      | parked         | dynamodb:PutItem            | unready
       idIndex.putAll             | BatchWriteItem               | parked         | dynamodb:BatchWriteItem     | unready
       idIndex.entriesOf          | Query                        | parked         | dynamodb:Query              | unready

@@ -4,14 +4,17 @@ import static io.delayline.cancel.CancellationFixture.message;
 import static io.delayline.cancel.CancellationFixture.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.cancel.CancelMarker.MarkerState;
 import io.delayline.cancel.CancellationCheck.CancelVerdict;
-import io.delayline.cancel.FakeMarkerStore.Call;
 import io.delayline.events.LifecycleEvent;
 import io.delayline.events.LifecycleEvent.EventType;
+import io.delayline.marker.CancelKey;
+import io.delayline.marker.FakeMarkerStore.Call;
+import io.delayline.marker.MarkerState;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SendOutcome;
+import io.delayline.order.DelayTopicLog;
+import io.delayline.order.RecordPosition;
 import io.delayline.queue.FakeDelayQueue.CallFault;
 import io.delayline.runtime.ManualClock;
 import java.time.Duration;
@@ -85,20 +88,20 @@ class CancelDeciderTest {
   /** With LogAppendTime, all records of a batch share a timestamp. */
   @Test
   void keepsLaterOffsetWithSameTimestamp() {
-    fixture.cancel(message, new RecordWriteOrder(NOON, new RecordOrigin("delay", 0, 6)));
+    fixture.cancel(message, new RecordPosition(NOON, new RecordOrigin("delay", 0, 6)));
     assertVerdict(CancelVerdict.NOT_CANCELLED);
   }
 
   @Test
   void cancelsEarlierOffsetWithSameTimestamp() {
-    fixture.cancel(message, new RecordWriteOrder(NOON, new RecordOrigin("delay", 0, 8)));
+    fixture.cancel(message, new RecordPosition(NOON, new RecordOrigin("delay", 0, 8)));
     assertVerdict(CancelVerdict.CANCELLED);
   }
 
   /** Their order is unknown, and a confirmed cancel must hold. */
   @Test
   void cancelsOtherPartitionWithSameTimestamp() {
-    fixture.cancel(message, new RecordWriteOrder(NOON, new RecordOrigin("delay", 1, 0)));
+    fixture.cancel(message, new RecordPosition(NOON, new RecordOrigin("delay", 1, 0)));
     assertVerdict(CancelVerdict.CANCELLED);
   }
 
@@ -183,7 +186,7 @@ class CancelDeciderTest {
   /** Each decision is a call, for which the other messages of that second would wait. */
   @Test
   void readerIgnoresTheUndecidedMarkersOfARetriedCancel() {
-    var request = new RecordWriteOrder(NOON.plusMillis(1), new RecordOrigin("delay", 0, 8));
+    var request = new RecordPosition(NOON.plusMillis(1), new RecordOrigin("delay", 0, 8));
     List<BooleanSupplier> attempts = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
       fixture
@@ -191,7 +194,7 @@ class CancelDeciderTest {
           .handler()
           .decider()
           .startCancel(
-              CancelKey.of(message), RecordWriteOrder.of(message.source()), request, attempts::add);
+              CancelKey.of(message), RecordPosition.of(message.source()), request, attempts::add);
     }
     assertThat(attempts.getLast().getAsBoolean()).isTrue();
     assertVerdict(CancelVerdict.CANCELLED);
@@ -238,7 +241,7 @@ class CancelDeciderTest {
     "1, 6, 1, true"
   })
   void offsetsDecideWithinAPartition(int partition, long offset, long skew, boolean cancelled) {
-    fixture.store.putLog(new DelayTopicLog("delay", "log", Instant.EPOCH));
+    fixture.store.putTopicLog(new DelayTopicLog("delay", "log", Instant.EPOCH));
     fixture.cancel(message, at(skew, partition, offset));
 
     assertVerdict(cancelled ? CancelVerdict.CANCELLED : CancelVerdict.NOT_CANCELLED);
@@ -247,7 +250,7 @@ class CancelDeciderTest {
   @ParameterizedTest
   @CsvSource({"900, -2000, -1000, false", "0, 2000, 1000, true"})
   void timestampsDecideAcrossARecreation(long offset, long at, long recreated, boolean cancelled) {
-    fixture.store.putLog(new DelayTopicLog("delay", "log", NOON.plusMillis(recreated)));
+    fixture.store.putTopicLog(new DelayTopicLog("delay", "log", NOON.plusMillis(recreated)));
     fixture.cancel(message, at(at, 0, offset));
 
     assertVerdict(cancelled ? CancelVerdict.CANCELLED : CancelVerdict.NOT_CANCELLED);
@@ -255,7 +258,7 @@ class CancelDeciderTest {
 
   @Test
   void aRepeatedCancelKeepsTheMessageAfterItsOriginal() {
-    fixture.store.putLog(new DelayTopicLog("delay", "log", Instant.EPOCH));
+    fixture.store.putTopicLog(new DelayTopicLog("delay", "log", Instant.EPOCH));
     fixture.cancel(message, at(-1_000, 0, 6));
     fixture.cancel(message, at(-1_000, 0, 8));
 
@@ -264,12 +267,12 @@ class CancelDeciderTest {
 
   @Test
   void cancelsAMessageWhoseClockIsAheadByMoreThanItsDelay() {
-    fixture.store.putLog(new DelayTopicLog("delay", "log", Instant.EPOCH));
+    fixture.store.putTopicLog(new DelayTopicLog("delay", "log", Instant.EPOCH));
     DelayedMessage byDueTime = message("a", NOON.plusSeconds(7_200), DUE);
     DelayedMessage byId = message("b", NOON.plusSeconds(7_200), DUE);
     fixture.cancel(byDueTime);
     CancelDecider decider = fixture.service.handler().decider();
-    var position = RecordWriteOrder.of(byId.source());
+    var position = RecordPosition.of(byId.source());
     assertThat(decider.cancelMessage(CancelKey.of(byId), position, at(0, 0, 8))).isTrue();
 
     advanceTo(BEFORE_DELIVERY);
@@ -281,8 +284,8 @@ class CancelDeciderTest {
     assertThat(verdict(fixture.newReplica(), byId)).isEqualTo(CancelVerdict.CANCELLED);
   }
 
-  private static RecordWriteOrder at(long millis, int partition, long offset) {
-    return new RecordWriteOrder(
+  private static RecordPosition at(long millis, int partition, long offset) {
+    return new RecordPosition(
         NOON.plusMillis(millis), new RecordOrigin("delay", partition, offset));
   }
 }

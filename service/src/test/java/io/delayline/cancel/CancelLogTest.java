@@ -5,15 +5,24 @@ import static io.delayline.cancel.CancellationFixture.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.delayline.cancel.CancelMarker.MarkerState;
 import io.delayline.cancel.CancellationCheck.CancelVerdict;
-import io.delayline.cancel.FakeMarkerStore.Call;
 import io.delayline.events.LifecycleEvent;
 import io.delayline.events.LifecycleEvent.EventType;
+import io.delayline.marker.CancelKey;
+import io.delayline.marker.CancelMarker;
+import io.delayline.marker.FakeMarkerStore;
+import io.delayline.marker.FakeMarkerStore.Call;
+import io.delayline.marker.FixtureMarkers;
+import io.delayline.marker.InMemoryMarkerStore;
+import io.delayline.marker.MarkerPack;
+import io.delayline.marker.MarkerPlace;
+import io.delayline.marker.MarkerShard;
+import io.delayline.marker.MarkerState;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ThrottledException;
+import io.delayline.order.RecordPosition;
 import io.delayline.queue.FakeDelayQueue.CallFault;
 import io.delayline.runtime.ManualClock;
 import io.delayline.runtime.Sleeper;
@@ -22,9 +31,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,8 +42,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CancelLogTest {
   private static final Instant NOON = Instant.parse("2026-06-01T12:00:00Z");
   private static final Instant DUE = NOON.plusSeconds(3_600);
-  private static final RecordWriteOrder REQUEST =
-      new RecordWriteOrder(NOON, new RecordOrigin("delay", 0, 8));
+  private static final RecordPosition REQUEST =
+      new RecordPosition(NOON, new RecordOrigin("delay", 0, 8));
 
   private final ManualClock clock = new ManualClock(NOON);
   private final CancellationFixture fixture = new CancellationFixture(clock);
@@ -115,7 +121,7 @@ class CancelLogTest {
     assertFoundIn(MarkerPlace.Window.class);
     advanceTo(DUE.minusSeconds(599));
     tick();
-    assertFoundIn(CancelMarkerKey.class);
+    assertFoundIn(MarkerShard.class);
     assertThat(verdicts()).containsOnly(CancelVerdict.CANCELLED);
   }
 
@@ -135,7 +141,7 @@ class CancelLogTest {
     IntStream.range(0, ticks).forEach(_ -> tick());
 
     assertThat(verdicts()).containsOnly(CancelVerdict.CANCELLED);
-    assertThat(places()).containsExactly(CancelMarkerKey.class);
+    assertThat(places()).containsExactly(MarkerShard.class);
   }
 
   @Test
@@ -281,7 +287,7 @@ class CancelLogTest {
   @Test
   void anUnreadablePackDoesNotKeepOthersInTheLog() {
     var newer = new MarkerPack(new MarkerPlace.Log(0), "0", MarkerState.CANCELLED, new byte[] {2});
-    store.appendToLog(newer);
+    store.appendPack(newer);
     cancel(messages);
     fixture.service.log().onTick();
 
@@ -292,10 +298,11 @@ class CancelLogTest {
   @Test
   void aThrottledReadOutlastsAFewFailuresAndKeepsItsPages() {
     DelayedMessage message = messages.getFirst();
-    CancelMarkerKey key = CancelKey.of(message).markerKey();
+    MarkerShard key = CancelKey.of(message).shard();
     store.cancel(message);
     for (int i = 0; i < 5_000; i++) {
-      var marker = new CancelMarker(key, DUE.toEpochMilli() + " other" + i, REQUEST);
+      var marker =
+          FixtureMarkers.inShard(key, CancelKey.of(message("other" + i, NOON, DUE)), REQUEST);
       store.putItem(new InMemoryMarkerStore.Item(marker, MarkerState.CANCELLED, DUE));
     }
     store.during(
@@ -317,12 +324,13 @@ class CancelLogTest {
   @ValueSource(booleans = {false, true})
   void findsMarkersInAShardThatIsTooLargeToCache(boolean asSingleMarkers) {
     DelayedMessage packed = messages.getFirst();
-    CancelMarkerKey key = CancelKey.of(packed).markerKey();
-    var position = new RecordWriteOrder(NOON, new RecordOrigin("t".repeat(249), 0, 0));
+    MarkerShard key = CancelKey.of(packed).shard();
+    var position = new RecordPosition(NOON, new RecordOrigin("t".repeat(249), 0, 0));
     List<CancelMarker> filler =
         IntStream.range(0, 20_000)
             .mapToObj(i ->
-                new CancelMarker(key, DUE.toEpochMilli() + " " + "x".repeat(500) + i, position))
+                FixtureMarkers.inShard(
+                    key, CancelKey.of(message("x".repeat(500) + i, NOON, DUE)), position))
             .toList();
     if (asSingleMarkers) {
       filler.forEach(marker ->
@@ -332,7 +340,7 @@ class CancelLogTest {
     }
     List<DelayedMessage> inShard =
         messages(100, DUE).stream()
-            .filter(message -> CancelKey.of(message).markerKey().equals(key))
+            .filter(message -> CancelKey.of(message).shard().equals(key))
             .toList();
     cancel(inShard.subList(0, 4));
     store.cancel(inShard.get(4));
@@ -344,31 +352,6 @@ class CancelLogTest {
     assertThat(store.calls(Call.READ) - reads).isEqualTo(asSingleMarkers ? 2 : 1);
     assertThat(verdict(fixture.service, inShard.get(4))).isEqualTo(CancelVerdict.CANCELLED);
     assertThat(verdict(fixture.service, inShard.get(5))).isEqualTo(CancelVerdict.NOT_CANCELLED);
-  }
-
-  @Test
-  void packsHoldAnyMarkersWithinTheirLimits() {
-    var random = new Random(1);
-    List<CancelMarker> markers = new ArrayList<>();
-    for (int i = 0; i < 5_000; i++) {
-      int[] text = random.ints(1 + random.nextInt(i < 2_500 ? 3 : 60), 0, 0xD000).toArray();
-      String id = new String(text, 0, text.length) + (i % 7 == 0 ? " only" : "😀");
-      var subject = CancelKey.of(message(id, NOON, DUE.plusMillis(random.nextInt(1_000_000))));
-      markers.add(
-          i % 3 == 0
-              ? CancelMarker.forSingleMessage(subject, REQUEST)
-              : CancelMarker.of(subject, REQUEST).withTag(""));
-    }
-
-    List<byte[]> packs = MarkerCodec.encode(markers);
-
-    assertThat(packs).allMatch(pack -> pack.length <= 64_000);
-    assertThat(packs.stream().map(MarkerCodec::decode)).allMatch(pack -> pack.size() <= 2_000);
-    assertThat(
-            packs.stream()
-                .flatMap(pack -> MarkerCodec.decode(pack).stream())
-                .collect(Collectors.toSet()))
-        .isEqualTo(Set.copyOf(markers));
   }
 
   /** Virtual threads are not preempted, so a move must pause for the others on its carrier. */

@@ -3,9 +3,13 @@ package io.delayline.cancel;
 import static io.delayline.cancel.CancellationFixture.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.marker.CancelKey;
+import io.delayline.marker.CancelMarker;
+import io.delayline.marker.MarkerState;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
+import io.delayline.order.RecordPosition;
 import io.delayline.runtime.ManualClock;
 import io.delayline.runtime.Sleeper;
 import java.time.Instant;
@@ -36,9 +40,9 @@ class CancelStatusQueryTest {
     CancelMarker asked =
         CancelMarker.of(
             CancelKey.of(message("a", NOON, DUE)),
-            new RecordWriteOrder(NOON, new RecordOrigin("delay", 0, 8)));
+            new RecordPosition(NOON, new RecordOrigin("delay", 0, 8)));
     fixture.store.createIfAbsent(asked, DUE);
     assertThat(query.latestCancel("orders", new MessageId("a", DUE))).isEmpty();
-    assertThat(fixture.store.all()).containsEntry(asked, CancelMarker.MarkerState.ASKED);
+    assertThat(fixture.store.all()).containsEntry(asked, MarkerState.ASKED);
   }
 }

@@ -4,12 +4,15 @@ import io.delayline.cancel.CancellationCheck.CancelVerdict;
 import io.delayline.events.EventPublisher;
 import io.delayline.events.FakeEventSink;
 import io.delayline.events.LifecycleEvent;
+import io.delayline.marker.CancelKey;
+import io.delayline.marker.FakeMarkerStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryTarget;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.SourceRecord;
+import io.delayline.order.RecordPosition;
 import io.delayline.runtime.BoundedExecutor;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.FakeSleeper;
@@ -61,15 +64,16 @@ public final class CancellationFixture {
 
   private CancellationService newReplica(
       ClockSkewMonitor skewMonitor, Executor calls, MeterRegistry registry) {
-    return new CancellationService(
+    return CancellationService.create(
         store,
         clock,
         skewMonitor,
-        new BoundedExecutor(calls, Integer.MAX_VALUE),
-        new BoundedExecutor(calls, Integer.MAX_VALUE),
-        Runnable::run,
-        task -> lingerTimer.execute(task),
-        () -> new FakeSleeper(clock),
+        new CancelExecutors(
+            new BoundedExecutor(calls, Integer.MAX_VALUE),
+            new BoundedExecutor(calls, Integer.MAX_VALUE),
+            Runnable::run,
+            task -> lingerTimer.execute(task),
+            () -> new FakeSleeper(clock)),
         random,
         registry,
         new CancelPolicy(WINDOW, Duration.ofSeconds(2), Duration.ofDays(22), Duration.ofMinutes(1)),
@@ -98,10 +102,10 @@ public final class CancellationFixture {
   }
 
   SendOutcome cancel(DelayedMessage message, Instant written) {
-    return cancel(message, new RecordWriteOrder(written, new RecordOrigin("delay", 0, 8)));
+    return cancel(message, new RecordPosition(written, new RecordOrigin("delay", 0, 8)));
   }
 
-  SendOutcome cancel(DelayedMessage message, RecordWriteOrder written) {
+  SendOutcome cancel(DelayedMessage message, RecordPosition written) {
     List<SendOutcome> outcomes = new ArrayList<>();
     service
         .handler()

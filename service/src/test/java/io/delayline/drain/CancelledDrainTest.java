@@ -2,7 +2,7 @@ package io.delayline.drain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.cancel.FakeMarkerStore.Call;
+import io.delayline.marker.FakeMarkerStore.Call;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
 import io.delayline.model.SourceRecord;

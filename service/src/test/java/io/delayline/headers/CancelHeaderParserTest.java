@@ -8,13 +8,13 @@ import static io.delayline.headers.RecordDecoderFixture.rejected;
 import static io.delayline.headers.RecordDecoderFixture.toOrders;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.cancel.CancelKey;
 import io.delayline.cancel.CancelRequest;
-import io.delayline.cancel.RecordWriteOrder;
+import io.delayline.marker.CancelKey;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
 import io.delayline.model.RejectReason;
 import io.delayline.model.SourceRecord;
+import io.delayline.order.RecordPosition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -27,8 +27,7 @@ class CancelHeaderParserTest {
   private static final Instant OLD = Instant.parse("2026-01-16T00:00:00Z");
   private static final CancelKey SUBJECT = new CancelKey("orders", new MessageId("a", OLD));
 
-  private static final RecordWriteOrder WRITTEN =
-      RecordWriteOrder.of(record(TIMESTAMP, toOrders()));
+  private static final RecordPosition WRITTEN = RecordPosition.of(record(TIMESTAMP, toOrders()));
 
   private static DecodedRecord decode(String... namesAndTexts) {
     return CANCELLING.decode(record(TIMESTAMP, toOrders(namesAndTexts)), NOW);

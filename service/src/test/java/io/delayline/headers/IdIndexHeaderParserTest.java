@@ -8,7 +8,7 @@ import static io.delayline.headers.RecordDecoderFixture.rejected;
 import static io.delayline.headers.RecordDecoderFixture.toOrders;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.cancel.CancelMarkerReader;
+import io.delayline.cancel.CancellationCheck;
 import io.delayline.index.IndexEntry;
 import io.delayline.model.ChunkReference;
 import io.delayline.model.Header;
@@ -56,7 +56,7 @@ class IdIndexHeaderParserTest {
     assertThat(List.of(message, cancel)).hasOnlyElementsOfType(DecodedRecord.Indexed.class);
     var chunks = new ChunkReference("hash", 1, 1, Instant.EPOCH);
     assertThat(message.messageToDeliver().orElseThrow().storedIn(chunks))
-        .matches(CancelMarkerReader::canBeCancelled);
+        .matches(CancellationCheck::canBeCancelled);
   }
 
   @Test

@@ -7,13 +7,13 @@ import static io.delayline.headers.RecordDecoderFixture.record;
 import static io.delayline.headers.RecordDecoderFixture.toOrders;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.compat.Released;
 import io.delayline.delivery.OutgoingHeaders;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.TopicPatterns;
+import io.delayline.order.RecordPosition;
 import io.delayline.series.Occurrence;
 import java.lang.reflect.Field;
 import java.time.Instant;
@@ -102,7 +102,7 @@ class ReleasedHeadersTest {
             .orElse("no delivery");
   }
 
-  private static String describe(RecordWriteOrder order) {
+  private static String describe(RecordPosition order) {
     return order.timestamp() + " " + order.origin();
   }
 

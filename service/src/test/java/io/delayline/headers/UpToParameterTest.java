@@ -9,19 +9,19 @@ import static io.delayline.headers.RecordDecoderFixture.rejected;
 import static io.delayline.headers.RecordDecoderFixture.toOrders;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.RejectReason;
+import io.delayline.order.RecordPosition;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 class UpToParameterTest {
   private static final String DUE = "2026-02-01T00:00:00Z";
   private static final String SUFFIX = "; up-to=1767225600000 delay-3-17";
-  private static final RecordWriteOrder ORIGINAL =
-      new RecordWriteOrder(Instant.parse("2026-01-01T00:00:00Z"), new RecordOrigin("delay", 3, 17));
+  private static final RecordPosition ORIGINAL =
+      new RecordPosition(Instant.parse("2026-01-01T00:00:00Z"), new RecordOrigin("delay", 3, 17));
 
-  private static RecordWriteOrder cancelsUpTo(String until, String name, String value) {
+  private static RecordPosition cancelsUpTo(String until, String name, String value) {
     var record = record(TIMESTAMP, toOrders("delay-id", "a", "delay-until", until, name, value));
     return ((DecodedRecord.Cancellation) CANCELLING.decode(record, NOW)).cancel().position();
   }
@@ -35,9 +35,9 @@ class UpToParameterTest {
 
   @Test
   void neverExtendsARequestBeyondItsOwnTimestamp() {
-    String future = UpToParameter.limit("true", new RecordWriteOrder(NOW, ORIGIN));
+    String future = UpToParameter.limit("true", new RecordPosition(NOW, ORIGIN));
     assertThat(cancelsUpTo(DUE, "delay-cancel", future))
-        .isEqualTo(new RecordWriteOrder(TIMESTAMP, ORIGIN));
+        .isEqualTo(new RecordPosition(TIMESTAMP, ORIGIN));
   }
 
   @Test

@@ -3,10 +3,10 @@ package io.delayline.index;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.cancel.CancellationFixture;
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SendOutcome;
+import io.delayline.order.RecordPosition;
 import io.delayline.runtime.BoundedExecutor;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.ManualClock;
@@ -125,7 +125,7 @@ class EarlyRequestsTest {
     return new IndexEntry(
         new IndexKey("orders", id),
         kind < 2 ? IndexEntry.EntryKind.MESSAGE : IndexEntry.EntryKind.REQUEST,
-        new RecordWriteOrder(NOW, new RecordOrigin("delay", random.nextInt(3), offset)),
+        new RecordPosition(NOW, new RecordOrigin("delay", random.nextInt(3), offset)),
         kind < 3 ? Optional.of(new MessageId(id, due)) : Optional.empty());
   }
 
@@ -161,7 +161,7 @@ class EarlyRequestsTest {
     return new IndexEntry(
         new IndexKey("orders", id),
         IndexEntry.EntryKind.REQUEST,
-        new RecordWriteOrder(NOW, new RecordOrigin("delay", 0, offset)),
+        new RecordPosition(NOW, new RecordOrigin("delay", 0, offset)),
         Optional.empty());
   }
 }

@@ -2,7 +2,6 @@ package io.delayline.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.index.IndexEntry.EntryKind;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryTarget;
@@ -11,6 +10,7 @@ import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.SourceRecord;
+import io.delayline.order.RecordPosition;
 import io.delayline.series.SeriesContinuation;
 import io.delayline.series.SeriesState;
 import io.delayline.series.SeriesStore;
@@ -58,7 +58,7 @@ public abstract class IdIndexStoreContract {
   private static IndexEntry entry(
       EntryKind kind, int partition, long offset, @Nullable String delayId) {
     var position =
-        new RecordWriteOrder(DUE.minusSeconds(60), new RecordOrigin("delay", partition, offset));
+        new RecordPosition(DUE.minusSeconds(60), new RecordOrigin("delay", partition, offset));
     return new IndexEntry(
         KEY, kind, position, Optional.ofNullable(delayId).map(id -> new MessageId(id, DUE)));
   }
@@ -126,7 +126,7 @@ public abstract class IdIndexStoreContract {
     return new IndexEntry(
         new IndexKey(topic, id),
         EntryKind.REQUEST,
-        new RecordWriteOrder(DUE.minusSeconds(60), new RecordOrigin("delay", 2, offset)),
+        new RecordPosition(DUE.minusSeconds(60), new RecordOrigin("delay", 2, offset)),
         Optional.of(new MessageId(id, DUE)),
         Optional.empty(),
         Map.of("delay-cron", "0 * * * *", "delay-zone", "Europe/Berlin"));

@@ -2,9 +2,9 @@ package io.delayline.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
+import io.delayline.order.RecordPosition;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -31,7 +31,7 @@ class IndexDeadlinesTest {
     return new IndexEntry(
         new IndexKey("orders", "id-" + offset),
         IndexEntry.EntryKind.REQUEST,
-        new RecordWriteOrder(NOW, new RecordOrigin("delay", 0, offset)),
+        new RecordPosition(NOW, new RecordOrigin("delay", 0, offset)),
         replacement);
   }
 }

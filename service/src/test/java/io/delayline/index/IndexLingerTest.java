@@ -3,10 +3,10 @@ package io.delayline.index;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.cancel.CancellationFixture;
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.index.IndexEntry.EntryKind;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
+import io.delayline.order.RecordPosition;
 import io.delayline.runtime.BoundedExecutor;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.ManualClock;
@@ -90,7 +90,7 @@ class IndexLingerTest {
 
   private void submit(String name, String id, EntryKind kind, Optional<MessageId> scheduled) {
     clock.advance(Duration.ofMillis(1));
-    var position = new RecordWriteOrder(clock.instant(), new RecordOrigin("delay", 0, offset++));
+    var position = new RecordPosition(clock.instant(), new RecordOrigin("delay", 0, offset++));
     var entry = new IndexEntry(new IndexKey("orders", id), kind, position, scheduled);
     indexer.submit(indexer.newOperation(entry, () -> completed.add(name)), () -> true, _ -> {});
   }

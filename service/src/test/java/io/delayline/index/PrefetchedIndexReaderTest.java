@@ -2,9 +2,9 @@ package io.delayline.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.index.IndexEntry.EntryKind;
 import io.delayline.model.RecordOrigin;
+import io.delayline.order.RecordPosition;
 import io.delayline.series.InMemoryIdIndexStore;
 import java.time.Instant;
 import java.util.List;
@@ -50,7 +50,7 @@ class PrefetchedIndexReaderTest {
   }
 
   private static IndexEntry entry(EntryKind kind, long offset) {
-    var position = new RecordWriteOrder(Instant.EPOCH, new RecordOrigin("delay", 0, offset));
+    var position = new RecordPosition(Instant.EPOCH, new RecordOrigin("delay", 0, offset));
     return new IndexEntry(KEY, kind, position, Optional.empty());
   }
 }

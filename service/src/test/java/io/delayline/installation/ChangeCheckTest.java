@@ -3,14 +3,17 @@ package io.delayline.installation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.backlog.BacklogMinute;
-import io.delayline.cancel.CancelMarker;
-import io.delayline.cancel.CancelMarkerKey;
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.codec.SampleMessages;
 import io.delayline.journal.JournalEntry;
+import io.delayline.marker.CancelKey;
+import io.delayline.marker.FixtureMarkers;
+import io.delayline.marker.MarkerShard;
+import io.delayline.marker.MarkerState;
 import io.delayline.model.Bundle;
+import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.RowPartitionKey;
+import io.delayline.order.RecordPosition;
 import io.delayline.park.ParkedRow;
 import io.delayline.tier.ReferenceRowFactory;
 import java.time.Duration;
@@ -253,11 +256,12 @@ class ChangeCheckTest {
   }
 
   private static void cancel(Installation installation, Instant due) {
-    var key = new CancelMarkerKey(due.getEpochSecond(), 3);
-    var position = new RecordWriteOrder(Instant.EPOCH, new RecordOrigin("delay", 0, 1));
-    var marker = new CancelMarker(key, due.toEpochMilli() + " orders 1:a", position);
+    var key = new MarkerShard(due.getEpochSecond(), 3);
+    var position = new RecordPosition(Instant.EPOCH, new RecordOrigin("delay", 0, 1));
+    var marker =
+        FixtureMarkers.inShard(key, new CancelKey("orders", new MessageId("a", due)), position);
     installation.table().markers().createIfAbsent(marker, Instant.MAX);
-    installation.table().markers().decide(marker, CancelMarker.MarkerState.CANCELLED);
+    installation.table().markers().decide(marker, MarkerState.CANCELLED);
   }
 
   private static void park(Installation installation, Instant second, String sortKey) {

@@ -1,8 +1,6 @@
 package io.delayline.installation;
 
 import io.delayline.backlog.FakeBacklogStore;
-import io.delayline.cancel.DelayTopicLog;
-import io.delayline.cancel.FakeMarkerStore;
 import io.delayline.checkpoint.FakeCheckpointStore;
 import io.delayline.checkpoint.Frontier;
 import io.delayline.config.Config;
@@ -10,7 +8,9 @@ import io.delayline.config.ConfigReader;
 import io.delayline.config.RecordedSettings;
 import io.delayline.journal.FakeJournalStore;
 import io.delayline.journal.JournalEntry;
+import io.delayline.marker.FakeMarkerStore;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.order.DelayTopicLog;
 import io.delayline.park.FakeParkedStore;
 import io.delayline.runtime.ConfigurationException;
 import io.delayline.runtime.ManualClock;
@@ -91,12 +91,12 @@ final class FakeAccount implements ConsumerGroups, QueueOwners {
         .put(new JournalEntry.Settings(clock.instant(), config(overrides).recordedValues(), false));
     for (String topic : started.settings().delayTopics()) {
       Instant since =
-          table.markers().readLogs().stream()
+          table.markers().readTopicLogs().stream()
               .filter(log -> log.topic().equals(topic))
               .map(DelayTopicLog::since)
               .findAny()
               .orElse(Instant.EPOCH);
-      table.markers().putLog(new DelayTopicLog(topic, cluster + "/" + topic, since));
+      table.markers().putTopicLog(new DelayTopicLog(topic, cluster + "/" + topic, since));
       lags.computeIfAbsent(started.groupId(), _ -> new HashMap<>()).put(topic, 0L);
     }
     members.put(started.groupId(), List.of("10.0.0.7"));

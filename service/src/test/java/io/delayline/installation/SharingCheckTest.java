@@ -2,7 +2,7 @@ package io.delayline.installation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.cancel.DelayTopicLog;
+import io.delayline.order.DelayTopicLog;
 import java.time.Instant;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -47,7 +47,7 @@ class SharingCheckTest {
 
   @Test
   void anAddedOrRecreatedDelayTopicIsNoConflict() throws Exception {
-    production.table().markers().putLog(new DelayTopicLog("delay", "blue/new", Instant.EPOCH));
+    production.table().markers().putTopicLog(new DelayTopicLog("delay", "blue/new", Instant.EPOCH));
 
     assertThat(check("TOPIC", "delay,more").problems()).isEmpty();
     assertThat(secondsWaited).isZero();
@@ -67,7 +67,7 @@ class SharingCheckTest {
   @Test
   void refusesARunningTableThatDoesNotKnowItsClusterUnlessThisGroupHasRun() throws Exception {
     var unknown = new DelayTopicLog("delay", DelayTopicLog.UNKNOWN_ID, Instant.EPOCH);
-    production.table().markers().putLog(unknown);
+    production.table().markers().putTopicLog(unknown);
     assertThat(check().problems()).isEmpty();
     assertThat(secondsWaited).isZero();
 

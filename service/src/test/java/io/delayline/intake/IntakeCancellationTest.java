@@ -3,9 +3,9 @@ package io.delayline.intake;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.cancel.FakeMarkerStore.Call;
 import io.delayline.events.LifecycleEvent;
 import io.delayline.events.LifecycleEvent.EventType;
+import io.delayline.marker.FakeMarkerStore.Call;
 import io.delayline.model.Header;
 import io.delayline.model.SendOutcome;
 import io.delayline.queue.FakeDelayQueue.CallFault;

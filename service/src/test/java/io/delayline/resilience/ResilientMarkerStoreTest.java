@@ -2,16 +2,17 @@ package io.delayline.resilience;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.cancel.CancelMarker;
-import io.delayline.cancel.CancelMarker.MarkerState;
-import io.delayline.cancel.CancelMarkerKey;
-import io.delayline.cancel.FakeMarkerStore;
-import io.delayline.cancel.InMemoryMarkerStore;
-import io.delayline.cancel.MarkerPack;
-import io.delayline.cancel.MarkerPlace;
-import io.delayline.cancel.RecordWriteOrder;
+import io.delayline.marker.CancelKey;
+import io.delayline.marker.CancelMarker;
+import io.delayline.marker.FakeMarkerStore;
+import io.delayline.marker.InMemoryMarkerStore;
+import io.delayline.marker.MarkerPack;
+import io.delayline.marker.MarkerPlace;
+import io.delayline.marker.MarkerState;
+import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SendOutcome;
+import io.delayline.order.RecordPosition;
 import io.delayline.queue.FakeDelayQueue.CallFault;
 import io.delayline.runtime.FakeHost;
 import io.delayline.runtime.ManualClock;
@@ -39,8 +40,9 @@ class ResilientMarkerStoreTest {
     var store =
         new ResilientMarkerStore(
             table, ResourceCaller.unmonitored(new FakeHost(new ManualClock(Instant.EPOCH))));
-    var position = new RecordWriteOrder(Instant.EPOCH, new RecordOrigin("delay", 0, 0));
-    var marker = new CancelMarker(new CancelMarkerKey(60, 0), "subject", position);
+    var position = new RecordPosition(Instant.EPOCH, new RecordOrigin("delay", 0, 0));
+    var marker =
+        CancelMarker.of(new CancelKey("orders", new MessageId("a", Instant.EPOCH)), position);
 
     assertThat(store.putAll(List.of(marker), Duration.ZERO)).containsExactly(unknown);
   }
@@ -55,7 +57,7 @@ class ResilientMarkerStoreTest {
             table, ResourceCaller.unmonitored(new FakeHost(new ManualClock(Instant.EPOCH))));
 
     var pack = new MarkerPack(new MarkerPlace.Log(0), "key", MarkerState.ASKED, new byte[1]);
-    assertThat(store.appendToLog(pack)).isInstanceOf(SendOutcome.Retriable.class);
+    assertThat(store.appendPack(pack)).isInstanceOf(SendOutcome.Retriable.class);
     assertThat(table.calls(FakeMarkerStore.Call.PUT_PACKS)).isOne();
   }
 }

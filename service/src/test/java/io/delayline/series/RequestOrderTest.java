@@ -2,20 +2,20 @@ package io.delayline.series;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.cancel.CancelKey;
 import io.delayline.cancel.CancelStatusQuery;
 import io.delayline.cancel.CancellationFixture;
-import io.delayline.cancel.DelayTopicLog;
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.events.LifecycleEvent;
 import io.delayline.index.FakeIdIndexStore;
 import io.delayline.index.IdIndexer;
 import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexEntry.EntryKind;
 import io.delayline.index.IndexKey;
+import io.delayline.marker.CancelKey;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SendOutcome;
+import io.delayline.order.DelayTopicLog;
+import io.delayline.order.RecordPosition;
 import io.delayline.runtime.BoundedExecutor;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.ManualClock;
@@ -274,7 +274,7 @@ class RequestOrderTest {
 
   private static Replica withLogSince(Instant since) {
     var replica = new Replica();
-    replica.cancels.store.putLog(new DelayTopicLog("delay", "log", since));
+    replica.cancels.store.putTopicLog(new DelayTopicLog("delay", "log", since));
     return replica;
   }
 
@@ -328,17 +328,17 @@ class RequestOrderTest {
 
   private static IndexEntry entry(char letter, int number) {
     var position =
-        new RecordWriteOrder(
+        new RecordPosition(
             NOW.minusSeconds(100 - number), new RecordOrigin("delay", number % 4, number));
     return entry(letter, number, position);
   }
 
   private static IndexEntry entry(char letter, int number, long millis, long offset) {
     var origin = new RecordOrigin("delay", 0, offset);
-    return entry(letter, number, new RecordWriteOrder(NOW.plusMillis(millis), origin));
+    return entry(letter, number, new RecordPosition(NOW.plusMillis(millis), origin));
   }
 
-  private static IndexEntry entry(char letter, int number, RecordWriteOrder position) {
+  private static IndexEntry entry(char letter, int number, RecordPosition position) {
     var soon = Optional.of(new MessageId(KEY.delayId(), FIRST.plusSeconds(1 + number)));
     return switch (letter) {
       case 'S' -> new IndexEntry(KEY, EntryKind.REQUEST, position, Optional.empty());

@@ -2,12 +2,12 @@ package io.delayline.series;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.codec.SampleMessages;
 import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexKey;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.order.RecordPosition;
 import io.delayline.runtime.FakeHost;
 import io.delayline.runtime.ManualClock;
 import java.time.Duration;
@@ -41,7 +41,7 @@ class SeriesSweepTest {
           .mapToObj(number ->
               SeriesStore.entryAt(
                   new IndexKey("orders", "id" + number),
-                  new RecordWriteOrder(SampleMessages.NOON, new RecordOrigin("delay", 0, number))))
+                  new RecordPosition(SampleMessages.NOON, new RecordOrigin("delay", 0, number))))
           .toList();
     }
 

@@ -2,14 +2,14 @@ package io.delayline.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.cancel.CancelMarker;
-import io.delayline.cancel.FakeMarkerStore;
-import io.delayline.cancel.FixtureMarkers;
-import io.delayline.cancel.MarkerPack;
-import io.delayline.cancel.MarkerPlace;
 import io.delayline.events.LifecycleEvent;
 import io.delayline.events.LifecycleEvent.EventType;
 import io.delayline.intake.SourcePartition;
+import io.delayline.marker.CancelMarker;
+import io.delayline.marker.FakeMarkerStore;
+import io.delayline.marker.FixtureMarkers;
+import io.delayline.marker.MarkerPack;
+import io.delayline.marker.MarkerPlace;
 import io.delayline.model.SourceLog;
 import io.delayline.sim.SimLedger.TrackedRecord;
 import java.time.Duration;

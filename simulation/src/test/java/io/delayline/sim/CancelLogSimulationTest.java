@@ -1,7 +1,7 @@
 package io.delayline.sim;
 
-import io.delayline.cancel.FakeMarkerStore.Call;
 import io.delayline.events.LifecycleEvent.EventType;
+import io.delayline.marker.FakeMarkerStore.Call;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,11 @@
 package io.delayline.sim;
 
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.events.LifecycleEvent;
 import io.delayline.events.LifecycleEvent.EventType;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
+import io.delayline.order.RecordPosition;
+import io.delayline.order.WriteOrder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -71,10 +72,10 @@ final class CancelResultChecker {
         && env.table().markers().cancels(message.target, id, position(message));
   }
 
-  private static RecordWriteOrder position(SimLedger.TrackedRecord record) {
+  private static RecordPosition position(SimLedger.TrackedRecord record) {
     RecordOrigin origin =
         new RecordOrigin(record.partition.topic(), record.partition.partition(), record.offset);
-    return new RecordWriteOrder(record.created, origin);
+    return new RecordPosition(record.created, origin);
   }
 
   /** Whether the message was written after all its cancel records created up to the given time. */
@@ -85,7 +86,8 @@ final class CancelResultChecker {
                 .filter(record ->
                     record.cancelIntent != null && record.cancelIntent.original() == message)
                 .filter(record -> record.created.equals(upTo))
-                .allMatch(record -> position(message).isAfter(position(record))));
+                .allMatch(record ->
+                    WriteOrder.BY_TIMESTAMP.isAfter(position(message), position(record))));
   }
 
   /**

@@ -3,9 +3,9 @@ package io.delayline.sim;
 import static io.delayline.sim.IdIndexWorkload.Placement.on;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.events.LifecycleEvent.EventType;
 import io.delayline.model.RecordOrigin;
+import io.delayline.order.RecordPosition;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import io.delayline.sim.IdIndexWorkload.Placement;
 import io.delayline.sim.SimLedger.TrackedRecord;
@@ -22,8 +22,8 @@ class CopySimulationTest {
   /** The time up to which a request cancels the messages of an id. */
   private record Limit(String id, double upTo) {}
 
-  private static RecordWriteOrder original(double created) {
-    return new RecordWriteOrder(
+  private static RecordPosition original(double created) {
+    return new RecordPosition(
         SimEnvironment.instant(created), new RecordOrigin(SimEnvironment.DELAY_TOPIC, 9, 0));
   }
 

@@ -1,11 +1,11 @@
 package io.delayline.sim;
 
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.headers.UpToParameter;
 import io.delayline.intake.SourcePartition;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.RecordOrigin;
+import io.delayline.order.RecordPosition;
 import io.delayline.sim.SimLedger.TrackedRecord;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -104,13 +104,13 @@ final class IdIndexWorkload {
   }
 
   /** A resent replacement. {@link IdIndexOracle} does not know its limit. */
-  TrackedRecord replaceCopy(String id, Placement at, double delay, RecordWriteOrder upTo) {
+  TrackedRecord replaceCopy(String id, Placement at, double delay, RecordPosition upTo) {
     Header replaces = Header.of(HeaderNames.REPLACES, UpToParameter.limit("any", upTo));
     return plan(id, true, at, delay, delayFor(delay), replaces);
   }
 
   /** A resent cancel. {@link IdIndexOracle} does not know its limit. */
-  void cancelCopy(String id, Placement at, RecordWriteOrder upTo) {
+  void cancelCopy(String id, Placement at, RecordPosition upTo) {
     Header cancel = Header.of(HeaderNames.CANCEL, UpToParameter.limit("true", upTo));
     plan(id, true, at, 0, cancel).cancelsById = true;
   }

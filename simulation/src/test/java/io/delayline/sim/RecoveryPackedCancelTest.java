@@ -2,10 +2,10 @@ package io.delayline.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.cancel.CancelMarker;
-import io.delayline.cancel.CancelMarker.MarkerState;
-import io.delayline.cancel.FakeMarkerStore;
-import io.delayline.cancel.InMemoryMarkerStore;
+import io.delayline.marker.CancelMarker;
+import io.delayline.marker.FakeMarkerStore;
+import io.delayline.marker.InMemoryMarkerStore;
+import io.delayline.marker.MarkerState;
 import io.delayline.queue.FakeDelayQueue;
 import io.delayline.sim.Incident.Copy;
 import io.delayline.sim.Incident.Damage;
@@ -74,7 +74,7 @@ class RecoveryPackedCancelTest extends IncidentTestBase {
     assertThat(packedMarkers()).doesNotHaveDuplicates();
     calls.clear();
     incident.recoverUntilInterrupted(-1);
-    assertThat(calls).as("a second run").allMatch(call -> call.endsWith("readLogs"));
+    assertThat(calls).as("a second run").allMatch(call -> call.endsWith("readTopicLogs"));
     s.run(1_220);
     assertThat(messages).noneMatch(TrackedRecord::delivered);
   }

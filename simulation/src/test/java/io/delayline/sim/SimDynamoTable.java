@@ -2,12 +2,12 @@ package io.delayline.sim;
 
 import io.delayline.adapter.aws.dynamodb.ItemSizes;
 import io.delayline.backlog.FakeBacklogStore;
-import io.delayline.cancel.FakeMarkerStore;
 import io.delayline.checkpoint.Cursor;
 import io.delayline.checkpoint.FakeCheckpointStore;
 import io.delayline.index.FakeIdIndexStore;
 import io.delayline.index.IndexEntry;
 import io.delayline.journal.FakeJournalStore;
+import io.delayline.marker.FakeMarkerStore;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.model.SendOutcome;
 import io.delayline.park.FakeParkedStore;

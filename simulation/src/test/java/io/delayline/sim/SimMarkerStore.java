@@ -2,17 +2,18 @@ package io.delayline.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.cancel.CancelMarker;
-import io.delayline.cancel.CancelMarker.MarkerState;
-import io.delayline.cancel.DelayTopicLog;
-import io.delayline.cancel.FakeMarkerStore;
-import io.delayline.cancel.MarkerPack;
-import io.delayline.cancel.MarkerPage;
-import io.delayline.cancel.MarkerRange;
-import io.delayline.cancel.MarkerStore;
+import io.delayline.marker.CancelMarker;
+import io.delayline.marker.FakeMarkerStore;
+import io.delayline.marker.MarkerPack;
+import io.delayline.marker.MarkerPage;
+import io.delayline.marker.MarkerRange;
+import io.delayline.marker.MarkerState;
+import io.delayline.marker.MarkerStore;
+import io.delayline.marker.StoredMarker;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.ThrottledException;
+import io.delayline.order.DelayTopicLog;
 import io.delayline.park.ParkedStore;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,7 +47,7 @@ final class SimMarkerStore implements MarkerStore {
   public MarkerState createIfAbsent(CancelMarker marker, Instant expiresAt) {
     return calls.write(
         RemoteOperation.PUT_MARKER,
-        marker.key().partitionKey(),
+        marker.shard().partitionKey(),
         () -> store.createIfAbsent(marker, expiresAt));
   }
 
@@ -55,21 +56,19 @@ final class SimMarkerStore implements MarkerStore {
     return calls.writeAll(
         RemoteOperation.PUT_MARKER,
         markers,
-        marker -> marker.key().partitionKey(),
+        marker -> marker.shard().partitionKey(),
         marker -> store.putAll(List.of(stored(marker)), retention));
   }
 
   private CancelMarker stored(CancelMarker marker) {
-    return calls.env().isDisabled(Safeguard.RANDOM_MARKER_TAGS)
-        ? FakeMarkerStore.withEmptyTag(marker)
-        : marker;
+    return calls.env().isDisabled(Safeguard.RANDOM_MARKER_TAGS) ? marker.withoutTag() : marker;
   }
 
   @Override
   public MarkerState decide(CancelMarker marker, MarkerState decision) {
     return calls.write(
         RemoteOperation.DECIDE_MARKER,
-        marker.key().partitionKey(),
+        marker.shard().partitionKey(),
         () ->
             calls.env().isDisabled(Safeguard.CONDITIONAL_DECISION)
                 ? store.overwrite(marker, decision)
@@ -118,8 +117,9 @@ final class SimMarkerStore implements MarkerStore {
 
   /** The sort key repeats the subject, the origin and the timestamp, with two separators. */
   static long bytes(CancelMarker marker) {
-    int repeated = marker.subject().length() + marker.upTo().origin().toString().length();
-    return MARKER_BYTES + marker.key().partitionKey().length() + 2L * repeated + 15;
+    StoredMarker stored = StoredMarker.of(marker);
+    int repeated = stored.subject().length() + stored.upTo().origin().toString().length();
+    return MARKER_BYTES + marker.shard().partitionKey().length() + 2L * repeated + 15;
   }
 
   static long bytes(MarkerPack pack) {
@@ -179,7 +179,7 @@ final class SimMarkerStore implements MarkerStore {
 
   private MarkerState decideStored(MarkerPack pack, MarkerState decision) {
     if (calls.env().isDisabled(Safeguard.CONDITIONAL_DECISION)) {
-      store.appendToLog(pack.withState(MarkerState.ASKED));
+      store.appendPack(pack.withState(MarkerState.ASKED));
     }
     return store.decidePack(pack, decision);
   }
@@ -206,20 +206,21 @@ final class SimMarkerStore implements MarkerStore {
 
   /** Most scenarios report no log, and are not slowed down by reading none. */
   @Override
-  public List<DelayTopicLog> readLogs() {
-    return store.readLogs().isEmpty()
+  public List<DelayTopicLog> readTopicLogs() {
+    return store.readTopicLogs().isEmpty()
         ? List.of()
-        : calls.read(RemoteOperation.READ_MARKERS, PartitionThroughput.CONTROL, store::readLogs);
+        : calls.read(
+            RemoteOperation.READ_MARKERS, PartitionThroughput.CONTROL, store::readTopicLogs);
   }
 
   @Override
-  public void putLog(DelayTopicLog log) {
+  public void putTopicLog(DelayTopicLog log) {
     var _ =
         calls.write(
             RemoteOperation.PUT_MARKER,
             PartitionThroughput.CONTROL,
             () -> {
-              store.putLog(log);
+              store.putTopicLog(log);
               return true;
             });
   }

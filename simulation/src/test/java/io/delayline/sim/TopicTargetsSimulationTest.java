@@ -3,10 +3,10 @@ package io.delayline.sim;
 import static io.delayline.sim.IdIndexWorkload.Placement.on;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.intake.SourcePartition;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.RejectReason;
+import io.delayline.order.RecordPosition;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import io.delayline.sim.SimLedger.TrackedRecord;
 import java.util.ArrayList;
@@ -63,7 +63,7 @@ class TopicTargetsSimulationTest {
     double at = 3 + i;
     var place = on(s.random().nextInt(4), at);
     var forged =
-        new RecordWriteOrder(
+        new RecordPosition(
             message.created.plusMillis(1), new RecordOrigin(SimEnvironment.DELAY_TOPIC, 0, 0));
     switch (i % 7) {
       case 0 -> other.message(message.id, place, s.between(0, 60));

@@ -3,7 +3,7 @@ package io.delayline.loadtest.capacity;
 import static io.delayline.loadtest.capacity.CapacityNumberFormat.count;
 import static io.delayline.loadtest.capacity.CapacityNumberFormat.number;
 
-import io.delayline.cancel.MarkerPlace;
+import io.delayline.marker.MarkerPlace;
 import io.delayline.queue.DeadlineBatcher;
 import io.delayline.runtime.Tuning;
 import java.util.ArrayList;

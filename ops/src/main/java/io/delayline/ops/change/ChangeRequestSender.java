@@ -1,7 +1,6 @@
 package io.delayline.ops.change;
 
 import io.delayline.adapter.kafka.admin.ConsumerGroupLag;
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.headers.DecodedRecord;
 import io.delayline.headers.DeferrableRecords;
 import io.delayline.intake.PartitionOffsets;
@@ -14,6 +13,7 @@ import io.delayline.ops.client.Deadline;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.TopicScanner;
 import io.delayline.ops.deadletter.DeadLetterListing;
+import io.delayline.order.RecordPosition;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,7 +44,7 @@ record ChangeRequestSender(DeploymentClient client, Duration timeout) {
   ChangeResult send(
       ProducerRecord<byte[], byte[]> record,
       Instant timestamp,
-      Function<RecordWriteOrder, Optional<ChangeResult>> readResult) {
+      Function<RecordPosition, Optional<ChangeResult>> readResult) {
     List<Header> headers = new ArrayList<>();
     record.headers().forEach(header -> headers.add(new Header(header.key(), header.value())));
     var draft =
@@ -54,7 +54,7 @@ record ChangeRequestSender(DeploymentClient client, Duration timeout) {
           ChangeOutcome.REJECTED, null, rejection.reason() + ": " + rejection.detail());
     }
     try {
-      RecordWriteOrder request = produce(record, timestamp);
+      RecordPosition request = produce(record, timestamp);
       var sent = new SourceRecord(request.origin(), request.timestamp(), null, null, headers);
       boolean overtakes =
           !DeferrableRecords.isDeferrable(sent) || DeferrableRecords.isRequestById(sent);
@@ -65,7 +65,7 @@ record ChangeRequestSender(DeploymentClient client, Duration timeout) {
     }
   }
 
-  private RecordWriteOrder produce(ProducerRecord<byte[], byte[]> record, Instant timestamp) {
+  private RecordPosition produce(ProducerRecord<byte[], byte[]> record, Instant timestamp) {
     var stamped =
         new ProducerRecord<>(
             record.topic(),
@@ -81,9 +81,9 @@ record ChangeRequestSender(DeploymentClient client, Duration timeout) {
    * @param overtakes whether replicas apply the request ahead of a backfill
    */
   private ChangeResult await(
-      RecordWriteOrder request,
+      RecordPosition request,
       boolean overtakes,
-      Function<RecordWriteOrder, Optional<ChangeResult>> readResult)
+      Function<RecordPosition, Optional<ChangeResult>> readResult)
       throws InterruptedException {
     Deadline deadline = Deadline.after(timeout);
     String cause = "Check that replicas run and have no consumer lag.";
@@ -117,7 +117,7 @@ record ChangeRequestSender(DeploymentClient client, Duration timeout) {
     return ConsumerGroupLag.committed(client.kafka(), client.groupId(), partition, KAFKA_TIMEOUT);
   }
 
-  private Optional<ChangeResult> rejection(RecordWriteOrder request) {
+  private Optional<ChangeResult> rejection(RecordPosition request) {
     String origin = request.origin().toString();
     Instant since = request.timestamp().minus(CLOCK_SKEW_MARGIN);
     return DeadLetterListing.scan(

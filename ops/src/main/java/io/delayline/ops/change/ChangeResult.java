@@ -1,8 +1,8 @@
 package io.delayline.ops.change;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.model.RecordOrigin;
+import io.delayline.order.RecordPosition;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +33,7 @@ public record ChangeResult(
    * Summarizes a decided request. Past uses of an id count only if no message was still to come.
    */
   static ChangeResult decided(
-      RecordWriteOrder request, List<AffectedMessage> messages, @Nullable Instant movedTo) {
+      RecordPosition request, List<AffectedMessage> messages, @Nullable Instant movedTo) {
     if (messages.isEmpty()) {
       return new ChangeResult(
           ChangeOutcome.NOT_FOUND,

@@ -1,8 +1,6 @@
 package io.delayline.ops.change;
 
 import io.delayline.adapter.kafka.admin.ConsumerGroupLag;
-import io.delayline.cancel.OffsetOrder;
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.headers.DecodedRecord;
 import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexKey;
@@ -13,6 +11,8 @@ import io.delayline.model.SourceRecord;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.TopicScanner.ScanLimit;
 import io.delayline.ops.deadletter.RejectedRecord;
+import io.delayline.order.RecordPosition;
+import io.delayline.order.WriteOrder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +34,7 @@ record LaterRecords(boolean mayExist, Optional<RecordOrigin> unprocessedRequest)
   static LaterRecords after(IndexedMessage message, IndexKey key, DeploymentClient client) {
     List<RecordOrigin> later = new ArrayList<>();
     List<RecordOrigin> requests = new ArrayList<>();
-    OffsetOrder order = client.cancels().offsetOrder();
+    WriteOrder order = client.cancels().writeOrder();
     boolean complete;
     try {
       complete =
@@ -42,7 +42,7 @@ record LaterRecords(boolean mayExist, Optional<RecordOrigin> unprocessedRequest)
               message.position().timestamp(),
               SCAN,
               record -> {
-                if (order.isAfter(RecordWriteOrder.of(record), message.position())
+                if (order.isAfter(RecordPosition.of(record), message.position())
                     && hasKey(record, key)) {
                   later.add(record.origin());
                   if (cancels(client.decode(record), message)) {

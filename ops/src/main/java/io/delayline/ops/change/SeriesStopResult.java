@@ -1,7 +1,8 @@
 package io.delayline.ops.change;
 
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.ops.series.StoredSeries;
+import io.delayline.order.RecordPosition;
+import io.delayline.order.WriteOrder;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -18,9 +19,12 @@ final class SeriesStopResult {
    * @param messages the result for the id's other messages
    */
   static Optional<ChangeResult> of(
-      RecordWriteOrder request, List<StoredSeries> definitions, ChangeResult messages) {
+      RecordPosition request,
+      WriteOrder order,
+      List<StoredSeries> definitions,
+      ChangeResult messages) {
     List<StoredSeries> covered =
-        definitions.stream().filter(series -> request.isAfter(series.position())).toList();
+        definitions.stream().filter(series -> order.isAfter(request, series.position())).toList();
     if (covered.isEmpty()) {
       return Optional.of(messages);
     }

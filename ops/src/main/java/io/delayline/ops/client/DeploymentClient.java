@@ -12,7 +12,6 @@ import io.delayline.adapter.kafka.OperatorClients;
 import io.delayline.app.ConsumerGroupCheck;
 import io.delayline.app.KafkaAdapters;
 import io.delayline.cancel.CancelStatusQuery;
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.checkpoint.CheckpointSnapshot;
 import io.delayline.checkpoint.CheckpointStore;
 import io.delayline.config.Config;
@@ -22,6 +21,7 @@ import io.delayline.headers.DecodedRecord;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
+import io.delayline.order.RecordPosition;
 import io.delayline.queue.DelayQueue;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.ConfigurationException;
@@ -259,7 +259,7 @@ public final class DeploymentClient implements AutoCloseable {
    *
    * @throws ServiceUnavailableException if a write fails; the others may have succeeded
    */
-  public RecordWriteOrder produce(List<ProducerRecord<byte[], byte[]>> records) {
+  public RecordPosition produce(List<ProducerRecord<byte[], byte[]>> records) {
     try (var producer = OperatorClients.producer(kafka())) {
       List<Future<RecordMetadata>> writes = new ArrayList<>();
       for (var record : records) {
@@ -272,7 +272,7 @@ public final class DeploymentClient implements AutoCloseable {
         write.get();
       }
       RecordMetadata last = writes.getLast().get();
-      return new RecordWriteOrder(
+      return new RecordPosition(
           Instant.ofEpochMilli(last.timestamp()),
           new RecordOrigin(last.topic(), last.partition(), last.offset()));
     } catch (ExecutionException e) {

@@ -93,11 +93,11 @@ public record DeadLetterQuery(DeploymentClient client) {
     }
     try (var consumer = OperatorClients.consumer(client.kafka());
         var rules = ReplicaRules.read(client)) {
-      var writeOrders = WriteOrderLookup.of(consumer, client.config().topics().delayTopics());
+      var positions = PositionLookup.of(consumer, client.config().topics().delayTopics());
       var warnings =
           new ArrayList<>(
-              PurgeCheck.warnings(open, () -> client.table().purges().read(), writeOrders));
-      warnings.addAll(new NewerRecordCheck(rules.client(), overrides).warnings(open, writeOrders));
+              PurgeCheck.warnings(open, () -> client.table().purges().read(), positions));
+      warnings.addAll(new NewerRecordCheck(rules.client(), overrides).warnings(open, positions));
       return warnings;
     }
   }

@@ -1,6 +1,5 @@
 package io.delayline.ops.deadletter;
 
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.index.IdIndexStore;
 import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexKey;
@@ -15,6 +14,8 @@ import io.delayline.ops.client.ConcurrentReads;
 import io.delayline.ops.client.Deadline;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.TopicScanner.ScanLimit;
+import io.delayline.order.RecordPosition;
+import io.delayline.order.WriteOrder;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,13 +41,17 @@ final class NewerRecordCheck {
   private static final ScanLimit TOPIC_SCAN = new ScanLimit(50_000, TIME_PER_SOURCE);
   private static final int MAX_WARNINGS = 20;
 
-  /** A dead letter, with the time of its rejection if the time of writing is unknown. */
-  private record Subject(DeadLetterMetadata letter, IndexKey key, RecordWriteOrder written) {}
+  /** The index sorts by timestamp, so its last entry need not be the latest. */
+  private static final int ENTRIES_PER_KIND = 10;
 
-  private record LatestRecord(RecordWriteOrder position, boolean isCancel) {}
+  /** A dead letter, with the time of its rejection if the time of writing is unknown. */
+  private record Subject(DeadLetterMetadata letter, IndexKey key, RecordPosition written) {}
+
+  private record LatestRecord(RecordPosition position, boolean isCancel) {}
 
   private final DeploymentClient client;
   private final HeaderOverrides overrides;
+  private WriteOrder order = WriteOrder.BY_TIMESTAMP;
   private final Map<IndexKey, LatestRecord> lastMessages = new HashMap<>();
   private final Map<IndexKey, LatestRecord> lastCancels = new HashMap<>();
 
@@ -60,11 +65,12 @@ final class NewerRecordCheck {
     this.overrides = overrides;
   }
 
-  List<String> warnings(List<DeadLetterMetadata> letters, WriteOrderLookup writeOrders) {
-    List<Subject> subjects = subjects(letters, writeOrders.within(TIME_PER_SOURCE));
+  List<String> warnings(List<DeadLetterMetadata> letters, PositionLookup positions) {
+    List<Subject> subjects = subjects(letters, positions.within(TIME_PER_SOURCE));
     if (subjects.isEmpty()) {
       return List.of();
     }
+    order = ResendOperation.writeOrder(client);
     Set<IndexKey> keys = subjects.stream().map(Subject::key).collect(Collectors.toSet());
     Instant since =
         subjects.stream()
@@ -78,17 +84,15 @@ final class NewerRecordCheck {
     return describe(subjects);
   }
 
-  private List<Subject> subjects(List<DeadLetterMetadata> letters, WriteOrderLookup writeOrders) {
+  private List<Subject> subjects(List<DeadLetterMetadata> letters, PositionLookup positions) {
     List<Subject> subjects = new ArrayList<>();
     for (DeadLetterMetadata letter : letters) {
       letter
           .record()
           .key(overrides)
           .ifPresent(key -> {
-            RecordWriteOrder written =
-                writeOrders
-                    .find(letter)
-                    .orElse(new RecordWriteOrder(letter.time(), letter.position()));
+            RecordPosition written =
+                positions.find(letter).orElse(new RecordPosition(letter.time(), letter.position()));
             subjects.add(new Subject(letter, key, written));
           });
     }
@@ -114,7 +118,7 @@ final class NewerRecordCheck {
             add(
                 key,
                 new LatestRecord(
-                    RecordWriteOrder.of(record),
+                    RecordPosition.of(record),
                     HeaderNormalizer.contains(headers, HeaderNames.CANCEL))));
   }
 
@@ -146,13 +150,13 @@ final class NewerRecordCheck {
 
   static List<IndexEntry> lastEntries(IdIndexStore index, IndexKey key) {
     return Stream.of(IndexEntry.EntryKind.values())
-        .flatMap(kind -> index.latest(IndexRange.all(key, kind), 1).stream())
+        .flatMap(kind -> index.latest(IndexRange.all(key, kind), ENTRIES_PER_KIND).stream())
         .toList();
   }
 
   private void add(IndexKey key, LatestRecord record) {
     (record.isCancel() ? lastCancels : lastMessages)
-        .merge(key, record, (one, other) -> other.position.isAfter(one.position) ? other : one);
+        .merge(key, record, order.laterBy(LatestRecord::position));
   }
 
   private List<String> describe(List<Subject> subjects) {
@@ -175,7 +179,7 @@ final class NewerRecordCheck {
     DeadLetterMetadata letter = subject.letter();
     return Stream.of(lastMessages, lastCancels)
         .flatMap(records -> Stream.ofNullable(records.get(subject.key())))
-        .filter(found -> found.position().isAfter(subject.written()))
+        .filter(found -> order.isAfter(found.position(), subject.written()))
         .filter(found -> !found.position().origin().toString().equals(letter.origin()))
         .findFirst()
         .map(found ->

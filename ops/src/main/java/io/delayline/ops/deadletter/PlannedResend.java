@@ -1,6 +1,6 @@
 package io.delayline.ops.deadletter;
 
-import io.delayline.cancel.RecordWriteOrder;
+import io.delayline.order.RecordPosition;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -13,6 +13,6 @@ import java.util.Optional;
  */
 record PlannedResend(
     DeadLetterMetadata letter,
-    Optional<RecordWriteOrder> upTo,
+    Optional<RecordPosition> upTo,
     Optional<Instant> timestamp,
     boolean superseded) {}

@@ -1,8 +1,8 @@
 package io.delayline.ops.deadletter;
 
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.model.RejectReason;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.order.RecordPosition;
 import io.delayline.purge.PurgeRule;
 import io.delayline.purge.PurgeRules;
 import io.delayline.runtime.ConfigurationException;
@@ -26,7 +26,7 @@ final class PurgeCheck {
   private PurgeCheck() {}
 
   static List<String> warnings(
-      List<DeadLetterMetadata> letters, Supplier<PurgeRules> store, WriteOrderLookup writeOrders) {
+      List<DeadLetterMetadata> letters, Supplier<PurgeRules> store, PositionLookup positions) {
     List<DeadLetterMetadata> messages =
         letters.stream().filter(letter -> !letter.record().isCancel()).toList();
     List<PurgeRule> rules;
@@ -35,7 +35,7 @@ final class PurgeCheck {
     } catch (ConfigurationException | ServiceUnavailableException e) {
       return List.of("It is not known whether a purge covers the originals. " + e.getMessage());
     }
-    WriteOrderLookup limited = writeOrders.within(LOOKUP_TIME);
+    PositionLookup limited = positions.within(LOOKUP_TIME);
     Map<String, List<DeadLetterMetadata>> byWarning = new LinkedHashMap<>();
     for (DeadLetterMetadata letter : messages) {
       if (rules.stream().anyMatch(rule -> mayCover(rule, letter))) {
@@ -57,8 +57,8 @@ final class PurgeCheck {
 
   /** The time of the rejection stands in for the due time, which may be invalid. */
   private static Optional<String> warning(
-      DeadLetterMetadata letter, List<PurgeRule> rules, WriteOrderLookup writeOrders) {
-    Optional<RecordWriteOrder> written = writeOrders.find(letter);
+      DeadLetterMetadata letter, List<PurgeRule> rules, PositionLookup positions) {
+    Optional<RecordPosition> written = positions.find(letter);
     if (written.isEmpty()) {
       return Optional.of(UNKNOWN);
     }

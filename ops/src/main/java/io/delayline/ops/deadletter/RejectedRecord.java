@@ -2,7 +2,6 @@ package io.delayline.ops.deadletter;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.headers.SeriesHeaderParser;
 import io.delayline.headers.UpToParameter;
 import io.delayline.index.IndexKey;
@@ -15,6 +14,7 @@ import io.delayline.model.Sha256;
 import io.delayline.model.SourceRecord;
 import io.delayline.model.TargetRules;
 import io.delayline.model.WholeNumberParser;
+import io.delayline.order.RecordPosition;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.time.Instant;
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record RejectedRecord(
     String hash,
-    Optional<RecordWriteOrder> written,
+    Optional<RecordPosition> written,
     Optional<IndexKey> key,
     boolean isRequest,
     boolean isCancel,
@@ -66,7 +66,7 @@ public record RejectedRecord(
                 RecordOrigin.parse(origin)
                     .filter(_ -> created.isPresent())
                     .map(position ->
-                        new RecordWriteOrder(Instant.ofEpochMilli(created.getAsLong()), position))),
+                        new RecordPosition(Instant.ofEpochMilli(created.getAsLong()), position))),
         keyOf(normalized),
         request.isPresent() || isDefinition,
         HeaderNormalizer.contains(normalized, HeaderNames.CANCEL),

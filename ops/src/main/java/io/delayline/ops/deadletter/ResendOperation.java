@@ -2,8 +2,6 @@ package io.delayline.ops.deadletter;
 
 import io.delayline.adapter.kafka.OperatorClients;
 import io.delayline.adapter.kafka.consumer.KafkaRecordReader;
-import io.delayline.cancel.OffsetOrder;
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.config.Config;
 import io.delayline.index.IndexEntry;
 import io.delayline.intake.RecordReader;
@@ -18,6 +16,8 @@ import io.delayline.ops.client.ReplicaRules;
 import io.delayline.ops.client.TopicAdmin;
 import io.delayline.ops.deadletter.ResendRecordBuilder.NotResendableException;
 import io.delayline.ops.send.RejectionForecast;
+import io.delayline.order.RecordPosition;
+import io.delayline.order.WriteOrder;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
@@ -71,7 +71,7 @@ record ResendOperation(ReplicaRules rules, RecordReader reader, HeaderOverrides 
     Map<RecordOrigin, List<Instant>> dueTimes = new HashMap<>();
     List<PlannedResend> inOffsetOrder = new ArrayList<>(plan); // the fastest to read
     inOffsetOrder.sort(
-        Comparator.comparing(resend -> resend.letter().position(), WriteOrderLookup.OFFSET_ORDER));
+        Comparator.comparing(resend -> resend.letter().position(), PositionLookup.OFFSET_ORDER));
     Map<RejectReason, Rejection> doubts = new EnumMap<>(RejectReason.class);
     try (TopicAdmin admin = client().topicsAsProducer()) {
       var check =
@@ -122,12 +122,12 @@ record ResendOperation(ReplicaRules rules, RecordReader reader, HeaderOverrides 
     try (var consumer = OperatorClients.consumer(client().kafka());
         var originals = KafkaRecordReader.open(client().kafka())) {
       Map<RecordOrigin, Instant> timestamps =
-          WriteOrderLookup.bestEffort(originals, delayTopics)
+          PositionLookup.bestEffort(originals, delayTopics)
               .within(Collections.min(List.of(limit, TIMESTAMP_LOOKUP)))
               .timestamps(overrides.setsTime() ? List.of() : letters);
       return new ResendPlanner(
-              WriteOrderLookup.of(consumer, delayTopics).within(limit),
-              this::offsetOrder,
+              PositionLookup.of(consumer, delayTopics).within(limit),
+              () -> writeOrder(client()),
               resend ->
                   reader
                       .read(resend.letter().position())
@@ -142,11 +142,11 @@ record ResendOperation(ReplicaRules rules, RecordReader reader, HeaderOverrides 
   }
 
   /** A resend also works without access to the table. Timestamps then decide. */
-  private OffsetOrder offsetOrder() {
+  static WriteOrder writeOrder(DeploymentClient client) {
     try {
-      return client().cancels().offsetOrder();
+      return client.cancels().writeOrder();
     } catch (ConfigurationException | ServiceUnavailableException e) {
-      return OffsetOrder.NONE;
+      return WriteOrder.BY_TIMESTAMP;
     }
   }
 
@@ -156,13 +156,13 @@ record ResendOperation(ReplicaRules rules, RecordReader reader, HeaderOverrides 
     if (resend.superseded() || !letter.record().isDefinition()) {
       return;
     }
-    var written = resend.upTo().orElse(new RecordWriteOrder(letter.time(), letter.position()));
-    Optional<RecordWriteOrder> newer =
+    var written = resend.upTo().orElse(new RecordPosition(letter.time(), letter.position()));
+    Optional<RecordPosition> newer =
         letter.record().key(overrides).stream()
             .filter(key -> client().config().cancellation().idIndex().matches(key.topic()))
             .flatMap(key -> NewerRecordCheck.lastEntries(client().table().idIndex(), key).stream())
             .map(IndexEntry::position)
-            .filter(position -> offsetOrder().isAfter(position, written))
+            .filter(position -> writeOrder(client()).isAfter(position, written))
             .findFirst();
     if (newer.isPresent()) {
       throw new NotResendableException(

@@ -1,12 +1,13 @@
 package io.delayline.ops.deadletter;
 
-import io.delayline.cancel.CancelKey;
-import io.delayline.cancel.OffsetOrder;
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.headers.DecodedRecord;
 import io.delayline.index.IndexEntry;
+import io.delayline.marker.CancelKey;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RecordOrigin;
+import io.delayline.order.RecordPosition;
+import io.delayline.order.TotalWriteOrder;
+import io.delayline.order.WriteOrder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -31,19 +32,15 @@ import org.jspecify.annotations.Nullable;
  * @param cancelWindow a request must be written this long before its message is due
  */
 record ResendPlanner(
-    WriteOrderLookup writeOrders,
-    Supplier<OffsetOrder> offsets,
+    PositionLookup positions,
+    Supplier<WriteOrder> writeOrder,
     Function<PlannedResend, Optional<DecodedRecord>> decoder,
     Duration cancelWindow) {
-  private static final Comparator<RecordWriteOrder> WRITE_ORDER =
-      Comparator.comparing(RecordWriteOrder::timestamp)
-          .thenComparing(RecordWriteOrder::origin, WriteOrderLookup.OFFSET_ORDER);
-
   /**
    * Returns the superseded dead letters first, so that a resend that is interrupted and repeated
    * has not marked their request as resent.
    *
-   * @param timestamps the result of {@link WriteOrderLookup#timestamps}
+   * @param timestamps the result of {@link PositionLookup#timestamps}
    * @param addsRequest whether the overrides turn every record into a request
    */
   List<PlannedResend> plan(
@@ -61,7 +58,7 @@ record ResendPlanner(
                 new PlannedResend(
                     letter,
                     keysWithRequests.contains(letter.record().key())
-                        ? writeOrders.find(letter)
+                        ? positions.find(letter)
                         : Optional.empty(),
                     Optional.ofNullable(timestamps.get(letter.position())),
                     false))
@@ -76,7 +73,7 @@ record ResendPlanner(
             .stream()
             .filter(sameId -> sameId.size() > 1)
             .toList();
-    OffsetOrder order = byId.isEmpty() ? OffsetOrder.NONE : offsets.get();
+    WriteOrder order = byId.isEmpty() ? WriteOrder.BY_TIMESTAMP : writeOrder.get();
     byId.forEach(sameId -> addSuperseded(latestFirst(sameId, order), superseded));
     return all.stream()
         .map(resend ->
@@ -89,16 +86,10 @@ record ResendPlanner(
         .toList();
   }
 
-  private static List<PlannedResend> latestFirst(List<PlannedResend> sameId, OffsetOrder offsets) {
-    Function<PlannedResend, RecordWriteOrder> written = resend -> resend.upTo().orElseThrow();
-    RecordWriteOrder first = written.apply(sameId.getFirst());
-    Comparator<RecordWriteOrder> order =
-        sameId.stream()
-                .map(written)
-                .allMatch(at -> at.sharesPartition(first) && offsets.includes(at))
-            ? Comparator.comparingLong(at -> at.origin().offset())
-            : WRITE_ORDER;
-    return sameId.stream().sorted(Comparator.comparing(written, order.reversed())).toList();
+  private static List<PlannedResend> latestFirst(List<PlannedResend> sameId, WriteOrder order) {
+    Function<PlannedResend, RecordPosition> written = resend -> resend.upTo().orElseThrow();
+    var total = TotalWriteOrder.of(order, sameId.stream().map(written).toList());
+    return sameId.stream().sorted(Comparator.comparing(written, total.reversed())).toList();
   }
 
   private void addSuperseded(List<PlannedResend> latestFirst, Set<RecordOrigin> superseded) {

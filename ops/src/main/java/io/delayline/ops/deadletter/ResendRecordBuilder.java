@@ -1,6 +1,5 @@
 package io.delayline.ops.deadletter;
 
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.codec.BundleBase64;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.NewerBundleVersionException;
@@ -17,6 +16,7 @@ import io.delayline.model.RecordOrigin;
 import io.delayline.model.RejectReason;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.terminal.TerminalText;
+import io.delayline.order.RecordPosition;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -119,7 +119,7 @@ public record ResendRecordBuilder(
    *
    * @param upTo if empty, a replacement becomes an ordinary message
    */
-  private static List<Header> limitRequest(List<Header> headers, Optional<RecordWriteOrder> upTo)
+  private static List<Header> limitRequest(List<Header> headers, Optional<RecordPosition> upTo)
       throws NotResendableException {
     if (upTo.isPresent()) {
       return headers.stream()

@@ -1,18 +1,18 @@
 package io.delayline.ops.find;
 
-import io.delayline.cancel.OffsetOrder;
 import io.delayline.index.IdIndexStore;
 import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexKey;
 import io.delayline.index.IndexOrder;
 import io.delayline.index.IndexRange;
 import io.delayline.index.IndexedMessage;
+import io.delayline.order.WriteOrder;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Read-only lookup in the id index. */
-record IdIndexQuery(IdIndexStore store, OffsetOrder offsets) {
+record IdIndexQuery(IdIndexStore store, WriteOrder offsets) {
   /**
    * Returns the {@code limit} most recently written messages of an id, latest first, in two reads.
    * Replacements that are older than the last {@code limit} requests are omitted, and so are all

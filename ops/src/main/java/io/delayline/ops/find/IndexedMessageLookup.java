@@ -25,7 +25,7 @@ public record IndexedMessageLookup(DeploymentClient client) {
    */
   public List<IndexedMessage> latest(String topic, String id, int limit) {
     requireIndexed(topic, id);
-    return new IdIndexQuery(client.table().idIndex(), client.cancels().offsetOrder())
+    return new IdIndexQuery(client.table().idIndex(), client.cancels().writeOrder())
         .latest(new IndexKey(topic, id), limit);
   }
 

@@ -1,12 +1,11 @@
 package io.delayline.ops.find;
 
-import io.delayline.cancel.CancelKey;
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.NewerBundleVersionException;
 import io.delayline.codec.SliceReferenceCodec;
 import io.delayline.codec.UnreadableBundleException;
 import io.delayline.index.IndexedMessage;
+import io.delayline.marker.CancelKey;
 import io.delayline.model.Bundle;
 import io.delayline.model.ChunkReference;
 import io.delayline.model.DelayedMessage;
@@ -17,6 +16,7 @@ import io.delayline.model.SourceRecord;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.ParkedRowReader;
 import io.delayline.ops.client.TopicScanner;
+import io.delayline.order.RecordPosition;
 import io.delayline.payload.ChunkStore;
 import io.delayline.payload.PayloadChunker;
 import io.delayline.payload.PayloadOffloader;
@@ -82,11 +82,11 @@ public record MessageContentReader(DeploymentClient client) {
         .or(() -> searchRecentRecords(topic, id))
         .map(found ->
             new IndexedMessage(
-                new CancelKey(topic, found.id()), RecordWriteOrder.of(found.source())));
+                new CancelKey(topic, found.id()), RecordPosition.of(found.source())));
   }
 
   private static boolean isRecordOf(IndexedMessage message, SourceRecord record) {
-    return RecordWriteOrder.of(record).equals(message.position());
+    return RecordPosition.of(record).equals(message.position());
   }
 
   private Optional<DelayedMessage> fromTable(

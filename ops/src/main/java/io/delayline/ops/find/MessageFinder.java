@@ -1,12 +1,11 @@
 package io.delayline.ops.find;
 
 import io.delayline.adapter.kafka.OperatorClients;
-import io.delayline.cancel.CancelKey;
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.headers.DecodedRecord;
 import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexKey;
 import io.delayline.index.IndexedMessage;
+import io.delayline.marker.CancelKey;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
@@ -18,6 +17,7 @@ import io.delayline.ops.client.MessageView;
 import io.delayline.ops.client.TopicScanner;
 import io.delayline.ops.series.SeriesQuery;
 import io.delayline.ops.terminal.TerminalText;
+import io.delayline.order.RecordPosition;
 import io.delayline.runtime.ConfigurationException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -172,7 +172,7 @@ public record MessageFinder(DeploymentClient client, FindOptions options) {
     FindResult result =
         client.cancels().isCancelled(record)
             ? cancelled(topic, record.id(), origin)
-            : search(topic, record.id(), Optional.of(RecordWriteOrder.of(record.source())), false);
+            : search(topic, record.id(), Optional.of(RecordPosition.of(record.source())), false);
     return withHistory(
         withContent(result, record),
         new EventHistory(topic, record.id().delayId(), record.due()),
@@ -250,10 +250,10 @@ public record MessageFinder(DeploymentClient client, FindOptions options) {
   }
 
   private FindResult search(
-      String topic, MessageId id, Optional<RecordWriteOrder> record, boolean indexed) {
-    FindResult result = locate(topic, id, record.map(RecordWriteOrder::origin), indexed);
+      String topic, MessageId id, Optional<RecordPosition> record, boolean indexed) {
+    FindResult result = locate(topic, id, record.map(RecordPosition::origin), indexed);
     return new PurgeLookup(client, options.scanTime())
-        .apply(result, topic, id, record.map(RecordWriteOrder::timestamp));
+        .apply(result, topic, id, record.map(RecordPosition::timestamp));
   }
 
   private FindResult locate(

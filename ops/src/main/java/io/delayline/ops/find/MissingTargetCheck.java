@@ -7,13 +7,14 @@ import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.TopicAdmin;
 import io.delayline.ops.client.TopicScanner;
+import io.delayline.order.RecordPosition;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.apache.kafka.common.KafkaException;
 
@@ -90,7 +91,7 @@ record MissingTargetCheck(
   private Optional<DelayedMessage> recentlyWritten(MessageStatus wanted, Instant now) {
     Instant since = now.minus(client.config().rules().targetGrace()).minus(RETRY_MARGIN);
     RecordDecoder decoder = client.config().recordDecoder();
-    var latest = new AtomicReference<Optional<DelayedMessage>>(Optional.empty());
+    List<DelayedMessage> found = new ArrayList<>();
     client.scanDelayTopics(
         since,
         TopicScanner.ScanLimit.of(scanTime),
@@ -99,14 +100,9 @@ record MissingTargetCheck(
                 .decode(record, record.timestamp())
                 .messageToDeliver()
                 .filter(message -> matches(message, wanted))
-                .filter(
-                    message -> latest.get().stream().noneMatch(other -> isNewer(other, message)))
-                .ifPresent(message -> latest.set(Optional.of(message))));
-    return latest.get();
-  }
-
-  private static boolean isNewer(DelayedMessage one, DelayedMessage other) {
-    return one.source().timestamp().isAfter(other.source().timestamp());
+                .ifPresent(found::add));
+    return found.stream()
+        .reduce(client.cancels().writeOrder().laterBy(each -> RecordPosition.of(each.source())));
   }
 
   private static boolean matches(DelayedMessage message, MessageStatus wanted) {

@@ -2,8 +2,8 @@ package io.delayline.ops.recovery;
 
 import io.delayline.backlog.BacklogMinute;
 import io.delayline.backlog.BacklogStore;
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.model.DelayedMessage;
+import io.delayline.order.RecordPosition;
 
 /**
  * Compares a queue recovery's sources with the backlog counts of the minutes after the damage. That
@@ -36,7 +36,7 @@ final class BacklogCheck {
 
   void onSeen(DelayedMessage message) {
     if (isCompared(message.dueSecond()) && !context.kafka().isNew(message.source())) {
-      found.add(RecordWriteOrder.of(message.source()));
+      found.add(RecordPosition.of(message.source()));
     }
   }
 

@@ -1,10 +1,10 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.headers.DecodedRecord;
 import io.delayline.intake.SourcePartition;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.SourceRecord;
+import io.delayline.order.RecordPosition;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -107,7 +107,7 @@ final class ExpiredOffsets {
   /** Index entries and markers prove nothing, because an interrupted recovery writes them too. */
   private boolean wasHandled(SourceReader.TopicRecord record) {
     return results.isDeadLetter(record.source())
-        || inventory.messages.contains(RecordWriteOrder.of(record.source()))
+        || inventory.messages.contains(RecordPosition.of(record.source()))
         || record.decoded().messageToDeliver().filter(results::wasDelivered).isPresent();
   }
 }

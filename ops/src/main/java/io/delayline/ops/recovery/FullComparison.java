@@ -8,6 +8,7 @@ import io.delayline.headers.DecodedRecord;
 import io.delayline.index.IndexEntry;
 import io.delayline.journal.JournalEntry;
 import io.delayline.model.DelayedMessage;
+import io.delayline.order.WriteOrder;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,6 +36,7 @@ public final class FullComparison implements Recovery {
   private final LostCancels lostCancels;
   private final MessageTally tally;
   private final MissingMessages search;
+  private final WriteOrder order;
   private final SeriesSurvey series;
   private final RequestSurvey requests;
   private Optional<RecoveryPlan> plan = Optional.empty();
@@ -58,7 +60,8 @@ public final class FullComparison implements Recovery {
     this.search =
         new MissingMessages(
             context, table, new SearchScope.Stopped(start), results, tally, repeats::onSeen);
-    this.series = new SeriesSurvey(context);
+    this.order = new WriteOrder(context.topicLogs(table));
+    this.series = new SeriesSurvey(context, order);
     this.requests = new RequestSurvey(context, search.inventory, start, results, reported);
     this.lostCancels = new LostCancels(context, search.inventory, tally, reported);
   }
@@ -97,7 +100,7 @@ public final class FullComparison implements Recovery {
 
   private void onItem(ScannedItem item, RecoveryTable source, List<DelayedMessage> messages) {
     if (item instanceof ScannedItem.Marker(var marker, var state)
-        && marker.key().second() >= context.cutoff().getEpochSecond()) {
+        && marker.shard().second() >= context.cutoff().getEpochSecond()) {
       cancels.onMarker(marker, state);
       lostCancels.onMarker(marker, state);
     }
@@ -136,8 +139,8 @@ public final class FullComparison implements Recovery {
                         ? visitor
                         : visitor.andThen(item -> onItem(item, copy, search.onCopyItem(item)))));
     if (plan.isEmpty()) {
-      context.copy().or(() -> plannedTable).ifPresent(this::leaveOutCancelled);
-      lostCancels.cancelled().forEach(tally::markNotArriving);
+      leaveOutCancelled();
+      lostCancels.cancelled(order).forEach(tally::markNotArriving);
       requests.cancellable.endScan();
       readingTime = readingTime.plus(Duration.between(began, context.now()));
       updatePlan();
@@ -145,9 +148,9 @@ public final class FullComparison implements Recovery {
     return plan.orElseThrow();
   }
 
-  private void leaveOutCancelled(RecoveryTable withLogs) {
+  private void leaveOutCancelled() {
     var cancelled = new PositionSet();
-    cancels.cancelled(withLogs.stores().markerStore().readLogs()).forEach(cancelled::add);
+    cancels.cancelled(order).forEach(cancelled::add);
     tally.remove(cancelled);
   }
 

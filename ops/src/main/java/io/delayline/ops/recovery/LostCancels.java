@@ -1,13 +1,15 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.cancel.CancelKey;
-import io.delayline.cancel.CancelMarker;
-import io.delayline.cancel.CancelMarkerReader;
 import io.delayline.cancel.CancelRequest;
-import io.delayline.cancel.RecordWriteOrder;
+import io.delayline.cancel.CancellationCheck;
 import io.delayline.headers.DecodedRecord;
 import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexKey;
+import io.delayline.marker.CancelKey;
+import io.delayline.marker.CancelMarker;
+import io.delayline.marker.MarkerState;
+import io.delayline.order.RecordPosition;
+import io.delayline.order.WriteOrder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -26,12 +28,12 @@ import java.util.stream.Stream;
 final class LostCancels {
   private static final int MAX_RECORDS = 50_000;
 
-  private record Message(CancelKey subject, RecordWriteOrder position, boolean isIndexed) {}
+  private record Message(CancelKey subject, RecordPosition position, boolean isIndexed) {}
 
   /**
    * @param due empty for a cancel by id
    */
-  private record Request(IndexKey id, Optional<Instant> due, RecordWriteOrder position) {}
+  private record Request(IndexKey id, Optional<Instant> due, RecordPosition position) {}
 
   private final Duration window;
   private final TableInventory inventory;
@@ -52,20 +54,20 @@ final class LostCancels {
     this.tally = tally;
   }
 
-  void onMarker(CancelMarker marker, CancelMarker.MarkerState state) {
-    if (state == CancelMarker.MarkerState.TOO_LATE) {
+  void onMarker(CancelMarker marker, MarkerState state) {
+    if (state == MarkerState.TOO_LATE) {
       tooLate.add(marker.position());
     }
   }
 
   /** Takes a record that was not rejected, after the search has seen it. */
   void onRecord(SourceReader.TopicRecord record) {
-    RecordWriteOrder position = RecordWriteOrder.of(record.source());
+    RecordPosition position = RecordPosition.of(record.source());
     DecodedRecord decoded = record.decoded();
     boolean isIndexed = decoded instanceof DecodedRecord.Indexed;
     decoded
         .messageToDeliver()
-        .filter(message -> tally.contains(position) && CancelMarkerReader.canBeCancelled(message))
+        .filter(message -> tally.contains(position) && CancellationCheck.canBeCancelled(message))
         .ifPresent(message ->
             messages.offer(
                 new Message(
@@ -91,23 +93,23 @@ final class LostCancels {
   }
 
   /** Returns the positions of the cancelled messages. */
-  Stream<RecordWriteOrder> cancelled() {
+  Stream<RecordPosition> cancelled(WriteOrder order) {
     Map<IndexKey, List<Request>> byId =
         requests.stream().collect(Collectors.groupingBy(Request::id));
     return messages.stream()
         .filter(message ->
             byId.getOrDefault(idOf(message.subject()), List.of()).stream()
-                .anyMatch(request -> names(request, message) && isInTime(request, message)))
+                .anyMatch(request -> names(request, message, order) && isInTime(request, message)))
         .map(Message::position);
   }
 
   /** The timestamps and the offsets must both show that the request came later. */
-  private static boolean names(Request request, Message message) {
-    RecordWriteOrder asked = request.position();
-    RecordWriteOrder written = message.position();
+  private static boolean names(Request request, Message message, WriteOrder order) {
+    RecordPosition asked = request.position();
+    RecordPosition written = message.position();
     return request.due().map(message.subject().id().due()::equals).orElse(message.isIndexed())
-        && asked.isAfter(written)
-        && (!asked.sharesPartition(written) || asked.origin().offset() > written.origin().offset());
+        && WriteOrder.BY_TIMESTAMP.isAfter(asked, written)
+        && order.isAfter(asked, written);
   }
 
   private boolean isInTime(Request request, Message message) {

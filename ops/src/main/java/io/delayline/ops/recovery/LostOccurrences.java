@@ -1,6 +1,5 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
 import io.delayline.index.IndexEntry;
@@ -9,6 +8,7 @@ import io.delayline.model.DelayedMessage;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
+import io.delayline.order.RecordPosition;
 import io.delayline.queue.DelayQueue;
 import io.delayline.queue.QueueWriter;
 import io.delayline.queue.QueueWriter.QueueEntry;
@@ -46,7 +46,7 @@ final class LostOccurrences {
    */
   private record NextOccurrence(IndexEntry definition, Instant due, Optional<String> token) {}
 
-  private record DefinitionId(IndexKey key, RecordWriteOrder position) {
+  private record DefinitionId(IndexKey key, RecordPosition position) {
     static DefinitionId of(IndexEntry definition) {
       return new DefinitionId(definition.key(), definition.position());
     }
@@ -137,7 +137,7 @@ final class LostOccurrences {
   }
 
   /** A replica is still storing an unsettled definition. */
-  private boolean isSettled(RecordWriteOrder position) {
+  private boolean isSettled(RecordPosition position) {
     return context
         .kafka()
         .isSettled(

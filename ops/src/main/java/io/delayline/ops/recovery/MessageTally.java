@@ -1,7 +1,7 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.model.DelayedMessage;
+import io.delayline.order.RecordPosition;
 import io.delayline.purge.PurgeRule;
 import io.delayline.purge.PurgeRules;
 import java.time.Instant;
@@ -27,7 +27,7 @@ final class MessageTally {
   private final PositionSet notArriving = new PositionSet();
 
   private final PositionSet done = new PositionSet();
-  private final Map<RecordWriteOrder, DelayedMessage> withoutContent = new ConcurrentHashMap<>();
+  private final Map<RecordPosition, DelayedMessage> withoutContent = new ConcurrentHashMap<>();
 
   /**
    * @param purges the rules that are certain to be in effect
@@ -44,7 +44,7 @@ final class MessageTally {
     if (verdict == MessageEvidence.Verdict.FINISHED) {
       return false;
     }
-    RecordWriteOrder position = RecordWriteOrder.of(message.source());
+    RecordPosition position = RecordPosition.of(message.source());
     boolean isPurged = purges.find(message).isPresent();
     if (verdict == MessageEvidence.Verdict.WITHOUT_CONTENT) {
       if (!isPurged && withoutContent.size() < MAX_WITHOUT_CONTENT) {
@@ -71,21 +71,21 @@ final class MessageTally {
   }
 
   /** Leaves a message out of the count, although it is restored. */
-  void markNotArriving(RecordWriteOrder position) {
+  void markNotArriving(RecordPosition position) {
     notArriving.add(position);
   }
 
   /** Whether the message has yet to be restored. */
-  boolean isWaiting(RecordWriteOrder position) {
+  boolean isWaiting(RecordPosition position) {
     return missing.contains(position) && !isSkipped(position) && !done.contains(position);
   }
 
-  boolean contains(RecordWriteOrder position) {
+  boolean contains(RecordPosition position) {
     return missing.contains(position);
   }
 
   /** Ends the waiting of a message. Returns false if another source of the message came first. */
-  boolean markDone(RecordWriteOrder position) {
+  boolean markDone(RecordPosition position) {
     return done.add(position);
   }
 
@@ -103,7 +103,7 @@ final class MessageTally {
     return missing.without(done).without(notArriving).size();
   }
 
-  private boolean isSkipped(RecordWriteOrder position) {
+  private boolean isSkipped(RecordPosition position) {
     return skipsUnverified() && unverified.contains(position);
   }
 

@@ -1,9 +1,9 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RowPartitionKey;
+import io.delayline.order.RecordPosition;
 import io.delayline.runtime.ConfigurationException;
 import io.delayline.series.Occurrence;
 import java.time.Instant;
@@ -104,7 +104,7 @@ final class MissingMessages {
     coverage.onRecord(record.source());
     boolean isMissing =
         !scope.holds(record)
-            && !tally.contains(RecordWriteOrder.of(record.source()))
+            && !tally.contains(RecordPosition.of(record.source()))
             && message
                 .filter(
                     each -> !each.due().isAfter(scope.dueUntil()) || !record.earlier().isEmpty())
@@ -115,7 +115,7 @@ final class MissingMessages {
 
   private boolean isMissing(DelayedMessage message, List<DelayedMessage> earlier) {
     return !Occurrence.is(message)
-        && !inventory.messages.contains(RecordWriteOrder.of(message.source()))
+        && !inventory.messages.contains(RecordPosition.of(message.source()))
         && tally.add(message, evidence.judge(message, earlier));
   }
 
@@ -194,14 +194,14 @@ final class MissingMessages {
         .filter(_ -> copyHasMessages)
         .ifPresent(copy -> reader.scan(RESTORING, copy, restoreRow));
     deliveredMeanwhile(emptied)
-        .forEach(message -> tally.markDone(RecordWriteOrder.of(message.source())));
+        .forEach(message -> tally.markDone(RecordPosition.of(message.source())));
   }
 
   /**
    * @param emptied receives the message if its chunks are missing
    */
   private void restore(DelayedMessage message, RowWriter rows, Queue<DelayedMessage> emptied) {
-    RecordWriteOrder position = RecordWriteOrder.of(message.source());
+    RecordPosition position = RecordPosition.of(message.source());
     if (!tally.isWaiting(position)) {
       return;
     }
@@ -213,7 +213,7 @@ final class MissingMessages {
   }
 
   private void restore(SourceReader.TopicRecord record, StoredCancels cancelled, RowWriter rows) {
-    RecordWriteOrder position = RecordWriteOrder.of(record.source());
+    RecordPosition position = RecordPosition.of(record.source());
     Optional<DelayedMessage> message = record.decoded().messageToDeliver();
     if (message.isPresent()
         && tally.isWaiting(position)

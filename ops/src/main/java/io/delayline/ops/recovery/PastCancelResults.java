@@ -1,11 +1,11 @@
 package io.delayline.ops.recovery;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.delayline.cancel.CancelKey;
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.events.LifecycleEvent;
+import io.delayline.marker.CancelKey;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.client.QueryJson;
+import io.delayline.order.RecordPosition;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -97,7 +97,7 @@ final class PastCancelResults {
    *
    * @param upTo the position of a request by due time, or of the message that a request by id found
    */
-  Optional<Boolean> wasInTime(CancelKey key, RecordWriteOrder upTo) {
+  Optional<Boolean> wasInTime(CancelKey key, RecordPosition upTo) {
     var byId = new Subject(key.topic(), key.id().toString(), upTo.origin().toString());
     var byDue = new Subject(key.topic(), key.id().toString(), "");
     if (cancelledUpTo.containsKey(byId)

@@ -2,7 +2,6 @@ package io.delayline.ops.recovery;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.config.Config;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
@@ -15,6 +14,7 @@ import io.delayline.model.Sha256;
 import io.delayline.model.SourceRecord;
 import io.delayline.model.WholeNumberParser;
 import io.delayline.ops.terminal.ProgressReporter;
+import io.delayline.order.RecordPosition;
 import io.delayline.runtime.ConfigurationException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -129,7 +129,7 @@ final class PastResults {
             || REJECTED_BY_INTAKE.contains(header(letter, HeaderNames.DELAYED_ERROR));
     RecordOrigin.parse(header(letter, HeaderNames.DELAYED_ORIGIN))
         .ifPresent(origin -> {
-          deadOrigins.add(new RecordWriteOrder(Instant.EPOCH, origin));
+          deadOrigins.add(new RecordPosition(Instant.EPOCH, origin));
           deadLetters.put(hash(origin, letter), hadNoEffect);
         });
   }
@@ -149,7 +149,7 @@ final class PastResults {
   }
 
   boolean hasDeadLetterAt(RecordOrigin origin) {
-    return deadOrigins.contains(new RecordWriteOrder(Instant.EPOCH, origin));
+    return deadOrigins.contains(new RecordPosition(Instant.EPOCH, origin));
   }
 
   private Optional<Boolean> deadLetterOf(SourceRecord record) {
@@ -176,7 +176,7 @@ final class PastResults {
   boolean wasDelivered(DelayedMessage message) {
     return (message.due().isBefore(context.now())
             || SourceReader.takesDelayFromSettings(message.source()))
-        && target(message).delivered().contains(RecordWriteOrder.of(message.source()));
+        && target(message).delivered().contains(RecordPosition.of(message.source()));
   }
 
   /** Whether compaction or retention may have removed the message from its target. */
@@ -233,11 +233,11 @@ final class PastResults {
     return List.copyOf(unreadTopics);
   }
 
-  private static Optional<RecordWriteOrder> position(SourceRecord record) {
+  private static Optional<RecordPosition> position(SourceRecord record) {
     OptionalLong created = WholeNumberParser.parse(header(record, HeaderNames.DELAYED_CREATED));
     return RecordOrigin.parse(header(record, HeaderNames.DELAYED_ORIGIN))
         .filter(_ -> created.isPresent())
-        .map(origin -> new RecordWriteOrder(Instant.ofEpochMilli(created.getAsLong()), origin));
+        .map(origin -> new RecordPosition(Instant.ofEpochMilli(created.getAsLong()), origin));
   }
 
   private static String header(SourceRecord record, String name) {

@@ -1,7 +1,7 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.model.RecordOrigin;
+import io.delayline.order.RecordPosition;
 import java.time.Instant;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -36,14 +36,14 @@ final class PositionSet {
   private final Map<Page, BitSet> pages = new HashMap<>();
 
   /** Returns whether the position was absent. */
-  synchronized boolean add(RecordWriteOrder position) {
+  synchronized boolean add(RecordPosition position) {
     BitSet page = pages.computeIfAbsent(page(position), _ -> new BitSet());
     boolean absent = !page.get(bit(position));
     page.set(bit(position));
     return absent;
   }
 
-  boolean contains(RecordWriteOrder position) {
+  boolean contains(RecordPosition position) {
     return contains(page(position), bit(position));
   }
 
@@ -83,7 +83,7 @@ final class PositionSet {
     return List.copyOf(pages.keySet()).stream();
   }
 
-  static Page page(RecordWriteOrder position) {
+  static Page page(RecordPosition position) {
     RecordOrigin origin = position.origin();
     return new Page(
         origin.topic().intern(),
@@ -92,7 +92,7 @@ final class PositionSet {
         Math.floorDiv(position.timestamp().getEpochSecond(), PAGE_SECONDS));
   }
 
-  static int bit(RecordWriteOrder position) {
+  static int bit(RecordPosition position) {
     return (int) (position.origin().offset() % PAGE_OFFSETS);
   }
 }

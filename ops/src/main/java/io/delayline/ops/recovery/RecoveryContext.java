@@ -5,6 +5,7 @@ import io.delayline.checkpoint.ShardCountCache;
 import io.delayline.config.Config;
 import io.delayline.events.LifecycleEventRecorder;
 import io.delayline.model.DelayedMessage;
+import io.delayline.order.DelayTopicLog;
 import io.delayline.queue.DelayQueue;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.ConfigurationException;
@@ -17,7 +18,9 @@ import io.delayline.tier.TierMetrics;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -102,6 +105,27 @@ public record RecoveryContext(
 
   SourceReader reader() {
     return new SourceReader(this, kafka::isSettled);
+  }
+
+  /**
+   * Returns the logs that order the records after the recovery: those of the table, and for other
+   * topics those of its copy. Without a copy, every record comes from the current log.
+   */
+  List<DelayTopicLog> topicLogs(Optional<RecoveryTable> table) {
+    Stream<DelayTopicLog> restored =
+        copy.map(RecoveryContext::topicLogsOf)
+            .orElseGet(() ->
+                config().topics().delayTopics().stream()
+                    .map(topic ->
+                        new DelayTopicLog(topic, DelayTopicLog.UNKNOWN_ID, Instant.EPOCH)));
+    Map<String, DelayTopicLog> byTopic = new LinkedHashMap<>();
+    Stream.concat(table.stream().flatMap(RecoveryContext::topicLogsOf), restored)
+        .forEach(log -> byTopic.putIfAbsent(log.topic(), log));
+    return List.copyOf(byTopic.values());
+  }
+
+  private static Stream<DelayTopicLog> topicLogsOf(RecoveryTable table) {
+    return table.stores().markerStore().readTopicLogs().stream();
   }
 
   /** Names the table, its copy and the delay topics. */

@@ -1,7 +1,7 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.model.DelayedMessage;
+import io.delayline.order.RecordPosition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
@@ -28,7 +28,7 @@ final class RepeatedDeliveries {
     if (!message.due().isBefore(context.cutoff())
         && (message.due().isBefore(dueUntil)
             || (hasTier && message.source().timestamp().isAfter(mixedFrom)))) {
-      promoted.add(RecordWriteOrder.of(message.source()));
+      promoted.add(RecordPosition.of(message.source()));
     }
   }
 

@@ -1,14 +1,10 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
-import io.delayline.cancel.CancelHandler;
-import io.delayline.cancel.CancelMarker;
+import io.delayline.app.CancellationWiring;
 import io.delayline.cancel.CancelRequest;
 import io.delayline.cancel.CancelStatusQuery;
-import io.delayline.cancel.DelayTopicLog;
 import io.delayline.cancel.MarkerRestorer;
-import io.delayline.cancel.MarkerStore;
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.cancel.ReplayedMarkerWriter;
 import io.delayline.config.Config;
 import io.delayline.events.EventPublisher;
@@ -17,12 +13,15 @@ import io.delayline.headers.DecodedRecord;
 import io.delayline.index.IdIndexer;
 import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexOperation;
+import io.delayline.marker.CancelMarker;
+import io.delayline.marker.MarkerState;
+import io.delayline.marker.MarkerStore;
 import io.delayline.model.MessageId;
 import io.delayline.model.SendOutcome;
-import io.delayline.runtime.BoundedExecutor;
+import io.delayline.order.DelayTopicLog;
+import io.delayline.order.RecordPosition;
 import io.delayline.runtime.MeterNames;
 import io.delayline.runtime.RateLimitedLogger;
-import io.delayline.series.Redefinition;
 import io.delayline.series.SeriesState;
 import io.delayline.series.SeriesStopper;
 import io.delayline.series.SeriesStore;
@@ -88,33 +87,18 @@ final class RequestReplay {
             requests::wasCancelInTime);
     boolean packs = config.cancellation().mode() == Config.CancelMode.PACKED;
     this.markers = new MarkerRestorer(singles, requests.tableMarkers, packs);
-    CancelHandler cancels = singles.handler(noEvents, wall);
-    SeriesStore guarded = index.withBreaker();
-    this.indexer =
-        new IdIndexer(
-            guarded,
-            cancels,
-            Redefinition.rules(guarded, cancels.decider(), wall, ttlGrace),
-            wall,
-            ttlGrace,
-            new BoundedExecutor(Runnable::run, Integer.MAX_VALUE),
-            Runnable::run,
-            registry);
+    var wiring =
+        CancellationWiring.onCallingThread(
+            config, store, index.withBreaker(), wall, registry, noEvents);
+    this.indexer = wiring.newIndexer(wiring.newHandler(singles));
   }
 
-  /** The logs order the requests. Without a copy, every record comes from the current log. */
+  /** Stores the logs that the table lacks, because they order the requests. */
   void restoreLogs() {
     MarkerStore store = table.stores().markerStore();
-    List<DelayTopicLog> logs =
-        context
-            .copy()
-            .map(copy -> copy.stores().markerStore().readLogs())
-            .orElseGet(() ->
-                context.config().topics().delayTopics().stream()
-                    .map(topic -> new DelayTopicLog(topic, DelayTopicLog.UNKNOWN_ID, Instant.EPOCH))
-                    .toList());
-    List<String> stored = store.readLogs().stream().map(DelayTopicLog::topic).toList();
-    logs.stream().filter(log -> !stored.contains(log.topic())).forEach(store::putLog);
+    List<DelayTopicLog> logs = context.topicLogs(Optional.empty());
+    List<String> stored = store.readTopicLogs().stream().map(DelayTopicLog::topic).toList();
+    logs.stream().filter(log -> !stored.contains(log.topic())).forEach(store::putTopicLog);
   }
 
   /**
@@ -149,15 +133,15 @@ final class RequestReplay {
   }
 
   /** An undecided marker is left to its request, which is still in the delay topic. */
-  private void restore(CancelMarker marker, CancelMarker.MarkerState state) {
-    if (state != CancelMarker.MarkerState.ASKED
-        && !isPastAndStored(marker.key().second(), marker.position())) {
+  private void restore(CancelMarker marker, MarkerState state) {
+    if (state != MarkerState.ASKED
+        && !isPastAndStored(marker.shard().second(), marker.position())) {
       markers.copy(marker, state);
     }
   }
 
   /** Of the markers whose messages no longer wait, only the positions are known. */
-  private boolean isPastAndStored(long dueSecond, RecordWriteOrder position) {
+  private boolean isPastAndStored(long dueSecond, RecordPosition position) {
     return dueSecond < context.cutoff().getEpochSecond() && inventory.markers.contains(position);
   }
 

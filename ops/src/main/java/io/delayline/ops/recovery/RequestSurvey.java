@@ -1,13 +1,13 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
-import io.delayline.cancel.CancelKey;
 import io.delayline.cancel.CancelRequest;
 import io.delayline.cancel.MarkerSet;
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.headers.DecodedRecord;
 import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexKey;
+import io.delayline.marker.CancelKey;
+import io.delayline.order.RecordPosition;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -39,7 +39,7 @@ final class RequestSurvey {
   private final TableInventory inventory;
   private final PastResults results;
   private final Instant deletedBefore;
-  private final Map<RecordWriteOrder, IndexEntry> definitions = new ConcurrentHashMap<>();
+  private final Map<RecordPosition, IndexEntry> definitions = new ConcurrentHashMap<>();
   private final Set<IndexKey> seriesIds = ConcurrentHashMap.newKeySet();
   private final Set<IndexEntry> oldRequests = ConcurrentHashMap.newKeySet();
   private final AtomicLong lacking = new AtomicLong();
@@ -124,7 +124,7 @@ final class RequestSurvey {
   }
 
   /** Returns empty if the request's timestamp decides. */
-  Optional<Boolean> wasCancelInTime(CancelKey subject, RecordWriteOrder upTo) {
+  Optional<Boolean> wasCancelInTime(CancelKey subject, RecordPosition upTo) {
     return reported
         .wasInTime(subject, upTo)
         .or(() -> unread.hasMissed(subject) ? Optional.of(false) : Optional.empty());

@@ -1,10 +1,10 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.cancel.CancelKey;
 import io.delayline.cancel.CancelStatusQuery;
 import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexKey;
 import io.delayline.index.IndexRange;
+import io.delayline.marker.CancelKey;
 import io.delayline.model.MessageId;
 import io.delayline.series.Occurrence;
 import io.delayline.series.SeriesState;

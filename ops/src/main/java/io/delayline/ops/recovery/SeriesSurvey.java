@@ -1,11 +1,12 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexKey;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.PrintableText;
+import io.delayline.order.RecordPosition;
+import io.delayline.order.WriteOrder;
 import io.delayline.series.Occurrence;
 import java.util.Collection;
 import java.util.List;
@@ -19,14 +20,16 @@ final class SeriesSurvey {
   private static final int MAX_NAMED_SERIES = 10;
 
   private final RecoveryContext context;
+  private final WriteOrder order;
 
   /** The latest request of each id that has had a series. */
   private final Map<IndexKey, IndexEntry> definitions = new ConcurrentHashMap<>();
 
-  private final Map<RecordWriteOrder, DelayedMessage> occurrences = new ConcurrentHashMap<>();
+  private final Map<RecordPosition, DelayedMessage> occurrences = new ConcurrentHashMap<>();
   private final PositionSet ended = new PositionSet();
 
-  SeriesSurvey(RecoveryContext context) {
+  SeriesSurvey(RecoveryContext context, WriteOrder order) {
+    this.order = order;
     this.context = context;
   }
 
@@ -45,13 +48,12 @@ final class SeriesSurvey {
 
   void onMessage(DelayedMessage message) {
     if (Occurrence.is(message)) {
-      occurrences.putIfAbsent(RecordWriteOrder.of(message.source()), message);
+      occurrences.putIfAbsent(RecordPosition.of(message.source()), message);
     }
   }
 
   void onDefinition(IndexEntry entry) {
-    definitions.merge(
-        entry.key(), entry, (last, next) -> next.position().isAfter(last.position()) ? next : last);
+    definitions.merge(entry.key(), entry, order.laterBy(IndexEntry::position));
   }
 
   /** One occurrence of every series, including those that have ended. */

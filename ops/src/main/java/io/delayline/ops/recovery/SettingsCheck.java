@@ -1,12 +1,12 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.headers.DecodedRecord;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.RejectReason;
 import io.delayline.model.Rejection;
 import io.delayline.model.SourceRecord;
+import io.delayline.order.RecordPosition;
 import io.delayline.runtime.ConfigurationException;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -54,7 +54,7 @@ final class SettingsCheck {
   /** Throws a {@link ConfigurationException} if the record shows that the settings are wrong. */
   void onRecord(SourceReader.TopicRecord record, boolean isMissing) {
     SourceRecord source = record.source();
-    if (!record.settled() || inventory.messages.contains(RecordWriteOrder.of(source))) {
+    if (!record.settled() || inventory.messages.contains(RecordPosition.of(source))) {
       return;
     }
     if (record.decoded() instanceof DecodedRecord.Rejected(Rejection rejection)) {

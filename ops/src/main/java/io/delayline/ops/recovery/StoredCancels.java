@@ -1,8 +1,8 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.cancel.MarkerSnapshot;
-import io.delayline.cancel.MarkerStore;
 import io.delayline.config.Config;
+import io.delayline.marker.MarkerStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.runtime.Sleeper;
 import io.delayline.series.Occurrence;
@@ -31,7 +31,7 @@ final class StoredCancels {
       Config.CancelMode mode, MarkerStore store, long heapBytes, Supplier<Sleeper> sleepers) {
     this.honoursCancels = mode != Config.CancelMode.OFF;
     this.markers =
-        new MarkerSnapshot(store::read, store::readLogs, heapBytes / HEAP_DIVISOR, sleepers);
+        new MarkerSnapshot(store::read, store::readTopicLogs, heapBytes / HEAP_DIVISOR, sleepers);
   }
 
   /** Never true for an occurrence, because even a cancelled one continues its series. */

@@ -1,10 +1,11 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
-import io.delayline.cancel.CancelMarker;
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.index.IndexEntry;
+import io.delayline.marker.CancelMarker;
+import io.delayline.marker.MarkerState;
 import io.delayline.model.DelayedMessage;
+import io.delayline.order.RecordPosition;
 import io.delayline.park.RowKey;
 import io.delayline.series.Occurrence;
 import java.time.Instant;
@@ -29,7 +30,7 @@ final class TableInventory {
   final PositionSet messages = new PositionSet();
 
   /** For each definition, the latest occurrence that promotion will deliver. */
-  final Map<RecordWriteOrder, Instant> occurrences = new ConcurrentHashMap<>();
+  final Map<RecordPosition, Instant> occurrences = new ConcurrentHashMap<>();
 
   final PositionSet indexEntries = new PositionSet();
 
@@ -59,8 +60,7 @@ final class TableInventory {
     switch (item) {
       case ScannedItem.Row row when scope.holds(row.key()) -> addRow(row);
       case ScannedItem.Entry(IndexEntry entry, _) -> indexEntries.add(entry.position());
-      case ScannedItem.Marker(CancelMarker marker, var state)
-          when state != CancelMarker.MarkerState.ASKED ->
+      case ScannedItem.Marker(CancelMarker marker, var state) when state != MarkerState.ASKED ->
           markers.add(marker.position());
       default -> {}
     }
@@ -72,7 +72,7 @@ final class TableInventory {
       lostRows.add(row.key());
     }
     for (DelayedMessage message : stored.orElse(List.of())) {
-      RecordWriteOrder position = RecordWriteOrder.of(message.source());
+      RecordPosition position = RecordPosition.of(message.source());
       onSeen.accept(message);
       if (Occurrence.is(message)) {
         occurrences.merge(position, message.due(), BinaryOperator.maxBy(Comparator.naturalOrder()));

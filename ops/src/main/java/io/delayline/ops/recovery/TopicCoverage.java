@@ -1,10 +1,10 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.cancel.DelayTopicLog;
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.journal.JournalEntry;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.SourceRecord;
+import io.delayline.order.DelayTopicLog;
+import io.delayline.order.RecordPosition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -43,12 +43,12 @@ final class TopicCoverage {
   /** Takes a message that was stored before the delay topics were read. */
   void onStored(DelayedMessage message) {
     if (!message.source().timestamp().isBefore(readFrom)) {
-      stored.add(RecordWriteOrder.of(message.source()));
+      stored.add(RecordPosition.of(message.source()));
     }
   }
 
   void onRecord(SourceRecord record) {
-    read.add(RecordWriteOrder.of(record));
+    read.add(RecordPosition.of(record));
     firstByTopic.merge(
         record.origin().topic(),
         record.timestamp(),
@@ -73,7 +73,7 @@ final class TopicCoverage {
 
   /** The first log of a table is no change, although it can have a start after an upgrade. */
   private Stream<Instant> logChanges(RecoveryTable source) {
-    return source.stores().markerStore().readLogs().stream()
+    return source.stores().markerStore().readTopicLogs().stream()
         .filter(log -> isDelayTopic(log.topic()))
         .map(DelayTopicLog::since)
         .filter(since ->

@@ -1,9 +1,9 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.cancel.CancelKey;
 import io.delayline.cancel.CancelRequest;
 import io.delayline.headers.DecodedRecord;
 import io.delayline.index.IndexEntry;
+import io.delayline.marker.CancelKey;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import java.time.Instant;

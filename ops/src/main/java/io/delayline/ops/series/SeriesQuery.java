@@ -3,8 +3,6 @@ package io.delayline.ops.series;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.delayline.cancel.CancelStatusQuery;
-import io.delayline.cancel.OffsetOrder;
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.headers.SeriesHeaderParser;
 import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexKey;
@@ -17,6 +15,8 @@ import io.delayline.model.RecordOrigin;
 import io.delayline.ops.client.ConcurrentReads;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.KnownPurges;
+import io.delayline.order.RecordPosition;
+import io.delayline.order.WriteOrder;
 import io.delayline.series.SeriesState;
 import io.delayline.series.SeriesStore;
 import java.time.Duration;
@@ -44,7 +44,7 @@ public record SeriesQuery(
     SeriesStore index,
     Predicate<IndexedMessage> isCancelled,
     Supplier<KnownPurges> purges,
-    Supplier<OffsetOrder> offsets,
+    Supplier<WriteOrder> offsets,
     InstantSource wall) {
   public static final String NOT_FOUND =
       "The id index has no series with this id. Check the topic and the id. If the definition was"
@@ -66,7 +66,7 @@ public record SeriesQuery(
         client.table().idIndex(),
         message -> cancels.isCancelled(message.subject(), message.position()),
         purgesOf(client),
-        cancels::offsetOrder,
+        cancels::writeOrder,
         InstantSource.system());
   }
 
@@ -94,7 +94,7 @@ public record SeriesQuery(
     var order =
         new IndexOrder(
             states.stream().map(SeriesState::definition).toList(),
-            states.size() > 1 ? offsets.get() : OffsetOrder.NONE);
+            states.size() > 1 ? offsets.get() : WriteOrder.BY_TIMESTAMP);
     return states.stream()
         .sorted(Comparator.comparing(SeriesState::definition, order.reversed()))
         .map(StoredSeries::of)
@@ -102,7 +102,7 @@ public record SeriesQuery(
   }
 
   /** Returns the series that was defined at this position, unless its entry has expired. */
-  public Optional<StoredSeries> definedAt(IndexKey key, RecordWriteOrder position) {
+  public Optional<StoredSeries> definedAt(IndexKey key, RecordPosition position) {
     return index.state(SeriesStore.entryAt(key, position)).map(StoredSeries::of);
   }
 
@@ -111,7 +111,7 @@ public record SeriesQuery(
     return SeriesHeaderParser.isSeries(message.source().headers())
         && definedAt(
                 new IndexKey(message.target().topic(), message.id().delayId()),
-                RecordWriteOrder.of(message.source()))
+                RecordPosition.of(message.source()))
             .map(series -> series.endedBefore(message.due()))
             .orElse(true);
   }
@@ -207,7 +207,7 @@ public record SeriesQuery(
     try {
       String[] parts = new String(Base64.getUrlDecoder().decode(cursor), UTF_8).split(" ", 4);
       var position =
-          new RecordWriteOrder(
+          new RecordPosition(
               Instant.ofEpochMilli(Long.parseLong(parts[1])),
               RecordOrigin.parse(parts[2]).orElseThrow());
       return new IndexEntry(

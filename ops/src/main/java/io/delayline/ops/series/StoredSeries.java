@@ -1,15 +1,15 @@
 package io.delayline.ops.series;
 
-import io.delayline.cancel.CancelKey;
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexKey;
 import io.delayline.index.IndexedMessage;
+import io.delayline.marker.CancelKey;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.MessageId;
 import io.delayline.model.Recurrence;
 import io.delayline.model.TimeZoneRules;
 import io.delayline.ops.client.ConcurrentReads;
+import io.delayline.order.RecordPosition;
 import io.delayline.series.Occurrence;
 import io.delayline.series.SeriesContinuer;
 import io.delayline.series.SeriesState;
@@ -49,7 +49,7 @@ public record StoredSeries(SeriesState state, Optional<Recurrence> recurrence) {
     return recurrence.flatMap(known -> known.after(time));
   }
 
-  public RecordWriteOrder position() {
+  public RecordPosition position() {
     return state.definition().position();
   }
 

@@ -1,9 +1,8 @@
 package io.delayline.ops.testrelay;
 
-import io.delayline.cancel.CancelPolicy;
+import io.delayline.app.CancellationWiring;
 import io.delayline.cancel.CancellationService;
-import io.delayline.cancel.InMemoryMarkerStore;
-import io.delayline.cancel.OffsetOrderTracker;
+import io.delayline.cancel.TopicLogTracker;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
 import io.delayline.config.Config;
@@ -19,19 +18,18 @@ import io.delayline.headers.DecodedRecord;
 import io.delayline.headers.RecordDecoder;
 import io.delayline.index.IdIndexer;
 import io.delayline.intake.SourcePartition;
+import io.delayline.marker.InMemoryMarkerStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.Rejection;
 import io.delayline.model.SourceLog;
 import io.delayline.model.SourceRecord;
 import io.delayline.purge.InMemoryPurgeStore;
-import io.delayline.runtime.BoundedExecutor;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.MeterNames;
 import io.delayline.runtime.RateLimitedLogger;
 import io.delayline.runtime.Sleeper;
 import io.delayline.series.InMemoryIdIndexStore;
-import io.delayline.series.Redefinition;
 import io.delayline.series.SeriesEnder;
 import io.delayline.series.SeriesReporter;
 import io.delayline.series.SeriesStopper;
@@ -93,40 +91,15 @@ final class ReplicaComponents {
             : LifecycleEventRecorder.NONE;
     metrics = new DeliveryMetrics(registry, _ -> {}, List.of(), history);
     purges = new InMemoryPurgeStore(history);
-    cancellation = createCancellation(registry, events);
-    seriesReporter = new SeriesReporter(registry, events, warnings, clock);
-    Duration ttlGrace = config.parking().ttlGrace();
-    indexer =
-        new IdIndexer(
-            index,
-            cancellation.handler(),
-            Redefinition.rules(index, cancellation.handler().decider(), clock, ttlGrace),
-            clock,
-            ttlGrace,
-            new BoundedExecutor(CALLING_THREAD, Integer.MAX_VALUE),
-            CALLING_THREAD,
-            registry);
-  }
-
-  private CancellationService createCancellation(MeterRegistry registry, EventPublisher events) {
-    CancelPolicy policy = config.cancelPolicy();
+    var wiring =
+        CancellationWiring.onCallingThread(config, markers, index, clock, registry, events);
     // The monitor watches clocks that stand still, because it would distrust one that jumps.
     var trustedClock =
-        new ClockSkewMonitor(InstantSource.fixed(Instant.EPOCH), () -> 0, policy.maxClockSkew());
-    return new CancellationService(
-        markers,
-        clock,
-        trustedClock,
-        new BoundedExecutor(CALLING_THREAD, Integer.MAX_VALUE),
-        new BoundedExecutor(CALLING_THREAD, Integer.MAX_VALUE),
-        CALLING_THREAD,
-        CALLING_THREAD,
-        Sleeper::real,
-        new Random(),
-        registry,
-        policy,
-        () -> false,
-        events);
+        new ClockSkewMonitor(
+            InstantSource.fixed(Instant.EPOCH), () -> 0, config.cancelPolicy().maxClockSkew());
+    cancellation = wiring.newService(trustedClock, new Random(), () -> false);
+    indexer = wiring.newIndexer(cancellation.handler());
+    seriesReporter = new SeriesReporter(registry, events, warnings, clock);
   }
 
   /** Decodes a record as intake does, and publishes its {@code accepted} event. */
@@ -147,7 +120,7 @@ final class ReplicaComponents {
     boolean recreated = last != null && last >= origin.offset();
     if (last == null || recreated) {
       int number = logNumbers.merge(origin.topic(), recreated ? 1 : 0, Integer::sum);
-      OffsetOrderTracker tracker = cancellation.handler().offsetOrder();
+      TopicLogTracker tracker = cancellation.handler().topicLogs();
       tracker.observe(new SourceLog(origin.topic(), Integer.toString(number), false, true));
       tracker.storeOrRetry(CALLING_THREAD);
     }

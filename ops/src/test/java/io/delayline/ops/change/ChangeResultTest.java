@@ -3,15 +3,15 @@ package io.delayline.ops.change;
 import static io.delayline.ops.OpsFixtures.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.model.RecordOrigin;
 import io.delayline.ops.change.ChangeResult.AffectedMessage;
+import io.delayline.order.RecordPosition;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ChangeResultTest {
-  private static final RecordWriteOrder REQUEST =
-      new RecordWriteOrder(NOON, new RecordOrigin("delay", 0, 1));
+  private static final RecordPosition REQUEST =
+      new RecordPosition(NOON, new RecordOrigin("delay", 0, 1));
   private static final AffectedMessage DELIVERED =
       new AffectedMessage("a", NOON.minusSeconds(60), ChangeOutcome.TOO_LATE);
   private static final AffectedMessage IMMINENT =

@@ -3,9 +3,12 @@ package io.delayline.ops.change;
 import static io.delayline.ops.series.SeriesFixture.START;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.index.IndexEntry;
 import io.delayline.ops.series.SeriesFixture;
+import io.delayline.order.DelayTopicLog;
+import io.delayline.order.RecordPosition;
+import io.delayline.order.WriteOrder;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -49,10 +52,22 @@ class SeriesStopResultTest {
     assertThat(result().orElseThrow().alreadyCancelled()).isTrue();
   }
 
+  @Test
+  void aStopWithASlowClockCoversTheDefinitionAtAnEarlierOffset() {
+    var request = new RecordPosition(START.minusSeconds(4), SeriesFixture.at(STOP).origin());
+    assertThat(result(request)).isEmpty();
+    fixture.end(definition, -4);
+    assertThat(result(request).orElseThrow().outcome()).isEqualTo(ChangeOutcome.STOPPED);
+  }
+
   private Optional<ChangeResult> result() {
-    RecordWriteOrder request = SeriesFixture.at(STOP);
+    return result(SeriesFixture.at(STOP));
+  }
+
+  private Optional<ChangeResult> result(RecordPosition request) {
     return SeriesStopResult.of(
         request,
+        new WriteOrder(List.of(new DelayTopicLog("delay", "log", Instant.EPOCH))),
         fixture.query.definitions("reports", "a"),
         ChangeResult.decided(request, List.of(), null));
   }

@@ -31,7 +31,7 @@ class PurgeCheckTest {
 
   private List<String> warnings(Supplier<PurgeRules> rules) {
     return PurgeCheck.warnings(
-        letters, rules, new WriteOrderLookup(origin -> Optional.ofNullable(originals.get(origin))));
+        letters, rules, new PositionLookup(origin -> Optional.ofNullable(originals.get(origin))));
   }
 
   private void reject(String code, String... more) {

@@ -87,7 +87,7 @@ class ResendCheckTest {
             new RecordOrigin("delay.dlt", 0, 0), REJECTED, null, original.value(), rejected);
     DeadLetterMetadata metadata = OpsFixtures.metadata(letter);
     var originals =
-        WriteOrderLookup.bestEffort(
+        PositionLookup.bestEffort(
             _ -> {
               if (!originalIsReadable) {
                 throw new ServiceUnavailableException("Not authorized");

@@ -4,8 +4,6 @@ import static io.delayline.ops.OpsFixtures.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.delayline.cancel.DelayTopicLog;
-import io.delayline.cancel.OffsetOrder;
 import io.delayline.headers.RecordDecoder;
 import io.delayline.model.Header;
 import io.delayline.model.RecordOrigin;
@@ -14,6 +12,8 @@ import io.delayline.model.TargetRules;
 import io.delayline.model.TopicPatterns;
 import io.delayline.ops.OpsFixtures;
 import io.delayline.ops.deadletter.ResendRecordBuilder.NotResendableException;
+import io.delayline.order.DelayTopicLog;
+import io.delayline.order.WriteOrder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -41,8 +41,8 @@ class ResendPlannerTest {
   private final Map<RecordOrigin, SourceRecord> delayTopic = new HashMap<>();
   private final Map<String, String> overrides = new HashMap<>();
   private boolean hasTimestamps = true;
-  private OffsetOrder offsets =
-      new OffsetOrder(List.of(new DelayTopicLog("delay", "id", Instant.EPOCH)));
+  private WriteOrder offsets =
+      new WriteOrder(List.of(new DelayTopicLog("delay", "id", Instant.EPOCH)));
   private long clockErrorMillis;
 
   /** The nth record is written at the offset n, n milliseconds after 11:00. */
@@ -81,10 +81,10 @@ class ResendPlannerTest {
             new HeaderOverrides(overrides, Set.of()),
             DECODER,
             () -> _ -> false);
-    var writeOrders = new WriteOrderLookup(origin -> Optional.ofNullable(delayTopic.get(origin)));
+    var positions = new PositionLookup(origin -> Optional.ofNullable(delayTopic.get(origin)));
     var planner =
         new ResendPlanner(
-            writeOrders,
+            positions,
             () -> offsets,
             resend ->
                 builder
@@ -93,7 +93,7 @@ class ResendPlannerTest {
             Duration.ofSeconds(10));
     var selected = letters.stream().map(OpsFixtures::metadata).toList();
     List<String> sent = new ArrayList<>();
-    for (var resend : planner.plan(selected, writeOrders.timestamps(selected), false)) {
+    for (var resend : planner.plan(selected, positions.timestamps(selected), false)) {
       for (var record : builder.build(content(resend), resend, NOW)) {
         sent.add(
             record.headers().stream()
@@ -122,7 +122,7 @@ class ResendPlannerTest {
     reject("TARGET_NOT_ALLOWED", "delay-cancel", "true");
     assertThat(resend()).containsExactly("delay-cancel=true" + upTo(1));
 
-    offsets = new OffsetOrder(List.of(new DelayTopicLog("delay", "other", NOON)));
+    offsets = new WriteOrder(List.of(new DelayTopicLog("delay", "other", NOON)));
     assertThat(resend()).hasSize(2);
   }
 

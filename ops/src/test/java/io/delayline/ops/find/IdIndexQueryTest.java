@@ -2,8 +2,6 @@ package io.delayline.ops.find;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.cancel.OffsetOrder;
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.index.FakeIdIndexStore;
 import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexEntry.EntryKind;
@@ -11,6 +9,8 @@ import io.delayline.index.IndexKey;
 import io.delayline.index.IndexedMessage;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
+import io.delayline.order.RecordPosition;
+import io.delayline.order.WriteOrder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -24,14 +24,14 @@ class IdIndexQueryTest {
   private static final Optional<MessageId> SCHEDULED = Optional.of(new MessageId("daily", DUE));
 
   private final FakeIdIndexStore store = new FakeIdIndexStore();
-  private final IdIndexQuery query = new IdIndexQuery(store, OffsetOrder.NONE);
+  private final IdIndexQuery query = new IdIndexQuery(store, WriteOrder.BY_TIMESTAMP);
 
   @Test
   void listsTheLatestMessagesOfBothKinds() {
     write(EntryKind.MESSAGE, SCHEDULED, Map.of());
-    RecordWriteOrder message = write(EntryKind.MESSAGE, SCHEDULED, Map.of());
+    RecordPosition message = write(EntryKind.MESSAGE, SCHEDULED, Map.of());
     write(EntryKind.REQUEST, Optional.empty(), Map.of());
-    RecordWriteOrder replacement = write(EntryKind.REQUEST, SCHEDULED, Map.of());
+    RecordPosition replacement = write(EntryKind.REQUEST, SCHEDULED, Map.of());
 
     assertThat(query.latest(KEY, 2))
         .map(IndexedMessage::position)
@@ -41,22 +41,22 @@ class IdIndexQueryTest {
   @Test
   void manyDefinitionsDoNotHideAMessage() {
     define();
-    RecordWriteOrder message = write(EntryKind.MESSAGE, SCHEDULED, Map.of());
-    List<RecordWriteOrder> definitions = Stream.generate(this::define).limit(20).toList();
+    RecordPosition message = write(EntryKind.MESSAGE, SCHEDULED, Map.of());
+    List<RecordPosition> definitions = Stream.generate(this::define).limit(20).toList();
 
     assertThat(query.latest(KEY, 10))
         .map(IndexedMessage::position)
         .containsExactly(definitions.getLast(), message);
   }
 
-  private RecordWriteOrder define() {
+  private RecordPosition define() {
     return write(EntryKind.REQUEST, SCHEDULED, Map.of("delay-cron", "0 9 * * *"));
   }
 
-  private RecordWriteOrder write(
+  private RecordPosition write(
       EntryKind kind, Optional<MessageId> scheduled, Map<String, String> schedule) {
     var position =
-        new RecordWriteOrder(DUE.minusSeconds(60), new RecordOrigin("delay", 0, store.size()));
+        new RecordPosition(DUE.minusSeconds(60), new RecordOrigin("delay", 0, store.size()));
     store.put(new IndexEntry(KEY, kind, position, scheduled, Optional.empty(), schedule), DUE);
     return position;
   }

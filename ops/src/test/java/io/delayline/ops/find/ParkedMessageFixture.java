@@ -1,12 +1,12 @@
 package io.delayline.ops.find;
 
 import io.delayline.cancel.CancelStatusQuery;
-import io.delayline.cancel.FakeMarkerStore;
 import io.delayline.checkpoint.Cursor;
 import io.delayline.checkpoint.FakeCheckpointStore;
 import io.delayline.checkpoint.Frontier;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
+import io.delayline.marker.FakeMarkerStore;
 import io.delayline.model.Bundle;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryTarget;

@@ -4,9 +4,9 @@ import static io.delayline.ops.OpsFixtures.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.cancel.CancelStatusQuery;
-import io.delayline.cancel.FakeMarkerStore;
 import io.delayline.checkpoint.FakeCheckpointStore;
 import io.delayline.checkpoint.Frontier;
+import io.delayline.marker.FakeMarkerStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
 import io.delayline.ops.TierFixture;

@@ -2,16 +2,16 @@ package io.delayline.ops.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.model.RecordOrigin;
+import io.delayline.order.RecordPosition;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PositionSetTest {
 
-  private static RecordWriteOrder position(int partition, long offset, long second) {
-    return new RecordWriteOrder(
+  private static RecordPosition position(int partition, long offset, long second) {
+    return new RecordPosition(
         Instant.ofEpochSecond(second), new RecordOrigin("delay", partition, offset));
   }
 

@@ -2,8 +2,8 @@ package io.delayline.ops.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.cancel.FakeMarkerStore;
 import io.delayline.config.Config.CancelMode;
+import io.delayline.marker.FakeMarkerStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryTarget;
 import io.delayline.model.Header;

@@ -1,14 +1,14 @@
 package io.delayline.ops.series;
 
-import io.delayline.cancel.DelayTopicLog;
-import io.delayline.cancel.OffsetOrder;
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.index.FakeIdIndexStore;
 import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexKey;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.ops.client.KnownPurges;
+import io.delayline.order.DelayTopicLog;
+import io.delayline.order.RecordPosition;
+import io.delayline.order.WriteOrder;
 import io.delayline.purge.PurgeRules;
 import io.delayline.series.SeriesState;
 import java.time.Instant;
@@ -33,11 +33,11 @@ public final class SeriesFixture {
           index,
           message -> cancelled.contains(message.subject().id().due()),
           () -> KnownPurges.read(purges),
-          () -> new OffsetOrder(List.of(new DelayTopicLog("delay", "log", Instant.EPOCH))),
+          () -> new WriteOrder(List.of(new DelayTopicLog("delay", "log", Instant.EPOCH))),
           () -> now);
 
-  public static RecordWriteOrder at(long seconds) {
-    return new RecordWriteOrder(START.plusSeconds(seconds), new RecordOrigin("delay", 0, seconds));
+  public static RecordPosition at(long seconds) {
+    return new RecordPosition(START.plusSeconds(seconds), new RecordOrigin("delay", 0, seconds));
   }
 
   public IndexEntry define(String id, long seconds, Map<String, String> schedule) {

@@ -1,7 +1,7 @@
 package io.delayline.adapter.aws.dynamodb;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.delayline.cancel.MarkerPlace;
+import io.delayline.marker.MarkerPlace;
 import io.delayline.park.ParkedStore.StoredItem;
 import io.delayline.purge.PurgeStore;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.delayline.adapter.aws.dynamodb;
 
 import io.delayline.adapter.aws.AwsAction;
-import io.delayline.cancel.MarkerPlace;
 import io.delayline.index.IndexKey;
+import io.delayline.marker.MarkerPlace;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.park.ParkedStore;
 import io.delayline.park.RowKey;

@@ -1,9 +1,10 @@
 package io.delayline.adapter.aws.dynamodb;
 
-import io.delayline.cancel.CancelMarker;
-import io.delayline.cancel.MarkerPack;
-import io.delayline.cancel.MarkerPage;
 import io.delayline.index.IndexEntry;
+import io.delayline.marker.CancelMarker;
+import io.delayline.marker.MarkerPack;
+import io.delayline.marker.MarkerPage;
+import io.delayline.marker.MarkerState;
 import io.delayline.model.Bundle;
 import io.delayline.park.RowKey;
 import io.delayline.payload.ChunkStore;
@@ -18,7 +19,7 @@ public sealed interface ScannedItem {
 
   record Chunk(ChunkStore.Chunk chunk) implements ScannedItem {}
 
-  record Marker(CancelMarker marker, CancelMarker.MarkerState state) implements ScannedItem {
+  record Marker(CancelMarker marker, MarkerState state) implements ScannedItem {
     /** Visits the single markers, and those of the cancelled packs. */
     public static void forEachIn(MarkerPage page, Consumer<ScannedItem> visitor) {
       page.markers().forEach((marker, state) -> visitor.accept(new Marker(marker, state)));

@@ -4,16 +4,17 @@ import static io.delayline.adapter.aws.dynamodb.StrictAttributeConverter.BINARY;
 import static io.delayline.adapter.aws.dynamodb.StrictAttributeConverter.NUMBER;
 import static io.delayline.adapter.aws.dynamodb.StrictAttributeConverter.TEXT;
 
-import io.delayline.cancel.CancelMarker;
-import io.delayline.cancel.CancelMarker.MarkerState;
-import io.delayline.cancel.CancelMarkerKey;
-import io.delayline.cancel.MarkerPack;
-import io.delayline.cancel.MarkerPage;
-import io.delayline.cancel.MarkerPlace;
-import io.delayline.cancel.MarkerRange;
-import io.delayline.cancel.RecordWriteOrder;
+import io.delayline.marker.CancelMarker;
+import io.delayline.marker.MarkerPack;
+import io.delayline.marker.MarkerPage;
+import io.delayline.marker.MarkerPlace;
+import io.delayline.marker.MarkerRange;
+import io.delayline.marker.MarkerShard;
+import io.delayline.marker.MarkerState;
+import io.delayline.marker.StoredMarker;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.order.RecordPosition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -63,7 +64,7 @@ final class CancelMarkerItemMapper {
   private CancelMarkerItemMapper() {}
 
   static Map<String, AttributeValue> key(CancelMarker marker) {
-    return TableAttributes.key(marker.key().partitionKey(), marker.sortKey());
+    return TableAttributes.key(marker.shard().partitionKey(), marker.sortKey());
   }
 
   static Map<String, AttributeValue> key(MarkerPack pack) {
@@ -76,12 +77,13 @@ final class CancelMarkerItemMapper {
 
   static MarkerItem item(CancelMarker marker, MarkerState state, Instant expiresAt) {
     MarkerItem item = new MarkerItem();
-    item.partitionKey = marker.key().partitionKey();
+    item.partitionKey = marker.shard().partitionKey();
     item.sortKey = marker.sortKey();
     item.state = text(state);
-    item.subject = marker.subject();
-    item.upTo = marker.upTo().timestamp().toEpochMilli();
-    item.by = marker.upTo().origin().toString();
+    StoredMarker stored = StoredMarker.of(marker);
+    item.subject = stored.subject();
+    item.upTo = stored.upTo().timestamp().toEpochMilli();
+    item.by = stored.upTo().origin().toString();
     item.expiresAt = expiresAt.getEpochSecond();
     return item;
   }
@@ -117,7 +119,7 @@ final class CancelMarkerItemMapper {
     List<MarkerPack> packs = new ArrayList<>();
     for (Map<String, AttributeValue> attributes : items) {
       MarkerItem item = AbstractKeyedItem.read(SCHEMA, attributes);
-      if (place instanceof CancelMarkerKey key
+      if (place instanceof MarkerShard key
           && !item.sortKey.startsWith(MarkerPack.SORT_KEY_PREFIX)) {
         addMarker(key, item, markers);
       } else {
@@ -138,13 +140,13 @@ final class CancelMarkerItemMapper {
 
   /** A malformed item is skipped and cancels nothing. */
   private static void addMarker(
-      CancelMarkerKey key, MarkerItem item, Map<CancelMarker, MarkerState> found) {
+      MarkerShard key, MarkerItem item, Map<CancelMarker, MarkerState> found) {
     Optional<RecordOrigin> by = Optional.ofNullable(item.by).flatMap(RecordOrigin::parse);
     if (item.subject != null && item.upTo != null && by.isPresent()) {
-      CancelMarker marker =
-          new CancelMarker(
-              key, item.subject, new RecordWriteOrder(Instant.ofEpochMilli(item.upTo), by.get()));
-      stateOf(item).ifPresent(state -> found.put(marker, state));
+      new StoredMarker(item.subject, new RecordPosition(Instant.ofEpochMilli(item.upTo), by.get()))
+          .decode()
+          .map(marker -> new CancelMarker(key, marker.subject(), marker.scope(), marker.position()))
+          .ifPresent(marker -> stateOf(item).ifPresent(state -> found.put(marker, state)));
     }
   }
 

@@ -3,7 +3,7 @@ package io.delayline.adapter.aws.dynamodb;
 import static io.delayline.adapter.aws.dynamodb.StrictAttributeConverter.NUMBER;
 import static io.delayline.adapter.aws.dynamodb.StrictAttributeConverter.TEXT;
 
-import io.delayline.cancel.DelayTopicLog;
+import io.delayline.order.DelayTopicLog;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

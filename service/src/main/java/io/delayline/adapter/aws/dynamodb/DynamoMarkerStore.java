@@ -1,15 +1,15 @@
 package io.delayline.adapter.aws.dynamodb;
 
 import io.delayline.adapter.aws.AwsAction;
-import io.delayline.cancel.CancelMarker;
-import io.delayline.cancel.CancelMarker.MarkerState;
-import io.delayline.cancel.DelayTopicLog;
-import io.delayline.cancel.MarkerPack;
-import io.delayline.cancel.MarkerPage;
-import io.delayline.cancel.MarkerRange;
-import io.delayline.cancel.MarkerStore;
+import io.delayline.marker.CancelMarker;
+import io.delayline.marker.MarkerPack;
+import io.delayline.marker.MarkerPage;
+import io.delayline.marker.MarkerRange;
+import io.delayline.marker.MarkerState;
+import io.delayline.marker.MarkerStore;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.order.DelayTopicLog;
 import io.delayline.runtime.CallPurpose;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,7 +62,7 @@ final class DynamoMarkerStore implements MarkerStore {
   private static ServiceUnavailableException markerMissing(CancelMarker marker) {
     return new ServiceUnavailableException(
         "A cancel marker under the DynamoDB key 'cancel#"
-            + marker.key()
+            + marker.shard()
             + "' was missing or malformed when read back. The cancel is retried. If this persists,"
             + " delete the item there that has no valid 'state'.");
   }
@@ -149,7 +149,7 @@ final class DynamoMarkerStore implements MarkerStore {
   }
 
   @Override
-  public List<DelayTopicLog> readLogs() {
+  public List<DelayTopicLog> readTopicLogs() {
     var query = DynamoCaller.prefixQuery(TableAttributes.CONTROL, TableAttributes.LOG);
     List<DelayTopicLog> logs = new ArrayList<>();
     QueryResponse page;
@@ -164,7 +164,7 @@ final class DynamoMarkerStore implements MarkerStore {
   }
 
   @Override
-  public void putLog(DelayTopicLog log) {
+  public void putTopicLog(DelayTopicLog log) {
     calls.put(
         PUT,
         calls.bind(DelayTopicLogItem.SCHEMA),

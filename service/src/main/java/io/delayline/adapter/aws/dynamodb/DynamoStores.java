@@ -2,9 +2,9 @@ package io.delayline.adapter.aws.dynamodb;
 
 import io.delayline.adapter.aws.AwsErrorClassifier;
 import io.delayline.backlog.BacklogStore;
-import io.delayline.cancel.MarkerStore;
 import io.delayline.checkpoint.CheckpointStore;
 import io.delayline.journal.JournalStore;
+import io.delayline.marker.MarkerStore;
 import io.delayline.park.ParkedStore;
 import io.delayline.payload.ChunkStore;
 import io.delayline.purge.PurgeStore;

@@ -4,13 +4,13 @@ import static io.delayline.adapter.aws.dynamodb.StrictAttributeConverter.NUMBER;
 import static io.delayline.adapter.aws.dynamodb.StrictAttributeConverter.TEXT;
 import static io.delayline.adapter.aws.dynamodb.StrictAttributeConverter.TEXT_MAP;
 
-import io.delayline.cancel.RecordWriteOrder;
 import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexEntry.EntryKind;
 import io.delayline.index.IndexKey;
 import io.delayline.index.IndexRange;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
+import io.delayline.order.RecordPosition;
 import io.delayline.series.SeriesContinuation;
 import io.delayline.series.SeriesState;
 import java.time.Instant;
@@ -155,7 +155,7 @@ final class IdIndexItem extends AbstractKeyedItem {
         Optional.ofNullable(due)
             .map(millis -> new MessageId(delayId, Instant.ofEpochMilli(millis)));
     return RecordOrigin.parse(by)
-        .map(origin -> new RecordWriteOrder(timestamp, origin))
+        .map(origin -> new RecordPosition(timestamp, origin))
         .map(position ->
             new IndexEntry(
                 key,

@@ -2,9 +2,9 @@ package io.delayline.adapter.aws.dynamodb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.cancel.CancelMarkerKey;
-import io.delayline.cancel.MarkerRange;
 import io.delayline.index.IndexKey;
+import io.delayline.marker.MarkerRange;
+import io.delayline.marker.MarkerShard;
 import io.delayline.payload.ChunkStore.ChunkKey;
 import io.delayline.resilience.ResilientMarkerStore;
 import io.delayline.resilience.ResourceCaller;
@@ -40,7 +40,7 @@ class PaginationRetryTest {
   void markerQueryResumesAtTheThrottledPage() {
     var store = new DynamoMarkerStore(new DynamoCaller(dynamo, "parked", metrics));
     var host = new FakeHost(new ManualClock(Instant.EPOCH));
-    MarkerRange.all(new CancelMarkerKey(1, 0))
+    MarkerRange.all(new MarkerShard(1, 0))
         .readAll(new ResilientMarkerStore(store, ResourceCaller.unmonitored(host)), _ -> {});
     var key = TableAttributes.key("cancel#1#0", "a");
     assertThat(startKeys()).containsExactly(Map.of(), key, key);

@@ -1,0 +1,132 @@
+package io.delayline.ops.change;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.delayline.client.DelayedRecordFactory;
+import io.delayline.client.Schedule;
+import io.delayline.headers.SeriesHeaderParser;
+import io.delayline.headers.UpToParameter;
+import io.delayline.index.IndexKey;
+import io.delayline.index.IndexedMessage;
+import io.delayline.model.DelayedMessage;
+import io.delayline.model.DurationFormat;
+import io.delayline.model.HeaderNames;
+import io.delayline.model.HeaderNormalizer;
+import io.delayline.model.HeaderProperty;
+import io.delayline.model.SourceRecord;
+import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.find.MessageContentReader;
+import io.delayline.order.RecordPosition;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.Headers;
+import org.jspecify.annotations.Nullable;
+
+/** Replaces a pending message with a copy that has another due time, and waits for the result. */
+record MessageRescheduler(DeploymentClient client, Duration timeout) {
+
+  private static final ChangeResult SERIES_NOT_MOVED =
+      ChangeResult.of(
+          ChangeOutcome.REJECTED,
+          null,
+          "The id belongs to a series, so nothing was changed. To change its schedule, send its"
+              + " definition again. To move one occurrence, cancel it by its due time and send a"
+              + " message with another id.");
+
+  ChangeResult reschedule(String topic, String id, @Nullable Instant due, Instant newDue) {
+    ChangeCandidates found = ChangeCandidates.find(client, topic, id, due);
+    if (found.series().isPresent() || found.active().stream().anyMatch(IndexedMessage::series)) {
+      return SERIES_NOT_MOVED;
+    }
+    if (found.active().isEmpty()) {
+      return found.nothingPending();
+    }
+    Duration window = client.config().cancellation().window();
+    Instant earliest = Instant.now().plus(window);
+    Optional<IndexedMessage> pending =
+        found.active().stream().filter(message -> message.due().isAfter(earliest)).findFirst();
+    if (pending.isEmpty()) { // A replacement would be delivered in addition.
+      return ChangeResult.of(
+          ChangeOutcome.TOO_LATE,
+          null,
+          "The message's due time %s is past or less than %s away. Nothing was changed."
+              .formatted(found.active().getFirst().due(), DurationFormat.of(window)));
+    }
+    Instant written = pending.get().position().timestamp();
+    if (client.table().purges().read().rules().stream()
+        .anyMatch(rule -> rule.covers(topic, written, pending.get().due()))) {
+      return ChangeResult.of(
+          ChangeOutcome.REJECTED,
+          null,
+          "The message is purged, but its copy would be delivered, so nothing was changed. Undo the"
+              + " purge first, or send the message again.");
+    }
+    Optional<DelayedMessage> original = new MessageContentReader(client).read(pending.get());
+    if (original.isEmpty()) {
+      return ChangeResult.of(
+          ChangeOutcome.REJECTED,
+          null,
+          "Neither the table nor the delay topic has the message's content, so nothing was changed."
+              + " Send the content again with the header delay-replaces.");
+    }
+    if (SeriesHeaderParser.isSeries(original.get().source().headers())) {
+      return SERIES_NOT_MOVED; // This command's settings may lack the id index.
+    }
+    return replace(found, original.get(), newDue.plusNanos(999_999).truncatedTo(ChronoUnit.MILLIS));
+  }
+
+  /** The copy must neither cancel a record that the table does not show yet, nor undo one. */
+  private ChangeResult replace(ChangeCandidates found, DelayedMessage original, Instant movedTo) {
+    Instant searchedAt = Instant.now();
+    IndexedMessage latest = found.active().getFirst();
+    var later = LaterRecords.after(latest, new IndexKey(found.topic(), found.id()), client);
+    if (later.unprocessedRequest().isPresent()) {
+      return ChangeResult.of(
+          ChangeOutcome.REJECTED,
+          null,
+          "The newer record %s cancels or replaces the message, but no replica has finished processing it. Nothing was changed. Try again when the consumer lag has passed."
+              .formatted(later.unprocessedRequest().get()));
+    }
+    // A copy through another delay topic would escape the allow-list of the message's own.
+    String origin = original.source().origin().topic();
+    boolean isConsumed = client.config().topics().delayTopics().contains(origin);
+    var records = new DelayedRecordFactory(isConsumed ? origin : found.delayTopic());
+    Schedule schedule = Schedule.at(movedTo).withId(found.id());
+    ProducerRecord<byte[], byte[]> record =
+        found.byId()
+            ? records.reschedule(copy(original), schedule)
+            : records.reschedule(copy(original), schedule, original.due());
+    // Only a request that needs the limit gets it, because replicas before 0.3.0 reject it.
+    Optional<RecordPosition> upTo =
+        Optional.of(latest.position())
+            .filter(_ -> later.mayExist())
+            .map(order -> new RecordPosition(order.timestamp().plusMillis(1), order.origin()));
+    upTo.ifPresent(order -> limit(record, order));
+    return new ChangeRequestSender(client, timeout)
+        .send(
+            found.inSamePartition(record),
+            found.requestTimestamp(searchedAt),
+            request -> new ChangeResultReader(found).read(request, upTo.orElse(request), movedTo));
+  }
+
+  private static void limit(ProducerRecord<byte[], byte[]> replacement, RecordPosition upTo) {
+    Headers headers = replacement.headers();
+    String replaces = new String(headers.lastHeader(HeaderNames.REPLACES).value(), UTF_8);
+    headers.remove(HeaderNames.REPLACES);
+    headers.add(HeaderNames.REPLACES, UpToParameter.limit(replaces, upTo).getBytes(UTF_8));
+  }
+
+  private static ProducerRecord<byte[], byte[]> copy(DelayedMessage message) {
+    SourceRecord source = message.source();
+    var record =
+        new ProducerRecord<byte[], byte[]>(
+            message.target().topic(), message.target().partition(), source.key(), source.value());
+    HeaderNormalizer.effective(source.headers()).stream()
+        .filter(header -> !HeaderProperty.OFFSET.appliesTo(header.name())) // The new time is exact.
+        .forEach(header -> record.headers().add(header.name(), header.value()));
+    return record;
+  }
+}

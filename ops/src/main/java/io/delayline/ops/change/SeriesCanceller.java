@@ -1,0 +1,61 @@
+package io.delayline.ops.change;
+
+import io.delayline.index.IndexEntry;
+import io.delayline.index.IndexOrder;
+import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.find.IndexedMessageLookup;
+import io.delayline.ops.series.SeriesQuery;
+import io.delayline.ops.series.StoredSeries;
+import io.delayline.order.RecordPosition;
+import io.delayline.series.SeriesStopper;
+import io.delayline.series.SeriesStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/** Stops a series with a cancel by id, or in the table if the relay accepts no such request. */
+record SeriesCanceller(DeploymentClient client, Duration timeout) {
+
+  ChangeResult stop(String topic, String id) {
+    StoredSeries series = new IndexedMessageLookup(client).latestSeries(topic, id).orElse(null);
+    if (series == null) {
+      return ChangeResult.of(ChangeOutcome.NOT_FOUND, null, SeriesQuery.NOT_FOUND);
+    }
+    if (!series.isStoppable(Instant.now())) {
+      return ChangeResult.endedEarlier(null, series.lastDue());
+    }
+    if (new IndexedMessageLookup(client).isIndexed(topic)
+        && client.config().cancellation().mode().acceptsCancels()) {
+      ChangeResult result = new MessageCanceller(client, timeout).cancel(topic, id, null);
+      if (result.outcome() != ChangeOutcome.REJECTED) {
+        return result;
+      }
+    }
+    return stopInTable(series);
+  }
+
+  /** Needs write permission on the table, which operators have and producers do not. */
+  private ChangeResult stopInTable(StoredSeries series) {
+    SeriesStore table = client.table().idIndex();
+    IndexEntry definition = series.state().definition();
+    Duration ttlGrace = client.config().parking().ttlGrace();
+    Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+    Instant endsAt = Collections.max(List.of(now, series.position().timestamp().plusMillis(1)));
+    // The stop has no record, so its entry borrows the definition's origin.
+    var position = new RecordPosition(endsAt, series.position().origin());
+    table.put(
+        new IndexEntry(definition.key(), definition.kind(), position, Optional.empty()),
+        endsAt.plus(ttlGrace));
+    Instant claimed =
+        SeriesStopper.of(table, InstantSource.system(), ttlGrace)
+            .stopUpTo(definition, endsAt, IndexOrder.BY_TIMESTAMP);
+    return ChangeResult.stopped(null, List.of(), Collections.max(List.of(claimed, endsAt)))
+        .withNote(
+            "The relay accepts no request for it, so it was stopped in the table. Other pending"
+                + " messages with this id were not cancelled.");
+  }
+}

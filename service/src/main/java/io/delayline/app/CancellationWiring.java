@@ -1,0 +1,92 @@
+package io.delayline.app;
+
+import io.delayline.cancel.CancelExecutors;
+import io.delayline.cancel.CancelHandler;
+import io.delayline.cancel.CancellationService;
+import io.delayline.cancel.MarkerWriter;
+import io.delayline.config.Config;
+import io.delayline.events.EventPublisher;
+import io.delayline.index.IdIndexer;
+import io.delayline.marker.MarkerStore;
+import io.delayline.runtime.BoundedExecutor;
+import io.delayline.runtime.ClockSkewMonitor;
+import io.delayline.runtime.Sleeper;
+import io.delayline.series.Redefinition;
+import io.delayline.series.SeriesStore;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * Builds cancellation and the id index, for a replica, the test relay and a recovery.
+ *
+ * @param indexCalls runs the calls to the id index with bounded concurrency
+ * @param indexLingerTimer ends the wait of index entries for a shared write
+ */
+public record CancellationWiring(
+    Config config,
+    MarkerStore markers,
+    SeriesStore index,
+    InstantSource wall,
+    CancelExecutors executors,
+    BoundedExecutor indexCalls,
+    Executor indexLingerTimer,
+    MeterRegistry registry,
+    EventPublisher events) {
+
+  /** Returns a wiring whose classes do all their work on the calling thread. */
+  public static CancellationWiring onCallingThread(
+      Config config,
+      MarkerStore markers,
+      SeriesStore index,
+      InstantSource wall,
+      MeterRegistry registry,
+      EventPublisher events) {
+    Executor direct = Runnable::run;
+    var calls = new BoundedExecutor(direct, Integer.MAX_VALUE);
+    var executors = new CancelExecutors(calls, calls, direct, direct, Sleeper::real);
+    return new CancellationWiring(
+        config, markers, index, wall, executors, calls, direct, registry, events);
+  }
+
+  /**
+   * Builds the classes that decide cancels by the clock, and check messages.
+   *
+   * @param allReplicasPack whether every replica reads packs at the moment
+   */
+  public CancellationService newService(
+      ClockSkewMonitor clock, RandomGenerator random, BooleanSupplier allReplicasPack) {
+    boolean packs = config.cancellation().mode() == Config.CancelMode.PACKED;
+    return CancellationService.create(
+        markers,
+        wall,
+        clock,
+        executors,
+        random,
+        registry,
+        config.cancelPolicy(),
+        () -> packs && allReplicasPack.getAsBoolean(),
+        events);
+  }
+
+  /** Builds a handler that leaves the decisions to a writer, for cancels of the past. */
+  public CancelHandler newHandler(MarkerWriter writer) {
+    return CancelHandler.writingWith(writer, markers, events, executors.writes(), wall, registry);
+  }
+
+  public IdIndexer newIndexer(CancelHandler cancels) {
+    Duration ttlGrace = config.parking().ttlGrace();
+    return new IdIndexer(
+        index,
+        cancels,
+        Redefinition.rules(index, cancels.decider(), wall, ttlGrace),
+        wall,
+        ttlGrace,
+        indexCalls,
+        indexLingerTimer,
+        registry);
+  }
+}

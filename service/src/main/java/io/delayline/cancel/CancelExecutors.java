@@ -1,0 +1,21 @@
+package io.delayline.cancel;
+
+import io.delayline.runtime.BoundedExecutor;
+import io.delayline.runtime.Sleeper;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+
+/**
+ * Where the work of cancellation runs.
+ *
+ * @param reads runs marker reads with bounded concurrency
+ * @param writes runs cancel decisions with bounded concurrency
+ * @param threads runs the moves of packs, for which both of those wait
+ * @param lingerTimer ends the wait of markers for a shared write
+ */
+public record CancelExecutors(
+    BoundedExecutor reads,
+    BoundedExecutor writes,
+    Executor threads,
+    Executor lingerTimer,
+    Supplier<Sleeper> sleepers) {}

@@ -1,0 +1,71 @@
+package io.delayline.cancel;
+
+import io.delayline.cancel.CancellationCheck.CancelVerdict;
+import io.delayline.marker.CancelKey;
+import io.delayline.model.DelayedMessage;
+import io.delayline.order.RecordPosition;
+import io.micrometer.core.instrument.Counter;
+import java.util.function.Consumer;
+
+/**
+ * Decides from the markers of its due second whether a message is cancelled. Only {@link
+ * CancelDecider#extendToDefinition} adds a marker after that second is closed, so an occurrence
+ * that is cancelled for another definition needs a read of its own. Thread-safe.
+ *
+ * @param suppressed counts suppressed messages, including duplicates
+ */
+record MarkerCheck(MarkerReadScheduler reads, CancelMarkerResolver resolver, Counter suppressed)
+    implements CancellationCheck {
+
+  @Override
+  public void check(DelayedMessage message, Consumer<CancelVerdict> callback) {
+    if (!CancellationCheck.canBeCancelled(message)) {
+      callback.accept(CancelVerdict.NOT_CANCELLED);
+      return;
+    }
+    RecordPosition position = RecordPosition.of(message.source());
+    reads.lookUp(
+        CancelKey.of(message),
+        cancels -> conclude(cancels.contains(position), callback),
+        failing(callback));
+  }
+
+  @Override
+  public void checkOccurrence(DelayedMessage occurrence, Consumer<CancelVerdict> callback) {
+    CancelKey subject = CancelKey.of(occurrence);
+    RecordPosition definition = RecordPosition.of(occurrence.source());
+    Consumer<Boolean> conclude = cancelled -> conclude(cancelled, callback);
+    reads.lookUp(
+        subject,
+        cancels -> {
+          // The markers for later definitions count only with the move's own, which decides its
+          // result.
+          boolean isMoved = cancels.upTo().isPresent();
+          if (isMoved && !cancels.contains(definition)) {
+            reads.readAlone(
+                subject.due(),
+                () -> resolver.isExtendedTo(subject, definition),
+                conclude,
+                failing(callback));
+          } else {
+            conclude.accept(isMoved);
+          }
+        },
+        failing(callback));
+  }
+
+  @Override
+  public void prepare(DelayedMessage occurrence) {
+    reads.lookUp(CancelKey.of(occurrence), _ -> {}, _ -> {}); // only fills the cache
+  }
+
+  private void conclude(boolean cancelled, Consumer<CancelVerdict> callback) {
+    suppressed.increment(cancelled ? 1 : 0);
+    callback.accept(cancelled ? CancelVerdict.CANCELLED : CancelVerdict.NOT_CANCELLED);
+  }
+
+  private static Consumer<String> failing(Consumer<CancelVerdict> callback) {
+    return cause ->
+        callback.accept(new CancelVerdict.CheckFailed("the cancellation check failed: " + cause));
+  }
+}

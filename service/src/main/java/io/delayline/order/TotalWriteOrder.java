@@ -1,0 +1,99 @@
+package io.delayline.order;
+
+import io.delayline.model.RecordOrigin;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Extends a {@link WriteOrder} to a total order of some records. A record is ranked by the highest
+ * timestamp of its partition up to its own offset, so a later record never changes a rank.
+ * Immutable.
+ */
+public final class TotalWriteOrder implements Comparator<RecordPosition> {
+
+  private record Partition(String topic, int number) {}
+
+  private record Written(RecordPosition position, Object content) {}
+
+  /** The ranks that differ from their {@link RecordPosition#sortKey}, which is the key. */
+  private final Map<String, String> ranks = new HashMap<>();
+
+  /**
+   * Ranks the records.
+   *
+   * @param content returns equal values for a record and for its repeat by a mirror or a producer
+   */
+  public <T> TotalWriteOrder(
+      WriteOrder order,
+      Collection<T> records,
+      Function<T, RecordPosition> position,
+      Function<T, Object> content) {
+    records.stream()
+        .map(record -> new Written(position.apply(record), content.apply(record)))
+        .filter(record -> order.includes(record.position()))
+        .sorted(
+            Comparator.<Written>comparingLong(record -> record.position().origin().offset())
+                .thenComparing(record -> record.position().timestamp()))
+        .collect(Collectors.groupingBy(record -> partitionOf(record.position().origin())))
+        .values()
+        .forEach(this::rankPartition);
+  }
+
+  /** Ranks records of which none repeats another. */
+  public static TotalWriteOrder of(WriteOrder order, Collection<RecordPosition> positions) {
+    return new TotalWriteOrder(order, positions, position -> position, position -> position);
+  }
+
+  private static Partition partitionOf(RecordOrigin origin) {
+    return new Partition(origin.topic(), origin.partition());
+  }
+
+  /** A repeat stays next to its original, or it would cancel the records in between. */
+  private void rankPartition(List<Written> records) {
+    Map<Object, RecordPosition> originals = new HashMap<>();
+    Instant highest = Instant.MIN;
+    int runStart = 0; // Equal records in a run of one timestamp are no repeats.
+    for (int i = 0; i < records.size(); i++) {
+      RecordPosition position = records.get(i).position();
+      if (!position.timestamp().equals(records.get(runStart).position().timestamp())) {
+        records
+            .subList(runStart, i)
+            .forEach(each -> originals.putIfAbsent(each.content(), each.position()));
+        runStart = i;
+      }
+      RecordPosition original = originals.get(records.get(i).content());
+      if (original != null) {
+        rankAfter(rank(original.sortKey()), position);
+      } else if (position.timestamp().isBefore(highest)) {
+        rankAfter(new RecordPosition(highest, position.origin()).sortKey(), position);
+      } else {
+        highest = position.timestamp();
+      }
+    }
+  }
+
+  private void rankAfter(String rank, RecordPosition position) {
+    ranks.put(position.sortKey(), rank + " " + position.sortKey());
+  }
+
+  /** Returns whether the order is that of the sort keys. */
+  public boolean followsTimestamps() {
+    return ranks.isEmpty();
+  }
+
+  /** Translates a sort key, or a bound between sort keys, into text that sorts in this order. */
+  public String rank(String sortKey) {
+    return ranks.getOrDefault(sortKey, sortKey);
+  }
+
+  @Override
+  public int compare(RecordPosition one, RecordPosition other) {
+    return rank(one.sortKey()).compareTo(rank(other.sortKey()));
+  }
+}
