@@ -51,15 +51,28 @@ class ExamplesTest(unittest.TestCase):
         run(EXAMPLES / "kcat/send.sh")
         run(sys.executable, EXAMPLES / "python/send.py")
         run("node", EXAMPLES / "node/send.js")
+        run(sys.executable, EXAMPLES / "python/cancel.py")
+        run("node", EXAMPLES / "node/cancel.js")
 
         orders = []
-        for value, timestamp, pairs in read("orders", 3, "%s", "%T", "%h"):
+        for value, timestamp, pairs in read("orders", 5, "%s", "%T", "%h"):
             headers = dict(pair.split("=") for pair in pairs.split(","))
             due = int(headers["delayed-until"])
             self.assertGreater(due, int(headers["delayed-created"]))
             self.assertGreaterEqual(int(timestamp), due)
             orders.append(json.loads(value)["order"])
-        self.assertCountEqual(orders, [42, 43, 44])
+        self.assertCountEqual(orders, [42, 43, 44, 45, 47])
+
+        events = [json.loads(value) for value, in read("events", 4, "%s")]
+        self.assertEqual(
+            {event["delayId"]: event["event"] for event in events},
+            {
+                "order-45": "moved",
+                "order-46": "cancelled",
+                "order-47": "moved",
+                "order-48": "cancelled",
+            },
+        )
 
 
 class PartitioningTest(unittest.TestCase):

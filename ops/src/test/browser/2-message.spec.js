@@ -39,6 +39,7 @@ test('a message is found by origin and rescheduled', async ({ page, environment 
   await page.getByLabel('Origin').fill(origin);
   await press(page, 'Find by origin');
   await press(page, 'Reschedule…');
+  await expect(page.getByRole('dialog')).toContainText('no longer cancels the message');
   await page.getByLabel('New due time').fill('<b>soon</b>');
   await press(page, 'Reschedule message');
   await expect(page.getByRole('alert')).toContainText("'<b>soon</b>' is not a time");
@@ -50,6 +51,13 @@ test('a message is found by origin and rescheduled', async ({ page, environment 
   await expect(page.getByRole('article')).toContainText(markup('value'));
   expect(environment.output).toMatch(/"change":"reschedule".*"outcome":"MOVED"/);
   expect(environment.output).not.toMatch(/"change".*"(key|value)"/);
+
+  await page.goto(`/message?origin=${origin}`);
+  await expect(page.getByRole('article').locator('.badge')).toHaveText(['Moved', 'Parked']);
+  const { messages } = await (await page.request.get(`/api/messages?origin=${origin}`)).json();
+  await page.getByLabel('Handle').fill(`v1/orders/to-move/key/${messages[1].due}`);
+  await press(page, 'Find by handle');
+  await expect(page.getByRole('article').locator('.badge')).toHaveText('Parked');
 });
 
 test('a search explains why it found nothing', async ({ page }) => {

@@ -124,8 +124,9 @@ paths:
   /api/messages:
     get:
       operationId: findMessage
-      summary: Find a message by origin, or by target topic and id
+      summary: Find a message by handle, by origin, or by target topic and id
       parameters:
+        - { name: handle, in: query, schema: { type: string } }
         - { name: origin, in: query, schema: { type: string } }
         - { name: topic, in: query, schema: { type: string } }
         - { name: id, in: query, schema: { type: string } }
@@ -375,9 +376,10 @@ components:
     Backlog:
       type: object
       description: Approximate counts of records due within 1m, 15m, 1h, 1d and 7d (cumulative), and later.
-      required: [waiting, lastDue]
+      required: [waiting, cancelled, lastDue]
       properties:
         waiting: { type: object, additionalProperties: { type: integer } }
+        cancelled: { type: object, additionalProperties: { type: integer } }
         lastDue: { type: [string, 'null'], format: date-time }
     Rates:
       type: object
@@ -465,11 +467,12 @@ components:
         note: { type: string }
     Bucket:
       type: object
-      required: [start, records, bytes, peakMinuteRecords, peakMinute]
+      required: [start, records, bytes, cancelled, peakMinuteRecords, peakMinute]
       properties:
         start: { type: string, format: date-time }
         records: { type: integer }
         bytes: { type: integer }
+        cancelled: { type: integer }
         peakMinuteRecords: { type: integer }
         peakMinute: { type: [string, 'null'], format: date-time }
     BurstForecast:
@@ -530,7 +533,7 @@ components:
         value: { type: [string, 'null'] }
     FindResult:
       type: object
-      description: Has at least one message, newest first. The warnings say why the result may be incomplete.
+      description: Has at least one message, newest first, or else followed by its replacements. The warnings say why the result may be incomplete.
       required: [found, messages, history, warnings]
       properties:
         found: { type: boolean }
@@ -543,7 +546,8 @@ components:
       required: [state, topic, id, due, message, evidence]
       properties:
         state:
-          { type: string, enum: [PLANNED, PARKED, QUEUED, HELD, DELIVERED, CANCELLED, PURGED, REJECTED, NOT_FOUND] }
+          type: string
+          enum: [PLANNED, PARKED, QUEUED, HELD, DELIVERED, CANCELLED, MOVED, PURGED, REJECTED, NOT_FOUND]
         topic: { type: [string, 'null'] }
         id: { type: [string, 'null'] }
         due: { type: [string, 'null'], format: date-time }
@@ -562,7 +566,14 @@ components:
         replica: { type: string }
         deliveries: { type: array, items: { $ref: '#/components/schemas/Delivery' } }
         origin: { type: string }
+        written: { type: string, format: date-time }
         writtenUpTo: { type: string, format: date-time }
+        exactDue:
+          type: [string, 'null']
+          format: date-time
+          description: The message was not seen, and the state holds only if it is due at exactly this time.
+        movedTo: { type: string, format: date-time }
+        movedState: { type: [string, 'null'], description: The state of the replacement. }
         purge: { type: string, description: The id of the purge that covers the message. }
         code: { type: string }
         detail: { type: string }

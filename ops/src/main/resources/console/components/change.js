@@ -11,6 +11,8 @@ import { Confirmation, field } from './forms.js';
 
 export const CANCELLATION_OFF = 'Cancelling and rescheduling need DELAYLINE_CANCEL=on.';
 
+const STALE_HANDLE = 'A handle or due time that an application has stored no longer cancels the message afterwards.';
+
 const CHANGES = {
   cancel: {
     title: 'Cancel this message?',
@@ -24,7 +26,10 @@ const CHANGES = {
     label: 'Reschedule message',
     route: 'messages/reschedule',
     preset: {},
-    content: () => field('New due time', 'to', { required: true, placeholder: '30m, 2d or 2030-01-01T09:00:00Z' }),
+    content: () => [
+      field('New due time', 'to', { required: true, placeholder: '30m, 2d or 2030-01-01T09:00:00Z' }),
+      hint(STALE_HANDLE),
+    ],
   },
   deliver: {
     title: 'Deliver this message now?',

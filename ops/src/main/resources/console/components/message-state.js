@@ -1,4 +1,4 @@
-import { duration, MINUTE, SECOND } from '../lib/format.js';
+import { duration, MINUTE, SECOND, sentenceCase } from '../lib/format.js';
 import { url } from '../lib/router.js';
 import { badge, hint, link, time, userText } from './elements.js';
 
@@ -20,8 +20,9 @@ export const STATES = {
   CANCELLED: {
     tone: 'neutral',
     label: 'Cancelled',
-    meaning: 'The message was cancelled or replaced, and will not be delivered.',
+    meaning: 'The message was cancelled, and will not be delivered.',
   },
+  MOVED: { tone: 'neutral', label: 'Moved', meaning: 'A message with another due time has replaced this one.' },
   PURGED: {
     tone: 'neutral',
     label: 'Purged',
@@ -35,7 +36,7 @@ export const STATES = {
 export const stateBadge = ({ state }) => badge(STATES[state].tone, STATES[state].label);
 
 /** @param {Api['MessageStatus']} status */
-export const isFinal = ({ state }) => ['DELIVERED', 'CANCELLED', 'PURGED', 'REJECTED'].includes(state);
+export const isFinal = ({ state }) => ['DELIVERED', 'CANCELLED', 'MOVED', 'PURGED', 'REJECTED'].includes(state);
 
 /**
  * Lists what the search observed, for `facts`.
@@ -44,13 +45,16 @@ export const isFinal = ({ state }) => ['DELIVERED', 'CANCELLED', 'PURGED', 'REJE
  */
 export function evidenceFacts({ evidence }) {
   const { promotesAfter, slice, replica, code, detail, position, deliveries = [] } = evidence;
-  const { missingTopic, rejectedAfter } = evidence;
+  const { missingTopic, rejectedAfter, movedTo, movedState, exactDue } = evidence;
   /** @type {[Content, Content][]} */
   const delivered = deliveries.map((delivery, index) => [
     index === 0 ? 'Delivered at' : 'Duplicate at',
     [time(delivery.at), hint(`${duration(delivery.latenessMillis)} after it was due, to ${delivery.position}`)],
   ]);
   return [
+    ['Only if due at', exactDue && [exactDue, hint('The message itself was not seen.')]],
+    ['Moved to', movedTo && time(movedTo)],
+    ['State there', movedState && sentenceCase(movedState)],
     ['Stored in', slice && userText(slice)],
     ['Promoted after', promotesAfter && time(promotesAfter)],
     ['Replica', replica],

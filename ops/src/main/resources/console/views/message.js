@@ -10,13 +10,13 @@ import { navigate, url } from '../lib/router.js';
 import { h, html, useState } from '../vendor/preact.js';
 
 /** @param {ViewProps} props */
-export function MessageView({ session, parameters: { topic, id, due, origin } }) {
+export function MessageView({ session, parameters: { topic, id, due, origin, handle } }) {
   const [searches, setSearches] = useState(0);
   const { onSubmit } = useSubmit((fields) => {
     navigate(url('/message', fields));
     setSearches(searches + 1);
   });
-  const path = url('/api/messages', { topic, id, due, origin });
+  const path = url('/api/messages', { topic, id, due, origin, handle });
   return html`
     ${heading('Message', 'Find out where a message is, then cancel or reschedule it.')}
     <div class="search" key=${path}>
@@ -24,7 +24,7 @@ export function MessageView({ session, parameters: { topic, id, due, origin } })
         <div class="row fields">
           ${field('Target topic', 'topic', { defaultValue: topic, required: true, list: 'topics' })}
           ${field('Id', 'id', { defaultValue: id, required: true, placeholder: 'The delay-id header' })}
-          ${field('Due time', 'due', { defaultValue: due, placeholder: 'Optional if indexed' })}
+          ${field('Due time', 'due', { defaultValue: due, placeholder: 'Optional' })}
           <button class="primary">Find by id</button>
         </div>
       </form>
@@ -34,13 +34,19 @@ export function MessageView({ session, parameters: { topic, id, due, origin } })
           <button>Find by origin</button>
         </div>
       </form>
+      <form class="panel" onSubmit=${onSubmit}>
+        <div class="row fields">
+          ${field('Handle', 'handle', { defaultValue: handle, required: true, placeholder: 'v1/…' })}
+          <button>Find by handle</button>
+        </div>
+      </form>
     </div>
     ${
-      id || origin
+      id || origin || handle
         ? h(SearchResult, { session, path, key: `${searches}${path}` })
         : empty(
             'Search for a message',
-            'Use its target topic and id, or its origin: the topic, partition and offset that it was written to.',
+            'Use its target topic and id, its handle, or its origin: the topic, partition and offset that it was written to.',
           )
     }
   `;

@@ -149,12 +149,18 @@ const plots = (points) => [
 ];
 
 /** @param {Api['Backlog']} counts */
-function backlog({ waiting, lastDue }) {
+function backlog({ waiting, cancelled, lastDue }) {
   if (!lastDue) return empty('No waiting messages are counted', 'The counts omit delays under a minute.');
   const figures = Object.entries(waiting).map(([due, records]) =>
     figure(compact(records), due === 'later' ? due : `within ${due}`),
   );
-  return [html`<div class="figures">${figures}</div>`, hint(`Approximate. The last is due ${bothTimes(lastDue)}.`)];
+  /** @type {(counts: Record<string, number>) => number} */
+  const total = (counts) => (counts['7d'] ?? 0) + (counts.later ?? 0);
+  const cancels =
+    total(cancelled) > 0
+      ? [figure(compact(total(cancelled)), 'of these are cancelled'), figure(compact(total(waiting) - total(cancelled)), 'remain')]
+      : [];
+  return [html`<div class="figures">${figures}${cancels}</div>`, hint(`Approximate. The last is due ${bothTimes(lastDue)}.`)];
 }
 
 /** @param {Api['Overview']['cost']} figures */

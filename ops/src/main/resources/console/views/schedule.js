@@ -82,7 +82,9 @@ function visibleRange(parameters, now) {
 /** @param {Api['Bucket'][]} buckets */
 function total(buckets) {
   const records = buckets.reduce((sum, bucket) => sum + bucket.records, 0);
-  return plural(records, 'message');
+  const cancelled = buckets.reduce((sum, bucket) => sum + bucket.cancelled, 0);
+  const all = plural(records, 'message');
+  return cancelled > 0 ? `${all}: ${count(cancelled)} cancelled, ${count(records - cancelled)} remaining` : all;
 }
 
 /**

@@ -119,8 +119,10 @@ public final class DelayedRecordFactory {
    * Like {@link #schedule}, but also cancels the message of the old handle. Once the send has
    * succeeded, store the new handle in its place. The relay needs cancellation enabled.
    *
-   * @throws IllegalArgumentException also if the target, the id or the key differs from the old
-   *     one, or if the due time does not
+   * <p>The relay tells the two messages apart by their due times. If you change only the content,
+   * the new message is therefore due one millisecond later.
+   *
+   * @throws IllegalArgumentException also if the target, the id or the key differs from the old one
    */
   public <K, V> ScheduledRecord<K, V> reschedule(
       MessageHandle<K> old, ProducerRecord<K, V> record, Schedule schedule) {
@@ -132,7 +134,9 @@ public final class DelayedRecordFactory {
           "%s cannot replace %s. Keep the target, the id and the key, or cancel and schedule anew."
               .formatted(handle, old));
     }
-    return new ScheduledRecord<>(reschedule(record, schedule, old.due()), handle);
+    Schedule distinct = handle.due().equals(old.due()) ? schedule.oneMillisecondLater() : schedule;
+    return new ScheduledRecord<>(
+        reschedule(record, distinct, old.due()), schedule(record, distinct).handle());
   }
 
   /**
@@ -164,8 +168,8 @@ public final class DelayedRecordFactory {
     Optional<Instant> due = schedule.dueTime(record.topic(), requireId(replacement, NO_OLD_ID));
     if (due.isPresent() && due.get().toEpochMilli() == Long.parseLong(old)) {
       throw new IllegalArgumentException(
-          "The new due time equals the old one. To change only the content, omit the old due"
-              + " time.");
+          "The new due time equals the old one. To change only the content, add a millisecond"
+              + " to the new due time.");
     }
     return replacement;
   }

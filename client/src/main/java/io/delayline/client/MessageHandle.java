@@ -19,7 +19,11 @@ import java.util.function.Function;
  * @param due the due time including any spread, rounded up to a millisecond
  */
 public record MessageHandle<K>(String topic, String id, K key, Instant due) {
-  private static final String VERSION = "v1";
+  /** Its parts are URL-encoded. */
+  private static final String VERSION_1 = "v1";
+
+  /** Like version 1, but with {@code ~} for {@code %}, and {@code ~20} for a blank. */
+  private static final String VERSION_2 = "v2";
 
   /** Validates the parts as {@link Schedule} does. The key must not be null. */
   public MessageHandle {
@@ -36,10 +40,10 @@ public record MessageHandle<K>(String topic, String id, K key, Instant due) {
    */
   public static MessageHandle<String> parse(String text) {
     String[] parts = Objects.requireNonNull(text, "the handle's text is null").split("/", -1);
-    if (parts[0].matches("v\\d+") && !parts[0].equals(VERSION)) {
+    if (parts[0].matches("v\\d+") && !parts[0].equals(VERSION_1) && !parts[0].equals(VERSION_2)) {
       throw new IllegalArgumentException(
-          "The handle has version %s, but this client reads only %s. Upgrade the client."
-              .formatted(parts[0], VERSION));
+          "The handle has version %s, but this client reads only v1 and v2. Upgrade the client."
+              .formatted(parts[0]));
     }
     RuntimeException cause = null;
     try {
@@ -47,7 +51,9 @@ public record MessageHandle<K>(String topic, String id, K key, Instant due) {
         Instant due = Instant.parse(parts[4]);
         var handle = new MessageHandle<>(decode(parts[1]), decode(parts[2]), decode(parts[3]), due);
         // Decoding repairs some damage, and the result would then name another message.
-        if (handle.toText().equals(text)) {
+        if (handle
+            .toText(parts[0].equals(VERSION_2) ? VERSION_2 : VERSION_1, handle.key)
+            .equals(text)) {
           return handle;
         }
       }
@@ -62,7 +68,8 @@ public record MessageHandle<K>(String topic, String id, K key, Instant due) {
 
   /**
    * Returns ASCII text such as {@code v1/orders/reminder-7/customer-7/2027-03-01T09:00:00.250Z}.
-   * The topic, the id and the key are URL-encoded.
+   * The topic, the id and the key are URL-encoded. If one of them contains {@code +} or {@code %},
+   * the text has version 2, which URL decoding leaves unchanged. Clients before 0.6.0 refuse it.
    *
    * @throws IllegalStateException if the key is not a String; see {@link #mapKey}
    */
@@ -72,7 +79,17 @@ public record MessageHandle<K>(String topic, String id, K key, Instant due) {
           "The key is a %s. Convert it to a String with mapKey, and back again after parse."
               .formatted(key.getClass().getSimpleName()));
     }
-    return String.join("/", VERSION, encode(topic), encode(id), encode(text), due.toString());
+    // Decoded once too often, such a text of version 1 would be valid and name another message.
+    String parts = topic + id + text;
+    return toText(parts.contains("+") || parts.contains("%") ? VERSION_2 : VERSION_1, text);
+  }
+
+  private String toText(String version, String keyText) {
+    String parts = String.join("/", encode(topic), encode(id), encode(keyText));
+    if (version.equals(VERSION_2)) {
+      parts = parts.replace("+", "~20").replace('%', '~');
+    }
+    return String.join("/", version, parts, due.toString());
   }
 
   /**
@@ -88,6 +105,6 @@ public record MessageHandle<K>(String topic, String id, K key, Instant due) {
   }
 
   private static String decode(String part) {
-    return URLDecoder.decode(part, UTF_8);
+    return URLDecoder.decode(part.replace('~', '%'), UTF_8);
   }
 }

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.jspecify.annotations.Nullable;
@@ -198,6 +199,12 @@ public final class Schedule {
     }
     copy.put(header, value);
     return new Schedule(copy);
+  }
+
+  /** Requires a schedule that is made with {@link #at}. */
+  Schedule oneMillisecondLater() {
+    long until = Long.parseLong(Objects.requireNonNull(headers.get(ControlHeader.UNTIL)));
+    return with(ControlHeader.UNTIL, HeaderValues.dueTime(Instant.ofEpochMilli(until + 1)));
   }
 
   boolean isSeries() {

@@ -1,15 +1,18 @@
 package io.delayline.client;
 
 import static io.delayline.client.TestRecords.headers;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 
+import java.net.URLDecoder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
 
@@ -87,7 +90,18 @@ class MessageHandleTest {
     assertRejected(() -> records.reschedule(HANDLE, otherTarget, LATER), "cannot replace");
     assertRejected(() -> records.reschedule(HANDLE, otherKey, LATER), "cannot replace");
     assertRejected(() -> records.reschedule(HANDLE, order, LATER.withId("8")), "cannot replace");
-    assertRejected(() -> records.reschedule(HANDLE, order, SCHEDULE), "equals the old");
+  }
+
+  @Test
+  void newContentForTheSameTimeIsDueAMillisecondLater() {
+    for (Schedule schedule : List.of(SCHEDULE, SCHEDULE.withSpread(Duration.ofHours(1)))) {
+      MessageHandle<String> old = records.schedule(order, schedule).handle();
+      var moved = records.reschedule(old, order, schedule);
+
+      assertThat(moved.handle().due()).isEqualTo(old.due().plusMillis(1));
+      assertThat(headers(moved.record()))
+          .contains("delay-until=1803895200251", "delay-replaces=" + old.due().toEpochMilli());
+    }
   }
 
   @Test
@@ -99,15 +113,16 @@ class MessageHandleTest {
     assertThat(moved.record().key()).containsExactly(7);
   }
 
-  /** Applications have stored these texts, so they must never change. */
+  /** Applications have stored these texts, so they must stay readable. */
   @Test
-  void keepsTheTextOfVersion1() {
+  void readsBothVersions() {
     var odd = new MessageHandle<>("a.b_c", "é /+%*~", "", DUE.minusMillis(250));
     String oddText = "v1/a.b_c/%C3%A9+%2F%2B%25*%7E//2027-03-01T10:00:00Z";
 
     assertThat(HANDLE.toText()).isEqualTo(TEXT);
     assertThat(MessageHandle.parse(TEXT)).isEqualTo(HANDLE);
-    assertThat(odd.toText()).isEqualTo(oddText);
+    assertThat(odd.toText()).isEqualTo("v2/a.b_c/~C3~A9~20~2F~2B~25*~7E//2027-03-01T10:00:00Z");
+    assertThat(MessageHandle.parse(odd.toText())).isEqualTo(odd);
     assertThat(MessageHandle.parse(oddText)).isEqualTo(odd);
   }
 
@@ -121,6 +136,24 @@ class MessageHandleTest {
 
       assertThat(handle.toText()).matches("[!-~]+");
       assertThat(MessageHandle.parse(handle.toText())).isEqualTo(handle);
+    }
+  }
+
+  @Test
+  void aHandleSurvivesUrlDecodingOrIsRefused() {
+    var phone = new MessageHandle<>("sms", "sms-+15550100", "key", DUE);
+    assertThat(MessageHandle.parse(URLDecoder.decode(phone.toText(), UTF_8))).isEqualTo(phone);
+
+    Random random = new Random(1);
+    List<String> pieces = List.of("a", "+", "%", " ", "%2B", "%41", "/", "~", "~20", "é");
+    for (int i = 0; i < 2_000; i++) {
+      String id =
+          random.ints(3, 0, pieces.size()).mapToObj(pieces::get).collect(Collectors.joining());
+      var handle = new MessageHandle<>("orders", id, pieces.get(i % pieces.size()), DUE);
+      String decoded = URLDecoder.decode(handle.toText(), UTF_8);
+      if (!decoded.equals(handle.toText())) {
+        assertRejected(() -> MessageHandle.parse(decoded), "is not a handle");
+      }
     }
   }
 
@@ -171,7 +204,7 @@ class MessageHandleTest {
 
   @Test
   void asksForAnUpgradeToReadALaterVersion() {
-    assertRejected(() -> MessageHandle.parse("v2/anything"), "Upgrade the client");
+    assertRejected(() -> MessageHandle.parse("v3/anything"), "Upgrade the client");
   }
 
   /** Mixes ASCII, with its separators and control characters, and longer UTF-8 sequences. */

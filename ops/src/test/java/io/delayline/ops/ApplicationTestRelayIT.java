@@ -140,6 +140,28 @@ class ApplicationTestRelayIT {
     assertThat(values(target)).containsExactly("unpaid", "wrong-time");
   }
 
+  /** The last request follows the advice of the client's error for an unchanged due time. */
+  @Test
+  void replacesOnlyTheContentWithAHandleOrADueTime() throws Exception {
+    var records = new DelayedRecordFactory("delay");
+    Instant due =
+        relay.clock().instant().plus(Duration.ofMinutes(30)).truncatedTo(ChronoUnit.MILLIS);
+    byte[] key = {7};
+    var old = new ProducerRecord<>(target, key, "old".getBytes(UTF_8));
+    var changed = new ProducerRecord<>(target, key, "new".getBytes(UTF_8));
+    Schedule schedule = Schedule.at(due).withId("handle");
+    var scheduled = records.schedule(old, schedule);
+    producer.send(scheduled.record()).get();
+    producer.send(records.reschedule(scheduled.handle(), changed, schedule).record()).get();
+    producer.send(records.delay(old, schedule.withId("due"))).get();
+    producer
+        .send(records.reschedule(changed, Schedule.at(due.plusMillis(1)).withId("due"), due))
+        .get();
+    relay.advance(DAY);
+
+    assertThat(values(target)).containsExactly("new", "new");
+  }
+
   @Test
   void anAttachedExtensionMovesTheClockAndLeavesTheTestRelayRunning() throws Exception {
     TestRelayExtension attached = TestRelayExtension.attach(relay.uri());

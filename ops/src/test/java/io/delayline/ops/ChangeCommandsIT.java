@@ -2,6 +2,7 @@ package io.delayline.ops;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
 import io.delayline.adapter.aws.dynamodb.TableMaintenance;
@@ -15,6 +16,8 @@ import io.delayline.marker.MarkerRange;
 import io.delayline.marker.MarkerState;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
+import io.delayline.ops.backlog.BacklogQuery;
+import io.delayline.ops.backlog.DueHistogram;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.terminal.TerminalText;
 import java.time.Duration;
@@ -252,9 +255,13 @@ class ChangeCommandsIT {
     send(indexed, "large", Duration.ofDays(30), value);
     String message = indexed + " --id large";
     await("find " + message, "PARKED");
-    assertThat(cli.run(0, "reschedule --for 1s " + message)).contains("MOVED");
+    assertThat(cli.run(0, "reschedule --for 1s " + message)).contains("MOVED", "A stored handle");
     assertDelivered(indexed, value);
-    assertThat(cli.run(0, "find " + message)).containsSubsequence("DELIVERED", "CANCELLED");
+    assertThat(cli.run(0, "find " + message))
+        .containsSubsequence("DELIVERED", "MOVED to", "that message is DELIVERED")
+        .doesNotContain("CANCELLED");
+    assertThat(cli.run(0, "find --history " + message))
+        .contains("No history: DELAYLINE_EVENTS_TOPIC is not set");
     assertThat(cli.run(1, "cancel " + message)).contains("TOO LATE");
   }
 
@@ -272,5 +279,54 @@ class ChangeCommandsIT {
                 "reschedule --for 1s " + message + " --due " + due.truncatedTo(ChronoUnit.SECONDS)))
         .contains("MOVED");
     assertDelivered(unindexed, value);
+    assertThat(cli.run(0, "find " + message + " --due " + due))
+        .startsWith("MOVED to")
+        .contains("DELIVERED at");
+  }
+
+  /** A later message with the id makes the command limit its request, as a busy topic does. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void findsAMoveWithALimit(boolean byId) {
+    String topic = byId ? indexed : unindexed;
+    Instant due = send(topic, "limited", Duration.ofDays(40), new byte[0]);
+    String message = topic + " --id limited";
+    send(topic, "limited", Duration.ofDays(900), new byte[0]);
+    await("find " + message + " --due " + due, "PARKED");
+    Instant to = due.plus(Duration.ofDays(1));
+    cli.run(0, "reschedule --until " + to + " " + message + (byId ? "" : " --due " + due));
+
+    assertThat(await("find " + message + " --due " + due, "that message is PARKED"))
+        .startsWith("MOVED to " + to);
+  }
+
+  @Test
+  void backlogShowsTheCancelledAndTheRemainingRecords() {
+    var records = new DelayedRecordFactory(site.delayTopic());
+    Instant due = Instant.now().plus(Duration.ofMinutes(40)).truncatedTo(ChronoUnit.MILLIS);
+    try (var producer = site.kafka().producer(Map.of())) {
+      for (int i = 0; i < 100; i++) {
+        var record = new ProducerRecord<>(unindexed, KEY, new byte[0]);
+        var scheduled = records.schedule(record, Schedule.at(due).withId("counted-" + i));
+        var _ = producer.send(scheduled.record());
+        if (i < 90) {
+          var _ = producer.send(records.cancel(scheduled.handle()));
+        }
+      }
+    }
+    try (var client = DeploymentClient.create(null, site.environment())) {
+      Awaitility.await()
+          .atMost(TIMEOUT)
+          .untilAsserted(() ->
+              assertThat(
+                      new BacklogQuery(client)
+                          .histogram(due, due.plusMillis(1), Duration.ofMinutes(1))
+                          .buckets())
+                  .extracting(DueHistogram.DueBucket::records, DueHistogram.DueBucket::cancelled)
+                  .containsExactly(tuple(100L, 90L)));
+    }
+    // Other tests add a message that is due within minutes, and cancel it.
+    assertThat(cli.run(0, "backlog"))
+        .containsPattern("(?s)cancelled +remaining\n.*1h +10\\d +[\\d,]+ +9\\d +1[01]\n");
   }
 }

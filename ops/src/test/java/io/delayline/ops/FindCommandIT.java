@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import io.delayline.client.MessageHandle;
 import io.delayline.local.drill.Site;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -217,9 +218,45 @@ class FindCommandIT {
     assertThat(find("--help")).contains("--history");
     String nobody = byId("nobody", LATER) + " --history";
     assertThat(find(nobody)).endsWith("No events found for this message.\n");
-    assertThat(find(nobody, without("DELAYLINE_HISTORY")))
-        .contains("DELAYLINE_HISTORY is off: only cancellation events are published.");
     assertThat(find(nobody, site.environment()))
-        .contains("No history: DELAYLINE_EVENTS_TOPIC is not set");
+        .as("the replicas' settings apply")
+        .endsWith("No events found for this message.\n");
+  }
+
+  @Test
+  void followsAMoveAndFindsItByHandleAndById() {
+    String first = send("moved", LATER, Map.of());
+    Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+    send("moved", now, Map.of("delay-replaces", LATER.toString()));
+    String moved = "MOVED to " + now + "; that message is DELIVERED\n";
+    String handle = new MessageHandle<>(target, "moved", "moved", LATER).toText();
+
+    assertThat(await(handle, moved)).contains("DELIVERED at").doesNotContain("CANCELLED");
+    assertThat(find(first)).startsWith(moved).doesNotContain("was not seen");
+    assertThat(find(target + " --id moved")).startsWith("DELIVERED at").contains(moved);
+    assertThat(find(handle.substring(0, 20))).contains("is not a handle");
+  }
+
+  /** Only an event shows the id, and nothing shows that such a message was ever sent. */
+  @Test
+  void saysThatItHasNotSeenTheMessageOfACancel() {
+    Instant named = LATER.plusMillis(602);
+    send("unsent", named, Map.of("delay-cancel", "true"));
+    assertThat(await(target + " --id unsent", "CANCELLED"))
+        .contains("only if the message is due at exactly " + named);
+    assertThat(find(target + " --id unknown"))
+        .startsWith(
+            "NOT FOUND in the delay topics, the events, the dead-letter topics\n"
+                + "The message may still exist");
+  }
+
+  @Test
+  void namesTheIdOfARejectedCancel() {
+    send("order-51", LATER, Map.of());
+    send("order-51", LATER, Map.of("delay-cancel", "maybe"));
+    String warning = "A cancel for the id order-51 was rejected";
+    assertThat(await(target + " --id order-51", "PARKED", warning)).contains("BAD_HEADER");
+    assertThat(find(byId("order-51", LATER))).startsWith("PARKED").contains(warning);
+    assertThat(new InProcessCli(environment).run(0, "dead-letters list")).contains(" order-51");
   }
 }

@@ -1,8 +1,10 @@
 package io.delayline.app;
 
+import io.delayline.backlog.BacklogCounter;
 import io.delayline.cancel.CancelExecutors;
 import io.delayline.cancel.CancelHandler;
 import io.delayline.cancel.CancelLog;
+import io.delayline.cancel.CancelReporter;
 import io.delayline.cancel.CancellationCheck;
 import io.delayline.cancel.CancellationService;
 import io.delayline.codec.NewerBundleVersionException;
@@ -35,9 +37,16 @@ final class CancellationFactory {
 
   private CancellationFactory() {}
 
-  static Cancellation create(ReplicaContext context) {
+  static Cancellation create(ReplicaContext context, BacklogCounter backlog) {
     Config config = context.config();
     Host host = context.host();
+    var reporter =
+        new CancelReporter(
+            context.registry(),
+            createPublisher(context),
+            context.newWarningLogger(CancelReporter.class),
+            context.wall(),
+            backlog::cancelled);
     var wiring =
         new CancellationWiring(
             config,
@@ -53,9 +62,10 @@ final class CancellationFactory {
             host.bulkExecutor(Tuning.INDEX_CALLS),
             host.timer(Tuning.INDEX_LINGER),
             context.registry(),
-            createPublisher(context));
+            reporter);
     CancellationService service =
         wiring.newService(context.clock(), host.random(), context.ports().source()::allMembersPack);
+    context.lifecycle().addProblemCheck(reporter::problem);
     context.lifecycle().addProblemCheck(service.log()::problem);
     return new Cancellation(
         config.cancellation().mode() == Config.CancelMode.OFF

@@ -2,10 +2,10 @@ package io.delayline.app;
 
 import io.delayline.cancel.CancelExecutors;
 import io.delayline.cancel.CancelHandler;
+import io.delayline.cancel.CancelReporter;
 import io.delayline.cancel.CancellationService;
 import io.delayline.cancel.MarkerWriter;
 import io.delayline.config.Config;
-import io.delayline.events.EventPublisher;
 import io.delayline.index.IdIndexer;
 import io.delayline.marker.MarkerStore;
 import io.delayline.runtime.BoundedExecutor;
@@ -35,7 +35,7 @@ public record CancellationWiring(
     BoundedExecutor indexCalls,
     Executor indexLingerTimer,
     MeterRegistry registry,
-    EventPublisher events) {
+    CancelReporter reporter) {
 
   /** Returns a wiring whose classes do all their work on the calling thread. */
   public static CancellationWiring onCallingThread(
@@ -44,12 +44,12 @@ public record CancellationWiring(
       SeriesStore index,
       InstantSource wall,
       MeterRegistry registry,
-      EventPublisher events) {
+      CancelReporter reporter) {
     Executor direct = Runnable::run;
     var calls = new BoundedExecutor(direct, Integer.MAX_VALUE);
     var executors = new CancelExecutors(calls, calls, direct, direct, Sleeper::real);
     return new CancellationWiring(
-        config, markers, index, wall, executors, calls, direct, registry, events);
+        config, markers, index, wall, executors, calls, direct, registry, reporter);
   }
 
   /**
@@ -69,12 +69,12 @@ public record CancellationWiring(
         registry,
         config.cancelPolicy(),
         () -> packs && allReplicasPack.getAsBoolean(),
-        events);
+        reporter);
   }
 
   /** Builds a handler that leaves the decisions to a writer, for cancels of the past. */
   public CancelHandler newHandler(MarkerWriter writer) {
-    return CancelHandler.writingWith(writer, markers, events, executors.writes(), wall, registry);
+    return CancelHandler.writingWith(writer, markers, reporter, executors.writes(), wall);
   }
 
   public IdIndexer newIndexer(CancelHandler cancels) {

@@ -1,5 +1,6 @@
 package io.delayline.app;
 
+import io.delayline.backlog.BacklogCounter;
 import io.delayline.backlog.ScalingForecast;
 import io.delayline.cancel.CancelLog;
 import io.delayline.config.Config;
@@ -37,14 +38,17 @@ final class ReplicaFactory {
       DrainFactory.Drain drain) {}
 
   static DeliveryStages createDeliveryStages(ReplicaContext context, Consumer<Duration> lateness) {
-    var cancellation = CancellationFactory.create(context);
     var scaling = context.config().scaling();
     var forecast =
         new ScalingForecast(
             scaling.maxReplicas(), scaling.replicaRate(), context.wall(), context.lifecycle());
     context.lifecycle().addProblemCheck(forecast::problem);
+    var backlog =
+        new BacklogCounter(context.ports().backlog(), forecast, context.wall(), context.nanos())
+            .withGauges(context.registry());
+    var cancellation = CancellationFactory.create(context, backlog);
     var delivery = DeliveryFactory.create(context, lateness.andThen(forecast::delivered));
-    var storage = StorageFactory.create(context, delivery.history(), forecast);
+    var storage = StorageFactory.create(context, delivery.history(), backlog);
 
     var series = SeriesFactory.create(context, storage, delivery);
     var drain =

@@ -1,7 +1,6 @@
 package io.delayline.app;
 
 import io.delayline.backlog.BacklogCounter;
-import io.delayline.backlog.ScalingForecast;
 import io.delayline.checkpoint.CheckpointMonitor;
 import io.delayline.checkpoint.CheckpointStore;
 import io.delayline.checkpoint.ShardCountCache;
@@ -88,7 +87,7 @@ final class StorageFactory {
   private StorageFactory() {}
 
   static Storage create(
-      ReplicaContext context, LifecycleEventRecorder history, ScalingForecast forecast) {
+      ReplicaContext context, LifecycleEventRecorder history, BacklogCounter backlog) {
     Config config = context.config();
     var packer = new BundlePacker(CODEC, config.shortDelay().bundleBytes());
     var queueLag = new QueueLagTracker(context.wall(), context.nanos(), context.limits().lead());
@@ -104,9 +103,6 @@ final class StorageFactory {
     PayloadStorage payloads = createPayloadStorage(context, packer, tier, drainBudget);
     QueueWriter queue = createQueueWriter(context, payloads.writer());
     Parking parking = createParking(context, queue, checkpoints, shards, history, journal);
-    var backlog =
-        new BacklogCounter(context.ports().backlog(), forecast, context.wall(), context.nanos())
-            .withGauges(context.registry());
     List<WorkerLoop> workers =
         List.of(
             checkpointLoop(context, checkpoints, shards, journal),

@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counts accepted records by due minute, flushes the counts to the table, and publishes the totals
- * of all replicas. Thread-safe.
+ * Counts accepted records and their cancels by due minute, flushes the counts to the table, and
+ * publishes the totals of all replicas. Thread-safe.
  *
  * <p>A count is buffered for at most 1 % of its remaining delay, so that distant records share
  * writes. Operators find parked rows through the counts, so a small budget of writes flushes them
@@ -95,6 +95,7 @@ public final class BacklogCounter {
       int bound = i;
       Tags due = Tags.of("due", BacklogSummary.LABELS.get(i));
       registry.gauge(MeterNames.BACKLOG_RECORDS, due, this, it -> it.amount(bound).records());
+      registry.gauge(MeterNames.BACKLOG_CANCELLED, due, this, it -> it.amount(bound).cancelled());
       registry.gauge(MeterNames.BACKLOG_BYTES, due, this, it -> it.amount(bound).bytes());
     }
     registry.gauge(
@@ -108,7 +109,7 @@ public final class BacklogCounter {
   private BacklogSummary.BucketTotal amount(int bound) {
     return summary
         .map(all -> all.amounts().get(bound))
-        .orElse(new BacklogSummary.BucketTotal(BacklogSummary.LABELS.get(bound), 0, 0));
+        .orElse(new BacklogSummary.BucketTotal(BacklogSummary.LABELS.get(bound), 0, 0, 0));
   }
 
   private static long seconds(Optional<Instant> time) {
@@ -116,8 +117,17 @@ public final class BacklogCounter {
   }
 
   public void accepted(DelayedMessage message) {
-    if (message.due().isAfter(wallClock.instant().plus(MIN_DELAY))) {
-      add(BacklogMinute.of(message.due(), message.source().size()));
+    count(message.due(), BacklogMinute.of(message.due(), message.source().size()));
+  }
+
+  /** Counts the cancel of a message with this due time. It shares the writes of the records. */
+  public void cancelled(Instant due) {
+    count(due, BacklogMinute.ofCancel(due));
+  }
+
+  private void count(Instant due, BacklogMinute count) {
+    if (due.isAfter(wallClock.instant().plus(MIN_DELAY))) {
+      add(count);
       countedSinceFlush.set(true);
     }
   }

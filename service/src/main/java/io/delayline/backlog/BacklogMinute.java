@@ -9,8 +9,9 @@ import java.util.stream.LongStream;
  * @param start the start of the minute, in epoch seconds
  * @param bytes the total size of the records' keys, values and headers
  * @param secondMask bit n is set if a record may be due in second n of the minute
+ * @param cancelled the results {@code cancelled} and {@code moved}, which can exceed the records
  */
-public record BacklogMinute(long start, long records, long bytes, long secondMask) {
+public record BacklogMinute(long start, long records, long bytes, long secondMask, long cancelled) {
   private static final int SECONDS = 60;
   private static final int HOUR = 60 * SECONDS;
 
@@ -21,6 +22,11 @@ public record BacklogMinute(long start, long records, long bytes, long secondMas
     if (start % SECONDS != 0) {
       throw new IllegalArgumentException(start + " is not the beginning of a minute");
     }
+  }
+
+  /** A count without cancels. */
+  public BacklogMinute(long start, long records, long bytes, long secondMask) {
+    this(start, records, bytes, secondMask, 0);
   }
 
   /** A count whose due seconds are unknown. */
@@ -41,6 +47,17 @@ public record BacklogMinute(long start, long records, long bytes, long secondMas
     return new BacklogMinute(second - second % SECONDS, 1, bytes, 1L << (second % SECONDS));
   }
 
+  /** The count for a single cancel. It names its second, which keeps an hour's list of those. */
+  public static BacklogMinute ofCancel(Instant due) {
+    BacklogMinute record = of(due, 0);
+    return new BacklogMinute(record.start, 0, 0, record.secondMask, 1);
+  }
+
+  /** The cancelled records. A cancel by due time need not name a record, and can be repeated. */
+  public long cancelledRecords() {
+    return Math.min(records, cancelled);
+  }
+
   /** Truncates an epoch second to the hour. */
   public static long hour(long second) {
     return second - second % HOUR;
@@ -49,7 +66,11 @@ public record BacklogMinute(long start, long records, long bytes, long secondMas
   /** Adds another count for the same minute. */
   public BacklogMinute plus(BacklogMinute other) {
     return new BacklogMinute(
-        start, records + other.records, bytes + other.bytes, secondMask | other.secondMask);
+        start,
+        records + other.records,
+        bytes + other.bytes,
+        secondMask | other.secondMask,
+        cancelled + other.cancelled);
   }
 
   /** The fraction of this minute that lies between two instants. */

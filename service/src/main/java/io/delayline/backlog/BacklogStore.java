@@ -16,8 +16,9 @@ public interface BacklogStore {
   void add(List<BacklogMinute> minutes);
 
   /**
-   * Returns the counts in order, for the whole hours from one epoch second to another, inclusive.
-   * The read is eventually consistent and may miss the last second's writes.
+   * Returns the counts in order, for the whole hours from one epoch second to another, inclusive. A
+   * minute without records is left out. The read is eventually consistent and may miss the last
+   * second's writes.
    *
    * @throws io.delayline.model.ServiceUnavailableException if the read fails
    */

@@ -35,17 +35,24 @@ public record BacklogSummary(Instant asOf, List<BucketTotal> amounts, Optional<I
   public static final String ACCURACY_NOTE =
       "Records are counted by due minute when they are accepted. The counts exclude overdue"
           + " records, records that were due within a minute of acceptance, and counts not yet"
-          + " flushed. Replicas flush within seconds, or under load within an hour;"
-          + " a killed replica's unflushed counts are lost. Records reread after a crash"
-          + " are counted twice, and cancelled records are counted until their due time.";
+          + " flushed. Replicas flush within seconds, or under load within an hour; a killed"
+          + " replica's unflushed counts are lost. Records reread after a crash are counted twice."
+          + " The records include the cancelled ones until their due time. A cancel by due time"
+          + " counts even if it is a repeat or names no message.";
 
   /**
    * The size of one bucket.
    *
    * @param due one of {@link #LABELS}: a cumulative upper bound, or the remainder
    * @param bytes the total size of the records' keys, values and headers
+   * @param cancelled those of the records that are cancelled or moved
+   * @param remaining the other records
    */
-  public record BucketTotal(String due, long records, long bytes) {}
+  public record BucketTotal(String due, long records, long bytes, long cancelled, long remaining) {
+    public BucketTotal(String due, long records, long bytes, long cancelled) {
+      this(due, records, bytes, cancelled, records - cancelled);
+    }
+  }
 
   public BacklogSummary {
     amounts = List.copyOf(amounts);
@@ -73,11 +80,13 @@ public record BacklogSummary(Instant asOf, List<BucketTotal> amounts, Optional<I
       String due, List<BacklogMinute> minutes, Instant from, Instant to) {
     double records = 0;
     double bytes = 0;
+    double cancelled = 0;
     for (BacklogMinute minute : minutes) {
       double share = minute.fractionBetween(from, to);
       records += share * minute.records();
       bytes += share * minute.bytes();
+      cancelled += share * minute.cancelledRecords();
     }
-    return new BucketTotal(due, Math.round(records), Math.round(bytes));
+    return new BucketTotal(due, Math.round(records), Math.round(bytes), Math.round(cancelled));
   }
 }

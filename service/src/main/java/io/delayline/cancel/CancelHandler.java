@@ -1,14 +1,11 @@
 package io.delayline.cancel;
 
-import io.delayline.events.EventPublisher;
 import io.delayline.events.LifecycleEvent;
 import io.delayline.events.LifecycleEvent.EventType;
 import io.delayline.marker.MarkerStore;
 import io.delayline.model.MessageId;
 import io.delayline.model.SendOutcome;
 import io.delayline.runtime.BoundedExecutor;
-import io.delayline.runtime.MeterNames;
-import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -20,10 +17,9 @@ import java.util.function.Consumer;
 public final class CancelHandler {
   private final CancelDecider decider;
   private final TopicLogTracker topicLogs;
-  private final EventPublisher events;
+  private final CancelReporter reporter;
   private final BoundedExecutor executor;
   private final InstantSource wall;
-  private final MeterRegistry registry;
 
   /**
    * @param executor runs the decisions, earliest due time first
@@ -31,29 +27,25 @@ public final class CancelHandler {
   CancelHandler(
       CancelDecider decider,
       TopicLogTracker topicLogs,
-      EventPublisher events,
+      CancelReporter reporter,
       BoundedExecutor executor,
-      InstantSource wall,
-      MeterRegistry registry) {
+      InstantSource wall) {
     this.decider = decider;
     this.topicLogs = topicLogs;
-    this.events = events;
+    this.reporter = reporter;
     this.executor = executor;
     this.wall = wall;
-    this.registry = registry;
   }
 
   /** Returns a handler that leaves every marker to this writer, such as that of a recovery. */
   public static CancelHandler writingWith(
       MarkerWriter writer,
       MarkerStore store,
-      EventPublisher events,
+      CancelReporter reporter,
       BoundedExecutor executor,
-      InstantSource wall,
-      MeterRegistry registry) {
+      InstantSource wall) {
     var decider = new CancelDecider(store, writer, SharedWrites.NONE);
-    return new CancelHandler(
-        decider, new TopicLogTracker(store, wall), events, executor, wall, registry);
+    return new CancelHandler(decider, new TopicLogTracker(store, wall), reporter, executor, wall);
   }
 
   /**
@@ -140,8 +132,7 @@ public final class CancelHandler {
    * @param onEventDone runs once the event is published or dropped
    */
   public void publishResult(LifecycleEvent event, Runnable onEventDone) {
-    registry.counter(MeterNames.CANCEL_RESULTS, "answer", event.kind().label()).increment();
-    events.publish(event, onEventDone);
+    reporter.publishResult(event, onEventDone);
   }
 
   private LifecycleEvent event(CancelRequest cancel, Optional<Instant> upTo) {

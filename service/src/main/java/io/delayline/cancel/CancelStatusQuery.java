@@ -107,6 +107,18 @@ public final class CancelStatusQuery {
     return cancelsOf(subject).contains(position);
   }
 
+  /**
+   * Returns the effective markers that cancel a message.
+   *
+   * @param message empty for the markers of all messages with this key
+   */
+  public List<CancelMarker> markersOf(CancelKey subject, Optional<RecordPosition> message) {
+    CancelledMessages cancels = cancelsOf(subject);
+    return cancels.markers().stream()
+        .filter(marker -> message.stream().allMatch(position -> cancels.covers(marker, position)))
+        .toList();
+  }
+
   CancelledMessages cancelsOf(CancelKey subject) {
     MarkerShard key = subject.shard();
     Map<MarkerPlace, MarkerCache> window = windowOf(key.second());

@@ -1,6 +1,5 @@
 package io.delayline.cancel;
 
-import io.delayline.events.EventPublisher;
 import io.delayline.marker.MarkerStore;
 import io.delayline.runtime.BoundedExecutor;
 import io.delayline.runtime.ClockSkewMonitor;
@@ -32,14 +31,17 @@ public record CancellationService(CancellationCheck check, CancelHandler handler
       MeterRegistry registry,
       CancelPolicy policy,
       BooleanSupplier writesPacks,
-      EventPublisher events) {
+      CancelReporter reporter) {
     var log = new CancelLog(store, wall, executors.sleepers(), executors.threads(), policy);
     var watermark = new CancelWatermark(store, wall, clock, policy, log);
     var shards = new ShardCache(store, watermark, executors.sleepers());
     var reads = new MarkerReadScheduler(shards, watermark, log, executors.reads());
     var check =
         new MarkerCheck(
-            reads, new CancelMarkerResolver(store), registry.counter(MeterNames.CANCELLED));
+            reads,
+            new CancelMarkerResolver(store),
+            new MissedCancelDetector(shards, reads, reporter),
+            registry.counter(MeterNames.CANCELLED));
     BoundedExecutor writes = executors.writes();
     var paths =
         new WritePathChooser(
@@ -53,10 +55,9 @@ public record CancellationService(CancellationCheck check, CancelHandler handler
         new CancelHandler(
             new CancelDecider(store, writer, paths),
             new TopicLogTracker(store, wall),
-            events,
+            reporter,
             writes,
-            wall,
-            registry);
+            wall);
     return new CancellationService(check, handler, log);
   }
 }

@@ -14,7 +14,11 @@ import java.util.function.Consumer;
  *
  * @param suppressed counts suppressed messages, including duplicates
  */
-record MarkerCheck(MarkerReadScheduler reads, CancelMarkerResolver resolver, Counter suppressed)
+record MarkerCheck(
+    MarkerReadScheduler reads,
+    CancelMarkerResolver resolver,
+    MissedCancelDetector missed,
+    Counter suppressed)
     implements CancellationCheck {
 
   @Override
@@ -23,10 +27,11 @@ record MarkerCheck(MarkerReadScheduler reads, CancelMarkerResolver resolver, Cou
       callback.accept(CancelVerdict.NOT_CANCELLED);
       return;
     }
+    CancelKey subject = CancelKey.of(message);
     RecordPosition position = RecordPosition.of(message.source());
     reads.lookUp(
-        CancelKey.of(message),
-        cancels -> conclude(cancels.contains(position), callback),
+        subject,
+        cancels -> conclude(subject, position, cancels.contains(position), callback),
         failing(callback));
   }
 
@@ -34,7 +39,7 @@ record MarkerCheck(MarkerReadScheduler reads, CancelMarkerResolver resolver, Cou
   public void checkOccurrence(DelayedMessage occurrence, Consumer<CancelVerdict> callback) {
     CancelKey subject = CancelKey.of(occurrence);
     RecordPosition definition = RecordPosition.of(occurrence.source());
-    Consumer<Boolean> conclude = cancelled -> conclude(cancelled, callback);
+    Consumer<Boolean> conclude = cancelled -> conclude(subject, definition, cancelled, callback);
     reads.lookUp(
         subject,
         cancels -> {
@@ -59,9 +64,16 @@ record MarkerCheck(MarkerReadScheduler reads, CancelMarkerResolver resolver, Cou
     reads.lookUp(CancelKey.of(occurrence), _ -> {}, _ -> {}); // only fills the cache
   }
 
-  private void conclude(boolean cancelled, Consumer<CancelVerdict> callback) {
+  private void conclude(
+      CancelKey subject,
+      RecordPosition position,
+      boolean cancelled,
+      Consumer<CancelVerdict> callback) {
     suppressed.increment(cancelled ? 1 : 0);
     callback.accept(cancelled ? CancelVerdict.CANCELLED : CancelVerdict.NOT_CANCELLED);
+    if (!cancelled) {
+      missed.onDelivery(subject, position);
+    }
   }
 
   private static Consumer<String> failing(Consumer<CancelVerdict> callback) {

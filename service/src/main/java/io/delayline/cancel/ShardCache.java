@@ -50,6 +50,10 @@ final class ShardCache {
     return shards.computeIfAbsent(key, CachedShard::new);
   }
 
+  synchronized List<CachedShard> allOf(long second) {
+    return MarkerShard.allOf(second).stream().map(this::get).toList();
+  }
+
   /**
    * Closes the subject's second, and returns its markers. Blocks.
    *

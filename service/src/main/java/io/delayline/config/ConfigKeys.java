@@ -7,6 +7,7 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 
 import io.delayline.cancel.CancelDecider;
+import io.delayline.model.MessageId;
 import io.delayline.model.PartitionerRule;
 import io.delayline.model.Route;
 import io.delayline.model.TopicPatterns;
@@ -93,7 +94,7 @@ final class ConfigKeys {
       RULES.define(
           "HORIZON",
           "400d",
-          ConfigValueType.duration(ofSeconds(1), ofDays(3650)),
+          ConfigValueType.duration(ofSeconds(1), MessageId.LONGEST_HORIZON),
           "The longest delay. Records due later are rejected with TOO_FAR.");
   static final ConfigKey<Duration> TARGET_GRACE =
       RULES.define(

@@ -95,7 +95,7 @@ record CancelHeaderParser(DueTimeParser dueTime, Instant now) {
       return ParseResult.invalid(
           RejectReason.BAD_TIME,
           "delay-replaces equals this record's own due time. Set it to the original message's due"
-              + " time. To change only the payload, cancel the message, then write it again.");
+              + " time. To change only the content, make this record due a millisecond later.");
     }
     MessageId id = new MessageId(message.id().delayId(), originalDue);
     CancelKey subject = new CancelKey(message.target().topic(), id);

@@ -54,6 +54,16 @@ public sealed interface DecodedRecord {
     return tooLarge.isPresent() ? new Rejected(tooLarge.get()) : this;
   }
 
+  /** Returns the id of the message that the record schedules or cancels, unless it is rejected. */
+  default Optional<String> delayId() {
+    return switch (this) {
+      case Accepted(DelayedMessage message) -> Optional.of(message.id().delayId());
+      case Cancellation(CancelRequest cancel, _) -> Optional.of(cancel.subject().id().delayId());
+      case Indexed(IndexEntry entry, _) -> Optional.of(entry.key().delayId());
+      case Rejected _ -> Optional.empty();
+    };
+  }
+
   /** Returns the accepted or replacement message, if there is one. */
   default Optional<DelayedMessage> messageToDeliver() {
     return switch (this) {

@@ -12,6 +12,7 @@ import io.delayline.model.WholeNumberParser;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -30,6 +31,11 @@ record DueTimeParser(List<Duration> levels, Duration horizon) {
 
   DueTimeParser {
     levels = List.copyOf(levels);
+  }
+
+  /** Returns a parser for the time of an accepted message, because the horizon may be lower now. */
+  DueTimeParser withLongestHorizon() {
+    return new DueTimeParser(levels, Collections.max(List.of(horizon, MessageId.LONGEST_HORIZON)));
   }
 
   /**

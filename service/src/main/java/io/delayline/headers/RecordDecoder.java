@@ -72,17 +72,22 @@ public final class RecordDecoder {
     this.idIndex = new IdIndexHeaderParser(TopicPatterns.NONE);
   }
 
-  private RecordDecoder(RecordDecoder base, TopicPatterns indexedTargets) {
+  private RecordDecoder(RecordDecoder base, DueTimeParser dueTime, TopicPatterns indexedTargets) {
     this.targets = base.targets;
     this.retries = base.retries;
-    this.dueTime = base.dueTime;
+    this.dueTime = dueTime;
     this.knownHeaders = base.knownHeaders;
     this.idIndex = new IdIndexHeaderParser(indexedTargets);
   }
 
   /** Returns a decoder for which these targets have an id index. */
   public RecordDecoder withIdIndex(TopicPatterns indexedTargets) {
-    return new RecordDecoder(this, indexedTargets);
+    return new RecordDecoder(this, dueTime, indexedTargets);
+  }
+
+  /** Returns a decoder for records that replicas may have accepted with a longer horizon. */
+  public RecordDecoder withLongestHorizon() {
+    return new RecordDecoder(this, dueTime.withLongestHorizon(), idIndex.targets());
   }
 
   public Map<String, RetryPolicy> retryPolicies() {
@@ -170,7 +175,7 @@ public final class RecordDecoder {
 
   private ParseResult<DecodedRecord> classify(
       ControlHeaders headers, DelayedMessage message, Instant now) {
-    CancelHeaderParser cancels = new CancelHeaderParser(dueTime, now);
+    CancelHeaderParser cancels = new CancelHeaderParser(dueTime.withLongestHorizon(), now);
     return CancelHeaderParser.isCancel(headers)
         ? cancels
             .parseCancel(headers, message.source(), message.target(), message.id())
@@ -185,7 +190,9 @@ public final class RecordDecoder {
 
   private ParseResult<Instant> due(
       ControlHeaders headers, SourceRecord record, DeliveryTarget target, Instant now) {
-    return dueTime.parse(
+    DueTimeParser parser =
+        CancelHeaderParser.isCancel(headers) ? dueTime.withLongestHorizon() : dueTime;
+    return parser.parse(
         headers,
         headers.get(HeaderNames.RETRY).isPresent()
             ? RetryPolicyResolver.backoffStart(record, now)

@@ -16,7 +16,11 @@ import java.util.function.BinaryOperator;
 final class UnwrittenRequests {
   private record Repeats(IndexKey key, String topic, int partition, IndexOrder.Content content) {
     Repeats(IndexEntry entry) {
-      this(entry.key(), entry.position().origin().topic(), entry.position().origin().partition(), IndexOrder.contentOf(entry));
+      this(
+          entry.key(),
+          entry.position().origin().topic(),
+          entry.position().origin().partition(),
+          IndexOrder.contentOf(entry));
     }
   }
 

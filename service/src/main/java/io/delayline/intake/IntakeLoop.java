@@ -1,6 +1,7 @@
 package io.delayline.intake;
 
 import io.delayline.codec.BundlePacker;
+import io.delayline.headers.BinaryIdWarning;
 import io.delayline.headers.DecodedRecord;
 import io.delayline.headers.DeferrableRecords;
 import io.delayline.headers.RecordDecoder;
@@ -73,6 +74,7 @@ public final class IntakeLoop implements LoopStep {
   private final Counter accepted;
   private final Counter skipped;
   private final ConsumerRetryMetrics retryMetrics;
+  private final RateLimitedLogger idWarnings;
   private volatile int paused;
   private boolean leaving;
   private long lastReadAheadNanos;
@@ -130,6 +132,7 @@ public final class IntakeLoop implements LoopStep {
         new RebalanceHandler(source, dispatcher, partitions, committer, clock, host, sendTimeout);
     this.accepted = registry.counter(MeterNames.ACCEPTED);
     this.skipped = registry.counter(MeterNames.SKIPPED);
+    this.idWarnings = new RateLimitedLogger(nanos, log::warn);
     this.retryMetrics =
         new ConsumerRetryMetrics(
             registry, decoder.retryPolicies(), new RateLimitedLogger(nanos, log::warn));
@@ -264,6 +267,7 @@ public final class IntakeLoop implements LoopStep {
     try {
       DecodedRecord decoded = decode(record);
       retryMetrics.onDecoded(record, decoded, wall.instant());
+      BinaryIdWarning.check(record.origin(), decoded, idWarnings);
       return decoded;
     } catch (RuntimeException e) { // A record that triggers a bug must not block the others.
       log.error(

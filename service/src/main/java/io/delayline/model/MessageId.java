@@ -1,5 +1,6 @@
 package io.delayline.model;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
@@ -18,6 +19,9 @@ public record MessageId(String delayId, Instant due) {
 
   /** The last time that RFC 3339 can express, far beyond any horizon. */
   public static final Instant LATEST_DUE = Instant.parse("9999-12-31T23:59:59.999Z");
+
+  /** The most that {@code DELAYLINE_HORIZON} allows. */
+  public static final Duration LONGEST_HORIZON = Duration.ofDays(3650);
 
   public MessageId {
     if (!due.equals(due.truncatedTo(ChronoUnit.MILLIS))) {

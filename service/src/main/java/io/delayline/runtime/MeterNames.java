@@ -237,6 +237,9 @@ public final class MeterNames {
           "delayline.backlog.records",
           "Waiting records of all replicas, by due (cumulative 1m, 15m, 1h, 1d, 7d; and later).");
 
+  public static final String BACKLOG_CANCELLED =
+      define("delayline.backlog.cancelled", "Waiting records that are cancelled or moved, by due.");
+
   public static final String BACKLOG_BYTES =
       define("delayline.backlog.bytes", "Key, value and header bytes of waiting records, by due.");
 
@@ -264,6 +267,12 @@ public final class MeterNames {
           "delayline.cancels",
           "Results of cancel and replace records, including repeats, by answer (cancelled, moved,"
               + " too-late, not-found, stopped).");
+
+  public static final String CANCELS_MISSED =
+      define(
+          "delayline.cancels.missed",
+          "Messages that were delivered because their cancel named another millisecond of their due"
+              + " second.");
 
   public static final String SERIES_CLAIMS =
       define(

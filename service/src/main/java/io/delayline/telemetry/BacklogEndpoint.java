@@ -39,7 +39,8 @@ public record BacklogEndpoint(MeterRegistry registry) {
     return new BucketTotal(
         bound,
         value(MeterNames.BACKLOG_RECORDS, "due", bound),
-        value(MeterNames.BACKLOG_BYTES, "due", bound));
+        value(MeterNames.BACKLOG_BYTES, "due", bound),
+        value(MeterNames.BACKLOG_CANCELLED, "due", bound));
   }
 
   private @Nullable String time(String name) {

@@ -47,6 +47,29 @@ class BacklogCounterTest {
   }
 
   @Test
+  void countsCancelsWithoutAWriteForEach() {
+    Duration delay = Duration.ofDays(3);
+    for (int i = 0; i < 1_000; i++) {
+      accept(delay);
+      if (i < 900) {
+        backlog.cancelled(NOON.plus(delay));
+      }
+    }
+    backlog.cancelled(NOON.plus(delay).plus(MINUTE)); // It names no message.
+    backlog.flushAndRefresh();
+    assertThat(store.writes()).isOne();
+    assertThat(gauge(MeterNames.BACKLOG_RECORDS, "due", "7d")).isEqualTo(1_000);
+    assertThat(gauge(MeterNames.BACKLOG_CANCELLED, "due", "7d")).isEqualTo(900);
+
+    for (int repeat = 0; repeat < 900; repeat++) {
+      backlog.cancelled(NOON.plus(delay));
+    }
+    backlog.close(MINUTE);
+    assertThat(BacklogSummary.of(written(), NOON).amounts())
+        .contains(new BacklogSummary.BucketTotal("7d", 1_000, 100_000, 1_000, 0));
+  }
+
+  @Test
   void flushesABatchWhenIntakePausesAndThenLimitsEarlyWrites() {
     acceptInDistantHours(1_500);
     backlog.flushAndRefresh();
@@ -147,7 +170,7 @@ class BacklogCounterTest {
             new BacklogMinute(at(MINUTE), 120, 0));
     BacklogSummary waiting = BacklogSummary.of(minutes, NOON.plusSeconds(15));
     assertThat(waiting.amounts().getFirst())
-        .isEqualTo(new BacklogSummary.BucketTotal("1m", 45 + 30, 4_500));
+        .isEqualTo(new BacklogSummary.BucketTotal("1m", 45 + 30, 4_500, 0));
     assertThat(waiting.amounts().get(1).records()).isEqualTo(45 + 120);
     assertThat(waiting.last()).contains(NOON.plus(MINUTE));
     assertThat(BacklogSummary.of(minutes, NOON.plusSeconds(120)).last()).isEmpty();

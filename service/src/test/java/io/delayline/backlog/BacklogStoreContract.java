@@ -44,6 +44,17 @@ public abstract class BacklogStoreContract {
   }
 
   @Test
+  protected void countsCancelsInAnyOrderAndKeepsTheDueSeconds() {
+    BacklogMinute cancel = BacklogMinute.ofCancel(SampleMessages.NOON.plusSeconds(7));
+    store().add(List.of(cancel));
+    assertThat(store().read(HOUR, HOUR)).isEmpty();
+    store().add(List.of(dueAt(7).plus(dueAt(7)).plus(dueAt(9))));
+    store().add(List.of(cancel));
+    assertThat(store().read(HOUR, HOUR))
+        .containsExactly(new BacklogMinute(HOUR, 3, 3, 1 << 7 | 1 << 9, 2));
+  }
+
+  @Test
   protected void keepsEveryCountAndDueSecondWhenAnHourBecomesDense() {
     List<Long> added = new ArrayList<>();
     for (long second = 0; second < 9; second++) {

@@ -39,6 +39,7 @@ public final class FakeBacklogStore implements BacklogStore {
     check();
     return minutes.tailMap(BacklogMinute.hour(from)).values().stream()
         .takeWhile(minute -> BacklogMinute.hour(minute.start()) <= to)
+        .filter(minute -> minute.records() > 0)
         .toList();
   }
 

@@ -37,6 +37,12 @@ public final class CancellationFixture {
   public final CancellationService service;
   public Executor lingerTimer = Runnable::run;
   public boolean writesPacks;
+  final List<String> warnings = new ArrayList<>();
+  final List<Instant> cancelledDueTimes = new ArrayList<>();
+
+  /** The reporter of the latest replica. */
+  CancelReporter reporter;
+
   private final ManualClock clock;
   private final Random random = new Random(1);
 
@@ -64,6 +70,9 @@ public final class CancellationFixture {
 
   private CancellationService newReplica(
       ClockSkewMonitor skewMonitor, Executor calls, MeterRegistry registry) {
+    var log = new RateLimitedLogger(clock::nanos, warnings::add);
+    var events = new EventPublisher(topic, calls, registry.counter("lost"), log);
+    reporter = new CancelReporter(registry, events, log, clock, cancelledDueTimes::add);
     return CancellationService.create(
         store,
         clock,
@@ -78,8 +87,7 @@ public final class CancellationFixture {
         registry,
         new CancelPolicy(WINDOW, Duration.ofSeconds(2), Duration.ofDays(22), Duration.ofMinutes(1)),
         () -> writesPacks,
-        new EventPublisher(
-            topic, calls, registry.counter("lost"), new RateLimitedLogger(() -> 0, line -> {})));
+        reporter);
   }
 
   /** A message for {@code orders}. */

@@ -23,12 +23,12 @@ class BacklogEndpointTest {
       {
         "asOf": "2026-06-01T12:00:00Z",
         "waiting": [
-          {"due": "1m", "records": 0, "bytes": 0},
-          {"due": "15m", "records": 0, "bytes": 0},
-          {"due": "1h", "records": 3, "bytes": 9000000000},
-          {"due": "1d", "records": 3, "bytes": 9000000000},
-          {"due": "7d", "records": 3, "bytes": 9000000000},
-          {"due": "later", "records": 0, "bytes": 0}
+          {"due": "1m", "records": 0, "bytes": 0, "cancelled": 0, "remaining": 0},
+          {"due": "15m", "records": 0, "bytes": 0, "cancelled": 0, "remaining": 0},
+          {"due": "1h", "records": 3, "bytes": 9000000000, "cancelled": 0, "remaining": 3},
+          {"due": "1d", "records": 3, "bytes": 9000000000, "cancelled": 0, "remaining": 3},
+          {"due": "7d", "records": 3, "bytes": 9000000000, "cancelled": 0, "remaining": 3},
+          {"due": "later", "records": 0, "bytes": 0, "cancelled": 0, "remaining": 0}
         ],
         "lastDue": "2026-06-01T12:30:00Z"
       }

@@ -1,7 +1,11 @@
 package io.delayline.sim;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.delayline.backlog.BacklogMinute;
 import io.delayline.events.LifecycleEvent.EventType;
 import io.delayline.intake.SourcePartition;
+import io.delayline.runtime.MeterNames;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +52,32 @@ class CancelSimulationTest {
       cancel(s, message, created + delay - CancelGenerator.WINDOW - s.between(0, 2), i % 3 == 0);
     }
     run.assertNoViolations(requireBothResults(s, s.run().violationsOfTheManual()));
+  }
+
+  /** Every other cancel names the millisecond before its message, for which nothing was written. */
+  @ScenarioTest
+  void reportsMissedCancelsAndCountsAllInTheBacklog(ScenarioRun run) {
+    Scenario s = run.scenario(ScenarioConfig.DEFAULT.with("CANCEL", "packed"));
+    SimEnvironment env = s.env();
+    for (int i = 0; i < 40; i++) {
+      SimLedger.TrackedRecord message = env.produce(20, 200.5 + i, "t0");
+      SimLedger.TrackedRecord named = message;
+      if (i % 2 == 1) {
+        named =
+            env.ledger()
+                .register(message.partition, message.created, message.due.minusMillis(1), "t0");
+        named.id = message.id;
+        env.catalog().registerReplacement(named.id, named.due, named.number);
+      }
+      cancel(s, named, 30, false);
+    }
+    run.assertNoViolations(s.run().violations());
+    assertThat(s.counterSum(MeterNames.CANCELS_MISSED)).isEqualTo(20);
+    assertThat(
+            env.table().backlog().read(0, Long.MAX_VALUE).stream()
+                .mapToLong(BacklogMinute::cancelledRecords)
+                .sum())
+        .isEqualTo(40);
   }
 
   /** Each call takes seconds, so delivering replicas read markers that are still undecided. */

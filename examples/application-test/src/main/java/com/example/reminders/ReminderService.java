@@ -1,14 +1,10 @@
 package com.example.reminders;
 
 import io.delayline.client.DelayedRecordFactory;
-import io.delayline.client.MessageHandle;
 import io.delayline.client.Schedule;
-import io.delayline.client.ScheduledRecord;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -21,9 +17,6 @@ public final class ReminderService {
   private final Producer<String, String> producer;
   private final InstantSource clock;
 
-  /** The handle of each invoice's reminder. A real service keeps this text in its database. */
-  private final Map<String, String> handles = new ConcurrentHashMap<>();
-
   /** In production, the clock is {@link InstantSource#system}. */
   public ReminderService(Producer<String, String> producer, InstantSource clock) {
     this.producer = producer;
@@ -34,27 +27,18 @@ public final class ReminderService {
   public void invoiceSent(String invoice) throws ExecutionException, InterruptedException {
     var reminder = new ProducerRecord<>(TOPIC, invoice, "Please pay " + invoice);
     var schedule = Schedule.at(clock.instant().plus(Duration.ofDays(3))).withId(invoice);
-    sendAndStore(records.schedule(reminder, schedule));
+    producer.send(records.delay(reminder, schedule)).get();
   }
 
   /** Moves the reminder to the next midnight in UTC. */
   public void remindTomorrow(String invoice) throws ExecutionException, InterruptedException {
     var midnight = clock.instant().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(1));
     var reminder = new ProducerRecord<>(TOPIC, invoice, "Please pay " + invoice + " today");
-    var old = MessageHandle.parse(handles.get(invoice));
-    if (!old.due().equals(midnight)) {
-      sendAndStore(records.reschedule(old, reminder, Schedule.at(midnight).withId(invoice)));
-    }
+    producer.send(records.reschedule(reminder, Schedule.at(midnight).withId(invoice))).get();
   }
 
   /** Cancels the reminder. */
   public void invoicePaid(String invoice) throws ExecutionException, InterruptedException {
-    producer.send(records.cancel(MessageHandle.parse(handles.get(invoice)))).get();
-  }
-
-  private void sendAndStore(ScheduledRecord<String, String> reminder)
-      throws ExecutionException, InterruptedException {
-    producer.send(reminder.record()).get();
-    handles.put(reminder.handle().id(), reminder.handle().toText());
+    producer.send(records.cancel(TOPIC, invoice, invoice)).get();
   }
 }

@@ -23,7 +23,8 @@ class ReminderServiceTest {
   static final TestRelayExtension relay =
       TestRelayExtension.start(() -> kafka.bootstrapServers())
           .withTopics(ReminderService.TOPIC)
-          .withSetting("DELAYLINE_CANCEL", "on");
+          .withSetting("DELAYLINE_CANCEL", "on")
+          .withSetting("DELAYLINE_ID_INDEX", "on");
 
   private TestClients clients;
   private ReminderService service;

@@ -1,13 +1,10 @@
 package com.example.billing;
 
-import io.delayline.client.DelayedHeaders;
 import io.delayline.client.DelayedRecordFactory;
-import io.delayline.client.MessageHandle;
 import io.delayline.client.Schedule;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Optional;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -20,15 +17,17 @@ import org.springframework.transaction.event.TransactionalEventListener;
 /**
  * Reminds a customer of an invoice that is unpaid after three days.
  *
- * <p>The database and Kafka cannot commit together. This class schedules before the commit and
- * cancels after it, so a failure can leave a needless reminder but never lose one. The listener
- * drops a needless reminder by checking the database.
+ * <p>The database and Kafka cannot commit together. This class schedules before the commit, and
+ * moves or cancels after it. A failure can then leave a reminder that is needless or has its old
+ * time, but never lose one. The listener drops a needless reminder by checking the database.
  */
 @Service
 public class InvoiceService {
   static final String TOPIC = "reminders";
 
-  record InvoicePaid(MessageHandle<String> reminder) {}
+  record InvoicePaid(String id) {}
+
+  record ReminderMoved(String id, Instant due) {}
 
   private final JdbcClient database;
   private final KafkaTemplate<String, String> kafka;
@@ -54,37 +53,47 @@ public class InvoiceService {
 
   @Transactional
   public void create(String id) {
-    var schedule = Schedule.at(clock.instant().plus(Duration.ofDays(3))).withId(id);
-    var reminder = records.schedule(new ProducerRecord<>(TOPIC, id, id), schedule);
-    database
-        .sql("INSERT INTO invoice (id, reminder) VALUES (?, ?)")
-        .params(id, reminder.handle().toText())
-        .update();
+    Instant due = clock.instant().plus(Duration.ofDays(3));
+    database.sql("INSERT INTO invoice (id, remind_at) VALUES (?, ?)").params(id, due).update();
     // join() throws an unchecked exception, which rolls back. The checked one of get() would not.
-    kafka.send(reminder.record()).join();
+    kafka.send(reminder(id, due)).join();
+  }
+
+  @Transactional
+  public void remindAt(String id, Instant due) {
+    database.sql("UPDATE invoice SET remind_at = ? WHERE id = ?").params(due, id).update();
+    events.publishEvent(new ReminderMoved(id, due));
   }
 
   @Transactional
   public void pay(String id) {
     database.sql("UPDATE invoice SET paid = TRUE WHERE id = ?").param(id).update();
-    reminderOf(id).map(InvoicePaid::new).ifPresent(events::publishEvent);
+    events.publishEvent(new InvoicePaid(id));
   }
 
-  /** Runs only after a commit. Spring logs a failure, and the payment stays committed. */
+  /** Runs only after a commit. Spring logs a failure, and the change stays committed. */
+  @TransactionalEventListener
+  void moveReminder(ReminderMoved moved) {
+    kafka.send(reminder(moved.id(), moved.due()));
+  }
+
   @TransactionalEventListener
   void cancelReminder(InvoicePaid invoice) {
-    kafka.send(records.cancel(invoice.reminder()));
+    kafka.send(records.cancel(TOPIC, invoice.id(), invoice.id()));
   }
 
-  /** If the mailer throws, the update is rolled back and the error handler requests a retry. */
+  /** Replaces any pending reminder, including that of an attempt that was rolled back. */
+  private ProducerRecord<String, String> reminder(String id, Instant due) {
+    return records.reschedule(new ProducerRecord<>(TOPIC, id, id), Schedule.at(due).withId(id));
+  }
+
+  /**
+   * Accepts a reminder at any time, because an operator may have moved it. If the mailer throws,
+   * the update is rolled back and the error handler requests a retry.
+   */
   @KafkaListener(topics = TOPIC)
   @Transactional
-  public void remind(ConsumerRecord<String, String> reminder) {
-    String id = reminder.value();
-    var due = DelayedHeaders.of(reminder).due().orElseThrow();
-    if (reminderOf(id).filter(stored -> !due.isBefore(stored.due())).isEmpty()) {
-      return; // The attempt that sent this reminder was rolled back.
-    }
+  public void remind(String id) {
     int updated =
         database
             .sql("UPDATE invoice SET reminded = TRUE WHERE id = ? AND NOT paid AND NOT reminded")
@@ -93,14 +102,5 @@ public class InvoiceService {
     if (updated == 1) {
       mailer.send("Please pay " + id);
     }
-  }
-
-  private Optional<MessageHandle<String>> reminderOf(String id) {
-    return database
-        .sql("SELECT reminder FROM invoice WHERE id = ?")
-        .param(id)
-        .query(String.class)
-        .optional()
-        .map(MessageHandle::parse);
   }
 }

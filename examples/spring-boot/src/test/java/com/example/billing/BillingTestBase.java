@@ -41,7 +41,7 @@ abstract class BillingTestBase {
       return TestRelayExtension.start(broker.getBrokersAsString())
           .forApplicationStartedAt(Instant.ofEpochMilli(context.getStartupDate()))
           .withSetting("DELAYLINE_CANCEL", "on")
-          .withSetting("DELAYLINE_ID_INDEX", DailyReport.TOPIC) // only the series needs it
+          .withSetting("DELAYLINE_ID_INDEX", "on")
           .withSetting("DELAYLINE_RETRY_MAIL", "10m,1h");
     }
 

@@ -9,7 +9,9 @@ import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 
 import io.delayline.client.DelayedRecordFactory;
+import io.delayline.client.Schedule;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -96,6 +98,43 @@ class InvoiceServiceTest extends BillingTestBase {
   }
 
   @Test
+  void remindsOnceAtTheTimeOfTheLastCommittedMove() {
+    invoices.create(id);
+    invoices.remindAt(id, inDays(5));
+    rollBack(() -> invoices.remindAt(id, inDays(1)));
+    rollBack(() -> invoices.remindAt(id, inDays(9)));
+
+    advance(Duration.ofDays(4));
+    verify(mailer, never()).send(reminder);
+    advance(Duration.ofDays(1));
+    verify(mailer).send(reminder);
+    advance(Duration.ofDays(5));
+    verify(mailer).send(reminder);
+  }
+
+  @Test
+  void remindsAtTheOldTimeIfSendingTheMoveFails() {
+    invoices.create(id);
+    failSends();
+    invoices.remindAt(id, inDays(5));
+
+    advance(THREE_DAYS);
+    verify(mailer).send(reminder);
+  }
+
+  @Test
+  void remindsOnceIfAnOperatorMovesTheReminderEarlier() {
+    invoices.create(id);
+    var copy = new ProducerRecord<>(InvoiceService.TOPIC, id, id);
+    kafka.send(records.reschedule(copy, Schedule.at(inDays(1)).withId(id)));
+
+    advance(Duration.ofDays(1));
+    verify(mailer).send(reminder);
+    advance(THREE_DAYS);
+    verify(mailer).send(reminder);
+  }
+
+  @Test
   void keepsTheReminderIfThePaymentIsRolledBack() {
     invoices.create(id);
     rollBack(() -> invoices.pay(id));
@@ -126,6 +165,10 @@ class InvoiceServiceTest extends BillingTestBase {
     advance(Duration.ofSeconds(1));
     assertThat(endOffset(InvoiceService.TOPIC)).isEqualTo(delivered + 2);
     verify(mailer).send(reminder);
+  }
+
+  private Instant inDays(int days) {
+    return relay.clock().instant().plus(Duration.ofDays(days));
   }
 
   private void rollBack(Runnable work) {

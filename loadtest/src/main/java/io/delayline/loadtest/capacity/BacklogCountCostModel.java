@@ -10,7 +10,10 @@ record BacklogCountCostModel(SteadyLoad load, int replicas) {
   /** An eventually consistent read unit covers 8 KiB. */
   private static final double ITEMS_PER_READ_UNIT = 8;
 
-  /** A replica buffers an hour's counts for a share of their delay, and also makes early writes. */
+  /**
+   * A replica buffers an hour's counts for a share of their delay, and also makes early writes.
+   * With the counts of cancels, an item takes two units.
+   */
   double writeUnits() {
     double parked = load.parkedPerSecond() / replicas;
     double queued = load.queuedPerSecond() / replicas;
@@ -19,7 +22,7 @@ record BacklogCountCostModel(SteadyLoad load, int replicas) {
     for (int item = 0; item < items; item++) {
       writes += flushes(parked / items, (item + 0.5) / items * 2 * load.parkedForSeconds());
     }
-    return replicas * Math.min(parked + queued, writes);
+    return replicas * Math.min(parked + queued, writes) * (load.cancelsPerSecond() > 0 ? 2 : 1);
   }
 
   /** Every replica reads all items once a minute. */

@@ -114,15 +114,16 @@ record IdCostModel(SteadyLoad load, int replicas, boolean packed, CancelLogModel
   }
 
   /**
-   * Every replica that delivers a message with an id reads that second's markers in its shard. If
-   * there are any, it also reads the delay topics' logs, which order them.
+   * Every replica that delivers a message with an id reads all shards of that second. If one has
+   * markers, it also reads the delay topics' logs, which order them.
    */
   private BillItem markerReads(PriceList prices) {
-    double queries = replicas * nonEmptyShards(load.withIdPerSecond() / replicas);
+    double queries =
+        replicas * MarkerPlace.SHARDS * -Math.expm1(-load.withIdPerSecond() / replicas);
     double shardBytes = secondBytes() / MarkerPlace.SHARDS;
     double units = Math.max(1, Math.ceil(shardBytes / RecordSizeModel.READ_UNIT_BYTES));
     double withMarkers = nonEmptyShards(load.cancelsPerSecond());
-    double orders = Math.min(queries, replicas * withMarkers);
+    double orders = queries * withMarkers / MarkerPlace.SHARDS;
     double moves =
         closings() * QUERIES_PER_CLOSING
             + TICK_QUERIES_PER_SECOND

@@ -25,6 +25,7 @@ public record DueHistogram(
       Instant start,
       long records,
       long bytes,
+      long cancelled,
       long peakMinuteRecords,
       @Nullable Instant peakMinute) {
     private DueBucket plus(BacklogMinute minute) {
@@ -32,6 +33,7 @@ public record DueHistogram(
           start,
           records + minute.records(),
           bytes + minute.bytes(),
+          cancelled + minute.cancelledRecords(),
           Math.max(peakMinuteRecords, minute.records()),
           minute.records() > peakMinuteRecords
               ? Instant.ofEpochSecond(minute.start())
@@ -52,7 +54,7 @@ public record DueHistogram(
     }
     List<DueBucket> buckets = new ArrayList<>();
     for (Instant start = first; start.isBefore(to); start = start.plus(step)) {
-      buckets.add(new DueBucket(start, 0, 0, 0, null));
+      buckets.add(new DueBucket(start, 0, 0, 0, 0, null));
     }
     Instant end = buckets.getLast().start().plus(step);
     for (BacklogMinute minute : counts.read(first.getEpochSecond(), end.getEpochSecond())) {

@@ -49,7 +49,8 @@ record ChangeRequestSender(DeploymentClient client, Duration timeout) {
     record.headers().forEach(header -> headers.add(new Header(header.key(), header.value())));
     var draft =
         new SourceRecord(new RecordOrigin(record.topic(), 0, 0), timestamp, null, null, headers);
-    if (client.decode(draft) instanceof DecodedRecord.Rejected(var rejection)) {
+    if (client.config().recordDecoder().decode(draft, timestamp)
+        instanceof DecodedRecord.Rejected(var rejection)) {
       return ChangeResult.of(
           ChangeOutcome.REJECTED, null, rejection.reason() + ": " + rejection.detail());
     }

@@ -101,7 +101,9 @@ public record ChangeResult(
     if (outcome.isSuccess()) {
       return movedTo == null
           ? "The message will not be delivered."
-          : "The message is now due at " + movedTo + ".";
+          : "The message is now due at "
+              + movedTo
+              + ". A stored handle or due time no longer cancels it; a cancel by id does.";
     }
     return "A message was not cancelled. It was or will be delivered at its original time, unless"
         + " it expires or is rejected."

@@ -5,9 +5,7 @@ import io.delayline.headers.DecodedRecord;
 import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexKey;
 import io.delayline.index.IndexedMessage;
-import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.RecordOrigin;
-import io.delayline.model.SourceRecord;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.TopicScanner.ScanLimit;
 import io.delayline.ops.deadletter.RejectedRecord;
@@ -43,7 +41,7 @@ record LaterRecords(boolean mayExist, Optional<RecordOrigin> unprocessedRequest)
               SCAN,
               record -> {
                 if (order.isAfter(RecordPosition.of(record), message.position())
-                    && hasKey(record, key)) {
+                    && RejectedRecord.hasKey(record, key)) {
                   later.add(record.origin());
                   if (cancels(client.decode(record), message)) {
                     requests.add(record.origin());
@@ -54,12 +52,6 @@ record LaterRecords(boolean mayExist, Optional<RecordOrigin> unprocessedRequest)
       complete = false;
     }
     return new LaterRecords(!complete || !later.isEmpty(), firstUncommitted(requests, client));
-  }
-
-  private static boolean hasKey(SourceRecord record, IndexKey key) {
-    return RejectedRecord.keyOf(HeaderNormalizer.effective(record.headers()))
-        .filter(key::equals)
-        .isPresent();
   }
 
   private static boolean cancels(DecodedRecord record, IndexedMessage message) {

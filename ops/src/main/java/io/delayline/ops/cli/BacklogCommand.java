@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
     footer =
         """
 
-        Cancelled and purged messages count until their due time. A series counts once.
+        Purged messages count as remaining until their due time. A series counts once.
 
         Example: delayline backlog --partitions
 

@@ -22,11 +22,13 @@ import picocli.CommandLine.Parameters;
     name = "find",
     customSynopsis = {
       "delayline find TOPIC --id ID [--due TIME] [OPTION...]",
+      "       delayline find HANDLE [OPTION...]",
       "       delayline find DELAY_TOPIC-PARTITION-OFFSET [OPTION...]"
     },
     description =
-        "Shows where a message waits, or whether it was delivered, cancelled, purged or rejected."
-            + " Without --due, it shows the last ten messages of the id, and its series.%n",
+        "Shows where a message waits, or whether it was delivered, cancelled, moved, purged or"
+            + " rejected. Without --due, it shows the last ten messages of the id, and its"
+            + " series.%n",
     footer =
         """
 
@@ -35,25 +37,26 @@ import picocli.CommandLine.Parameters;
         permission to describe the consumer group, and access to the replicas' HTTP
         port. If they set client.id, give that port as DELAYLINE_HTTP_PORT.
 
+        Without the id index and --due, it searches the delay topics and the events
+        for the id, each for at most a minute.
+
         Examples:
-          delayline find orders --id reminder-7 --due 2030-01-01T09:00:00Z
+          delayline find orders --id order-42
+          delayline find v1/orders/order-42/customer-7/2030-01-01T09:00:00Z
           delayline find delay-3-1781 --history
 
         Exit codes: 0 found, 1 not found, 2 invalid usage.\
         """)
 public final class FindCommand implements Callable<Integer> {
   @Parameters(
-      paramLabel = "TOPIC|POSITION",
-      description = "The target topic, or the record's position in a delay topic.")
+      paramLabel = "TOPIC|HANDLE|POSITION",
+      description = "The target topic, a handle, or the record's position in a delay topic.")
   private String topicOrPosition = "";
 
   @Option(names = "--id", paramLabel = "ID", description = "The delay-id or the delayed-id.")
   private @Nullable String id;
 
-  @Option(
-      names = "--due",
-      paramLabel = "TIME",
-      description = "The due time, to the second. Required without DELAYLINE_ID_INDEX.")
+  @Option(names = "--due", paramLabel = "TIME", description = "The due time, to the second.")
   private @Nullable String due;
 
   @Option(
@@ -67,7 +70,7 @@ public final class FindCommand implements Callable<Integer> {
       names = "--since",
       paramLabel = "TIME",
       description =
-          "Start of the --history scan, which runs for at most a minute: "
+          "Start of the --history scan, and of a search without the id index: "
               + "2026-01-01T00:00:00Z, or 2h for two hours ago. Default: when the message was "
               + "written if known, otherwise the beginning of the topic.")
   private @Nullable String since;
@@ -91,7 +94,7 @@ public final class FindCommand implements Callable<Integer> {
             Deadline.UNLIMITED);
     try (var _ = ProgressReporter.start("Searching");
         DeploymentClient client = connection.createClient()) {
-      FindResult result = find(new MessageFinder(client, options));
+      FindResult result = MessageFinder.run(client, options, this::find);
       output.print(result, FindText.lines(result, id != null && due == null, showPayload));
       return result.found() ? 0 : 1;
     }
@@ -102,11 +105,14 @@ public final class FindCommand implements Callable<Integer> {
       return finder.findById(
           topicOrPosition, id, due == null ? null : TimeArguments.future(due, now));
     }
+    if (due == null && MessageFinder.isHandle(topicOrPosition)) {
+      return finder.findByHandle(topicOrPosition);
+    }
     return RecordOrigin.parse(topicOrPosition)
         .filter(_ -> due == null)
         .map(finder::findByOrigin)
         .orElseThrow(() ->
             new IllegalArgumentException(
-                "Give --id, or a delay topic position such as delay-3-1781"));
+                "Give --id, a handle, or a delay topic position such as delay-3-1781"));
   }
 }

@@ -139,8 +139,11 @@ final class SendCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     validate();
     RecordValueOptions payload = recordOptions.payload();
-    if (!jsonl
-        && payload.namedFile().map(Path::toString).orElse("").matches("(?i).*\\.(jsonl|ndjson)")) {
+    String file = payload.namedFile().map(Path::toString).orElse("");
+    if (lines && file.matches("(?i).*\\.(csv|tsv)")) {
+      warn("The file looks like CSV, but its cells are not read. " + LineRecords.CSV_ADVICE);
+    }
+    if (!jsonl && file.matches("(?i).*\\.(jsonl|ndjson)")) {
       warn(
           "The file looks like JSON lines, but its fields are not read. To read them, use"
               + " --jsonl.");

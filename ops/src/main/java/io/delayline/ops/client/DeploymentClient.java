@@ -18,6 +18,7 @@ import io.delayline.config.Config;
 import io.delayline.config.ConfigReader;
 import io.delayline.config.ConfigSources;
 import io.delayline.headers.DecodedRecord;
+import io.delayline.headers.RecordDecoder;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
@@ -64,6 +65,7 @@ public final class DeploymentClient implements AutoCloseable {
 
   private final Map<String, String> settings;
   private final Config config;
+  private final RecordDecoder decoder;
   private final ClockSkewMonitor clock;
   private final MeterRegistry metrics = new SimpleMeterRegistry();
   private @Nullable DynamoClients clients;
@@ -74,6 +76,7 @@ public final class DeploymentClient implements AutoCloseable {
   private DeploymentClient(Map<String, String> settings, Config config) {
     this.settings = Map.copyOf(settings);
     this.config = config;
+    this.decoder = config.recordDecoder().withLongestHorizon();
     this.clock = config.newSkewMonitor();
   }
 
@@ -284,9 +287,9 @@ public final class DeploymentClient implements AutoCloseable {
     }
   }
 
-  /** Decodes a delay topic record as a replica did when it was written. */
+  /** Decodes a delay topic record as a replica did, whose horizon may have been longer. */
   public DecodedRecord decode(SourceRecord record) {
-    return config.recordDecoder().decode(record, record.timestamp());
+    return decoder.decode(record, record.timestamp());
   }
 
   /** Returns a query that reads the cancel log once. Use it for one page or one poll. */

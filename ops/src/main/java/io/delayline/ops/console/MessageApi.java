@@ -29,9 +29,18 @@ record MessageApi(DeploymentClient client, boolean showPayloads, ConsoleAuditLog
   record SentMessage(RecordOrigin origin, String id) {}
 
   FindResult find(ApiRequest request) {
-    var finder = new MessageFinder(client, FindOptions.interactive(showPayloads));
+    return MessageFinder.run(client, FindOptions.interactive(showPayloads), searchOf(request));
+  }
+
+  private Function<MessageFinder, FindResult> searchOf(ApiRequest request) {
+    if (request.optional("handle").isPresent()) {
+      return finder -> finder.findByHandle(request.required("handle"));
+    }
     if (request.optional("origin").isEmpty()) {
-      return finder.findById(request.required("topic"), request.required("id"), due(request));
+      String topic = request.required("topic");
+      String id = request.required("id");
+      Instant due = due(request);
+      return finder -> finder.findById(topic, id, due);
     }
     RecordOrigin origin = request.position("origin");
     Set<String> delayTopics = client.config().topics().delayTopics();
@@ -40,7 +49,7 @@ record MessageApi(DeploymentClient client, boolean showPayloads, ConsoleAuditLog
       throw new IllegalArgumentException(
           "The origin must be in a delay topic: " + String.join(", ", delayTopics) + ".");
     }
-    return finder.findByOrigin(origin);
+    return finder -> finder.findByOrigin(origin);
   }
 
   ChangeResult cancel(ApiRequest request) {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param code the {@code delayed-error} code
  * @param origin position of the rejected record
  * @param target the requested target topic; empty if there is none
- * @param id the {@code delay-id}; the origin for a cancel record or a record without an ID
+ * @param id the {@code delay-id}; the origin for a record without one
  * @param due the {@code delay-until} time, if any
  * @param bytes size of key, value and headers
  * @param record identifies the rejected record; not escaped
@@ -46,8 +46,7 @@ public record DeadLetterMetadata(
       return Optional.empty();
     }
     String origin = TerminalText.header(headers, HeaderNames.DELAYED_ORIGIN);
-    boolean cancels = !TerminalText.header(headers, HeaderNames.CANCEL).isEmpty();
-    String id = cancels ? "" : TerminalText.header(headers, HeaderNames.ID);
+    String id = TerminalText.header(headers, HeaderNames.ID);
     return Optional.of(
         new DeadLetterMetadata(
             record.origin(),
@@ -68,10 +67,11 @@ public record DeadLetterMetadata(
         .anyMatch(reason -> reason.name().equals(code));
   }
 
-  /** Whether the delay ID matches, and the due second too if it is known. */
+  /** Whether this is the message with that delay ID, and with its due second if that is known. */
   public boolean matches(MessageId message) {
     long second = message.due().getEpochSecond();
-    return id.equals(TerminalText.line(message.delayId()))
+    return !record.isCancel()
+        && id.equals(TerminalText.line(message.delayId()))
         && due.stream().allMatch(time -> time.getEpochSecond() == second);
   }
 }

@@ -101,6 +101,11 @@ public record RejectedRecord(
         .filter(key -> key.topic().length() <= TargetRules.MAX_NAME);
   }
 
+  /** Returns whether a record of a delay topic has this target and {@code delay-id}. */
+  public static boolean hasKey(SourceRecord record, IndexKey key) {
+    return keyOf(HeaderNormalizer.effective(record.headers())).equals(Optional.of(key));
+  }
+
   /** Returns whether a dead letter without a timestamp holds this record of a delay topic. */
   boolean hasContentOf(SourceRecord record) {
     List<Header> headers = new ArrayList<>(record.headers());

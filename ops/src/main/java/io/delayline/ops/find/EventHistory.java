@@ -23,6 +23,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,7 @@ final class EventHistory {
   private final Set<String> otherDueOrigins = new HashSet<>();
   private final Set<String> notes = new LinkedHashSet<>();
   private Instant scannedTo = Instant.EPOCH;
+  private boolean complete;
 
   /**
    * @param due matched to the second; null for all messages with this id, and their retries
@@ -69,7 +71,7 @@ final class EventHistory {
     }
     var limit = TopicScanner.ScanLimit.of(Collections.min(List.of(timeLimit, SCAN_TIMEOUT)));
     try {
-      boolean complete =
+      complete =
           TopicScanner.scan(
               client.kafka(),
               List.of(config.eventsTopic().get()),
@@ -90,6 +92,10 @@ final class EventHistory {
       notes.add("The events topic could not be read: " + e.getMessage());
     }
     return List.copyOf(notes);
+  }
+
+  boolean isComplete() {
+    return complete;
   }
 
   /** Keeps the record if it is an event of this message. */
@@ -128,6 +134,34 @@ final class EventHistory {
       events.removeFirst();
       notes.add("Only the last %,d events are shown.".formatted(MAX_EVENTS));
     }
+  }
+
+  /** Returns the due times that the events name, in the order of their first events. */
+  List<Instant> dueTimes() {
+    return events.stream()
+        .filter(event -> event.path("id").asText().startsWith(delayId + "@"))
+        .flatMap(event ->
+            Stream.of("due", LifecycleEvent.MOVED_TO)
+                .filter(event::has)
+                .map(name -> time(event, name)))
+        .distinct()
+        .toList();
+  }
+
+  /** Returns what the results say about the cancel of the message with this due time. */
+  Optional<CancelCause> causeOfCancel(Instant exactDue) {
+    return events.stream()
+        .filter(event -> event.has("due") && time(event, "due").equals(exactDue))
+        .flatMap(event ->
+            switch (event.path("event").asText()) {
+              case "moved" ->
+                  Stream.<CancelCause>of(
+                      new CancelCause.Replacement(
+                          time(event, LifecycleEvent.MOVED_TO), Optional.empty()));
+              case "cancelled" -> Stream.of(CancelCause.CANCEL);
+              default -> Stream.empty();
+            })
+        .reduce(CancelCause::orReplacement);
   }
 
   private static long dueSecond(JsonNode event) {

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param found whether a message was seen, or its location follows by elimination
  * @param series the series that the id or the occurrence belongs to, if any
- * @param messages at least one entry, the most recently written first
+ * @param messages at least one entry, the most recently written first. A search for one message has
+ *     that message first, and then its replacements.
  * @param history oldest first; empty unless it was requested
  * @param warnings the reasons why the result may be incomplete
  */

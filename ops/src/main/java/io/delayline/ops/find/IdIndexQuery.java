@@ -21,19 +21,21 @@ record IdIndexQuery(IdIndexStore store, WriteOrder offsets) {
    * @throws io.delayline.model.ServiceUnavailableException if the table is unavailable
    */
   List<IndexedMessage> latest(IndexKey key, int limit) {
-    List<IndexEntry> entries =
-        Stream.of(IndexEntry.EntryKind.values())
-            .flatMap(kind -> store.latest(IndexRange.all(key, kind), limit).stream())
-            .toList();
     List<IndexedMessage> all =
-        entries.stream()
-            .sorted(new IndexOrder(entries, offsets).reversed())
-            .flatMap(entry -> entry.message().stream())
-            .toList();
+        entries(key, limit).reversed().stream().flatMap(entry -> entry.message().stream()).toList();
     Optional<IndexedMessage> definition = all.stream().filter(IndexedMessage::series).findFirst();
     return all.stream()
         .filter(message -> !message.series() || definition.equals(Optional.of(message)))
         .limit(limit)
         .toList();
+  }
+
+  /** Returns the last {@code limit} entries of each kind, earliest first. */
+  List<IndexEntry> entries(IndexKey key, int limit) {
+    List<IndexEntry> entries =
+        Stream.of(IndexEntry.EntryKind.values())
+            .flatMap(kind -> store.latest(IndexRange.all(key, kind), limit).stream())
+            .toList();
+    return entries.stream().sorted(new IndexOrder(entries, offsets)).toList();
   }
 }

@@ -56,6 +56,10 @@ public record IndexedMessageLookup(DeploymentClient client) {
           "The id index is off for the target %s. Give the message's due time, or add the target to DELAYLINE_ID_INDEX."
               .formatted(PrintableText.quoted(topic)));
     }
+    requireValid(id);
+  }
+
+  static void requireValid(String id) {
     if (!isValid(id)) {
       throw new IllegalArgumentException(
           "%s is not a valid id. Give the delay-id, which has 1 to %d bytes."

@@ -22,6 +22,8 @@ final class MessageSearch {
   /** Allows for clock skew and for messages received shortly before the lead time. */
   private static final Duration LEAD_MARGIN = Duration.ofSeconds(5);
 
+  static final String NO_KAFKA = "Topics and replicas were not checked: ";
+
   private final ParkedMessageLookup parked;
   private final KafkaAndReplicaLookup lookup;
   private final Config.ShortDelaySettings waiting;
@@ -72,14 +74,16 @@ final class MessageSearch {
           "If the message was produced again later, that record is unaffected and is in the"
               + " delay queue or on a replica.");
     }
+    Instant dueOfFound = state.active().map(row -> row.message().due()).orElse(id.due());
     state
         .cancelled()
-        .filter(cancel -> !cancel.due().equals(id.due()))
+        .filter(cancel -> !cancel.due().equals(dueOfFound))
         .ifPresent(cancel ->
             warnings.add(
                 "A cancel names the due time %s. It has no effect on a message that is due in another millisecond."
                     .formatted(cancel.due())));
-    MessageStatus status = MessageStatus.of(target, id, evidence);
+    MessageStatus status =
+        MessageStatus.of(target, id, evidence).withSeenDueTimes(state.dueTimes());
     return FindResult.of(
         List.of(
             state
@@ -103,7 +107,7 @@ final class MessageSearch {
     try {
       lookup.checkConnection();
     } catch (ConfigurationException | ServiceUnavailableException | KafkaException e) {
-      warnings.add("Topics and replicas were not checked: " + e.getMessage());
+      warnings.add(NO_KAFKA + e.getMessage());
       return Optional.empty();
     }
     Optional<MessageSearchEvidence> delivered =
@@ -150,8 +154,11 @@ final class MessageSearch {
       return new MessageSearchEvidence.InQueue(
           MessageSearchEvidence.QueueInference.ID_INDEX, isPast(due));
     }
-    if (state.cancelled().filter(cancel -> cancel.matches(due)).isPresent()) {
-      return new MessageSearchEvidence.CancelledUpTo(state.cancelled().get().upTo().timestamp());
+    // The caller has found that no cancel covers the record at a known origin.
+    var cancel = state.cancelled().filter(each -> each.matches(due) && parked.origin().isEmpty());
+    if (cancel.isPresent()) {
+      return new MessageSearchEvidence.CancelledUpTo(
+          cancel.get().upTo().timestamp(), cancel.get().due());
     }
     return !isPast(due) && due.getEpochSecond() < parked.queuedBefore()
         ? new MessageSearchEvidence.InQueue(MessageSearchEvidence.QueueInference.DUE_TIME, false)

@@ -3,6 +3,7 @@ package io.delayline.ops.find;
 import io.delayline.model.ObjectRange;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.RowPartitionKey;
+import io.delayline.order.RecordPosition;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -53,10 +54,28 @@ public sealed interface MessageSearchEvidence {
   record TargetRecord(RecordOrigin position, Instant at, long latenessMillis, Instant written) {}
 
   /** A cancel covers this very record. */
-  record RecordCancelled(RecordOrigin origin) implements MessageSearchEvidence {}
+  record RecordCancelled(RecordOrigin origin, Instant written) implements MessageSearchEvidence {
+    static RecordCancelled at(RecordPosition position) {
+      return new RecordCancelled(position.origin(), position.timestamp());
+    }
+  }
 
-  /** A cancel covers the records with this id and due time that were written up to a time. */
-  record CancelledUpTo(Instant writtenUpTo) implements MessageSearchEvidence {}
+  /**
+   * A cancel covers the records with this id and due time that were written up to a time.
+   *
+   * @param exactDue null if such a record was seen; otherwise the due time that the cancel names
+   */
+  record CancelledUpTo(Instant writtenUpTo, @Nullable Instant exactDue)
+      implements MessageSearchEvidence {}
+
+  /**
+   * A replacement has cancelled the message.
+   *
+   * @param movedState the state of the replacement; null if the search has not followed it
+   * @param exactDue null if the message was seen; otherwise the due time that the request names
+   */
+  record Moved(Instant movedTo, @Nullable MessageState movedState, @Nullable Instant exactDue)
+      implements MessageSearchEvidence {}
 
   /**
    * A purge covers the record, and the search found no delivery.
@@ -87,6 +106,7 @@ public sealed interface MessageSearchEvidence {
       case OnReplica _ -> MessageState.HELD;
       case InTarget _ -> MessageState.DELIVERED;
       case RecordCancelled _, CancelledUpTo _ -> MessageState.CANCELLED;
+      case Moved _ -> MessageState.MOVED;
       case Purged _ -> MessageState.PURGED;
       case DeadLettered _ -> MessageState.REJECTED;
       case Absent _, NoRecord _ -> MessageState.NOT_FOUND;

@@ -8,6 +8,7 @@ public enum MessageState {
   HELD,
   DELIVERED,
   CANCELLED,
+  MOVED,
   PURGED,
   REJECTED,
   NOT_FOUND

@@ -3,6 +3,7 @@ package io.delayline.ops.find;
 import io.delayline.model.MessageId;
 import io.delayline.ops.client.MessageView;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,16 @@ public record MessageStatus(
 
   MessageStatus with(MessageSearchEvidence found) {
     return new MessageStatus(found.state(), topic, id, due, message, found);
+  }
+
+  /** Confirms the message of a cancel if a record with the cancel's due time was seen. */
+  MessageStatus withSeenDueTimes(Collection<Instant> seen) {
+    return evidence instanceof MessageSearchEvidence.CancelledUpTo(var upTo, var named)
+            && named != null
+            && seen.contains(named)
+        ? new MessageStatus(
+            state, topic, id, named, message, new MessageSearchEvidence.CancelledUpTo(upTo, null))
+        : this;
   }
 
   Optional<Instant> written() {

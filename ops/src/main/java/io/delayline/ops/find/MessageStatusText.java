@@ -1,9 +1,11 @@
 package io.delayline.ops.find;
 
 import io.delayline.ops.client.MessageView;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Explains a message's state in sentences. The first line starts with the state. */
 public final class MessageStatusText {
@@ -31,20 +33,15 @@ public final class MessageStatusText {
       case MessageSearchEvidence.OnReplica(var replica) ->
           List.of("HELD by the replica at " + replica + " until it is due");
       case MessageSearchEvidence.InTarget(var deliveries) -> delivered(deliveries);
-      case MessageSearchEvidence.RecordCancelled(var origin) ->
+      case MessageSearchEvidence.RecordCancelled(var origin, _) ->
           List.of("CANCELLED: the record at " + origin + " is not delivered");
-      case MessageSearchEvidence.CancelledUpTo(var upTo) ->
-          List.of("CANCELLED at " + upTo + ": records written up to then are not delivered");
+      case MessageSearchEvidence.CancelledUpTo(var upTo, var due) ->
+          ifDueAt(due, "CANCELLED at " + upTo + ": records written up to then are not delivered");
+      case MessageSearchEvidence.Moved moved -> moved(moved);
       case MessageSearchEvidence.Purged purged -> purged(purged);
-      case MessageSearchEvidence.DeadLettered letter ->
-          List.of(
-              letter.at() == null
-                  ? "REJECTED: " + letter.code()
-                  : "REJECTED at %s: %s, %s"
-                      .formatted(letter.at(), letter.code(), letter.position()),
-              letter.detail());
+      case MessageSearchEvidence.DeadLettered letter -> rejected(letter);
       case MessageSearchEvidence.Absent(var checked, boolean overdue) ->
-          List.of("NOT FOUND in " + String.join(", ", checked), advice(status, overdue));
+          List.of("NOT FOUND in " + String.join(", ", checked), advice(status, checked, overdue));
       case MessageSearchEvidence.NoRecord(var position, boolean partitionExists) ->
           List.of(
               partitionExists
@@ -66,6 +63,36 @@ public final class MessageStatusText {
                 + parked.promotesAfter()
                 + "; check promotion lag with 'delayline inspect --control'"
             : "moves to the delay queue at the first tick after " + parked.promotesAfter());
+  }
+
+  private static List<String> ifDueAt(@Nullable Instant exactDue, String state) {
+    return exactDue == null
+        ? List.of(state)
+        : List.of(
+            state,
+            "This holds only if the message is due at exactly %s. The message itself was not seen."
+                .formatted(exactDue));
+  }
+
+  private static List<String> moved(MessageSearchEvidence.Moved moved) {
+    MessageState state = moved.movedState();
+    String line =
+        "MOVED to "
+            + moved.movedTo()
+            + (state == null ? "" : "; that message is " + state.name().replace('_', ' '));
+    return ifDueAt(moved.exactDue(), line);
+  }
+
+  private static List<String> rejected(MessageSearchEvidence.DeadLettered letter) {
+    return letter.at() == null
+        ? List.of(
+            "REJECTED: " + letter.code(),
+            letter.detail(),
+            "This is inferred from the record's headers. Its dead letter was resent, or was not"
+                + " found.")
+        : List.of(
+            "REJECTED at %s: %s, %s".formatted(letter.at(), letter.code(), letter.position()),
+            letter.detail());
   }
 
   private static List<String> purged(MessageSearchEvidence.Purged purged) {
@@ -118,7 +145,11 @@ public final class MessageStatusText {
     return "Topic " + topic + " does not exist.";
   }
 
-  private static String advice(MessageStatus status, boolean overdue) {
+  private static String advice(MessageStatus status, List<String> checked, boolean overdue) {
+    if (status.due() == null && !checked.contains(MessageFinder.ID_INDEX)) {
+      return "The message may still exist: its target has no id index, and topics keep records only"
+          + " for their retention. Search by its due time or its handle.";
+    }
     if (status.due() == null) {
       return "The index omits messages that no replica has read yet, that were sent before it was"
           + " enabled, or that had a delay under 5 s. Search for those by due time or by origin.";

@@ -64,7 +64,7 @@ record OccurrenceLookup(DeploymentClient client, FindOptions options, Search sea
   private FindResult find(StoredSeries series, Instant due) {
     CancelKey subject = series.occurrence(due).subject();
     if (series.endedBefore(due) || client.cancels().isCancelled(subject, series.position())) {
-      return only(subject, new MessageSearchEvidence.RecordCancelled(series.position().origin()));
+      return only(subject, MessageSearchEvidence.RecordCancelled.at(series.position()));
     }
     return new PurgeLookup(client, options.scanTime())
         .apply(

@@ -17,8 +17,10 @@ import io.delayline.ops.client.SliceLocator;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -65,11 +67,13 @@ record ParkedMessageLookup(
    *
    * @param active a record that is not cancelled, preferably one not yet promoted
    * @param cancelled the latest effective cancellation
+   * @param dueTimes those of the records that were read, whether cancelled or not
    * @param unread why a slice that may hold the message could not be read
    */
   record ParkedState(
       Optional<MatchingRow> active,
       Optional<CancelStatusQuery.Cancel> cancelled,
+      Set<Instant> dueTimes,
       Optional<String> unread) {}
 
   /**
@@ -92,13 +96,14 @@ record ParkedMessageLookup(
     Optional<Frontier> frontier = CheckpointSnapshot.frontier(checkpoints);
     int shards = frontier.map(Frontier::shards).orElse(1);
     List<MatchingRow> active = new ArrayList<>();
+    Set<Instant> dueTimes = new HashSet<>();
     Stream<MatchingRow> inline =
         IntStream.iterate(shards, number -> number > 0, number -> number - 1)
             .mapToObj(number -> RowPartitionKey.of(target, id, number))
             .distinct()
             .flatMap(key -> findInline(key, target, id));
     AtomicReference<String> unread = new AtomicReference<>();
-    if (!collectActive(inline, active) && slices.isPresent() && frontier.isPresent()) {
+    if (!collectActive(inline, active, dueTimes) && slices.isPresent() && frontier.isPresent()) {
       var checkpoint = CheckpointSnapshot.read(frontier.get(), checkpoints);
       try {
         collectActive(
@@ -109,7 +114,8 @@ record ParkedMessageLookup(
                   content.error().ifPresent(unread::set);
                   return findInSlice(content, target, id);
                 }),
-            active);
+            active,
+            dueTimes);
       } catch (ServiceUnavailableException e) {
         unread.set(String.valueOf(e.getMessage()));
       }
@@ -117,14 +123,17 @@ record ParkedMessageLookup(
     return new ParkedState(
         active.reversed().stream().findFirst(),
         cancels.latestCancel(target, id),
+        dueTimes,
         Optional.ofNullable(unread.get()).filter(_ -> active.isEmpty()));
   }
 
   /** Returns true at the first unpromoted match: one second can have very many rows. */
-  private boolean collectActive(Stream<MatchingRow> matches, List<MatchingRow> active) {
-    return matches
-        .filter(row -> !cancels.isCancelled(row.message()))
-        .anyMatch(row -> active.add(row) && !row.isPromoted());
+  private boolean collectActive(
+      Stream<MatchingRow> matches, List<MatchingRow> active, Set<Instant> dueTimes) {
+    return matches.anyMatch(row -> {
+      dueTimes.add(row.message().due());
+      return !cancels.isCancelled(row.message()) && active.add(row) && !row.isPromoted();
+    });
   }
 
   private Stream<MatchingRow> findInline(RowPartitionKey key, String target, MessageId id) {

@@ -44,12 +44,18 @@ public record InstallationOverview(
    * Approximate counts of waiting records.
    *
    * @param waiting by the labels of {@link BacklogSummary}
+   * @param cancelled those of the waiting records that are cancelled or moved
    */
-  record Backlog(Map<String, Long> waiting, @Nullable Instant lastDue) {
+  record Backlog(
+      Map<String, Long> waiting, Map<String, Long> cancelled, @Nullable Instant lastDue) {
     static Backlog of(BacklogSummary summary) {
       Map<String, Long> waiting = new LinkedHashMap<>();
-      summary.amounts().forEach(total -> waiting.put(total.due(), total.records()));
-      return new Backlog(waiting, summary.last().orElse(null));
+      Map<String, Long> cancelled = new LinkedHashMap<>();
+      for (BacklogSummary.BucketTotal total : summary.amounts()) {
+        waiting.put(total.due(), total.records());
+        cancelled.put(total.due(), total.cancelled());
+      }
+      return new Backlog(waiting, cancelled, summary.last().orElse(null));
     }
   }
 

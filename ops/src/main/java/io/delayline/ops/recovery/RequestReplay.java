@@ -2,6 +2,7 @@ package io.delayline.ops.recovery;
 
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
 import io.delayline.app.CancellationWiring;
+import io.delayline.cancel.CancelReporter;
 import io.delayline.cancel.CancelRequest;
 import io.delayline.cancel.CancelStatusQuery;
 import io.delayline.cancel.MarkerRestorer;
@@ -64,12 +65,11 @@ final class RequestReplay {
     InstantSource wall = context.host().wall();
     Duration ttlGrace = config.parking().ttlGrace();
     var registry = new SimpleMeterRegistry();
+    var silent = new RateLimitedLogger(context.host().nanos(), _ -> {});
     var noEvents =
         new EventPublisher(
-            EventSink.NONE,
-            Runnable::run,
-            registry.counter(MeterNames.EVENTS_LOST),
-            new RateLimitedLogger(context.host().nanos(), _ -> {}));
+            EventSink.NONE, Runnable::run, registry.counter(MeterNames.EVENTS_LOST), silent);
+    var reporter = new CancelReporter(registry, noEvents, silent, wall, _ -> {});
     this.context = context;
     this.inventory = inventory;
     this.table = table;
@@ -89,7 +89,7 @@ final class RequestReplay {
     this.markers = new MarkerRestorer(singles, requests.tableMarkers, packs);
     var wiring =
         CancellationWiring.onCallingThread(
-            config, store, index.withBreaker(), wall, registry, noEvents);
+            config, store, index.withBreaker(), wall, registry, reporter);
     this.indexer = wiring.newIndexer(wiring.newHandler(singles));
   }
 

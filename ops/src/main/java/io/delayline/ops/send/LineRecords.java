@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,19 @@ import org.jspecify.annotations.Nullable;
  * not depend on the first line to send.
  */
 public final class LineRecords implements RecordSource {
+  /** The advice for a spreadsheet's file, which no option reads. */
+  public static final String CSV_ADVICE =
+      "Each line becomes one value, including a header row, and a cell of several lines is split."
+          + " Convert the rows to JSON lines, and use --jsonl.";
+
+  /** The names of two or more columns. In a sentence, a blank follows the comma. */
+  private static final Pattern HEADER_ROW =
+      Pattern.compile(
+          "(?:\"[^\"]*+\"|\\p{L}[^,;\t\"]*+)?(?:[,;\t](?:\"[^\"]*+\"|\\p{L}[^,;\t\"]*+)){1,100}[,;"
+              + "\t]*+");
+
+  private static final Pattern QUOTED_CELL = Pattern.compile("(?:^|[,;\t])\"");
+
   private final LineReader lines;
   private final OutgoingRecord defaults;
   private final boolean json;
@@ -101,7 +115,21 @@ public final class LineRecords implements RecordSource {
           "The line is not UTF-8, and its bytes are sent unchanged. If the input is Windows-1252"
               + " and consumers expect UTF-8, convert it: iconv -f WINDOWS-1252 -t UTF-8");
     }
+    if (looksLikeCsv(line)) {
+      warnOnce("The line looks like CSV, but its cells are not read. " + CSV_ADVICE);
+    }
     return numbered;
+  }
+
+  /** Recognizes a header row, and a row that ends within a quoted cell. */
+  private boolean looksLikeCsv(byte[] line) {
+    if (line[0] == '{' || line[0] == '[') {
+      return false;
+    }
+    String text = new String(line, UTF_8);
+    return (records == 1 && HEADER_ROW.matcher(text).matches())
+        || (text.chars().filter(each -> each == '"').count() % 2 == 1
+            && QUOTED_CELL.matcher(text).find());
   }
 
   private void warnOnce(String warning) {

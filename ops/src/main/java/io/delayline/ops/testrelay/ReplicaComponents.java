@@ -1,6 +1,7 @@
 package io.delayline.ops.testrelay;
 
 import io.delayline.app.CancellationWiring;
+import io.delayline.cancel.CancelReporter;
 import io.delayline.cancel.CancellationService;
 import io.delayline.cancel.TopicLogTracker;
 import io.delayline.codec.BundleCodec;
@@ -14,6 +15,7 @@ import io.delayline.delivery.MessageDeliverer;
 import io.delayline.delivery.TargetStatusCache;
 import io.delayline.events.EventPublisher;
 import io.delayline.events.LifecycleEventRecorder;
+import io.delayline.headers.BinaryIdWarning;
 import io.delayline.headers.DecodedRecord;
 import io.delayline.headers.RecordDecoder;
 import io.delayline.index.IdIndexer;
@@ -91,8 +93,9 @@ final class ReplicaComponents {
             : LifecycleEventRecorder.NONE;
     metrics = new DeliveryMetrics(registry, _ -> {}, List.of(), history);
     purges = new InMemoryPurgeStore(history);
+    var reporter = new CancelReporter(registry, events, warnings, clock, _ -> {});
     var wiring =
-        CancellationWiring.onCallingThread(config, markers, index, clock, registry, events);
+        CancellationWiring.onCallingThread(config, markers, index, clock, registry, reporter);
     // The monitor watches clocks that stand still, because it would distrust one that jumps.
     var trustedClock =
         new ClockSkewMonitor(
@@ -111,6 +114,7 @@ final class ReplicaComponents {
     }
     DecodedRecord decoded = decoder.decode(record, clock.instant()).checkSize(packer);
     decoded.messageToDeliver().ifPresent(history::accepted);
+    BinaryIdWarning.check(record.origin(), decoded, warnings);
     return decoded;
   }
 

@@ -10,9 +10,18 @@ public final class BacklogText {
 
   public static List<String> lines(BacklogReport report, boolean listPartitions) {
     List<String> lines = new ArrayList<>();
-    lines.add("%-10s %14s %18s".formatted("due within", "records", "bytes"));
+    lines.add(
+        "%-10s %14s %18s %14s %14s"
+            .formatted("due within", "records", "bytes", "cancelled", "remaining"));
     for (var total : report.waiting()) {
-      lines.add("%-10s %,14d %,18d".formatted(total.due(), total.records(), total.bytes()));
+      lines.add(
+          "%-10s %,14d %,18d %,14d %,14d"
+              .formatted(
+                  total.due(),
+                  total.records(),
+                  total.bytes(),
+                  total.cancelled(),
+                  total.remaining()));
     }
     if (report.lastDue() != null) {
       lines.add("latest counted due time: " + report.lastDue());

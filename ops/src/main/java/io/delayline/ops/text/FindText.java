@@ -26,7 +26,7 @@ public final class FindText {
         lines.add("");
       }
       lines.addAll(MessageStatusText.lines(status, result.warnings()));
-      if (showDue && status.due() != null) {
+      if ((showDue || result.messages().size() > 1) && status.due() != null) {
         lines.add("id " + status.id() + ", due " + status.due());
       }
       if (payload && status.message() != null) {

@@ -30,8 +30,8 @@ class DueHistogramTest {
             DueHistogram.read(counts, at(10).plusSeconds(5), at(20), Duration.ofMinutes(5), NOON)
                 .buckets())
         .containsExactly(
-            new DueHistogram.DueBucket(at(10), 7, 20, 5, at(14)),
-            new DueHistogram.DueBucket(at(15), 0, 0, 0, null));
+            new DueHistogram.DueBucket(at(10), 7, 20, 0, 5, at(14)),
+            new DueHistogram.DueBucket(at(15), 0, 0, 0, 0, null));
   }
 
   @Test
@@ -43,7 +43,7 @@ class DueHistogramTest {
     assertThat(
             DueHistogram.read(counts, NOON, at(5), Duration.ofMinutes(5), at(1).plusSeconds(30))
                 .buckets())
-        .containsExactly(new DueHistogram.DueBucket(NOON, 2, 10, 2, at(1)));
+        .containsExactly(new DueHistogram.DueBucket(NOON, 2, 10, 0, 2, at(1)));
   }
 
   @ParameterizedTest

@@ -47,7 +47,8 @@ class MissingTargetCheckTest {
   void otherMessagesKeepTheirState() {
     assertThat(describe(INDEXED, -1)).startsWith("IN THE DELAY QUEUE");
     assertThat(describe(INDEXED, 3600)).startsWith("IN THE DELAY QUEUE");
-    assertThat(describe(new MessageSearchEvidence.CancelledUpTo(DUE), 60)).startsWith("CANCELLED");
+    assertThat(describe(new MessageSearchEvidence.CancelledUpTo(DUE, null), 60))
+        .startsWith("CANCELLED");
   }
 
   private static String describe(MessageSearchEvidence evidence, int secondsAfterDue) {

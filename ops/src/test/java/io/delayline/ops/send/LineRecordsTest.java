@@ -52,6 +52,37 @@ class LineRecordsTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "id,text\r\n1,a",
+        "Kunde;Größe\n1;2",
+        "id\tdue date\n",
+        "\"id\",\"text\"",
+        "1,\"two\nlines\"",
+        "1;2\n\"two\nlines\";3"
+      })
+  void warnsOfASpreadsheet(String text) {
+    assertThat(all(new LineRecords(byteByByte(text, "UTF-8"), DEFAULTS, false, 1, warnings::add)))
+        .isNotEmpty();
+    assertThat(warnings).singleElement().asString().contains("looks like CSV", "--jsonl");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Hello, world",
+        "{\"a\":\"5\\\" disk\",\"b\":1}",
+        "1,2\na,b",
+        "a 5\" disk",
+        "order-1"
+      })
+  void takesOtherLinesForNoSpreadsheet(String text) {
+    assertThat(all(new LineRecords(byteByByte(text, "UTF-8"), DEFAULTS, false, 1, warnings::add)))
+        .isNotEmpty();
+    assertThat(warnings).isEmpty();
+  }
+
   @Test
   void keepsBytesThatAreNotUtf8() {
     var source =

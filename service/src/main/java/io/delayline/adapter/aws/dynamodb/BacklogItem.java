@@ -8,11 +8,12 @@ import io.delayline.model.WholeNumberParser;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.enhanced.dynamodb.TableSchema;
 
-/** The table item that counts the records and bytes due in each minute of one hour. */
+/** The table item that counts the records, bytes and cancels due in each minute of one hour. */
 final class BacklogItem extends AbstractKeyedItem {
   private static final int MINUTES = 60;
   private static final long SECONDS_PER_MINUTE = 60;
@@ -27,6 +28,7 @@ final class BacklogItem extends AbstractKeyedItem {
 
   private final @Nullable Long[] records = new Long[MINUTES];
   private final @Nullable Long[] bytes = new Long[MINUTES];
+  private final @Nullable Long[] cancelled = new Long[MINUTES];
   private @Nullable List<String> dueSeconds;
   private @Nullable Long listed;
 
@@ -44,6 +46,11 @@ final class BacklogItem extends AbstractKeyedItem {
           TableAttributes.bytes(minute),
           it -> it.bytes[minute],
           (it, v) -> it.bytes[minute] = v);
+      schema.add(
+          NUMBER,
+          TableAttributes.cancelled(minute),
+          it -> it.cancelled[minute],
+          (it, v) -> it.cancelled[minute] = v);
     }
     return schema
         .add(NUMBER_SET, DUE_SECONDS, it -> it.dueSeconds, (it, v) -> it.dueSeconds = v)
@@ -68,7 +75,8 @@ final class BacklogItem extends AbstractKeyedItem {
                 hour.getAsLong() + i * SECONDS_PER_MINUTE,
                 count,
                 size == null ? 0 : size,
-                masks[i] == 0 ? BacklogMinute.ANY_SECOND : masks[i]));
+                masks[i] == 0 ? BacklogMinute.ANY_SECOND : masks[i],
+                Math.max(0, Objects.requireNonNullElse(cancelled[i], 0L))));
       }
     }
     return minutes;

@@ -17,7 +17,8 @@ import software.amazon.awssdk.services.dynamodb.model.UpdateItemRequest;
 
 /**
  * Stores the backlog counts as one item per hour under a single partition key. With two numbers per
- * minute an item is about 1 KB, so a write costs one unit and reading a week costs 20. Thread-safe.
+ * minute an item is about 1 KB, so a write costs one unit and reading a week costs 20. Cancels add
+ * a third number, with which a write can cost two units. Thread-safe.
  *
  * <p>The item of a sparse hour also lists its due seconds, which saves a reader of rows up to 59 of
  * 60 queries. A dense hour drops the list, because every write is billed for the whole item.
@@ -86,6 +87,9 @@ final class DynamoBacklogStore implements BacklogStore {
       int number = (int) (minute.start() - hour) / MINUTE;
       put(TableAttributes.records(number), minute.records(), sums, values);
       put(TableAttributes.bytes(number), minute.bytes(), sums, values);
+      if (minute.cancelled() > 0) {
+        put(TableAttributes.cancelled(number), minute.cancelled(), sums, values);
+      }
     }
     UpdateItemRequest.Builder request =
         UpdateItemRequest.builder()

@@ -130,6 +130,11 @@ final class TableAttributes {
 
   private TableAttributes() {}
 
+  /** Backlog attribute (N): the number of cancels for this minute of the hour. */
+  static String cancelled(int minute) {
+    return "c%02d".formatted(minute);
+  }
+
   /** Backlog attribute (N): the number of records due in this minute of the hour. */
   static String records(int minute) {
     return "r%02d".formatted(minute);

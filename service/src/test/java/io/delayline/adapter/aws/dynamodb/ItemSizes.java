@@ -104,6 +104,9 @@ public final class ItemSizes {
       int index = (int) (minute.start() - hour) / 60;
       item.put(TableAttributes.records(index), number(minute.records()));
       item.put(TableAttributes.bytes(index), number(minute.bytes()));
+      if (minute.cancelled() > 0) {
+        item.put(TableAttributes.cancelled(index), number(minute.cancelled()));
+      }
     }
     if (listsSeconds) {
       item.put(

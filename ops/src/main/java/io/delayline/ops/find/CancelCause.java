@@ -1,0 +1,29 @@
+package io.delayline.ops.find;
+
+import io.delayline.model.MessageId;
+import io.delayline.order.RecordPosition;
+import java.time.Instant;
+import java.util.Optional;
+
+/** The kind of request that has cancelled a message. */
+sealed interface CancelCause {
+
+  /** A request that has scheduled nothing in its place. */
+  record Cancel() implements CancelCause {}
+
+  /**
+   * @param position empty if only an event shows the replacement
+   */
+  record Replacement(Instant due, Optional<RecordPosition> position) implements CancelCause {}
+
+  CancelCause CANCEL = new Cancel();
+
+  static CancelCause replacedBy(MessageId id, RecordPosition position) {
+    return new Replacement(id.due(), Optional.of(position));
+  }
+
+  /** Prefers the first replacement, which arrives even if its original is cancelled as well. */
+  default CancelCause orReplacement(CancelCause later) {
+    return this instanceof Replacement ? this : later;
+  }
+}

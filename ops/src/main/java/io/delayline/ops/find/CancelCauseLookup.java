@@ -1,0 +1,130 @@
+package io.delayline.ops.find;
+
+import io.delayline.headers.DecodedRecord;
+import io.delayline.index.IndexEntry;
+import io.delayline.index.IndexKey;
+import io.delayline.marker.CancelKey;
+import io.delayline.marker.CancelMarker;
+import io.delayline.ops.client.DeploymentClient;
+import io.delayline.order.RecordPosition;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Finds out whether a cancelled message was replaced. Its markers do not say so, but the request
+ * does: in the id index, in its delay topic, or in its event.
+ */
+record CancelCauseLookup(DeploymentClient client, Duration scanTime) {
+
+  private static final int MAX_ENTRIES = 200;
+
+  /**
+   * Returns empty if no source has the request.
+   *
+   * @param message empty if the message itself was not seen
+   */
+  Optional<CancelCause> find(CancelKey subject, Optional<RecordPosition> message) {
+    List<CancelMarker> markers = client.cancels().markersOf(subject, message);
+    if (markers.isEmpty()) {
+      return Optional.of(CancelCause.CANCEL); // The message is an occurrence of a stopped series.
+    }
+    Instant since =
+        markers.stream()
+            .map(marker -> marker.position().timestamp())
+            .min(Comparator.naturalOrder())
+            .orElseThrow();
+    Set<RecordPosition> byDueTime =
+        markers.stream()
+            .filter(CancelMarker::isByDueTime)
+            .map(CancelMarker::position)
+            .collect(Collectors.toSet());
+    Optional<CancelCause> byId =
+        markers.stream()
+            .filter(marker -> !marker.isByDueTime())
+            .findFirst()
+            .flatMap(marker -> inIndex(subject, message.orElse(marker.position())));
+    if (byId.orElse(null) instanceof CancelCause.Replacement) {
+      return byId;
+    }
+    return (byDueTime.isEmpty() ? byId : inDelayTopics(subject, byDueTime, since))
+        .or(() -> inEvents(subject, since));
+  }
+
+  /** The first request after a message has cancelled it. */
+  private Optional<CancelCause> inIndex(CancelKey subject, RecordPosition message) {
+    var key =
+        new IndexKey(subject.topic(), IndexedMessageLookup.withoutAttempt(subject.id().delayId()));
+    List<IndexEntry> entries =
+        new IdIndexQuery(client.table().idIndex(), client.cancels().writeOrder())
+            .entries(key, MAX_ENTRIES);
+    List<IndexEntry> fromRequest =
+        entries.stream()
+            .dropWhile(entry -> !entry.position().equals(message))
+            .skip(1)
+            .dropWhile(entry -> entry.kind() != IndexEntry.EntryKind.REQUEST)
+            .toList();
+    if (fromRequest.isEmpty()) {
+      return Optional.empty();
+    }
+    IndexEntry request = fromRequest.getFirst();
+    // With a limit, 'delayline reschedule' stores a cancel at a message's origin, and then its
+    // copy.
+    boolean isLimit =
+        entries.stream()
+                .filter(each -> each.position().origin().equals(request.position().origin()))
+                .count()
+            > 1;
+    return Optional.of(
+        fromRequest.stream()
+            .limit(isLimit ? 2 : 1)
+            .filter(entry -> !entry.isDefinition())
+            .flatMap(entry -> entry.message().stream())
+            .findFirst()
+            .map(next -> CancelCause.replacedBy(next.subject().id(), next.position()))
+            .orElse(CancelCause.CANCEL));
+  }
+
+  /** Reads until it has found a replacement, or all the requests. */
+  private Optional<CancelCause> inDelayTopics(
+      CancelKey subject, Set<RecordPosition> requests, Instant since) {
+    Map<RecordPosition, CancelCause> found = new LinkedHashMap<>();
+    var key = new IndexKey(subject.topic(), subject.id().delayId());
+    new IdRecordScan(client, key, scanTime)
+        .run(
+            Optional.of(since),
+            (position, record) -> {
+              DecodedRecord request =
+                  record instanceof DecodedRecord.Indexed(_, var next)
+                      ? next.orElse(record)
+                      : record;
+              if (request instanceof DecodedRecord.Cancellation(var cancel, var replacement)
+                  && cancel.subject().equals(subject)
+                  && requests.contains(cancel.position())) {
+                found.put(
+                    cancel.position(),
+                    replacement
+                        .map(next -> CancelCause.replacedBy(next.id(), position))
+                        .orElse(CancelCause.CANCEL));
+                return replacement.isEmpty() && found.size() < requests.size();
+              }
+              return true;
+            });
+    return found.values().stream()
+        .reduce(CancelCause::orReplacement)
+        .filter(
+            cause -> cause instanceof CancelCause.Replacement || found.size() == requests.size());
+  }
+
+  private Optional<CancelCause> inEvents(CancelKey subject, Instant since) {
+    var history = new EventHistory(subject.topic(), subject.id().delayId(), subject.due());
+    history.read(client, Optional.of(since), scanTime);
+    return history.causeOfCancel(subject.due());
+  }
+}

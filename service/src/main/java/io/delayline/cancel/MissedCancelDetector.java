@@ -1,0 +1,114 @@
+package io.delayline.cancel;
+
+import io.delayline.cancel.ShardCache.CachedShard;
+import io.delayline.marker.CancelKey;
+import io.delayline.marker.CancelMarker;
+import io.delayline.order.RecordPosition;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/**
+ * Finds the delivered messages for which a later cancel names another millisecond of their due
+ * second. Such a marker can be in any shard of that second. One read at a time loads the missing
+ * shards, and no delivery waits for it. A message is not examined if that read fails, if too many
+ * wait for it, or if a shard is too large to cache. Thread-safe.
+ */
+final class MissedCancelDetector {
+
+  private static final int MAX_WAITING = 10_000;
+
+  private record Delivery(CancelKey subject, RecordPosition position) {}
+
+  private final ShardCache shards;
+  private final MarkerReadScheduler reads;
+  private final CancelReporter reporter;
+
+  /** By due second. */
+  private final NavigableMap<Long, List<Delivery>> waiting = new TreeMap<>();
+
+  private int waitingCount;
+  private boolean isReading;
+
+  MissedCancelDetector(ShardCache shards, MarkerReadScheduler reads, CancelReporter reporter) {
+    this.shards = shards;
+    this.reads = reads;
+    this.reporter = reporter;
+  }
+
+  /** Examines a message that no marker cancels. Does not block. */
+  void onDelivery(CancelKey subject, RecordPosition position) {
+    var delivery = new Delivery(subject, position);
+    List<CachedShard> second = shards.allOf(subject.due().getEpochSecond());
+    if (second.stream().allMatch(CachedShard::isLoaded)) {
+      examine(delivery, second);
+    } else if (enqueue(delivery)) {
+      readNext();
+    }
+  }
+
+  /** Returns whether the caller must start a read. */
+  private synchronized boolean enqueue(Delivery delivery) {
+    if (waitingCount < MAX_WAITING) {
+      waitingCount++;
+      long second = delivery.subject().due().getEpochSecond();
+      waiting.computeIfAbsent(second, _ -> new ArrayList<>()).add(delivery);
+    }
+    boolean starts = !isReading;
+    isReading = true;
+    return starts;
+  }
+
+  private synchronized List<Delivery> takeEarliestSecond() {
+    var earliest = waiting.pollFirstEntry();
+    isReading = earliest != null;
+    List<Delivery> deliveries = earliest == null ? List.of() : earliest.getValue();
+    waitingCount -= deliveries.size();
+    return deliveries;
+  }
+
+  private void readNext() {
+    List<Delivery> deliveries = takeEarliestSecond();
+    if (!deliveries.isEmpty()) {
+      Instant due = deliveries.getFirst().subject().due();
+      reads.readAlone(
+          due,
+          () -> {
+            List<CachedShard> second = shards.allOf(due.getEpochSecond());
+            second.forEach(CachedShard::load);
+            return second;
+          },
+          second -> {
+            deliveries.forEach(delivery -> examine(delivery, second));
+            readNext();
+          },
+          _ -> dropWaiting());
+    }
+  }
+
+  /** Further reads would only take a failing table's time from the deliveries. */
+  private synchronized void dropWaiting() {
+    waiting.clear();
+    waitingCount = 0;
+    isReading = false;
+  }
+
+  private void examine(Delivery delivery, List<CachedShard> second) {
+    for (CachedShard shard : second) {
+      for (CancelMarker marker :
+          shard
+              .cached()
+              .map(index -> index.markersInSecondOf(delivery.subject()))
+              .orElse(List.of())) {
+        if (marker.isByDueTime()
+            && !marker.subject().equals(delivery.subject())
+            && shard.load().isAfter(marker.position(), delivery.position())) {
+          reporter.reportMissed(delivery.subject(), marker);
+          return;
+        }
+      }
+    }
+  }
+}
