@@ -4,14 +4,14 @@
 readonly SKIPPED=77
 readonly LOCALSTACK_IMAGE=localstack/localstack:4.14.0
 
-# The lanes run side by side after "verify", because their checks mostly wait and assert no lateness. The checks of the first
-# lane share the checkout's local environment.
+# The lanes run side by side after "verify", because their checks mostly wait and assert no lateness. Only the checks of the
+# first lane may use the local environment's default ports, because two environments that start together could choose the same.
 readonly LANES=(
-  "clients tutorial console kubernetes"
-  "archive example shellcheck"
+  "clients tutorial archive shellcheck"
+  "console kubernetes example"
 )
 # These only compute and have no deadlines. They run beside all other checks, whenever a core is idle.
-readonly BACKGROUND_CHECKS=(simulation reproducible explore)
+readonly BACKGROUND_CHECKS=(simulation lint reproducible explore)
 # These run one at a time. They assert lateness, or their replicas and providers time out when they get little CPU time.
 readonly SERIAL_CHECKS=(terraform localstack image slow timing drills)
 # shellcheck disable=SC2034 # the scripts that source this file use it

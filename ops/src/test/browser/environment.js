@@ -1,5 +1,6 @@
 import { execFile, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { createServer } from 'node:net';
 import { promisify } from 'node:util';
 
 /** The shell's settings could name a real installation. */
@@ -36,10 +37,40 @@ export class ConsoleProcess {
   }
 }
 
+/**
+ * Listens on a loopback port, and returns nothing if the port is in use.
+ * @param {number} port 0 for any free port
+ */
+async function reserve(port) {
+  const server = createServer().listen(port, '127.0.0.1');
+  return once(server, 'listening').then(
+    () => server,
+    () => undefined,
+  );
+}
+
+/** Returns options for free ports. Another environment that starts at the same time would choose the default ones too. */
+export async function freePortOptions() {
+  const options = [];
+  const servers = [];
+  for (const service of ['kafka', 'sqs', 'dynamodb', 'console', 'http']) {
+    let port;
+    do {
+      servers.push(await reserve(0));
+      port = servers.at(-1).address().port;
+      servers.push(await reserve(port + 1)); // The second replica takes the next HTTP port.
+    } while (!servers.at(-1));
+    options.push(`--${service}-port=${port}`);
+  }
+  await Promise.all(servers.filter(Boolean).map((server) => once(server.close(), 'close')));
+  return options;
+}
+
 /** Kafka, the emulators, two replicas and the console, as `localstack/up` starts them. */
 export class LocalEnvironment extends ConsoleProcess {
-  constructor() {
-    super('../localstack/up', ['--no-demo']);
+  /** @param {string[]} ports */
+  constructor(ports) {
+    super('../localstack/up', ['--no-demo', ...ports]);
   }
 
   get connectionOptions() {

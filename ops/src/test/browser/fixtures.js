@@ -3,7 +3,7 @@ import { AxeBuilder } from '@axe-core/playwright';
 import { test as base, expect } from '@playwright/test';
 import { Ajv } from 'ajv';
 import { parse } from 'yaml';
-import { ConsoleProcess, LocalEnvironment } from './environment.js';
+import { ConsoleProcess, freePortOptions, LocalEnvironment } from './environment.js';
 
 /** @import { Fixtures, Page, PlaywrightTestArgs, PlaywrightTestOptions, Response } from '@playwright/test' */
 
@@ -16,7 +16,7 @@ export const markup = (name) => `"'></a><marquee><img src onerror>${name}&amp;</
 const fixtures = {
   environment: [
     async ({}, use) => {
-      const environment = new LocalEnvironment();
+      const environment = new LocalEnvironment(await freePortOptions());
       await environment.url;
       await use(environment);
       await environment.stop();

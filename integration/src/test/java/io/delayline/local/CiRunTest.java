@@ -110,6 +110,13 @@ class CiRunTest {
   }
 
   @Test
+  void leavesTheStaticChecksToLintOnlyIfThatRuns() throws Exception {
+    run("verify");
+    run("verify", "lint");
+    assertThat(builds()).extracting(call -> call.contains("-proc:none")).containsExactly(false, true);
+  }
+
+  @Test
   void leavesTheSimulationsToTheirCheckOnlyIfThatRuns() throws Exception {
     run("verify");
     run("verify", "simulation");
@@ -150,6 +157,7 @@ class CiRunTest {
     "kubernetes, kubernetes/check",
     "simulation, bin/mvn",
     "explore, simulation/explore",
+    "lint, bin/mvn",
     "slow, bin/mvn",
     "timing, bin/mvn",
     "drills, bin/mvn",

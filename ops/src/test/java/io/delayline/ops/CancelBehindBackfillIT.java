@@ -1,5 +1,7 @@
 package io.delayline.ops;
 
+import io.delayline.local.drill.PromotedSite;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,7 +26,7 @@ class CancelBehindBackfillIT {
   @Test
   void reportsRequestsThatTheCommittedOffsetHasNotPassed(OpsTestDeployment deployment)
       throws Exception {
-    try (Site site = deployment.newSite("backfill")) {
+    try (Site site = PromotedSite.in(deployment.world(), "backfill")) {
       String target = site.target("orders", 1);
       var settings = Map.of("DELAYLINE_CANCEL", "on", "DELAYLINE_ID_INDEX", "on");
       site.awaitServing(List.of(site.start(settings)));

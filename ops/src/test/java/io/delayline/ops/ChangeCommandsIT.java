@@ -1,5 +1,7 @@
 package io.delayline.ops;
 
+import io.delayline.local.drill.PromotedSite;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -56,7 +58,7 @@ class ChangeCommandsIT {
 
   @BeforeAll
   static void start(OpsTestDeployment deployment) {
-    site = deployment.newSite("change");
+    site = PromotedSite.in(deployment.world(), "change");
     indexed = site.target("indexed", 1);
     unindexed = site.target("plain", 1);
     Map<String, String> settings =

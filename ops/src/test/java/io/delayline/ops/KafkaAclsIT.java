@@ -97,7 +97,8 @@ class KafkaAclsIT {
       var smoke =
           CompletableFuture.supplyAsync(
               () -> run("operator", "smoke --max-lateness 1m --timeout 1m"));
-      softly.assertThat(run("relay", "check")).contains("delay.shop", "orders, carts.*");
+      softly.assertThat(run("relay", "check")).contains("delay.shop", "orders, carts.*")
+.as("without the optional ACL").contains("Kafka hides other consumer groups", "Checks that could not be made: 1").doesNotContain("All is well");
       sendMessages();
       softly.assertThat(smoke.get()).contains("Skipped or not enabled: s3\n");
       softly.assertAll(); // The next steps would only time out.
@@ -112,6 +113,7 @@ class KafkaAclsIT {
       softly
           .assertThat(AuthorizingBroker.DENIED)
           .filteredOn(access -> !(isSender(access) && isDescription(access.operation())))
+          .filteredOn(access -> !access.resource().name().endsWith("for-a-permission-check"))
           .isEmpty();
       softly.assertThat(page.grants()).isNotEmpty().filteredOn(grant -> !wasUsed(grant)).isEmpty();
       assertRefused("billing", "send orders --for 0s --value x --delay-topic delay.shop");

@@ -1,5 +1,7 @@
 package io.delayline.ops;
 
+import io.delayline.local.drill.PromotedSite;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -42,7 +44,7 @@ class PurgeCommandIT {
   private final InProcessCli cli;
 
   PurgeCommandIT(OpsTestDeployment deployment) {
-    site = deployment.newSite("purge" + SITES.incrementAndGet());
+    site = PromotedSite.in(deployment.world(), "purge" + SITES.incrementAndGet());
     target = site.target("orders", 1);
     cli = new InProcessCli(site.environment());
   }

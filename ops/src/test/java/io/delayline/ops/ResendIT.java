@@ -1,5 +1,7 @@
 package io.delayline.ops;
 
+import io.delayline.local.drill.PromotedSite;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -73,7 +75,7 @@ class ResendIT {
 
   @BeforeAll
   static void start(OpsTestDeployment deployment) {
-    site = deployment.newSite("resend");
+    site = PromotedSite.in(deployment.world(), "resend");
     orders = site.target("orders", 1);
     site.target("appended", 2, Map.of("max.message.bytes", "1200000"));
     site.target("appended.dlt", 1, Map.of("max.message.bytes", "2400000"));

@@ -1,5 +1,7 @@
 package io.delayline.ops;
 
+import io.delayline.local.drill.PromotedSite;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -46,7 +48,7 @@ class TierCommandsIT {
   private final Map<String, String> settings;
 
   TierCommandsIT(OpsTestDeployment deployment) {
-    site = deployment.newSite("tier");
+    site = PromotedSite.in(deployment.world(), "tier");
     target = site.target("target", 1);
     settings = site.environment();
     settings.putAll(deployment.s3().createBucket("tier"));

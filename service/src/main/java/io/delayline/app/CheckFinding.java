@@ -1,5 +1,8 @@
 package io.delayline.app;
 
+import io.delayline.installation.Findings;
+import java.util.List;
+
 import io.delayline.model.PrintableText;
 
 /** One result of checking an installation. */
@@ -19,5 +22,16 @@ public record CheckFinding(Kind kind, String message) {
 
   public String line() {
     return "%-8s %s".formatted(kind.label, PrintableText.sanitize(message, Integer.MAX_VALUE));
+  }
+
+  /** Returns the last line of a report. */
+  public static String summary(List<CheckFinding> findings) {
+    long problems = findings.stream().filter(each -> each.kind == Kind.PROBLEM).count();
+    long unchecked =
+        findings.stream().filter(each -> each.line().contains(Findings.UNCHECKED)).count();
+    if (problems > 0) {
+      return "Problems found: " + problems;
+    }
+    return unchecked == 0 ? "All is well." : "No problem was found. Checks that could not be made: " + unchecked;
   }
 }

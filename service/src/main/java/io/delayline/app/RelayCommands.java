@@ -1,5 +1,7 @@
 package io.delayline.app;
 
+import java.util.function.Consumer;
+
 import io.delayline.adapter.aws.dynamodb.DynamoStores;
 import io.delayline.adapter.kafka.admin.TopicSetup;
 import io.delayline.adapter.kafka.admin.TopicSetupOptions;
@@ -72,9 +74,11 @@ public final class RelayCommands implements RelayCli.CommandHandler {
   @Override
   public int check(Config config, PrintStream out) {
     KafkaAdapters.validateSettings(config);
-    int problems = new InstallationCheck(config, finding -> out.println(finding.line())).run();
+    List<CheckFinding> findings = new ArrayList<>();
+    Consumer<CheckFinding> print = finding -> out.println(finding.line());
+    int problems = new InstallationCheck(config, print.andThen(findings::add)).run();
     DisabledFeature.of(config).forEach(feature -> out.println(feature.line()));
-    out.println(problems == 0 ? "All is well." : "Problems found: " + problems);
+    out.println(CheckFinding.summary(findings));
     return problems == 0 ? EXIT_OK : RelayCli.EXIT_INVALID;
   }
 

@@ -63,7 +63,7 @@ public final class RecordedSettings {
   }
 
   /** Returns the recorded values as they were written, but for credentials in a queue's URL. */
-  static Map<String, String> select(Map<String, String> values) {
+  public static Map<String, String> select(Map<String, String> values) {
     Map<String, String> recorded = new TreeMap<>(values);
     recorded.keySet().removeIf(variable -> !includes(variable));
     recorded.replaceAll((variable, value) ->

@@ -33,4 +33,7 @@ public interface ConsumerGroups {
    * Other applications' groups are omitted. The call examines every group of the cluster.
    */
   List<TopicReader> readers(Set<String> topics);
+
+  /** Throws if an ACL can hide groups, which {@link #readers} then leaves out without an error. */
+  void requireAllVisible();
 }

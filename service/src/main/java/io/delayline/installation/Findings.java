@@ -10,6 +10,9 @@ import java.util.stream.Stream;
 
 /** Collects the results of checks. A check that cannot be made becomes a warning. */
 public final class Findings {
+  /** Starts the warning for a check that could not be made. */
+  public static final String UNCHECKED = "Cannot check whether ";
+
   private final Set<String> problems = new LinkedHashSet<>();
   private final Set<String> warnings = new LinkedHashSet<>();
   private final Map<String, String> failures = new LinkedHashMap<>();
@@ -19,7 +22,7 @@ public final class Findings {
    * @param question completes "Cannot check whether"
    */
   void check(String question, Runnable check) {
-    attempt("Cannot check whether " + question, check);
+    attempt(UNCHECKED + question, check);
   }
 
   void attempt(String ifFailed, Runnable action) {

@@ -169,6 +169,9 @@ public final class SharingCheck {
           "Both would deliver its messages, including cancelled ones. Set DELAYLINE_TOPIC to this"
               + " installation's own, and create that topic with 'delayline setup'.");
     }
+    if (scope == Scope.ALL_TOPICS) { // At every start, a denied call would fill the audit log.
+      own.groups().requireAllVisible();
+    }
   }
 
   private void check(QueueSetting queue) {

@@ -40,6 +40,9 @@ final class FakeAccount implements ConsumerGroups, QueueOwners {
   boolean deniesTags;
   int groupListings;
 
+  @Override
+  public void requireAllVisible() {}
+
   /** Returns the installation with the default settings but for these names and values. */
   Installation installation(String... overrides) {
     Config config = config(overrides);

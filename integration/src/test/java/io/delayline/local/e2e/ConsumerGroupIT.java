@@ -1,5 +1,6 @@
 package io.delayline.local.e2e;
 
+import io.delayline.local.drill.PromotedSite;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.kafka.KafkaSettings;

@@ -1,5 +1,6 @@
 package io.delayline.local.e2e;
 
+import io.delayline.local.drill.PromotedSite;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -127,7 +127,17 @@ class SharedResourcesIT {
               .partition(0);
       message.send(producer, fixture.topic);
       message.header("delay-cancel", "true").send(producer, fixture.topic);
-      fixture.awaitCommitted(0, 2);
+      var soon =
+          TestRecordBuilder.to(fixture.target, "delay-until", Instant.now().plusSeconds(30).toString())
+              .header("delay-id", "order-2")
+              .partition(0);
+      soon.send(producer, fixture.topic);
+      soon.header("delay-cancel", "true").send(producer, fixture.topic);
+      TestRecordBuilder.to(fixture.target, "delay-for", "30s")
+          .value("stranded")
+          .partition(0)
+          .send(producer, fixture.topic);
+      fixture.awaitCommitted(0, 5);
       before.stop();
       world.queues().createDelayQueue("changed-new");
       Map<String, String> changed = fixture.site.environment();
@@ -146,6 +156,10 @@ class SharedResourcesIT {
       changed.put("DELAYLINE_BURST_WRITES", "off");
       changed.put("DELAYLINE_CANCEL", "obey");
       assertCheck(changed, 0, "All is well.");
+      after.stop();
+      RelayProcess corrected = fixture.start(changed);
+      DelayTopicFixture.awaitMetric(corrected, "delayline_records_cancelled_total", 1);
+      assertThat(fixture.delivered.await(1)).extracting(ObservedRecord::value).containsExactly("stranded");
     }
   }
 

@@ -47,7 +47,7 @@ final class CheckCommand implements Callable<Integer> {
       List<DisabledFeature> off = DisabledFeature.of(config);
       List<String> lines = new ArrayList<>(findings.stream().map(CheckFinding::line).toList());
       off.forEach(feature -> lines.add(feature.line()));
-      lines.add(passed ? "All is well." : "Problems found: " + problems);
+      lines.add(CheckFinding.summary(findings));
       output.print(
           new CheckReport(passed, findings, off), lines.stream().flatMap(String::lines).toList());
       return passed ? 0 : 1;

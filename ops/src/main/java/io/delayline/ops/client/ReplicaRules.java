@@ -88,15 +88,9 @@ public record ReplicaRules(DeploymentClient client, RecordDecoder decoder, Optio
   public static Map<String, String> replace(Map<String, String> own, JournalEntry.Settings entry) {
     Map<String, String> values = new HashMap<>(own);
     values.keySet().removeIf(RecordedSettings::includes);
-    values.putAll(known(entry));
+    // A later release may record more, and no item may change how this command connects.
+    values.putAll(RecordedSettings.select(entry.values()));
     return values;
-  }
-
-  /** A later release may record more, and no item may change how this command connects. */
-  private static Map<String, String> known(JournalEntry.Settings entry) {
-    Map<String, String> known = new HashMap<>(entry.values());
-    known.keySet().removeIf(variable -> !RecordedSettings.includes(variable));
-    return known;
   }
 
   @Override

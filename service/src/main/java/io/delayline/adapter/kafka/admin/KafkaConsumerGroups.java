@@ -1,5 +1,9 @@
 package io.delayline.adapter.kafka.admin;
 
+import java.util.Optional;
+import io.delayline.model.ServiceUnavailableException;
+
+import org.apache.kafka.common.errors.GroupAuthorizationException;
 import io.delayline.adapter.kafka.ClusterAdmin;
 import io.delayline.adapter.kafka.KafkaProblems;
 import io.delayline.adapter.kafka.KafkaSettings;
@@ -23,6 +27,9 @@ import org.apache.kafka.common.errors.GroupIdNotFoundException;
 /** Examines consumer groups with an admin client, which the caller closes. Thread-safe. */
 public record KafkaConsumerGroups(ClusterAdmin admin, KafkaSettings settings)
     implements ConsumerGroups {
+
+  /** Only an ACL for all groups allows a client to describe this one. */
+  private static final String ABSENT_GROUP = "absent-group-for-a-permission-check";
 
   @Override
   public String clusterId() {
@@ -95,6 +102,22 @@ public record KafkaConsumerGroups(ClusterAdmin admin, KafkaSettings settings)
   @Override
   public List<TopicReader> readers(Set<String> topics) {
     return call("Listing Kafka consumer groups", () -> listReaders(topics));
+  }
+
+  @Override
+  public void requireAllVisible() {
+    call(
+        "Describing other Kafka consumer groups",
+        () -> {
+          try {
+            return Optional.of(admin.describeGroup(ABSENT_GROUP));
+          } catch (GroupIdNotFoundException _) {
+            return Optional.empty();
+          } catch (GroupAuthorizationException e) {
+            throw new ServiceUnavailableException(
+                "Kafka hides other consumer groups from these credentials. Grant Describe on all groups.", e);
+          }
+        });
   }
 
   /**

@@ -1,4 +1,4 @@
-package io.delayline.local.e2e;
+package io.delayline.local.drill;
 
 import io.delayline.local.World;
 import io.delayline.local.drill.Site;
@@ -9,7 +9,7 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
  * Creates a site whose table looks as if replicas with the default times had just stopped. On a new
  * table, the first tick reads 3,600 empty keys, which costs a test about 20 s of CPU time.
  */
-final class PromotedSite {
+public final class PromotedSite {
   private static final int SHARDS = 4;
 
   /** The frontier of a tick 90 s ago. With a later one, a replica would wait for the next tick. */
@@ -17,7 +17,7 @@ final class PromotedSite {
 
   private PromotedSite() {}
 
-  static Site in(World world, String name) {
+  public static Site in(World world, String name) {
     Site site = Site.in(world, name);
     long second = Instant.now().getEpochSecond() + SECONDS_AHEAD;
     for (int shard = 0; shard < SHARDS; shard++) {
