@@ -73,7 +73,11 @@ public final class DelayedHeaders {
     return new DelayedHeaders(headers);
   }
 
-  /** A dead letter keeps the headers of its last delivery, which describe it too. */
+  /**
+   * Returns whether the record inherited its headers from a delivery to another topic. A dead
+   * letter never counts as such, because the headers of its last delivery also describe the dead
+   * letter.
+   */
   static boolean areInherited(ConsumerRecord<?, ?> record) {
     DelayedHeaders headers = of(record.headers());
     return !isDeadLetter(record)
@@ -136,7 +140,7 @@ public final class DelayedHeaders {
    * unreadable count is taken from the trace, or else is 1.
    */
   public int attempt() {
-    // A first delivery passes other spellings on as the sender's own headers.
+    // On a first delivery, a header with another spelling of this name is the sender's own.
     boolean isFirstDelivery = plain("delayed-trace").orElse("").endsWith("/0");
     if (header("delayed-attempt").isEmpty()
         || (isFirstDelivery && headers.lastHeader("delayed-attempt") == null)) {

@@ -50,7 +50,8 @@ public record MessageHandle<K>(String topic, String id, K key, Instant due) {
       if (parts.length == 5) {
         Instant due = Instant.parse(parts[4]);
         var handle = new MessageHandle<>(decode(parts[1]), decode(parts[2]), decode(parts[3]), due);
-        // Decoding repairs some damage, and the result would then name another message.
+        // Decoding tolerates some damaged texts, and the handle would then name another message.
+        // The handle must therefore encode to the same text.
         if (handle
             .toText(parts[0].equals(VERSION_2) ? VERSION_2 : VERSION_1, handle.key)
             .equals(text)) {
@@ -79,7 +80,8 @@ public record MessageHandle<K>(String topic, String id, K key, Instant due) {
           "The key is a %s. Convert it to a String with mapKey, and back again after parse."
               .formatted(key.getClass().getSimpleName()));
     }
-    // Decoded once too often, such a text of version 1 would be valid and name another message.
+    // If a version 1 text with + or % were URL-decoded once too often, it would still be valid but
+    // name another message.
     String parts = topic + id + text;
     return toText(parts.contains("+") || parts.contains("%") ? VERSION_2 : VERSION_1, text);
   }

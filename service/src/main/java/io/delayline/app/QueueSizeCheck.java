@@ -14,12 +14,15 @@ import java.util.Optional;
  * Finds what the delay queue would refuse although replicas split bundles and store large records.
  */
 record QueueSizeCheck(String queue, int messageBytes) {
-  /** Holds any reference to chunks or to a slice. */
+  /** A message of this size can hold any reference to chunks or to a slice. */
   private static final int MIN_MESSAGE_BYTES = 4096;
 
   private static final int PAGE_SIZE = 1_000;
 
-  /** Reads the definitions only if the queue has shrunk, because intake checks their size. */
+  /**
+   * Describes what the queue is too small for, if anything. Reads the definitions of series only if
+   * the queue's size limit was lowered, because intake checks their size when it accepts them.
+   */
   Optional<String> problem(JournalStore journal, SeriesStore series) {
     if (messageBytes < MIN_MESSAGE_BYTES) {
       return Optional.of(tooSmallFor("the reference to a large record", MIN_MESSAGE_BYTES));

@@ -68,7 +68,7 @@ record ServiceAdapters(
             : Optional.empty();
     Optional<SqsTickQueue> ticks = connector.connect("SQS", aws::tickQueue);
     Optional<DynamoStores> table = connector.connect("DynamoDB", aws::table);
-    // After a stop request no connection is made, so the last one stands for all.
+    // No connection is made after a stop request, so if the last one succeeds, all have.
     ClusterAdmin admin = kafka.topics().admin().withTimeout(ADMIN_TIMEOUT);
     if (!awaitTopics(config, admin, connector)
         || !InstallationFactory.admit(

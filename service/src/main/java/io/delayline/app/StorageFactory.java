@@ -123,7 +123,10 @@ final class StorageFactory {
         workers);
   }
 
-  /** What the burst queue refuses goes to the delay queue, so only that one shrinks bundles. */
+  /**
+   * Creates the queue writer. Only the delay queue shrinks bundles, because a bundle that the burst
+   * queue refuses is sent to the delay queue.
+   */
   private static QueueWriter createQueueWriter(ReplicaContext context, PayloadWriter payloads) {
     var budget =
         new InFlightBudget(
@@ -290,7 +293,9 @@ final class StorageFactory {
     LoopStep step =
         () -> {
           if (recorder.recordIfDue()) {
-            return true; // The timeouts of all these calls together would look like a stall.
+            // Ends the step here, because the timeouts of all its calls together would look like a
+            // stall.
+            return true;
           }
           journal.flush();
           backlog.flushAndRefresh();

@@ -47,13 +47,19 @@ public record BacklogMinute(long start, long records, long bytes, long secondMas
     return new BacklogMinute(second - second % SECONDS, 1, bytes, 1L << (second % SECONDS));
   }
 
-  /** The count for a single cancel. It names its second, which keeps an hour's list of those. */
+  /**
+   * Returns the count for a single cancel. The count includes the cancel's due second, so that the
+   * stored hour keeps its list of due seconds.
+   */
   public static BacklogMinute ofCancel(Instant due) {
     BacklogMinute record = of(due, 0);
     return new BacklogMinute(record.start, 0, 0, record.secondMask, 1);
   }
 
-  /** The cancelled records. A cancel by due time need not name a record, and can be repeated. */
+  /**
+   * Returns the number of cancelled records. It is capped at the number of records, because a
+   * cancel by due time can be repeated or match no record.
+   */
   public long cancelledRecords() {
     return Math.min(records, cancelled);
   }

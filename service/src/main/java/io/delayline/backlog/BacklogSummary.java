@@ -45,7 +45,7 @@ public record BacklogSummary(Instant asOf, List<BucketTotal> amounts, Optional<I
    *
    * @param due one of {@link #LABELS}: a cumulative upper bound, or the remainder
    * @param bytes the total size of the records' keys, values and headers
-   * @param cancelled those of the records that are cancelled or moved
+   * @param cancelled how many of the records are cancelled or moved
    * @param remaining the other records
    */
   public record BucketTotal(String due, long records, long bytes, long cancelled, long remaining) {

@@ -58,7 +58,7 @@ public final class CancelDecider {
   void startCancel(
       CancelRequest cancel, BooleanSupplier mayStart, Consumer<SharedWrites.Result> callback) {
     if (unquoted(cancel.subject()).isPresent()) {
-      callback.accept(SharedWrites.Result.WRITE_ALONE); // It needs two markers.
+      callback.accept(SharedWrites.Result.WRITE_ALONE); // A quoted id needs two markers.
     } else {
       var marker = CancelMarker.of(cancel.subject(), cancel.position());
       shared.start(marker, cancel.replacement().map(MessageId::due), mayStart, callback);
@@ -146,7 +146,11 @@ public final class CancelDecider {
         : CancelMarker.forSingleMessage(subject, message);
   }
 
-  /** A message from after its own due time can have a fast clock, and is then checked. */
+  /**
+   * Returns whether the marker's record was written less than {@link #MIN_WINDOW} before the due
+   * time, or later. A single message with a timestamp after its own due time is exempt: its
+   * producer's clock may be fast, so delivery checks such a message for cancels.
+   */
   static boolean isPastDeadline(CancelMarker marker) {
     Instant written = marker.position().timestamp();
     Instant due = marker.subject().due();

@@ -46,7 +46,10 @@ public final class CancelLog {
   private final SingleFlight closing;
   private final AtomicBoolean isTicking = new AtomicBoolean();
 
-  /** By the start of a window: its seconds before this one have all their markers in place. */
+  /**
+   * Maps the start of a window to an epoch second. The window's seconds before that second have all
+   * their markers under their own keys.
+   */
   private final NavigableMap<Long, Long> completeBefore = new ConcurrentSkipListMap<>();
 
   private volatile long logEmptyBefore = Long.MIN_VALUE;
@@ -68,8 +71,9 @@ public final class CancelLog {
   }
 
   /**
-   * Blocks until all effective markers of a closed second are under its keys. It looks where they
-   * move, from the log to the window, so it misses none that another replica is moving.
+   * Blocks until all effective markers of a closed second are stored under that second's keys.
+   * Reads the log first and then the window, which is the direction in which markers move, so it
+   * misses no marker that another replica is moving.
    *
    * @param watermark a value above the second that the table is known to have reached
    */
@@ -106,7 +110,10 @@ public final class CancelLog {
     }
   }
 
-  /** Ends with its period, because another replica may get the next tick. */
+  /**
+   * Moves the packs of the near windows and of the log. Stops after one tick period, because
+   * another replica may receive the next tick.
+   */
   private void moveAhead() {
     Instant now = wall.instant();
     Runnable checkMayContinue =

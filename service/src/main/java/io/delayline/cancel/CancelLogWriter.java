@@ -28,7 +28,7 @@ final class CancelLogWriter extends LingeringBatcher<CancelLogWriter.Write, Canc
    * @param mayStart is asked just before the write; if it refuses, the write fails
    * @param onOutcome receives {@link SendOutcome.Acknowledged} once the marker is in effect. After
    *     a failure it may be in effect too.
-   * @param alone runs instead, and must not block, if there are too few markers for a pack
+   * @param alone runs instead of the write if there are too few markers for a pack; must not block
    */
   record Write(
       CancelMarker marker,

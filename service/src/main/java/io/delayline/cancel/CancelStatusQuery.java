@@ -43,7 +43,10 @@ public final class CancelStatusQuery {
    * @param upTo messages that were written after it are unaffected
    */
   public record Cancel(Instant due, RecordPosition upTo) {
-    /** Whether a user who gives this due time means it. A whole second stands for all of it. */
+    /**
+     * Returns whether a due time that a user has given refers to this cancel. A whole second
+     * matches every millisecond of that second.
+     */
     public boolean matches(Instant given) {
       return due.equals(given) || due.truncatedTo(ChronoUnit.SECONDS).equals(given);
     }

@@ -48,7 +48,10 @@ final class CancelWatermark {
     log.completeClosing(second, known.get());
   }
 
-  /** Reads the watermark, so that a second that another replica has closed needs no raise. */
+  /**
+   * Reads and remembers the watermark, so that this replica does not raise it for a second that
+   * another replica has already closed.
+   */
   long read() {
     long watermark = store.readWatermark();
     known.accumulateAndGet(watermark, Math::max);

@@ -14,7 +14,7 @@ import java.util.Optional;
 /**
  * The messages with one key that its effective markers suppress.
  *
- * @param markers those for all messages with the key, and those for single ones
+ * @param markers both the markers for all messages with the key and the markers for single messages
  */
 public record CancelledMessages(CancelKey subject, List<CancelMarker> markers, WriteOrder order) {
   /** Reads the {@link WriteOrder} if there are markers. */

@@ -26,7 +26,9 @@ final class MarkerCache {
   /** Holds at least 100,000 markers with ids like UUIDs. */
   static final long MAX_BYTES = 12 << 20;
 
-  /** Each call has about a second of retries. */
+  /**
+   * The most calls for one page while the table throttles. Each call retries for about a second.
+   */
   private static final int MAX_THROTTLED_CALLS = 4;
 
   private final MarkerStore store;
@@ -70,8 +72,9 @@ final class MarkerCache {
   }
 
   /**
-   * All replicas compete for the key of a range with many pages. A failure would return the waiting
-   * messages to the queue, whose backoff can outlast the rest of the read.
+   * Reads a page, and repeats a throttled call unless the page is the first. A range with many
+   * pages is prone to throttling, because all replicas read its partition key. A failure would
+   * return the waiting messages to the queue, whose backoff can outlast the rest of the read.
    */
   private MarkerPage readPage(MarkerRange rest) {
     for (int call = 1; ; call++) {
@@ -129,7 +132,10 @@ final class MarkerCache {
     return found;
   }
 
-  /** Whether there are so many single markers that {@link #read} leaves them to lookups by key. */
+  /**
+   * Returns whether the range has so many single markers that {@link #read} omits them, and they
+   * must be looked up by key.
+   */
   boolean lacksSingleMarkers() {
     return lacksSingleMarkers;
   }

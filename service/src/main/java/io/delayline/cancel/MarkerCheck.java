@@ -43,8 +43,8 @@ record MarkerCheck(
     reads.lookUp(
         subject,
         cancels -> {
-          // The markers for later definitions count only with the move's own, which decides its
-          // result.
+          // A marker for a later definition counts only if the move's own marker is in effect,
+          // because that marker decides the result of the move.
           boolean isMoved = cancels.upTo().isPresent();
           if (isMoved && !cancels.contains(definition)) {
             reads.readAlone(

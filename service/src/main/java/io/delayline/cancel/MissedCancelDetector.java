@@ -88,7 +88,10 @@ final class MissedCancelDetector {
     }
   }
 
-  /** Further reads would only take a failing table's time from the deliveries. */
+  /**
+   * Discards the waiting messages unexamined. Further reads from a failing table would only compete
+   * with the reads that deliveries need.
+   */
   private synchronized void dropWaiting() {
     waiting.clear();
     waitingCount = 0;

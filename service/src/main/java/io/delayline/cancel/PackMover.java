@@ -80,8 +80,8 @@ final class PackMover {
   /**
    * Moves the packs of these ranges.
    *
-   * @param isClosed whether each pack has a marker for a closed second. An undecided one is then
-   *     decided, and otherwise left to its writer.
+   * @param isClosed whether each pack has a marker for a closed second. If true, this method
+   *     decides an undecided pack; if false, it leaves the decision to the pack's writer.
    * @throws UnreadablePackException after the other packs are moved
    */
   void move(List<MarkerRange> ranges, boolean isClosed) {
@@ -100,7 +100,10 @@ final class PackMover {
     }
   }
 
-  /** Deliveries wait for these reads, so they run in parallel. A result throws if its read did. */
+  /**
+   * Reads the first page of each range, in parallel because deliveries wait for these reads. A
+   * returned supplier throws if its read failed.
+   */
   private List<Supplier<MarkerPage>> readFirstPages(List<MarkerRange> ranges) {
     Supplier<MarkerPage> aborted =
         () -> {

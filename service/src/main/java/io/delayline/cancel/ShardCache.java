@@ -104,7 +104,10 @@ final class ShardCache {
       return isLoaded() ? markers.cached() : Optional.empty();
     }
 
-    /** Closes the second and reads the shard, unless that is done. Returns its markers' order. */
+    /**
+     * Closes the second and reads the shard, unless the shard is already loaded. Returns the write
+     * order that applies to the shard's markers.
+     */
     WriteOrder load() {
       WriteOrder known = order;
       if (known == null) {
@@ -123,7 +126,10 @@ final class ShardCache {
       return known;
     }
 
-    /** Returns what {@link #cancelsOf} needs for these subjects. Blocks unless it is cached. */
+    /**
+     * Returns the markers that {@link #cancelsOf} needs for these subjects. Blocks unless the shard
+     * is cached.
+     */
     MarkerIndex read(Collection<CancelKey> subjects) {
       load();
       return markers.read(subjects);

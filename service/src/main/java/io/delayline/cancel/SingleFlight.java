@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets one thread at a time do blocking work that several threads need. The others wait for it and
- * share its failure, so that an outage costs them one timeout together. Thread-safe.
+ * Lets one thread at a time do blocking work that several threads need. The other threads wait for
+ * that work and share its failure, so that an outage costs them one timeout in total. Thread-safe.
  */
 final class SingleFlight {
   /** Arbitrary: the end of the work always ends the sleep. */
@@ -76,7 +76,7 @@ final class SingleFlight {
     }
   }
 
-  /** Sleeps as a part of a call to the table. An interrupt fails that call. */
+  /** Sleeps during a call to the table. An interrupt makes that call fail. */
   static void sleepWithinCall(Sleeper sleeper, Duration duration) {
     try {
       sleeper.sleep(duration);

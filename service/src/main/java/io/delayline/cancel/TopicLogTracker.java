@@ -45,7 +45,10 @@ public final class TopicLogTracker {
     sightings = List.copyOf(byTopic.values());
   }
 
-  /** Stores the observed logs, so that a later log is recognized even if no request needs them. */
+  /**
+   * Stores the observed logs, and retries on the timer after a failure. They are stored even if no
+   * request needs them yet, so that a later change of log is recognized.
+   */
   public void storeOrRetry(Executor retryTimer) {
     try {
       var _ = current();

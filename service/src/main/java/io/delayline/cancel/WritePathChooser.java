@@ -46,7 +46,7 @@ record WritePathChooser(
               outcome -> callback.accept(afterPack(marker, outcome)),
               () -> callback.accept(Result.WRITE_ALONE)));
     } else if (marker.scope() instanceof CancelMarker.Scope.UpToMillisecond) {
-      // A batch has no conditions, so it takes only markers that can have a random tag.
+      // A batch write cannot be conditional, so it takes only markers that can have a random tag.
       batches.write(
           marker,
           windowStart,
@@ -58,7 +58,11 @@ record WritePathChooser(
     }
   }
 
-  /** Intake retries a cancel by due time. A request by id blocks its id, so it goes on at once. */
+  /**
+   * Maps the outcome of a pack's write to the result for one marker. After a failure, intake
+   * retries a cancel by due time. A request by id blocks other records with its id, so its marker
+   * is written alone at once.
+   */
   private static Result afterPack(CancelMarker marker, SendOutcome outcome) {
     if (outcome instanceof SendOutcome.Acknowledged) {
       return Result.IN_EFFECT;

@@ -42,7 +42,7 @@ public final class ProcessInput {
     if (Stream.of(decoded).noneMatch(ProcessInput::hasReplacement)) {
       return decoded;
     }
-    List<byte[]> line = read("cmdline"); // It begins with the JVM's own options.
+    List<byte[]> line = read("cmdline"); // The command line begins with the JVM's own options.
     String[] restored = decoded.clone();
     for (int i = 0; i < decoded.length; i++) {
       if (hasReplacement(decoded[i])) {
@@ -73,7 +73,9 @@ public final class ProcessInput {
     return restored;
   }
 
-  /** Like {@link Path#of}, but takes a name that the locale cannot encode as UTF-8. */
+  /**
+   * Like {@link Path#of}, but encodes the name as UTF-8 if the locale's charset cannot encode it.
+   */
   public static Path path(String name) {
     try {
       return Path.of(name);

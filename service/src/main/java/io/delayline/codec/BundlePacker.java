@@ -30,7 +30,10 @@ public record BundlePacker(BundleCodec codec, int bundleBytes) {
 
   public static final int MAX_MESSAGES = 1_000;
 
-  /** The most headers of a multi-message bundle. A header of three bytes takes over 100 decoded. */
+  /**
+   * The most headers in a bundle of several messages. A header that is encoded in three bytes takes
+   * over 100 bytes of memory once decoded.
+   */
   public static final int MAX_HEADERS = 20_000;
 
   /**

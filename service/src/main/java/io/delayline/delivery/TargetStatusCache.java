@@ -91,7 +91,10 @@ public final class TargetStatusCache {
 
   /** The times of the first and the last of consecutive denials, in monotonic nanoseconds. */
   private record Denials(long first, long last) {
-    /** Each replica of a large fleet sees only some retries, which are up to 30 s apart. */
+    /**
+     * The longest gap between two denials that count as consecutive. Retries are up to 30 s apart,
+     * but each replica of a large fleet sees only some of them.
+     */
     private static final Duration MAX_GAP = Duration.ofMinutes(30);
 
     /** After a long gap, another replica may have delivered to the topic in between. */

@@ -103,7 +103,8 @@ public record BundleRerouter(
       BundleLease lease = bundles.get(i).lease();
       recordOutcome(lease, outcomes.get(i));
       if (lease.isPossibleDuplicate() && outcomes.get(i) instanceof SendOutcome.Acknowledged) {
-        // The new message does not show that its records were received before.
+        // Counts the possible duplicates now, because the new SQS message does not show that its
+        // records were received before.
         metrics.possibleDuplicates.increment(bundles.get(i).records().size());
       }
       lease.completeAll(asRetriable(outcomes.get(i)));

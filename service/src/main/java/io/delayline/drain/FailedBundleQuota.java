@@ -33,9 +33,10 @@ final class FailedBundleQuota {
   }
 
   /**
-   * Returns from 5 s, for few failed bundles, to 20 s at the limit. Records must arrive within 30 s
-   * of the end of an outage, and one that meets the probe of a circuit breaker then backs off once
-   * more. Many failed bundles return so densely that the breakers close at once.
+   * Returns the longest backoff for a failed bundle: 5 s while few bundles have failed, rising to
+   * 20 s at the quota's limit. Records must arrive within 30 s of the end of an outage, and a
+   * record that is retried while a circuit breaker is probing backs off a second time. With many
+   * failed bundles, retries are so frequent that the breakers close at once.
    */
   Duration maxBackoff() {
     return Duration.ofSeconds(Math.max(MIN_BACKOFF_LIMIT_SECONDS, count() / RETRIES_PER_SECOND));

@@ -129,7 +129,8 @@ public final class LeaseFinalizer {
     for (BundleLease lease : leases) {
       progress.merge(lease.incoming().messageId(), lease.progress());
       metrics.released.increment();
-      // A renewal in flight would otherwise hide the bundle for a whole lease.
+      // A lease that is being renewed is released too, or the renewal would hide the bundle for a
+      // whole lease.
       if (lease.covers(VISIBILITY_CHANGE_TIME) || lease.isRenewing()) {
         Duration timeout = visibilityTimeout(lease, now);
         invisible.add(timeout);

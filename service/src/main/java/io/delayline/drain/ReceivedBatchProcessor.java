@@ -210,7 +210,10 @@ public record ReceivedBatchProcessor(
       }
     }
 
-    /** The receiver's reservation covers the one bundle that is decoded before it is measured. */
+    /**
+     * Decodes a bundle, and reserves the memory for its records. The bundle's size is known only
+     * after decoding, so the receiver's own reservation covers this one bundle until then.
+     */
     private void openRecords(ReceivedMessage incoming, Bundle bundle)
         throws UnreadableBundleException, NewerBundleVersionException {
       DecodedBundle decoded = codec.decodeUnlessLarge(bundle);

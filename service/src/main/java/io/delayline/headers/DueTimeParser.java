@@ -33,7 +33,10 @@ record DueTimeParser(List<Duration> levels, Duration horizon) {
     levels = List.copyOf(levels);
   }
 
-  /** Returns a parser for the time of an accepted message, because the horizon may be lower now. */
+  /**
+   * Returns a parser with the longest horizon, for a message that was already accepted. The
+   * configured horizon may have been lowered since.
+   */
   DueTimeParser withLongestHorizon() {
     return new DueTimeParser(levels, Collections.max(List.of(horizon, MessageId.LONGEST_HORIZON)));
   }

@@ -121,7 +121,10 @@ record IdIndexHeaderParser(TopicPatterns targets) {
         .orElse(decoded);
   }
 
-  /** The timestamp alone would hide the delay of a message whose producer's clock is fast. */
+  /**
+   * Returns whether the message's delay is long enough for a cancel. Also measures the delay from
+   * the current time, because a producer's fast clock makes it look shorter than it is.
+   */
   private static boolean isCancellable(DelayedMessage message, Instant now) {
     return CancellationCheck.canBeCancelled(message)
         || !message.due().isBefore(now.plus(CancelDecider.MIN_WINDOW));

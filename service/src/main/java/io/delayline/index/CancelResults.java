@@ -24,7 +24,10 @@ final class CancelResults {
   private int expected;
   private int reported;
 
-  /** The latest own result, which waits while an unread page may have no further one. */
+  /**
+   * The latest of the request's own results. It is held back until it is known whether it is the
+   * last one, which carries the number of results.
+   */
   private @Nullable LifecycleEvent heldBack;
 
   CancelResults(IndexEntry entry, CancelHandler cancels, Runnable onEventsDone) {
@@ -56,7 +59,10 @@ final class CancelResults {
     }
   }
 
-  /** Publishes what is left once every decision is reported. */
+  /**
+   * Publishes the result that was held back, or "not found" for a request without results. Call
+   * this method after every decision has been reported.
+   */
   synchronized void publishLast(Instant now) {
     if (entry.kind() == EntryKind.REQUEST && expected == 0) {
       publish(CancelResultEvents.notFound(entry, now));

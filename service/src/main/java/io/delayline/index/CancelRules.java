@@ -10,11 +10,12 @@ import java.util.function.BiFunction;
  */
 public interface CancelRules {
   /**
-   * What the records of one batch look up with.
+   * The reader and the order that the records of one batch use for their lookups.
    *
    * @param order the order in which the reader returns entries
-   * @param willFindThis records that are certain to look up after this one's write. A cancel is
-   *     left to such a request, so that its result is published once.
+   * @param willFindThis records whose lookups are certain to run after this record's write. If one
+   *     of them is the request that cancels this record, that request makes the cancel, so that its
+   *     result is published once.
    */
   record Lookup(IdIndexReader reader, IndexOrder order, Set<IndexEntry> willFindThis) {}
 

@@ -13,7 +13,10 @@ import java.util.function.Supplier;
 public record Decision(Optional<IndexEntry> answers, Action action) {
   /** The work of a decision. */
   public interface Action {
-    /** Starts without blocking. The callback receives the blocking rest, which has the result. */
+    /**
+     * Starts the work without blocking. The callback receives a supplier that does the remaining,
+     * blocking work and returns the result.
+     */
     void start(Consumer<Supplier<Optional<LifecycleEvent>>> callback);
   }
 }

@@ -81,7 +81,10 @@ public final class EarlyRequests {
   /** Requests that are kept only so that polling does not repeat them. They need no place. */
   private final Set<Request> applied = new LinkedHashSet<>();
 
-  /** Each partition's urgent requests by offset. Outdated ones are removed once they are first. */
+  /**
+   * Each partition's urgent requests, by offset. An outdated request is removed when it reaches the
+   * head of its queue.
+   */
   private final Map<Map.Entry<String, Integer>, Queue<Request>> urgent = new LinkedHashMap<>();
 
   private long offered;
@@ -139,7 +142,8 @@ public final class EarlyRequests {
     if (!lagging || requests.size() > MAX_REQUESTS * 3 / 2) {
       List.copyOf(applied).forEach(this::remove);
     }
-    for (int id : deadlines.takeHurriedIds()) { // A message can be read after its request.
+    // Updates the deadlines, because a message can be read after the request that cancels it.
+    for (int id : deadlines.takeHurriedIds()) {
       byId.getOrDefault(id, Set.of()).forEach(request -> updateDeadline(request, now));
     }
     while (!retrying.isEmpty() && !retrying.first().retryAt.isAfter(now)) {

@@ -44,7 +44,7 @@ public final class IndexOperation {
   private Progress progress = Progress.NEW;
   private @Nullable MessageScan unread;
 
-  /** The lookup in whose order {@link #unread} is a range. */
+  /** The lookup that produced {@link #unread}, whose bounds are in that lookup's order. */
   private @Nullable Lookup scanLookup;
 
   IndexOperation(
@@ -84,7 +84,8 @@ public final class IndexOperation {
   }
 
   /**
-   * Returns what {@link #write} would store, unless that needs a condition or an order, or is done.
+   * Returns the entries that {@link #write} would store, for a batch write. Returns none if the
+   * write is done, needs a condition, or must follow the write of another request.
    */
   List<IdIndexStore.ExpiringEntry> batchableWrites() {
     return isWritten() || entry.isSeries() || unwritten.originalOf(entry).isPresent()
@@ -125,7 +126,7 @@ public final class IndexOperation {
           unread, new Lookup(scanLookup.reader(), scanLookup.order(), lookup.willFindThis()));
     }
     if (unread == null) {
-      scanLookup = null; // Frees the entries that its reader holds.
+      scanLookup = null; // Frees the entries that the lookup's reader holds.
     }
   }
 

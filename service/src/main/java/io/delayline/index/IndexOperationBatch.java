@@ -27,7 +27,10 @@ record IndexOperationBatch(
   /** An id with this many decisions is busy, and a linger would delay its next batch. */
   private static final int MANY_DECISIONS = 8;
 
-  /** The requests, and the messages, of an id among which a wrong clock is corrected. */
+  /**
+   * How many of an id's latest requests, and how many of its latest messages, are reordered to
+   * correct for a producer's wrong clock.
+   */
   private static final int SKEWED_ENTRIES = 500;
 
   /** Runs the next phase after it has itself run once, and once more for each added step. */
@@ -75,7 +78,10 @@ record IndexOperationBatch(
     runPhase(_ -> true, operation -> operation.lookUp(lookup), this::decide);
   }
 
-  /** Fails the batch if the order is unknown, because timestamps could cancel the wrong message. */
+  /**
+   * Returns a lookup that reads entries in the order in which they were written. Fails the batch if
+   * that order cannot be read, because the order of the timestamps could cancel the wrong message.
+   */
   private CancelRules.Lookup ordered(IdIndexReader reader, Set<IndexEntry> entries) {
     var byTimestamp = new CancelRules.Lookup(reader, IndexOrder.BY_TIMESTAMP, entries);
     if (entries.isEmpty() || active().isEmpty()) {

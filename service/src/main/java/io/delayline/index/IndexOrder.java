@@ -34,7 +34,10 @@ public final class IndexOrder implements Comparator<IndexEntry> {
     return order.followsTimestamps();
   }
 
-  /** Translates an {@link IndexEntry#order}, or a bound of an {@link IndexRange}. */
+  /**
+   * Translates an {@link IndexEntry#order}, or a bound of an {@link IndexRange}, into text that
+   * sorts in this order.
+   */
   String rank(String sortKey) {
     return order.rank(sortKey);
   }

@@ -15,7 +15,8 @@ public record IndexRange(IndexKey key, EntryKind kind, String lower, String uppe
 
   /** Returns the range of the entries with this timestamp. */
   public static IndexRange at(IndexKey key, EntryKind kind, Instant timestamp) {
-    // In an order, a space follows the timestamp, so "!" sorts after all entries with it.
+    // In a stored sort key, a space follows the timestamp, so "!" sorts after every entry with that
+    // timestamp.
     return new IndexRange(
         key,
         kind,

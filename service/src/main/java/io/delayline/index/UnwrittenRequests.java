@@ -39,7 +39,7 @@ final class UnwrittenRequests {
     originals.remove(new Repeats(entry), entry);
   }
 
-  /** Returns the request that must be stored before this one, if there is one. */
+  /** Returns the request that must be stored before the given entry, if there is one. */
   Optional<IndexEntry> originalOf(IndexEntry entry) {
     return Optional.ofNullable(originals.get(new Repeats(entry)))
         .filter(original -> offset(original) < offset(entry));

@@ -132,7 +132,10 @@ final class IntakeBackPressure {
         : partitions.withUncommitted((int) (maxUncommitted * share));
   }
 
-  /** The largest record counts as at most half of the budget, so that alone it pauses no others. */
+  /**
+   * Returns the bytes by which the largest record exceeds half of the budget. These bytes are not
+   * counted, so that one large record alone cannot pause the others.
+   */
   private long excessBytes() {
     oversized.removeIf(InFlightRecord::isFinished);
     long largest = oversized.stream().mapToLong(InFlightRecord::footprint).max().orElse(0);

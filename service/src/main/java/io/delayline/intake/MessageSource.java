@@ -40,9 +40,10 @@ public interface MessageSource extends AutoCloseable {
   default void watchLogs(Consumer<SourceLog> listener) {}
 
   /**
-   * Makes commits state since when no owner of their partition has handled an irregular record. If
-   * the previous owner has not stated that, the time is that of the assignment. A commit that names
-   * records beyond its offset states nothing. Call this before {@link #join}.
+   * Makes each offset commit carry the time since which no owner of the partition has handled an
+   * irregular record. If the previous owner did not commit such a time, the time of the assignment
+   * is used. A commit that lists settled records beyond its offset carries no time. Call this
+   * before {@link #join}.
    */
   default void reportIrregularRecords(Supplier<Instant> last, InstantSource wall) {}
 

@@ -43,7 +43,10 @@ final class PartitionOffsetsTracker {
     inherited = positions.settled().end() > 0 ? positions.settled() : inherited;
   }
 
-  /** Empty until a position is known. Repeats the inherited ranges, which a commit would erase. */
+  /**
+   * Returns the offsets to commit, or empty until a position is known. Includes the settled ranges
+   * inherited from the previous owner, because a commit without them would erase them.
+   */
   Optional<PartitionOffsets> committable() {
     long readAhead = others.committable().orElse(-1);
     long next = Math.min(readAhead, deferrable.committable().orElse(-1));

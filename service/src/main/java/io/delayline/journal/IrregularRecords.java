@@ -8,13 +8,14 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * Remembers when this replica last handled an <em>irregular</em> record: one that may be in the
  * delay queue although its timestamp and its due time suggest otherwise. Offset commits carry that
- * time, because the journal misses it if the table is down and the replica crashes. Thread-safe.
+ * time, because the journal would lack it if the table is down and the replica crashes.
+ * Thread-safe.
  */
 public final class IrregularRecords {
-  /** How long before it is read a regular record can have its timestamp. */
+  /** A regular record's timestamp is at most this long before the time at which it is read. */
   public static final Duration MAX_AGE = Duration.ofMinutes(1);
 
-  /** How long after it is read a regular record can have its timestamp. */
+  /** A regular record's timestamp is at most this long after the time at which it is read. */
   public static final Duration MAX_LEAD = Duration.ofSeconds(5);
 
   private final JournalWriter journal;

@@ -53,9 +53,15 @@ public sealed interface JournalEntry {
   /** A replica is about to create the checkpoint, so it promotes any kept rows again. */
   record CheckpointCreated(Instant at) implements JournalEntry {}
 
-  /** A recovery takes the table's rows as proof, because a queue was lost before this time. */
+  /**
+   * A queue was lost before this time, and a recovery treats the table's rows as proof that their
+   * messages are still stored.
+   */
   record QueueLost(Instant at) implements JournalEntry {}
 
-  /** A recovery is about to replace the checkpoint of a copy, which shows when that was taken. */
+  /**
+   * A recovery is about to replace the checkpoint of a restored copy of the table. That checkpoint
+   * shows when the copy was taken, so this entry keeps the time.
+   */
   record CopyAdopted(Instant at, Instant copiedAt) implements JournalEntry {}
 }

@@ -25,13 +25,16 @@ import org.slf4j.LoggerFactory;
  * Collects a replica's journal entries in memory, and writes them when it is flushed. Noting an
  * event never waits for the table. Thread-safe.
  *
- * <p>Overflow is stored before any regrouping that was noted after it. Otherwise the journal could
- * say that records have a new owner, but not that this is the queue.
+ * <p>An overflow entry is stored before any regrouping that was noted after it. Otherwise the
+ * journal could say that records have a new owner without saying that the new owner is the queue.
  */
 public final class JournalWriter {
   private static final Logger log = LoggerFactory.getLogger(JournalWriter.class);
 
-  /** An older record is lag. Also the time between two entries for lag, or for overflow. */
+  /**
+   * A record that is older than this when it is read counts as lag. Also the time between two lag
+   * entries, or between two overflow entries.
+   */
   private static final Duration INTERVAL = Duration.ofMinutes(1);
 
   /** Bounds one flush, so that the calling loop is not reported as stalled. */
@@ -75,7 +78,10 @@ public final class JournalWriter {
     foundEmptyTable = true;
   }
 
-  /** Notes the timestamp of a record that intake has read. Allocates only if that is old. */
+  /**
+   * Notes the timestamp of a record that intake has read. Allocates only if the record is old
+   * enough to count as lag.
+   */
   public void recordRead(Instant timestamp) {
     if (timestamp.toEpochMilli() < host.wall().millis() - INTERVAL.toMillis()) {
       lag.add(new Lag(nowRoundedUp(), timestamp));
@@ -86,7 +92,10 @@ public final class JournalWriter {
     overflow.add(new Overflow(nowRoundedUp()));
   }
 
-  /** Notes the mixed slices of one SQS message, whose 1,000 checksums at most fit an item. */
+  /**
+   * Notes the checksums of the mixed slices of one SQS message. A message has at most 1,000, which
+   * fit in one item.
+   */
   public synchronized void regrouped(Set<String> slices) {
     if (!slices.isEmpty() && checksums + slices.size() <= MAX_CHECKSUMS) {
       regrouped.add(new Regrouped(nowRoundedUp(), slices));
@@ -136,8 +145,10 @@ public final class JournalWriter {
   }
 
   /**
-   * The entry of a new table must be the first, even if it is written after that of a replica that
-   * found the frontier. It has a time before the frontier existed, and the other a time after.
+   * Stores this replica's settings, unless the journal already has them. The entry for a new table
+   * must sort first, even if a replica that found the frontier wrote its entry earlier. The entry
+   * for a new table therefore has a time before the frontier existed, and the other entry a time
+   * after.
    */
   private void recordSettings() {
     List<Settings> history = store.read(Settings.class, Instant.EPOCH);
@@ -169,7 +180,10 @@ public final class JournalWriter {
     private final BinaryOperator<T> merge;
     private final AtomicReference<@Nullable T> pending = new AtomicReference<>();
 
-    /** Stays until the store has acknowledged it, so that a concurrent flush writes it too. */
+    /**
+     * The entry that is being written. It is kept until the store has acknowledged it, so that a
+     * concurrent flush writes it too.
+     */
     private @Nullable T unconfirmed;
 
     private volatile long writtenNanos = nanos() - INTERVAL.toNanos();

@@ -49,7 +49,10 @@ public final class MarkerCodec {
         .toList();
   }
 
-  /** The checksum makes a corrupt pack unreadable, instead of a pack of other markers. */
+  /**
+   * Compresses with a checksum, so that a corrupt pack is unreadable instead of decoding to wrong
+   * markers.
+   */
   private static byte[] compress(byte[] raw) {
     try (var zstd = new ZstdCompressCtx()) {
       return zstd.setChecksum(true).compress(raw);

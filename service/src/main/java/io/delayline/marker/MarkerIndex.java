@@ -14,7 +14,10 @@ public final class MarkerIndex {
   private byte[] encoded = new byte[0];
   private int length;
 
-  /** The hash of each marker's subject in the upper half, and its offset in the lower. */
+  /**
+   * Each entry has the hash of a marker's subject in its upper 32 bits, and the marker's offset in
+   * its lower 32 bits.
+   */
   private long[] entries = new long[0];
 
   private int count;

@@ -20,7 +20,7 @@ public record MarkerPack(MarkerPlace place, String sortKey, MarkerState state, b
   /** Sorts after every single marker of a second, and matches no subject. */
   public static final String SORT_KEY_PREFIX = "~pack#";
 
-  /** Fewer markers are not worth a pack that must be moved. */
+  /** The fewest markers in a pack. For fewer, a pack is not worth the cost of moving it. */
   public static final int MIN_MARKERS = 4;
 
   private static final int HASH_BYTES = 16;

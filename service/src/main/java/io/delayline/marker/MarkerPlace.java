@@ -42,7 +42,7 @@ public sealed interface MarkerPlace permits MarkerPlace.Log, MarkerPlace.Window,
         });
   }
 
-  /** Where packs are written and decided. */
+  /** The cancel log, in which packs are first written and then decided. */
   record Log(int shard) implements MarkerPlace {
     public static List<MarkerPlace> all() {
       return IntStream.range(0, SHARDS).<MarkerPlace>mapToObj(Log::new).toList();

@@ -8,8 +8,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The two stored fields of a {@link CancelMarker}. They encode its scope in such a way that a
- * release without that scope cancels no other messages because of it.
+ * The two stored fields of a {@link CancelMarker}. They encode the marker's scope so that a release
+ * that does not know the scope cancels no additional messages.
  *
  * @param subject the due time, the target and the id, with a suffix for a single message
  * @param upTo the position, with a tag after its topic if the marker covers its whole millisecond
@@ -18,7 +18,7 @@ public record StoredMarker(String subject, RecordPosition upTo) {
 
   private static final String SINGLE_MESSAGE_SUFFIX = " only";
 
-  /** Starts a tag. No topic name contains it, and it sorts after every character that can. */
+  /** Starts a tag. This character is illegal in topic names, and sorts after every legal one. */
   private static final char TAG = '~';
 
   public static StoredMarker of(CancelMarker marker) {

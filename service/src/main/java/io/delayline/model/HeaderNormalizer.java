@@ -56,8 +56,9 @@ public final class HeaderNormalizer {
   }
 
   /**
-   * An outbox table writes a header for every column, also for NULL and false. A {@code
-   * delay-cancel} without a value could mean either true or false, so the decoder rejects it.
+   * Returns whether a control header counts as absent. An outbox table writes a header for every
+   * column, even one that is NULL or false. A {@code delay-cancel} without a value does not count
+   * as absent: it could mean either true or false, so the decoder rejects it.
    */
   static boolean isAbsent(Header normalized) {
     return switch (normalized.name()) {

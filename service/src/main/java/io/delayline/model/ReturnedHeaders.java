@@ -15,7 +15,10 @@ import java.util.regex.Pattern;
  * tolerates in control headers.
  */
 public final class ReturnedHeaders {
-  /** Has no due time, so that the readers of 0.4.0 and earlier do not take it for a retry. */
+  /**
+   * Follows the topic in the trace of a first delivery. It has no due time, so that readers of
+   * 0.4.0 and earlier do not mistake the delivery for a retry.
+   */
   private static final String FIRST_DELIVERY = "/0";
 
   private static final Pattern HOP =
@@ -37,7 +40,10 @@ public final class ReturnedHeaders {
         && (last.value() == null || (old.name().equals(name) && !last.name().equals(name)));
   }
 
-  /** Returns the trace of a delivery that is no retry. A copy in another topic differs from it. */
+  /**
+   * Returns the trace header for a first delivery. The header names the topic, so that a copy of
+   * the record in another topic can be recognized.
+   */
   public static Header firstTrace(String topic) {
     return Header.of(HeaderNames.DELAYED_TRACE, topic + FIRST_DELIVERY);
   }
@@ -70,7 +76,7 @@ public final class ReturnedHeaders {
     Header count = byExactName.get(HeaderNames.DELAYED_ATTEMPT);
     if (count == null
         || (!hops.isEmpty() && !hops.getLast().startsWith(topic + "/"))
-        // A first delivery passes look-alikes on as the user's own headers.
+        // On a first delivery, a header with another spelling of this name is the user's own.
         || (isFirstDelivery() && !count.name().equals(HeaderNames.DELAYED_ATTEMPT))) {
       return OptionalLong.of(0);
     }
@@ -80,7 +86,7 @@ public final class ReturnedHeaders {
         : WholeNumberParser.parse(hops.getLast().split("[/@]", -1)[1]);
   }
 
-  /** Returns the headers without the look-alikes that stand for those of the earlier delivery. */
+  /** Returns the headers without the earlier delivery's headers that a framework has renamed. */
   public List<Header> withoutRenamed(List<Header> headers) {
     if (!isFirstDelivery() && hops().isEmpty() && get(HeaderNames.DELAYED_ATTEMPT).isEmpty()) {
       return headers;

@@ -30,8 +30,9 @@ public record SourceRecord(
   public static final int HEADER_OVERHEAD_BYTES = 144;
 
   /**
-   * The first headers count for less, because footprints are stored and decide the size of slices.
-   * The limit on records in flight bounds the difference.
+   * This many headers of a record are charged less than the full overhead, because footprints are
+   * stored and decide the size of slices. The limit on records in flight bounds the uncounted
+   * memory.
    */
   private static final int USUAL_HEADERS = 4;
 

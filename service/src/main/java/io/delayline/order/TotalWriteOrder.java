@@ -21,7 +21,7 @@ public final class TotalWriteOrder implements Comparator<RecordPosition> {
 
   private record Written(RecordPosition position, Object content) {}
 
-  /** The ranks that differ from their {@link RecordPosition#sortKey}, which is the key. */
+  /** Maps a record's {@link RecordPosition#sortKey} to its rank, if the two differ. */
   private final Map<String, String> ranks = new HashMap<>();
 
   /**
@@ -54,11 +54,14 @@ public final class TotalWriteOrder implements Comparator<RecordPosition> {
     return new Partition(origin.topic(), origin.partition());
   }
 
-  /** A repeat stays next to its original, or it would cancel the records in between. */
+  /**
+   * Ranks the records of one partition. A repeat is ranked next to its original, because it would
+   * otherwise cancel the records between the two.
+   */
   private void rankPartition(List<Written> records) {
     Map<Object, RecordPosition> originals = new HashMap<>();
     Instant highest = Instant.MIN;
-    int runStart = 0; // Equal records in a run of one timestamp are no repeats.
+    int runStart = 0; // Equal records in a run with the same timestamp do not count as repeats.
     for (int i = 0; i < records.size(); i++) {
       RecordPosition position = records.get(i).position();
       if (!position.timestamp().equals(records.get(runStart).position().timestamp())) {

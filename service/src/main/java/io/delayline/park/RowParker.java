@@ -102,10 +102,11 @@ public final class RowParker {
   }
 
   /**
-   * Like {@link #park(List)}. A batch takes several calls, but a handover waits only as long as
-   * one.
+   * Like {@link #park(List)}, but can end early. Parking a batch takes several calls, and a
+   * partition handover waits only as long as one call can take.
    *
-   * @param isOwned once it is false, rows that are stored nowhere fail instead of overflowing
+   * @param isOwned once it returns false, rows that are not stored anywhere fail instead of
+   *     overflowing
    */
   public List<SendOutcome> park(List<ParkedRow> batch, BooleanSupplier isOwned) {
     List<ParkAttempt> attempts = batch.stream().map(ParkAttempt::new).toList();
@@ -209,7 +210,10 @@ public final class RowParker {
     return result.frontierRead();
   }
 
-  /** A mixed slice is filed under an early second, whenever its records are due. */
+  /**
+   * Returns whether the row refers to a slice with records that are due after the row's window. A
+   * mixed slice is stored under an early second, regardless of when its records are due.
+   */
   private boolean reachesBeyondItsWindow(ParkedRow row) {
     Instant end = row.key().start().plus(limits.shortDelayMax().dividedBy(3));
     try {
@@ -222,7 +226,8 @@ public final class RowParker {
 
   private void enqueue(List<ParkAttempt> attempts, BooleanSupplier isOwned) {
     for (List<ParkAttempt> call : queue.batches(attempts, attempt -> attempt.row.bundle())) {
-      // A row that may be in the table can be rolled back only after its send.
+      // A row that may be in the table is sent even during a handover, because it can be rolled
+      // back only after its bundle was sent.
       if (isOwned.getAsBoolean()
           || call.stream().anyMatch(attempt -> attempt.state == WriteState.UNKNOWN)) {
         send(call);

@@ -120,7 +120,10 @@ public final class PromotedRowDeleter implements LoopStep {
     return range.isPresent() || deleteBatch();
   }
 
-  /** Queries stay only one batch ahead of the deletes, so the rate limit paces them too. */
+  /**
+   * Returns the oldest range if its retention has ended and less than one batch of deletes is
+   * pending. Queries thus stay one batch ahead of the deletes, and the rate limit paces both.
+   */
   private synchronized Optional<PromotedRange> nextRange() {
     PromotedRange oldest = retained.peek();
     boolean ready = oldest != null && nanos.getAsLong() - oldest.deleteAt() >= 0;

@@ -88,7 +88,8 @@ final class RowPageReader {
   }
 
   /**
-   * A probe that finds a row costs a further read, so gaps between rows are probed only if overdue.
+   * Returns whether the next read should probe a longer range of seconds. A probe that finds a row
+   * costs an extra read, so a gap after a row is probed only if the position is already overdue.
    */
   private boolean probesAhead(List<KeyedItem> found, Cursor position) {
     return found.isEmpty()

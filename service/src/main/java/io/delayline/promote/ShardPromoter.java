@@ -85,7 +85,8 @@ public record ShardPromoter(
         if (cursor.equals(found.get())) {
           throw e;
         }
-        // Reads work at least some of the time. Releasing the assignment would cost seconds.
+        // The cursor has advanced, so some reads succeed. Retrying here is faster than releasing
+        // the assignment, which would cost seconds.
         host.newSleeper().sleep(RETRY.max());
         continue;
       }

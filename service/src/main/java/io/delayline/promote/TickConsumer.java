@@ -22,7 +22,10 @@ public final class TickConsumer implements LoopStep {
 
   private static final int MAX_TASKS = 4;
 
-  /** After an outage, a tick and then its assignments can each wait for the maximum. */
+  /**
+   * The maximum is short, because after an outage a tick and then its assignments can each wait
+   * that long.
+   */
   private static final Backoff RETRY = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(5));
 
   private final TickQueue queue;

@@ -67,8 +67,9 @@ public final class QueueLagTracker {
   }
 
   /**
-   * Notes a long poll that had to wait for its messages, so the queue had no backlog. Their lag can
-   * only show that the clocks of the sender and this replica differ.
+   * Notes that a long poll had to wait for its messages, which shows that the queue had no backlog.
+   * Any lag of those messages can only come from a difference between the clocks of the sender and
+   * this replica.
    */
   public synchronized void pollWaited() {
     behind = false;

@@ -105,7 +105,7 @@ public final class CallRetrier {
     }
   }
 
-  /** A malformed item stays malformed. */
+  /** Returns whether the failure is a malformed item, which a retry cannot fix. */
   static boolean isPermanent(ServiceUnavailableException failure) {
     return failure instanceof InvalidCheckpointException
         || failure instanceof InvalidPurgeRulesException;
@@ -166,7 +166,8 @@ public final class CallRetrier {
       }
       try {
         host.newSleeper().sleep(Duration.ofMillis(delayMillis));
-        // After a freeze, the delay or the lease that the caller has computed is out of date.
+        // Gives up if the process froze during the sleep, because the delay or lease that the
+        // caller computed is then out of date.
         return elapsed().compareTo(policy.window.plus(BACKOFF.max())) < 0;
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();

@@ -54,7 +54,7 @@ public final class ResilientMarkerStore implements MarkerStore {
     return table.get(ExternalCall.READ_MARKERS, () -> delegate.read(range));
   }
 
-  /** Is not repeated, for the same reason as {@link #putAll}. */
+  /** Does not retry, for the same reason as {@link #putAll}. */
   @Override
   public SendOutcome appendPack(MarkerPack pack) {
     return table.single(

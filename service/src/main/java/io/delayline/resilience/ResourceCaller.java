@@ -148,7 +148,8 @@ public final class ResourceCaller {
   }
 
   private CallRetrier retrier(ExternalCall call, Policy policy) {
-    // A replica's loop repeats a call that has timed out, whereas a command would end with it.
+    // Commands retry for longer: a timed-out call would end a command, whereas a replica's loop
+    // repeats the call.
     Policy applied = resource == null && policy == Policy.STANDARD ? Policy.EXTENDED : policy;
     return retriers.computeIfAbsent(
         new RetrierKey(call.action(), applied), _ -> new CallRetrier(host, applied));

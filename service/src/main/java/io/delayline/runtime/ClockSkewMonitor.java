@@ -165,9 +165,9 @@ public final class ClockSkewMonitor {
   }
 
   /**
-   * Lowers a reading of the wall clock until it is certainly no further ahead of AWS than the
-   * limit. A right clock is unaffected if the limit covers the resolution of the dates and one
-   * call.
+   * Caps a reading of the wall clock, so that it is certainly no further ahead of AWS's time than
+   * the skew limit. A correct clock is unaffected if the limit covers the resolution of the dates
+   * and the duration of one call.
    */
   public Instant capped(Instant localNow) {
     return serverTime().map(time -> time.plus(maxSkew)).filter(localNow::isAfter).orElse(localNow);

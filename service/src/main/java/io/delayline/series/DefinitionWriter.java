@@ -19,7 +19,10 @@ import java.util.function.Consumer;
  * @param executor runs the id index's calls
  */
 public record DefinitionWriter(SeriesStore store, BoundedExecutor executor, InstantSource wall) {
-  /** Goes ahead of bulk work, as the definition's index operation did once it had started. */
+  /**
+   * The latest deadline for a write, counted from now. The write thus goes ahead of bulk work, as
+   * the definition's index operation did once it had started.
+   */
   private static final Duration MAX_WAIT = Duration.ofSeconds(60);
 
   /**

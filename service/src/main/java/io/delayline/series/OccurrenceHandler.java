@@ -35,14 +35,15 @@ import java.util.function.Consumer;
  */
 public final class OccurrenceHandler {
   /**
-   * Repeating only the last step is worth a wait, because repeating the occurrence is a duplicate.
+   * How long the last step of an occurrence is retried. The wait is worthwhile, because repeating
+   * the whole occurrence would deliver a duplicate.
    */
   private static final Duration RETRY_TIME = Duration.ofSeconds(10);
 
   private static final Duration RETRY_DELAY = Duration.ofMillis(500);
   private static final int MAX_UNSETTLED = 20_000;
 
-  /** Writes that can wait may use the budget of waiting claims divided by this. */
+  /** The budget for background writes is the budget for waiting claims divided by this number. */
   private static final int BACKGROUND_BUDGET_DIVISOR = 4;
 
   /** Delivers, dead-letters or cancels an occurrence as a single message. */
@@ -179,12 +180,13 @@ public final class OccurrenceHandler {
       return;
     }
     if (!claim.get().continuation().definitionStored() && !claim.get().hasEnded()) {
-      // Lets the sweep continue a series of 0.3.0.
+      // Release 0.3.0 stored no definitions, and the sweep needs one to continue the series.
       writeInBackground(message, () -> store.putDefinition(message));
     }
     var step = OccurrenceStep.of(message, claim.get());
     if (!step.delivers() && now.isAfter(message.due())) {
-      // This copy skips nothing, but the stored time of its claim could refuse its own successor.
+      // Claims again, with the due time as the time of the claim. This copy skips no occurrence,
+      // but the time stored with its first claim could cause its successor's claim to be refused.
       store.claim(occurrence.definition(), message.due(), occurrence.token());
     }
     var claimed = new ClaimedOccurrence(occurrence, step, callback);
@@ -205,14 +207,15 @@ public final class OccurrenceHandler {
         && SeriesHeaderParser.recurrenceOf(message)
             .flatMap(times -> times.after(now))
             .isPresent()) {
-      // The schedule has not finished, so a write that had timed out has ended the series.
+      // The schedule has further times, so the series was ended by a write that timed out but took
+      // effect.
       ender.repeatUnlessStopped(refused.definition(), state.claimed());
     }
   }
 
   /**
-   * Shows the sweep that an occurrence still waits for its target. That is only necessary while a
-   * later occurrence is about to look overdue.
+   * Repeats the claim of an occurrence that still waits for its target, so that the sweep does not
+   * consider the series lost. Does so only while a later occurrence is about to look overdue.
    */
   private void keepClaim(DelayedMessage waiting) {
     Instant now = host.wall().instant();
@@ -226,7 +229,7 @@ public final class OccurrenceHandler {
     }
   }
 
-  /** Repeats the claim, so that the sweep takes no occurrence up to this time for lost. */
+  /** Repeats the claim, so that the sweep does not treat any occurrence up to this time as lost. */
   private void skipUpTo(Occurrence occurrence, Instant time) {
     DelayedMessage message = occurrence.message();
     writeInBackground(
@@ -326,7 +329,7 @@ public final class OccurrenceHandler {
       Instant now = clock.isTrusted() ? wall : step.state().continuation().claimedAt();
       Consumer<SendOutcome> settle = outcome -> settleOrRetry(outcome, now);
       switch (step.next(now)) {
-        // A failed attempt may have taken effect, so each has its own token.
+        // A failed send may have taken effect, so each attempt gets a new token.
         case OccurrenceStep.Next.Successor(Instant due) ->
             successors.send(occurrence.newCopy(due, host.random()), settle);
         case OccurrenceStep.Next.Stopped()

@@ -67,7 +67,8 @@ public final class Redefinition implements CancelRules {
     canceller.ifPresent(request -> {
       if (!lookup.willFindThis().contains(request)) {
         found.add(decisions.cancel(request, entry));
-      } else if (entry.isSeries()) { // It could start before a failed request is retried.
+      // Stops the series now, because it could otherwise start before a failed request is retried.
+      } else if (entry.isSeries()) {
         found.add(decisions.cancelSilently(request, entry));
       }
     });
@@ -93,7 +94,7 @@ public final class Redefinition implements CancelRules {
           .filter(definition -> ranPast(definition, previous))
           .ifPresent(definition -> found.add(decisions.cancel(entry, definition)));
       if (entry.isSeries()) {
-        // A series that was stopped a moment ago may have claimed this one's first occurrence.
+        // A series that was just stopped may have claimed the new series' first occurrence.
         found.add(decisions.cancelSilently(entry, previous));
       }
     }
@@ -140,10 +141,11 @@ public final class Redefinition implements CancelRules {
       } else if (unchanged || message.due().isBefore(end.position().timestamp())) {
         return Optional.empty();
       } else if (order.isBefore(request, end)) {
-        // An older release, or the expiry of entries, can have hidden the message from the request.
+        // The earlier request may have missed the message, because an older release handled the
+        // request or because entries had expired.
         return Optional.of(decisions.cancelSilently(entry, message));
       }
-      // Without this request, a later definition can have looked unchanged.
+      // Before this request was stored, a later definition may have looked unchanged.
       return lookup.willFindThis().contains(request)
           ? Optional.empty()
           : Optional.of(decisions.cancel(request, message));

@@ -38,7 +38,9 @@ public record SeriesContinuer(
   private static final Duration MIN_RESEND_DELAY = Duration.ofMinutes(2);
   private static final Duration MAX_RESEND_DELAY = Duration.ofMinutes(30);
 
-  /** The sweep's concurrency bounds the copies up to this footprint. */
+  /**
+   * The sweep's concurrency limit is enough to bound the memory for copies up to this footprint.
+   */
   private static final int LARGE_BYTES = 128 * 1024;
 
   private static final Duration CALLBACK_TIMEOUT = Duration.ofSeconds(10);
@@ -75,7 +77,8 @@ public record SeriesContinuer(
     Optional<Instant> next = times.after(passed);
     Instant overdueAt = overdueAt(next.orElse(passed), state.continuation().continuedAt(), now);
     if (now.isBefore(overdueAt)) {
-      // During the pause after a copy, the series can go on and lose another occurrence.
+      // While the sweep pauses after sending a copy, the series can continue and lose another
+      // occurrence.
       return new Result.CheckAt(next.orElse(passed).plus(OVERDUE_AFTER));
     }
     Optional<DelayedMessage> copy =
@@ -108,7 +111,7 @@ public record SeriesContinuer(
     } else if (copy.isEmpty() && state.hasEnded()) {
       return unlist(state);
     } else if (copy.isEmpty()) {
-      // A stop can delete the definition too.
+      // Reads the state again, because a concurrent stop can also delete the definition.
       boolean unchanged = store().state(state.definition()).equals(Optional.of(state));
       return unchanged ? new Result.CannotContinue() : CHECK_AGAIN;
     } else if (store().markContinued(state, now)) {
@@ -132,7 +135,10 @@ public record SeriesContinuer(
     return continuedAt.plus(Collections.min(List.of(delay, MAX_RESEND_DELAY)));
   }
 
-  /** A stored occurrence may be unclaimed while its target is known to fail, and look lost. */
+  /**
+   * Returns whether the occurrence's target is known to be failing. The stored occurrence may then
+   * wait without a claim, and look lost although it is not.
+   */
   private boolean waitsForTarget(DelayedMessage copy) throws InterruptedException {
     return await(
         callback -> deliverer.checkTarget(copy, failure -> callback.accept(failure.isPresent())),

@@ -86,7 +86,10 @@ final class SeriesDecisions {
     return callback -> marker.start(rest -> callback.accept(() -> undoMove(message, rest.get())));
   }
 
-  /** The request's entry can expire first, and the move must not take effect again then. */
+  /**
+   * Removes the move from the message's index entry. The entry of the request that cancelled the
+   * message can expire first, and the move must not take effect again when it does.
+   */
   private Optional<LifecycleEvent> undoMove(IndexEntry message, Optional<LifecycleEvent> result) {
     Instant now = wall.instant();
     if (message.movedFrom().filter(now::isBefore).isPresent()) {
@@ -95,13 +98,16 @@ final class SeriesDecisions {
     return result;
   }
 
-  /** The move's own marker covers only the definitions that were written before it. */
+  /**
+   * Writes a marker that makes the definition skip the moved occurrence. The move's own marker
+   * covers only the definitions that were written before the move.
+   */
   private Optional<LifecycleEvent> skipNow(IndexEntry definition, IndexEntry moved) {
     Instant due = moved.movedFrom().orElseThrow();
     var occurrence = new CancelKey(entry.key().topic(), new MessageId(entry.key().delayId(), due));
     if (!decider.cancelMessage(occurrence, definition.position(), definition.position())
         && decider.cancelMessage(occurrence, moved.position(), moved.position())) {
-      // The move was in time, but this marker is not.
+      // The move was in time, but the marker for this definition is too late.
       Instant expiresAt = due.plus(retention).plus(PayloadWriter.EXTRA_RETENTION);
       decider.extendToDefinition(occurrence, definition.position(), expiresAt);
     }
@@ -112,7 +118,8 @@ final class SeriesDecisions {
   private void raiseStart(Instant claimed) {
     Instant stored = Instant.EPOCH;
     Instant start = nextStart(claimed);
-    // A concurrent decision can have stored a later start just before this one's write.
+    // Loops, because this write may overwrite a later start that a concurrent decision has just
+    // stored.
     while (start.isAfter(stored) && !start.isBefore(entry.due())) {
       store.startAfter(entry, start);
       stored = start;

@@ -17,8 +17,8 @@ public record SeriesEnder(SeriesStopper stopper, SeriesReporter reporter) {
   }
 
   /**
-   * Ends a series at an occurrence that was dead-lettered before it was due. A duplicate of it gets
-   * no claim, and so cannot take this end for that of a purge.
+   * Ends a series at an occurrence that was dead-lettered before it was due. A duplicate of that
+   * occurrence gets no claim, and so cannot mistake this end for one that a purge caused.
    *
    * @throws io.delayline.model.ServiceUnavailableException if the table is unavailable
    */
@@ -39,8 +39,9 @@ public record SeriesEnder(SeriesStopper stopper, SeriesReporter reporter) {
   }
 
   /**
-   * Repeats an end that may not have been reported, because its purge was undone before a replica
-   * learned that the end was stored. A request that stores the same end has that timestamp.
+   * Ends a purged series again, unless a request has stopped it. The first end may not have been
+   * reported, if the purge was undone before a replica learned that the end was stored. A request
+   * that caused the same end is recognized by its timestamp, which equals that end.
    *
    * @throws io.delayline.model.ServiceUnavailableException if the table is unavailable
    */

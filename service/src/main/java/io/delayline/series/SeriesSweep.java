@@ -130,7 +130,8 @@ public final class SeriesSweep {
     nextChecks.values().removeIf(host.wall().instant()::isAfter);
     cannotContinue = 0;
     int listed = 0;
-    // A sweep that starts within a shard ends with that shard again, for its first pages.
+    // A sweep that starts in the middle of a shard visits that shard again at the end, to read its
+    // first pages.
     int shardsLeft = SeriesStore.LIST_SHARDS + (after.isPresent() ? 1 : 0);
     while (shardsLeft > 0) {
       if (stopping || listed >= MAX_SERIES || !isDraining.getAsBoolean()) {

@@ -141,7 +141,7 @@ public final class StatusEndpoint {
   private void putLateness(ObjectNode json) {
     Timer timer = registry.find(MeterNames.LATENESS).timer();
     HistogramSnapshot snapshot = timer == null ? null : timer.takeSnapshot();
-    // Real lateness is never 0, so that maximum means an empty window.
+    // Real lateness is never 0, so a maximum of 0 means that the window is empty.
     if (snapshot == null || percentile(snapshot, LatenessMetric.MAX) == 0) {
       json.putNull("p50").putNull("p99").putNull("max");
     } else {

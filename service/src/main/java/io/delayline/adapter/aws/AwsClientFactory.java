@@ -62,7 +62,10 @@ public final class AwsClientFactory implements AutoCloseable {
         findRegion(), CredentialSource.findProvider(AwsClientFactory::warn));
   }
 
-  /** Warns once for all clients. Bypasses the log, which commands write to a file. */
+  /**
+   * Prints a warning at most once for all clients. Prints to standard error rather than the log,
+   * because commands write their log to a file.
+   */
   private static void warn(String warning) {
     if (!WARNED.getAndSet(true)) {
       System.err.println("warning  " + warning);

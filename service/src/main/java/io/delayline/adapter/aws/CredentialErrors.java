@@ -46,7 +46,8 @@ final class CredentialErrors {
             ? AwsErrorClassifier.describe(response)
             : Objects.requireNonNullElse(failure.getMessage(), "");
     if (failure instanceof IOException || message.isBlank()) {
-      message = failure.getClass().getSimpleName() + " " + message; // which may be only a path
+      // The message of an IOException may be only a path.
+      message = failure.getClass().getSimpleName() + " " + message;
     }
     // Omits the list of all profiles, and the final full stop.
     String text = message.replaceFirst("(?s): ProfileFile\\(.*|\\.?\\s*$", "");
@@ -74,7 +75,7 @@ final class CredentialErrors {
     try {
       return Optional.of(Files.readString(Path.of(file)));
     } catch (IOException | InvalidPathException _) {
-      return Optional.empty(); // the provider has not read it either
+      return Optional.empty(); // The credentials provider could not read the file either.
     }
   }
 }

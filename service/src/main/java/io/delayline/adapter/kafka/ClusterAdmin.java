@@ -166,7 +166,10 @@ public final class ClusterAdmin implements AutoCloseable {
     return offsets;
   }
 
-  /** Returns the offsets of many groups in some partitions, by group. Omits as {@link #ofEach}. */
+  /**
+   * Returns the committed offsets of several groups in the given partitions, by group. Omits groups
+   * that were just deleted, or that this principal may not describe.
+   */
   public Map<String, Map<TopicPartition, OffsetAndMetadata>> committedOffsets(
       Collection<String> groups, Collection<TopicPartition> partitions) {
     var spec = new ListConsumerGroupOffsetsSpec().topicPartitions(partitions);
@@ -179,7 +182,10 @@ public final class ClusterAdmin implements AutoCloseable {
     return offsets;
   }
 
-  /** Describes many groups. Omits as {@link #ofEach}. */
+  /**
+   * Describes several groups. Omits groups that were just deleted, or that this principal may not
+   * describe.
+   */
   public Collection<ConsumerGroupDescription> describeGroups(Collection<String> groups) {
     var options = new DescribeConsumerGroupsOptions().timeoutMs(timeoutMs);
     var described = admin.describeConsumerGroups(groups, options).describedGroups();

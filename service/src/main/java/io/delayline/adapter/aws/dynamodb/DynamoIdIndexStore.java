@@ -178,7 +178,10 @@ final class DynamoIdIndexStore implements SeriesStore {
         .toList();
   }
 
-  /** Retries each shard, so that a throttled one does not discard those before it. */
+  /**
+   * Retries each shard's query separately, so that one throttled query does not discard the results
+   * of the earlier shards.
+   */
   @Override
   public List<IndexEntry> list(Optional<String> topic, Optional<IndexEntry> after, int limit) {
     return SeriesList.PARTITION_KEYS.stream()

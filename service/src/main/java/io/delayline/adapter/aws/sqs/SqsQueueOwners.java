@@ -19,8 +19,9 @@ import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
 /**
- * Reads and writes the tag that names a queue's table. Its permissions are optional, and a former
- * queue may be gone, so an answer of SQS does not count as a failed call. Thread-safe.
+ * Reads and writes the tag that names a queue's table. A client error other than throttling does
+ * not count as a failed call, because the tag permissions are optional and a former queue may be
+ * gone. Thread-safe.
  */
 public final class SqsQueueOwners implements QueueOwners {
   private static final int SERVER_ERROR = 500;

@@ -131,7 +131,11 @@ public record KafkaConsumerGroups(ClusterAdmin admin, KafkaSettings settings)
     return readers;
   }
 
-  /** A group keeps its offsets in a topic that it has left. A rebalance hides its assignments. */
+  /**
+   * Returns whether the group is consuming the topic. Committed offsets do not show this, because a
+   * group keeps them after it has left a topic. A rebalance hides the assignments, so a group with
+   * members but no assignments counts as consuming.
+   */
   private static boolean isReading(
       ConsumerGroupDescription group, List<TopicPartition> assigned, String topic) {
     return assigned.isEmpty()

@@ -33,7 +33,10 @@ public record TopicSetupOptions(
     configs = Map.copyOf(configs);
   }
 
-  /** 64 and 8 partitions, the cluster's replication, values of 1 MiB, the brokers' timestamps. */
+  /**
+   * Returns the defaults: 64 partitions for a delay topic and 8 for a dead-letter topic, the
+   * cluster's replication factor, values of up to 1 MiB, and {@code LogAppendTime}.
+   */
   public static TopicSetupOptions defaults() {
     return new TopicSetupOptions(
         64, 8, BROKER_DEFAULT, MIB + KafkaSettings.HEADROOM_BYTES, Map.of(), true);

@@ -87,7 +87,9 @@ public final class TopicValidator implements AutoCloseable {
     return KafkaProblems.startupFailure(settings, "Describing the topics", cause);
   }
 
-  /** Returns a warning if producers set the timestamps of this delay topic. */
+  /**
+   * Returns a warning if the timestamps of this delay topic are set by producers, not by brokers.
+   */
   public Optional<String> createTimeWarning(String delayTopic) {
     try {
       return Optional.ofNullable(

@@ -8,7 +8,7 @@ package io.delayline.adapter.kafka.internals;
  * still costs the time to decompress it.
  */
 final class DecompressionLimits {
-  /** A record may have one header for each of these many bytes of its size limit. */
+  /** A record's size limit divided by this number is the most headers that the record may have. */
   private static final int BYTES_PER_HEADER = 64;
 
   private static final int POLL_BYTES = 8 << 20;

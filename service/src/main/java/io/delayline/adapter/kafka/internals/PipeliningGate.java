@@ -29,7 +29,10 @@ import org.apache.kafka.common.TopicPartition;
  * adds a partition when it sends a batch, and removes it after the response.
  */
 public final class PipeliningGate extends AbstractSet<TopicPartition> {
-  /** A partition forgets a producer that is idle, and when its topic is recreated. */
+  /**
+   * How long an accepted batch allows pipelining. The time is limited because a partition forgets a
+   * producer that is idle, and forgets all producers when its topic is recreated.
+   */
   static final Duration OPEN_FOR = Duration.ofSeconds(1);
 
   private record LastResponse(OptionalInt ackedSequence, long openUntilNanos) {}
@@ -45,12 +48,13 @@ public final class PipeliningGate extends AbstractSet<TopicPartition> {
   }
 
   /**
-   * Installs a gate in an idempotent producer that has sent nothing yet, and returns the latter.
+   * Installs a gate in an idempotent producer that has sent nothing yet, and returns that producer.
    */
   public static ProducerWithMetadata install(ProducerWithMetadata handle) {
     Sender sender = PrivateField.read(handle.producer(), "sender", Sender.class);
     var mutesPartitions = new PrivateField(Sender.class, "guaranteeMessageOrder");
-    if (!mutesPartitions.get(sender, Boolean.class)) { // Otherwise it never pipelines.
+    // A producer that already mutes partitions never pipelines, and needs no gate.
+    if (!mutesPartitions.get(sender, Boolean.class)) {
       var sequences = PrivateField.read(sender, "transactionManager", TransactionManager.class);
       new PrivateField(RecordAccumulator.class, "muted")
           .set(

@@ -69,13 +69,17 @@ public final class ProducerThrottle {
     retriedAt = nanos.getAsLong();
   }
 
-  /** Whether a request may be waiting for a throttle, or for the requests that did. */
+  /**
+   * Returns whether a request may be waiting for a throttle to end, or be queued behind requests
+   * that were throttled.
+   */
   public boolean isActive() {
     return wasEverThrottled && nanos.getAsLong() - throttledUntil < timeoutNanos;
   }
 
   /**
-   * Whether a record has expired without ever leaving the producer. Call it from its callback.
+   * Returns whether a record expired during throttling without ever leaving the producer. Call this
+   * method from the record's callback.
    *
    * @param sentAt when the record was passed to the producer
    */

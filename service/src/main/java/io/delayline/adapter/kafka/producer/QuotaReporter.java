@@ -28,7 +28,10 @@ final class QuotaReporter {
     this.reportedUntil = nanos.getAsLong();
   }
 
-  /** Notes the end of a send that started at this time, while brokers throttle the producer. */
+  /**
+   * Notes that a send has completed while brokers throttle the producer. The argument is the time
+   * at which the send started.
+   */
   void onThrottledSend(long startedAt) {
     long now = nanos.getAsLong();
     if (now - startedAt > HARMFUL_WAIT.toNanos()) {

@@ -365,7 +365,7 @@ public final class RecordSender {
     /** Waits for as long as a quota may hold the record in flight; see {@link ProducerThrottle}. */
     private void timeOutAfter(long delayNanos) {
       var timer = new CompletableFuture<Boolean>();
-      // Completing the timer cancels its task, which would keep the record in memory.
+      // Completing the timer cancels its task, which would otherwise keep the record in memory.
       var _ = outcome.thenRun(() -> timer.complete(true));
       var _ =
           timer.completeOnTimeout(false, delayNanos, TimeUnit.NANOSECONDS).thenRun(this::onTimeout);
