@@ -19,7 +19,7 @@ public final class MarkerRestorer implements MarkerWriter {
   private final MarkerSet fromCopy;
 
   /**
-   * @param inTable may lack markers, which are then stored again
+   * @param inTable the markers that the table has; if the set omits some, they are stored again
    * @param writesPacks whether the replicas write packs, and so can read them
    */
   public MarkerRestorer(ReplayedMarkerWriter singles, MarkerSet inTable, boolean writesPacks) {

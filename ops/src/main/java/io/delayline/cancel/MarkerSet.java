@@ -27,7 +27,8 @@ public final class MarkerSet {
   private final Instant waitingFrom;
 
   /**
-   * @param waitingFrom the many cancelled markers that were due earlier are left out
+   * @param waitingFrom cancelled markers that were due before this time are left out, because there
+   *     are many of them
    */
   public MarkerSet(Instant waitingFrom) {
     this.waitingFrom = waitingFrom;

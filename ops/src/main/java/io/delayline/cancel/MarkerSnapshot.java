@@ -79,7 +79,8 @@ public final class MarkerSnapshot {
     for (MarkerPlace place : inOrderOfMoves(subject.shard())) {
       Optional<MarkerIndex> index = indexOf(place);
       if (index.isEmpty()) {
-        return false; // An unknown marker could show that a known one is only its repeat.
+        // A marker that could not be read might show that a known marker is only a repeat.
+        return false;
       }
       if (!index.equals(noMarkers)) {
         markers.addAll(index.get().markersOf(subject));

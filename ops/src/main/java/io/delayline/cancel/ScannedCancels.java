@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Matches messages with the markers that a scan passes anyway, in any order and without a call. It
- * finds fewer or none once its memory is full. Thread-safe.
+ * Matches messages with the markers that a table scan returns anyway, so it makes no calls of its
+ * own. Messages and markers may arrive in any order. Once its memory is full, it finds fewer
+ * cancels or none. Thread-safe.
  */
 public final class ScannedCancels {
   private static final int MAX_MESSAGES = 50_000;
@@ -34,7 +35,10 @@ public final class ScannedCancels {
     }
   }
 
-  /** An unknown marker could show that a known one is only its repeat. */
+  /**
+   * Returns whether no marker was dropped for lack of memory. A dropped marker might show that a
+   * known marker is only a repeat.
+   */
   private boolean hasAllMarkers() {
     return markers.bytes() < MAX_MARKER_BYTES;
   }

@@ -102,7 +102,10 @@ record ChangeCandidates(
         series().stream().map(StoredSeries::position));
   }
 
-  /** In the partition of the latest message, the request follows it whatever the clocks say. */
+  /**
+   * Addresses the request to the partition of the latest message, if possible. Within one
+   * partition, offsets show that the request came later, whatever the clocks say.
+   */
   ProducerRecord<byte[], byte[]> inSamePartition(ProducerRecord<byte[], byte[]> request) {
     Integer partition =
         positions()
@@ -115,7 +118,10 @@ record ChangeCandidates(
         request.topic(), partition, request.key(), request.value(), request.headers());
   }
 
-  /** In other partitions, a request covers only the messages with an earlier timestamp. */
+  /**
+   * Returns the timestamp for the request. In other partitions, a request covers only the messages
+   * with an earlier timestamp.
+   */
   Instant requestTimestamp(Instant now) {
     return positions()
         .map(position -> position.timestamp().plusMillis(1))

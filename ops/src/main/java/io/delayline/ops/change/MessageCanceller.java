@@ -32,7 +32,8 @@ record MessageCanceller(DeploymentClient client, Duration timeout) {
       return found.nothingPending();
     }
     var subject = new CancelKey(topic, new MessageId(id, due.truncatedTo(ChronoUnit.MILLIS)));
-    if (!mayBeQueued(due)) { // Without the id index, only its marker shows a cancelled message.
+    // Without the id index, only a cancel marker shows that a message was cancelled.
+    if (!mayBeQueued(due)) {
       return client
           .cancels()
           .latestCancel(topic, subject.id())

@@ -48,7 +48,8 @@ record MessageRescheduler(DeploymentClient client, Duration timeout) {
     Instant earliest = Instant.now().plus(window);
     Optional<IndexedMessage> pending =
         found.active().stream().filter(message -> message.due().isAfter(earliest)).findFirst();
-    if (pending.isEmpty()) { // A replacement would be delivered in addition.
+    // It is too late to cancel, so a replacement would be delivered in addition to the original.
+    if (pending.isEmpty()) {
       return ChangeResult.of(
           ChangeOutcome.TOO_LATE,
           null,
@@ -78,7 +79,10 @@ record MessageRescheduler(DeploymentClient client, Duration timeout) {
     return replace(found, original.get(), newDue.plusNanos(999_999).truncatedTo(ChronoUnit.MILLIS));
   }
 
-  /** The copy must neither cancel a record that the table does not show yet, nor undo one. */
+  /**
+   * Sends the copy that replaces the message. The copy must neither cancel a newer record that the
+   * table does not show yet, nor undo the effect of such a record.
+   */
   private ChangeResult replace(ChangeCandidates found, DelayedMessage original, Instant movedTo) {
     Instant searchedAt = Instant.now();
     IndexedMessage latest = found.active().getFirst();
@@ -90,7 +94,7 @@ record MessageRescheduler(DeploymentClient client, Duration timeout) {
           "The newer record %s cancels or replaces the message, but no replica has finished processing it. Nothing was changed. Try again when the consumer lag has passed."
               .formatted(later.unprocessedRequest().get()));
     }
-    // A copy through another delay topic would escape the allow-list of the message's own.
+    // A copy sent through another delay topic would bypass the allow-list of the original's topic.
     String origin = original.source().origin().topic();
     boolean isConsumed = client.config().topics().delayTopics().contains(origin);
     var records = new DelayedRecordFactory(isConsumed ? origin : found.delayTopic());

@@ -167,7 +167,11 @@ final class RecoverCommand implements Callable<Integer> {
     }
   }
 
-  /** Running replicas deliver nothing without their queue, so it does not wait for the plan. */
+  /**
+   * Creates missing queues if the operator has confirmed, and waits for a queue purge to end. The
+   * queues are created before the plan is made, because running replicas deliver nothing without
+   * them.
+   */
   private void prepareQueues(
       DeploymentClient client,
       List<String> missing,
@@ -227,7 +231,10 @@ final class RecoverCommand implements Callable<Integer> {
         Runtime.getRuntime().maxMemory());
   }
 
-  /** With --yes, the plan waits for the restored requests, which saves a reading of the copy. */
+  /**
+   * Plans and runs the recovery. With --yes and a copy of the table, the plan is printed only after
+   * the requests are restored, which saves one read of the copy.
+   */
   private int recover(
       Recovery recovery,
       DeploymentClient client,

@@ -218,7 +218,8 @@ final class SendCommand implements Callable<Integer> {
     if (forecast.topic(delayTopic).missing()) {
       throw new ConfigurationException(KafkaProblems.missingTopic(delayTopic));
     }
-    var _ = forecast.topic(target); // If describing it fails, nothing must have been sent.
+    // Describes the target now, so that a failure occurs before any record is sent.
+    var _ = forecast.topic(target);
     return new RecordChecker(forecast, dryRun ? DRY_RUN_WARNINGS_PER_CODE : 1, this::warn);
   }
 

@@ -113,8 +113,8 @@ public final class DeploymentClient implements AutoCloseable {
   }
 
   /**
-   * Returns a client for the same resources, with other rules for records and cancellation. It uses
-   * this one's table if that is open, so close it first.
+   * Returns a client for the same resources, with other rules for records and cancellation. The new
+   * client shares this client's table if the table is open, so close the new client first.
    */
   synchronized DeploymentClient withRulesOf(Config other) {
     var merged =

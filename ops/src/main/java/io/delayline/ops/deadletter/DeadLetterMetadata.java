@@ -61,7 +61,9 @@ public record DeadLetterMetadata(
             RejectedRecord.of(record)));
   }
 
-  /** Whether the code is one that only a message that was due can have. */
+  /**
+   * Returns whether the error code can arise only at delivery, when the message was already due.
+   */
   boolean failedAtDelivery() {
     return Stream.of(RejectReason.TARGET_UNKNOWN, RejectReason.TARGET_REFUSED, RejectReason.EXPIRED)
         .anyMatch(reason -> reason.name().equals(code));

@@ -77,7 +77,10 @@ public record HeaderOverrides(Map<String, String> set, Set<String> unset) {
     return without(sent, removed);
   }
 
-  /** A time replaces all time headers; {@code delay-failure} is kept only for a retry. */
+  /**
+   * Returns the names of the headers that the changes replace or make obsolete. A new time replaces
+   * all time headers, and then {@code delay-failure} is kept only for a retry.
+   */
   private Set<String> replaced(List<Header> headers) {
     Set<String> names = new HashSet<>(HeaderNames.ON_REJECTION);
     names.addAll(set.keySet());

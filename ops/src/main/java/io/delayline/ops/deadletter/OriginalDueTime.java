@@ -24,7 +24,10 @@ import java.util.stream.Stream;
  * earlier, and later only by the consumer lag.
  */
 record OriginalDueTime(RecordDecoder decoder, HeaderOverrides overrides) {
-  /** A series is not relative in this sense: a resent definition starts anew. */
+  /**
+   * Returns whether the due time depends on the record's timestamp or position. This is false for a
+   * series, because a resent definition starts anew.
+   */
   static boolean isRelative(List<Header> normalized) {
     return !SeriesHeaderParser.isSeries(normalized)
         && Stream.of(HeaderNames.FOR, HeaderNames.LEVEL, HeaderNames.RETRY, HeaderNames.SPREAD)
@@ -56,7 +59,8 @@ record OriginalDueTime(RecordDecoder decoder, HeaderOverrides overrides) {
                 .messageToDeliver()
                 .map(DelayedMessage::due);
     Optional<Instant> accepted = due.apply(own);
-    // Intake rejects a malformed partition, and delivery a missing one.
+    // BAD_PARTITION comes from intake if the partition is malformed, and from delivery if the
+    // partition does not exist.
     boolean wasDue =
         letter.failedAtDelivery()
             || (accepted.isPresent() && letter.code().equals(RejectReason.BAD_PARTITION.name()));

@@ -38,7 +38,7 @@ record PositionLookup(RecordReader originals) {
   static PositionLookup of(Consumer<byte[], byte[]> consumer, Set<String> delayTopics) {
     return new PositionLookup(origin -> {
       try {
-        consumer.unsubscribe(); // The previous read has paused its partition.
+        consumer.unsubscribe(); // The previous read left its partition paused.
         return delayTopics.contains(origin.topic())
             ? new TopicScanner(consumer, origin.topic()).readAt(origin.partition(), origin.offset())
             : Optional.empty();
@@ -81,7 +81,8 @@ record PositionLookup(RecordReader originals) {
         .sorted(Map.Entry.comparingByKey(OFFSET_ORDER))
         .forEach(each ->
             find(each.getValue())
-                .filter(order -> order.origin().equals(each.getKey())) // not a request's limit
+                // Excludes a position that is a request's limit rather than the record's own.
+                .filter(order -> order.origin().equals(each.getKey()))
                 .ifPresent(order -> timestamps.put(each.getValue().position(), order.timestamp())));
     return timestamps;
   }

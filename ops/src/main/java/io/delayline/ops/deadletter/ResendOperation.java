@@ -40,7 +40,10 @@ import java.util.function.Function;
  * @param reader reads the dead letters
  */
 record ResendOperation(ReplicaRules rules, RecordReader reader, HeaderOverrides overrides) {
-  /** After this time, {@link OriginalDueTime} does without the remaining originals. */
+  /**
+   * The time limit for reading originals. {@link OriginalDueTime} works without the timestamps of
+   * those that are not read by then.
+   */
   private static final Duration TIMESTAMP_LOOKUP = Duration.ofSeconds(30);
 
   private DeploymentClient client() {
@@ -150,7 +153,10 @@ record ResendOperation(ReplicaRules rules, RecordReader reader, HeaderOverrides 
     }
   }
 
-  /** A copy has a new timestamp, so it would replace a newer series or restart a stopped one. */
+  /**
+   * Refuses to resend the definition of a series if a newer record has the same id. The copy would
+   * get a new timestamp, and so would replace a newer series or restart a stopped one.
+   */
   private void requireCurrentDefinition(PlannedResend resend) throws NotResendableException {
     DeadLetterMetadata letter = resend.letter();
     if (resend.superseded() || !letter.record().isDefinition()) {

@@ -103,7 +103,7 @@ public record ResendRecordBuilder(
     try {
       return build(letter, plan, now).stream().findFirst();
     } catch (NotResendableException e) {
-      return Optional.empty(); // Checking it reports the cause.
+      return Optional.empty(); // The later check of this dead letter reports the cause.
     }
   }
 
@@ -193,7 +193,7 @@ public record ResendRecordBuilder(
                 + ".");
       }
       if (!isCancelled.test(message)) {
-        // A stored replacement has been applied.
+        // A stored replacement has already cancelled its original, so the copy must cancel nothing.
         var headers = limitRequest(overrides.applyTo(pinnedHeaders(message)), Optional.empty());
         records.add(
             new SourceRecord(

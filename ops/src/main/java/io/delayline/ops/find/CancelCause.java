@@ -22,7 +22,10 @@ sealed interface CancelCause {
     return new Replacement(id.due(), Optional.of(position));
   }
 
-  /** Prefers the first replacement, which arrives even if its original is cancelled as well. */
+  /**
+   * Returns this cause if it is a replacement, and otherwise the later one. The first replacement
+   * is delivered even if a later request cancels its original as well.
+   */
   default CancelCause orReplacement(CancelCause later) {
     return this instanceof Replacement ? this : later;
   }

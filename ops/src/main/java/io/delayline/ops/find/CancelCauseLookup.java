@@ -74,8 +74,8 @@ record CancelCauseLookup(DeploymentClient client, Duration scanTime) {
       return Optional.empty();
     }
     IndexEntry request = fromRequest.getFirst();
-    // With a limit, 'delayline reschedule' stores a cancel at a message's origin, and then its
-    // copy.
+    // When 'delayline reschedule' limits its request, the index has a cancel at the origin of a
+    // message, followed by the copy of that message.
     boolean isLimit =
         entries.stream()
                 .filter(each -> each.position().origin().equals(request.position().origin()))

@@ -36,7 +36,10 @@ public record MessageStatus(
     return new MessageStatus(found.state(), topic, id, due, message, found);
   }
 
-  /** Confirms the message of a cancel if a record with the cancel's due time was seen. */
+  /**
+   * Marks the cancelled message as seen if a record was seen with the due time that the cancel
+   * names.
+   */
   MessageStatus withSeenDueTimes(Collection<Instant> seen) {
     return evidence instanceof MessageSearchEvidence.CancelledUpTo(var upTo, var named)
             && named != null

@@ -92,7 +92,10 @@ record MoveFollower(
     return status;
   }
 
-  /** A list of an id's messages has the replacement just before the message that it replaces. */
+  /**
+   * Finds the replacement of the message at this index. Searches backwards first, because a list of
+   * an id's messages has the replacement just before the message that it replaces.
+   */
   private static Optional<MessageStatus> replacement(List<MessageStatus> messages, int index) {
     Instant due = ((MessageSearchEvidence.Moved) messages.get(index).evidence()).movedTo();
     return Stream.concat(

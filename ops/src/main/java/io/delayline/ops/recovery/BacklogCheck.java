@@ -10,7 +10,10 @@ import io.delayline.order.RecordPosition;
  * reveals a table that is damaged too. Thread-safe.
  */
 final class BacklogCheck {
-  /** The counts are too high after a repeated record or a repeated write. */
+  /**
+   * The share of the counted messages that the sources must have. It is below 1, because a repeated
+   * record or a repeated write makes the counts too high.
+   */
   private static final double MIN_FOUND_SHARE = 0.9;
 
   private final RecoveryContext context;

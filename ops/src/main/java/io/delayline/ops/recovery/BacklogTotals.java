@@ -32,7 +32,10 @@ final class BacklogTotals {
         .forEach(minute -> stored.put(minute.start(), minute));
   }
 
-  /** Adds what the stored counts of future minutes lack, so a further recovery changes nothing. */
+  /**
+   * Raises the stored counts of future minutes to these totals. Adds only the difference, so a
+   * repeated recovery changes nothing.
+   */
   synchronized void raise(BacklogStore store, Instant now) {
     minutes.values().stream()
         .filter(minute -> minute.start() > now.getEpochSecond())

@@ -40,7 +40,8 @@ final class CancellableIds {
       if (series.filter(state -> !state.endsAt().isBefore(waitingFrom)).isPresent()) {
         hashes.set(hash(entry.key()));
       } else if (series.isEmpty() && isWaiting(entry) && entry.movedFrom().isPresent()) {
-        hashes.set(hash(entry.key())); // The marker at its position is for the replaced message.
+        // The marker at this entry's position belongs to the message that the entry replaced.
+        hashes.set(hash(entry.key()));
       } else if (series.isEmpty() && isWaiting(entry) && !isMarked(entry)) {
         unmarked
             .computeIfAbsent(PositionSet.page(entry.position()), _ -> LongStream.builder())

@@ -181,7 +181,8 @@ public final class ClusterForRecovery implements RecoveryKafka {
   }
 
   /**
-   * A partition that was idle is complete for its whole retention, although its oldest record is
+   * Returns the time since which the topic has every record that the relay wrote to it. A partition
+   * that was idle is complete for its whole retention period, although its oldest record is
    * younger. A delivery's timestamp is the time at which the relay wrote it.
    */
   @Override

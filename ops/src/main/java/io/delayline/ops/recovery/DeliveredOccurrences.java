@@ -94,7 +94,10 @@ final class DeliveredOccurrences {
     return Header.lastText(headers, name).orElse("");
   }
 
-  /** A definition skips what its predecessors have claimed. */
+  /**
+   * Passes each definition's progress on to the later definitions of its id, because a definition
+   * skips what its predecessors have claimed.
+   */
   private void passToLaterDefinitions(Collection<IndexEntry> definitions) {
     Map<IndexKey, Instant> byId = new HashMap<>();
     definitions.stream()
@@ -109,7 +112,8 @@ final class DeliveredOccurrences {
   }
 
   /**
-   * A claim proves no delivery: the occurrence may have gone back to a queue that was then lost.
+   * Returns whether the series recently claimed an occurrence that was not found. A claim does not
+   * prove a delivery: the occurrence may have gone back to a queue that was then lost.
    */
   boolean lacksClaimed(SeriesState state) {
     return state.hasClaimAfter(context.cutoff())

@@ -48,8 +48,9 @@ final class ExpiredOffsets {
     }
 
     /**
-     * A changed record does not prove that a replica has read that far. The offset therefore passes
-     * it only if every invalid record before it is known to have a dead letter.
+     * Returns the offset at which the partition resumes. A record whose due time has changed does
+     * not prove that a replica has read that far. The offset therefore passes such a record only if
+     * every invalid record before it is known to have a dead letter.
      */
     synchronized long next() {
       return Math.max(

@@ -124,7 +124,10 @@ public final class FullComparison implements Recovery {
     }
   }
 
-  /** The first reading of the copy also completes the survey. */
+  /**
+   * Scans the copy of the table, if there is one. The first call also completes the survey and
+   * computes the plan.
+   */
   private RecoveryPlan readCopy(String task, Consumer<ScannedItem> visitor) {
     Instant began = context.now();
     context
@@ -155,7 +158,7 @@ public final class FullComparison implements Recovery {
   }
 
   private RecoverySurvey findings() {
-    // A copy in the table's place does not show what the replicas did on the damaged table.
+    // If the table is a restored copy, it does not show what replicas did on the damaged table.
     int newCheckpoints =
         (start.isNew() && plannedTable.isPresent() ? 1 : 0)
             + (start.wasRecreated() || context.tableIsCopy() ? 1 : 0);
@@ -185,7 +188,10 @@ public final class FullComparison implements Recovery {
     plan = Optional.of(RecoveryPlanner.plan(findings(), context.damagedAt(), context.restoreTo()));
   }
 
-  /** The frontier shows the time of a table's last tick, until a recovery replaces it. */
+  /**
+   * Returns when the copy was taken. The copy's frontier shows the time of its last tick, unless a
+   * recovery has replaced the frontier and noted that time in the journal.
+   */
   private Optional<Instant> copyTime() {
     Optional<Instant> noted =
         plannedTable
@@ -250,7 +256,8 @@ public final class FullComparison implements Recovery {
     replay.restoreFromTopicsAndReplay(reader);
 
     var rows = new RowWriter(context, table, inventory);
-    if (topicSince().isEmpty()) { // Otherwise the rows may be the only sign of a loss.
+    // If the delay topics are incomplete, these rows may be the only sign of a loss.
+    if (topicSince().isEmpty()) {
       rows.deleteLostRows();
     }
     var restorer =

@@ -103,7 +103,10 @@ final class LostCancels {
         .map(Message::position);
   }
 
-  /** The timestamps and the offsets must both show that the request came later. */
+  /**
+   * Returns whether the request applies to the message. The timestamps and the offsets must both
+   * show that the request came later.
+   */
   private static boolean names(Request request, Message message, WriteOrder order) {
     RecordPosition asked = request.position();
     RecordPosition written = message.position();

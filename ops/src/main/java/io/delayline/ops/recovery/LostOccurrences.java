@@ -121,7 +121,10 @@ final class LostOccurrences {
     }
   }
 
-  /** Takes a definition from the delay topic or a row if the replicas have failed to store it. */
+  /**
+   * Keeps the message as the content of its series if the replicas failed to store the definition.
+   * The message comes from the delay topic or a row.
+   */
   void onSeen(DelayedMessage message) {
     if (!unstored.isEmpty() && Occurrence.is(message)) {
       DefinitionId id = DefinitionId.of(new Occurrence(message).definition());
@@ -136,7 +139,9 @@ final class LostOccurrences {
         || contents.containsKey(DefinitionId.of(definition));
   }
 
-  /** A replica is still storing an unsettled definition. */
+  /**
+   * Returns whether the record is settled. If a definition is not, a replica is still storing it.
+   */
   private boolean isSettled(RecordPosition position) {
     return context
         .kafka()
@@ -154,7 +159,10 @@ final class LostOccurrences {
             .count();
   }
 
-  /** A repeated claim can skip the next occurrence if that is overdue too. */
+  /**
+   * Returns the warning if a claimed occurrence is to be sent again. Repeating its claim can skip
+   * the next occurrence, if that one is overdue too.
+   */
   Optional<String> warning() {
     return warning.filter(_ -> occurrences.stream().anyMatch(next -> next.token().isPresent()));
   }
@@ -207,7 +215,10 @@ final class LostOccurrences {
         .orElseGet(() -> stored.newCopy(next.due(), context.host().random()));
   }
 
-  /** A failed attempt may have taken effect, so each has its own tokens. */
+  /**
+   * Makes one attempt to send the copies. A failed attempt may have taken effect, so each attempt
+   * creates copies with new tokens.
+   */
   private void send(DelayQueue queue, BundlePacker packer, List<Supplier<DelayedMessage>> copies) {
     var writer =
         new QueueWriter(

@@ -35,7 +35,10 @@ final class LostQueue {
   /** Mixed slices count as lost once the replicas have regrouped none for this many seconds. */
   private static final int REGROUPING_SECONDS = 20;
 
-  /** Overflow returns to a replica within 15 minutes, which parks it or notes it again. */
+  /**
+   * How far before the cutoff irregular records are considered. An overflowed bundle returns to a
+   * replica within 15 minutes, and the replica then parks it or notes the overflow again.
+   */
   private static final Duration IRREGULAR_RANGE = Duration.ofHours(4);
 
   /** Healthy replicas commit a record within this time. */
@@ -64,8 +67,8 @@ final class LostQueue {
   }
 
   /**
-   * The commits vouch for intake. Only the journal shows the overflow of a replica without
-   * partitions.
+   * Finds out whether the queue has held irregular records. The offset commits show this for
+   * intake. Only the journal shows the overflow of a replica without partitions.
    */
   static LostQueue read(RecoveryContext context, DynamoStores table, PromotionStart start) {
     Instant deadline = context.now().plus(COMMIT_TIME);
@@ -89,7 +92,7 @@ final class LostQueue {
         || context.kafka().haveOffsetsExpired()) {
       return Optional.of("the table or the offsets need to be restored");
     }
-    // The rows of a window and of its mixed slices are promoted up to one more range earlier.
+    // The rows of a window and of its mixed slices are promoted up to one more queue range earlier.
     Instant promoted = context.damagedAt().minus(context.queueRange().multipliedBy(2));
     if (!context.settings().areKnownAt(promoted)) {
       return Optional.of(
@@ -175,7 +178,10 @@ final class LostQueue {
         || row.key().start().isAfter(queuedUntil.plus(context.queueRange()));
   }
 
-  /** A producer's clock can be wrong, so only the timestamp of a regular record counts. */
+  /**
+   * Returns whether intake certainly reads the record after the loss. A producer's clock can be
+   * wrong, so the timestamp is trusted only if all records are known to be regular.
+   */
   boolean isReadAfterLoss(SourceRecord record) {
     return context.kafka().isNew(record)
         || (isRegular
@@ -187,7 +193,10 @@ final class LostQueue {
                         .plus(context.config().service().maxClockSkew())));
   }
 
-  /** Whether a promoted slice is mixed and never left the queue. Waits for a regrouping. */
+  /**
+   * Returns whether a promoted slice is mixed and never left the queue. Blocks while the replicas
+   * are still regrouping slices, because this slice may be among them.
+   */
   synchronized boolean isLost(SliceReference slice) {
     while (context.sliceSchedule().isMixed(slice) && !regrouped.contains(slice.checksum())) {
       if (idleSeconds == REGROUPING_SECONDS) {

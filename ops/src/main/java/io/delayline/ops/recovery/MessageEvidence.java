@@ -52,7 +52,8 @@ final class MessageEvidence {
       return Verdict.FINISHED;
     }
     Optional<DelayedMessage> whole = contents.withPayload(message);
-    // Lookups would keep stopped replicas waiting, so a full comparison uses the scanned markers.
+    // A full comparison normally uses the markers from its scan, because lookups would keep the
+    // stopped replicas waiting.
     boolean looksUp = !earlier.isEmpty() || whole.isEmpty() || scope instanceof SearchScope.Running;
     if (looksUp && forms.stream().anyMatch(this::isCancelled)) {
       return Verdict.FINISHED;

@@ -23,7 +23,10 @@ final class MessageTally {
   private final PositionSet missing = new PositionSet();
   private final PositionSet unverified = new PositionSet();
 
-  /** These are restored, but not counted. A purge, for example, can still be undone. */
+  /**
+   * The messages that are restored but not counted, because they are not expected to arrive. They
+   * are restored because a purge, for example, can still be undone.
+   */
   private final PositionSet notArriving = new PositionSet();
 
   private final PositionSet done = new PositionSet();
@@ -84,7 +87,10 @@ final class MessageTally {
     return missing.contains(position);
   }
 
-  /** Ends the waiting of a message. Returns false if another source of the message came first. */
+  /**
+   * Marks a message as no longer waiting. Returns false if the message was already taken from
+   * another source.
+   */
   boolean markDone(RecordPosition position) {
     return done.add(position);
   }

@@ -131,7 +131,10 @@ final class MissingMessages {
     tally.withoutContent().removeAll(deliveredMeanwhile(tally.withoutContent()));
   }
 
-  /** A running replica deletes the chunks of a message that it has delivered during the search. */
+  /**
+   * Returns the messages that were delivered during the search. Such a message has no content,
+   * because a running replica deletes the chunks of a message that it has delivered.
+   */
   private Set<DelayedMessage> deliveredMeanwhile(Collection<DelayedMessage> withoutContent) {
     if (!withoutContent.isEmpty()) {
       results.forgetTargets();

@@ -26,7 +26,7 @@ import java.util.function.Consumer;
  */
 final class PastCancelResults {
   /**
-   * @param origin the message's for a request by id; empty for one by due time
+   * @param origin the origin of the message for a request by id; empty for a request by due time
    */
   private record Subject(String target, String delayedId, String origin) {
     static Subject of(JsonNode event) {
@@ -47,13 +47,16 @@ final class PastCancelResults {
     this.window = window;
   }
 
-  /** Most cancels succeed, so a second reading keeps only the successes that matter. */
+  /**
+   * Reads the results from the events topic. Most cancels succeed, so a second pass keeps only the
+   * successes of cancels that were also reported as too late.
+   */
   static PastCancelResults read(RecoveryContext context, PastResults topics) {
     var results = new PastCancelResults(context.config().cancellation().window());
     Optional<Instant> since = Optional.of(context.cutoff().minus(results.window));
     Optional<String> events = context.config().cancellation().eventsTopic();
     events.ifPresent(topic -> topics.read(topic, since, parsing(results::onFirstReading)));
-    // The success can be any time before its repeat.
+    // The second pass reads the whole topic, because a success can precede its repeat by any time.
     events
         .filter(_ -> !results.tooLate.isEmpty())
         .ifPresent(

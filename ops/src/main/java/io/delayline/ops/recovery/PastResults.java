@@ -68,7 +68,10 @@ final class PastResults {
   private final RecoveryContext context;
   private final Map<String, Target> targets = new ConcurrentHashMap<>();
 
-  /** Saves hashing the other records. A dead letter does not state its record's timestamp. */
+  /**
+   * The origins of the dead-lettered records, so that other records need not be hashed. A dead
+   * letter does not state its record's timestamp.
+   */
   private final PositionSet deadOrigins = new PositionSet();
 
   /** For each dead letter's {@link #hash}, whether the record has had no effect as a request. */
@@ -122,7 +125,10 @@ final class PastResults {
     }
   }
 
-  /** The dead letter of unreadable data matches no record, so its messages are restored. */
+  /**
+   * Notes a dead letter. A dead letter for unreadable data matches no record, so the messages in
+   * that data are restored.
+   */
   private void onDeadLetter(SourceRecord letter) {
     boolean hadNoEffect =
         !HeaderNormalizer.contains(letter.headers(), HeaderNames.REPLACES)
@@ -158,7 +164,7 @@ final class PastResults {
         : Optional.empty();
   }
 
-  /** Whether the record is a dead letter, and has cancelled nothing. */
+  /** Returns whether the record was dead-lettered and has cancelled nothing. */
   boolean wasRejected(SourceRecord record) {
     return deadLetterOf(record).orElse(false);
   }
@@ -167,7 +173,10 @@ final class PastResults {
     return deadLetterOf(record).isPresent();
   }
 
-  /** Whether the dead-letter topics would still have the record, but do not. */
+  /**
+   * Returns whether the record was certainly never dead-lettered: the dead-letter topics would
+   * still retain its dead letter, but have none.
+   */
   boolean wasNeverDeadLetter(SourceRecord record) {
     return record.timestamp().isAfter(deadLettersSince) && !hasDeadLetterAt(record.origin());
   }
@@ -186,7 +195,11 @@ final class PastResults {
         && sent.isBefore(target(message).completeSince());
   }
 
-  /** With other settings, a message may have been due at any time after it was written. */
+  /**
+   * Returns the deliveries to the message's target, and reads them if necessary. Under other
+   * settings, the message may have been due at any time after it was written, so the read may start
+   * that early.
+   */
   private Target target(DelayedMessage message) {
     Instant written = message.source().timestamp();
     boolean mayBeEarlier =
@@ -201,7 +214,10 @@ final class PastResults {
             known != null && !known.readFrom().isAfter(from) ? known : readTarget(topic, from));
   }
 
-  /** Reads twice as far back from the cutoff as is needed, so that few readings are repeated. */
+  /**
+   * Reads the deliveries to a target. Goes twice as far back from the cutoff as is needed, so that
+   * the target rarely has to be read again.
+   */
   private Target readTarget(String topic, Instant needed) {
     Instant from =
         Collections.max(
@@ -211,7 +227,7 @@ final class PastResults {
     return new Target(delivered, from, completeSince(topic));
   }
 
-  /** Makes the next question about a target read it again. */
+  /** Makes the next lookup for each target read that topic again. */
   void forgetTargets() {
     targets.replaceAll((_, old) -> new Target(old.delivered(), Instant.MAX, old.completeSince()));
   }

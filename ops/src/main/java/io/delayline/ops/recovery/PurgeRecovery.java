@@ -34,7 +34,7 @@ record PurgeRecovery(Optional<PurgeRules> stored, List<PurgeRule> added, boolean
     long changes = absent.size() + without(current, copied).count();
     boolean followsCopy =
         current.revision() > 0 && current.revision() - copied.revision() >= changes;
-    // An earlier run has raised the revision too, when it added the copy's rules.
+    // An earlier recovery also raises the revision, when it adds the copy's rules.
     boolean wasRestored =
         table.stream()
             .map(own -> own.stores().journal())

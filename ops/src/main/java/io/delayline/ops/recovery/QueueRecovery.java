@@ -75,7 +75,10 @@ public final class QueueRecovery implements Recovery {
     foundFirst = backlog.found();
   }
 
-  /** The targets are read after the scan, so they show the rows that were deleted during it. */
+  /**
+   * Searches the whole table and the whole delay topic. The targets are read after the table scan,
+   * so they show the messages of rows that were deleted during the scan.
+   */
   @Override
   public void searchFurther() {
     if (searchesFurther()) {
@@ -115,7 +118,10 @@ public final class QueueRecovery implements Recovery {
             .or(search.coverage::completeSince);
   }
 
-  /** An idle partition is complete for its whole retention, however young its oldest record is. */
+  /**
+   * Returns the time since which the delay topics are complete, which can be before their oldest
+   * record: an idle partition is complete for its whole retention period.
+   */
   private Instant allowForIdlePartitions(Instant oldest) {
     try {
       return context.config().topics().delayTopics().stream()
@@ -179,7 +185,7 @@ public final class QueueRecovery implements Recovery {
 
   @Override
   public void restoreMessages(RecoveryTable own) {
-    // The confirmation may have taken hours.
+    // Checks again, because the operator may have taken hours to confirm.
     Optional<String> obstacle = LostQueue.obstacle(context, loss.start());
     if (searches.size() == 1 && obstacle.isPresent()) {
       throw new ConfigurationException(

@@ -82,7 +82,11 @@ public record RecoveryContext(
     return config().shortDelay().shortDelayMax().plus(config().shortDelay().lead());
   }
 
-  /** A message can be written after its due time. A timestamp in the future says nothing. */
+  /**
+   * Returns whether the message was due or written at or after the cutoff. The time of writing
+   * matters because a message can be written after its due time. A timestamp in the future is
+   * ignored.
+   */
   boolean isAfterCutoff(DelayedMessage message) {
     Instant written = message.source().timestamp();
     return !message.due().isBefore(cutoff())

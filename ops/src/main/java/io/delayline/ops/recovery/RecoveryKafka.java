@@ -26,8 +26,9 @@ public interface RecoveryKafka {
   boolean isNew(SourceRecord record);
 
   /**
-   * Returns the time since which the latest commits rule out an irregular record. Empty unless they
-   * all state one, and have passed every record that is not {@linkplain #isNew new}.
+   * Returns the time since which the latest offset commits rule out an irregular record. Empty
+   * unless every commit carries such a time, and has passed every record that is not {@linkplain
+   * #isNew new}.
    */
   Optional<Instant> regularSince();
 

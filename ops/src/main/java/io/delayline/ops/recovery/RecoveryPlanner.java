@@ -72,7 +72,8 @@ final class RecoveryPlanner {
   }
 
   /**
-   * Only a copy has the purge rules of a lost table, and the records that the topic has deleted.
+   * Returns whether a copy of the table could restore more. Only a copy has the purge rules of a
+   * lost table, and the records that the delay topic has deleted.
    */
   private boolean needsCopy(RecoverySurvey.Full full) {
     return full.copyTime().isEmpty() && (survey.start().isNew() || survey.topicSince().isPresent());

@@ -39,7 +39,10 @@ record RecoverySurvey(
       List<String> unreadTopics,
       List<String> incompleteTargets,
       List<String> doubtsAboutSettings) {
-    /** A later search continues the counts of messages. */
+    /**
+     * Combines these findings with those of a later search, whose message counts already include
+     * the earlier ones.
+     */
     Messages followedBy(Messages later) {
       return new Messages(
           later.arriving,

@@ -23,7 +23,10 @@ final class RepeatedDeliveries {
     this.mixedFrom = context.cutoff().minus(range);
   }
 
-  /** A mixed slice is promoted soon after it is written, whenever its messages are due. */
+  /**
+   * Notes a message that a new checkpoint may promote again. A mixed slice is promoted soon after
+   * it is written, regardless of when its messages are due.
+   */
   void onSeen(DelayedMessage message) {
     if (!message.due().isBefore(context.cutoff())
         && (message.due().isBefore(dueUntil)
@@ -41,7 +44,10 @@ final class RepeatedDeliveries {
     }
   }
 
-  /** Each new checkpoint promotes a message's kept rows again. A regrouped message has two. */
+  /**
+   * Returns the most duplicates that can occur. Each new checkpoint promotes a message's retained
+   * rows again, and a regrouped message has two rows.
+   */
   long count(int newCheckpoints) {
     return reread.get() + promoted.size() * newCheckpoints * (hasTier ? 2 : 1);
   }

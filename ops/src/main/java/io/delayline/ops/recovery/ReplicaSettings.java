@@ -64,7 +64,8 @@ public final class ReplicaSettings {
     } else {
       JournalEntry.Settings first = history.getFirst();
       boolean isFirstStart = first.isNewTable() && !first.at().isAfter(damagedAt);
-      // Otherwise the table has lost its journal, and the settings may have changed after the copy.
+      // If the first entry is only in the copy, the table has lost its journal, and the settings
+      // may have changed after the copy was taken.
       boolean isIntact = read(table.stream().toList(), JournalEntry.Settings.class).contains(first);
       this.knownFrom = isFirstStart ? Instant.MIN : first.at().plus(ROLLOUT);
       this.knownUntil = isIntact ? Instant.MAX : history.getLast().at();
@@ -83,7 +84,10 @@ public final class ReplicaSettings {
         .toList();
   }
 
-  /** Replicas note only a lag of more than a minute. */
+  /**
+   * Returns the oldest timestamp that a replica may have read between two times. Allows for at
+   * least a minute of lag, because replicas note only a longer lag in the journal.
+   */
   private static Instant oldestRead(Instant from, Instant to, List<JournalEntry.Lag> lags) {
     return lags.stream()
         .filter(lag -> !lag.at().isBefore(from) && lag.at().minus(ROLLOUT).isBefore(to))

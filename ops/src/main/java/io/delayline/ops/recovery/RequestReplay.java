@@ -140,7 +140,10 @@ final class RequestReplay {
     }
   }
 
-  /** Of the markers whose messages no longer wait, only the positions are known. */
+  /**
+   * Returns whether the table has a marker at this position for a message that was due before the
+   * cutoff. For such markers, the inventory keeps only the positions.
+   */
   private boolean isPastAndStored(long dueSecond, RecordPosition position) {
     return dueSecond < context.cutoff().getEpochSecond() && inventory.markers.contains(position);
   }
@@ -164,7 +167,9 @@ final class RequestReplay {
         progress.onUnsettledDefinition(entry);
       }
       if (next.orElse(null) instanceof DecodedRecord.Indexed(IndexEntry unquoted, _)) {
-        write(unquoted); // The inventory cannot tell it from the entry at the same position.
+        // Always written, because the inventory cannot tell this entry from the one for the quoted
+        // id, which has the same position.
+        write(unquoted);
       }
       decoded = next.orElse(decoded);
     }

@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class RequestSurvey {
   /**
-   * Bounds the memory. Such a request matters only if its marker is lost and no copy has it, for
-   * which the plan advises a copy.
+   * Bounds the memory for requests that the delay topics may have deleted. Such a request matters
+   * only if its marker is lost and no copy of the table has it, in which case the plan advises
+   * restoring a copy.
    */
   private static final int MAX_OLD_REQUESTS = 100_000;
 
@@ -61,7 +62,7 @@ final class RequestSurvey {
     this.cancellable =
         new CancellableIds(
             inventory, Collections.min(List.of(context.cutoff(), start.lowestCursor())));
-    // A recreated topic has never deleted a record, but has none of its predecessor's.
+    // A recreated topic reports no deletions, although it lacks all records of its predecessor.
     this.deletedBefore = context.kafka().completeSince().orElse(Instant.MAX);
   }
 

@@ -29,7 +29,9 @@ public record RetryingPort(Object store) implements InvocationHandler {
   @Override
   public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) {
     if (method.getReturnType().isInstance(proxy)) {
-      return proxy; // A view, such as one with a circuit breaker, would have no retries.
+      // Returns the proxy instead of a view of the store, such as one with a circuit breaker,
+      // because the view would have no retries.
+      return proxy;
     }
     Object[] given = arguments == null ? new Object[0] : arguments;
     if (given.length > 0

@@ -41,7 +41,10 @@ final class RowWriter {
   /** Enough for scattered due times to share rows and slices. */
   private static final long BUFFER_BYTES = 8 << 20;
 
-  /** Rows that are written just as a tick promotes them are duplicates, so they avoid that tick. */
+  /**
+   * The time allowed for a write. Rows avoid a tick that is this close, because a row that is
+   * written just as a tick promotes its second is duplicated.
+   */
   private static final Duration WRITE_TIME = Duration.ofSeconds(3);
 
   /** The size limit of a queue that was created again can be this low, whatever it was before. */
@@ -55,7 +58,10 @@ final class RowWriter {
   private final BurstSpreader bursts;
   private final RowPacker sharded;
 
-  /** For seconds below the frontier. Their rows get another key, so no lookup needs their shard. */
+  /**
+   * Packs rows for seconds below the frontier. Those rows are stored under another key, so no
+   * lookup depends on their shard.
+   */
   private final RowPacker unsharded;
 
   private List<DelayedMessage> buffer = new ArrayList<>();
@@ -176,8 +182,9 @@ final class RowWriter {
   }
 
   /**
-   * Files a row that is too early under the seconds that the next tick promotes. Its TTL counts
-   * from now, because it may be long overdue.
+   * Moves a row whose second is too early for promotion to one of the seconds that the next tick
+   * promotes. The row's TTL counts at least from the start of the recovery, because the row may be
+   * long overdue.
    */
   private ParkedRow promotable(ParkedRow row, long first, int shards) {
     long period = context.config().parking().tickPeriod().toSeconds();

@@ -41,7 +41,10 @@ sealed interface SearchScope {
     }
   }
 
-  /** Cursors and offsets prove nothing, because a running replica moves them after its sends. */
+  /**
+   * The scope while replicas run. Cursors and offsets then prove nothing, because a running replica
+   * moves them only after its sends.
+   */
   record Running(LostQueue loss, Instant dueUntil, Optional<Instant> writtenFrom)
       implements SearchScope {
     @Override

@@ -24,7 +24,7 @@ final class SeriesProgress {
   private final RequestSurvey requests;
   private final PositionSet unsettledDefinitions = new PositionSet();
 
-  /** Saves looking up the markers of the other occurrences. */
+  /** The messages that a cancel names, so that the markers of other occurrences need no lookup. */
   private final Set<CancelKey> requestedCancels = ConcurrentHashMap.newKeySet();
 
   SeriesProgress(
@@ -54,7 +54,8 @@ final class SeriesProgress {
     Instant delivered =
         Collections.max(
             List.of(requests.delivered().lastDue(definition), presumedDelivered(definition)));
-    // An overdue occurrence skips the following ones, so a cancelled one must not come first.
+    // An overdue occurrence skips the ones after it, so the series must not resume at a cancelled
+    // one.
     skipUpTo(
         definition,
         Occurrence.recurrenceOf(definition)
@@ -92,8 +93,9 @@ final class SeriesProgress {
   }
 
   /**
-   * Skips what the copy had passed, except for a recent claim, which proves no delivery. {@link
-   * #restore} skips that occurrence too if it finds it delivered.
+   * Skips the occurrences that the series had passed in the copy of the table, except for a
+   * recently claimed one, because a claim does not prove a delivery. {@link #restore} skips that
+   * occurrence too if it was delivered.
    */
   void restoreCopied(SeriesState copied) {
     skipUpTo(

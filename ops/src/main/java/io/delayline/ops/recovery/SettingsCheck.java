@@ -30,7 +30,10 @@ final class SettingsCheck {
           RejectReason.RETRY_UNKNOWN,
           RejectReason.RETRIES_EXHAUSTED);
 
-  /** The headers that need a setting, and that a replica without it rejects with another code. */
+  /**
+   * The headers that need a setting. A replica without the setting rejects them with a code that is
+   * not among the ones above.
+   */
   private static final List<String> NEEDING_SETTINGS =
       List.of(
           HeaderNames.CANCEL,
@@ -70,7 +73,10 @@ final class SettingsCheck {
     }
   }
 
-  /** The due time does not matter if the message is known to be finished. */
+  /**
+   * Returns whether the record's due time is uncertain in a way that affects the recovery. The due
+   * time does not matter if the message is known to be finished.
+   */
   private boolean isDueTimeUncertain(SourceReader.TopicRecord record, boolean isMissing) {
     if (context.settings().areKnownAt(record.source().timestamp())) {
       return isMissing && !record.earlier().isEmpty();
@@ -93,7 +99,10 @@ final class SettingsCheck {
             .anyMatch(name -> HeaderNormalizer.contains(record.headers(), name));
   }
 
-  /** With expired offsets, a record just before the damage may never have been read. */
+  /**
+   * Returns whether a replica with unknown settings has accepted the record. If the offsets have
+   * expired, a record written just before the damage may never have been read.
+   */
   private boolean wasAccepted(SourceRecord record) {
     return !context.settings().areKnownAt(record.timestamp())
         && (!context.kafka().haveOffsetsExpired() || record.timestamp().isBefore(context.cutoff()))

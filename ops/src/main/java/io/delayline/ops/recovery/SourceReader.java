@@ -120,8 +120,9 @@ final class SourceReader {
   }
 
   /**
-   * If several settings may have been in effect, the latest due time wins, so that no message is
-   * early. A rejection loses, because a rejected record has a dead letter that shows it.
+   * Decodes a record with each of the settings that may have been in effect. The latest due time
+   * wins, so that no message is early. Any other result wins over a rejection, because a real
+   * rejection would have left a dead letter.
    */
   private TopicRecord decode(SourceRecord record) {
     ReplicaSettings settings = context.settings();

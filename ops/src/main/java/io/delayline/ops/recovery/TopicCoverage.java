@@ -71,7 +71,10 @@ final class TopicCoverage {
         .max(Comparator.naturalOrder());
   }
 
-  /** The first log of a table is no change, although it can have a start after an upgrade. */
+  /**
+   * Returns the times at which the log of a delay topic changed. The first log that a table records
+   * does not count as a change, although it can have a start time after an upgrade.
+   */
   private Stream<Instant> logChanges(RecoveryTable source) {
     return source.stores().markerStore().readTopicLogs().stream()
         .filter(log -> isDelayTopic(log.topic()))

@@ -57,7 +57,10 @@ final class UnreadRequests {
     firstByTarget.merge(target, written, BinaryOperator.minBy(Comparator.naturalOrder()));
   }
 
-  /** Call it after the last {@link #onRecord}. The first question about a target reads it. */
+  /**
+   * Returns whether the message was delivered before a replica read its request. Call this method
+   * after the last {@link #onRecord}. The first call for a target reads that topic.
+   */
   synchronized boolean hasMissed(CancelKey subject) {
     String delayedId = subject.id().toString();
     return ids.get(hash(delayedId))

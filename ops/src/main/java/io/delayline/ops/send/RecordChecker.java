@@ -66,7 +66,10 @@ public final class RecordChecker {
     warn(doubts, "may", rejection, line);
   }
 
-  /** Warns at most once. Without this call, only a record that may be rejected causes it. */
+  /**
+   * Warns, at most once, if the replicas' rules are unknown. Without this call, the warning appears
+   * only for a record that may be rejected.
+   */
   public void warnIfRulesAreUnknown() {
     forecast.warning().filter(printedOnce::add).ifPresent(warnings);
   }

@@ -26,7 +26,7 @@ import java.util.function.Function;
  * the commands and the relay write the current time. Not thread-safe.
  */
 public final class RejectionForecast {
-  /** The relay compresses a record like this if the target has refused its size. */
+  /** The codec that the relay falls back to if the target refuses a record as too large. */
   private static final String FALLBACK_COMPRESSION = "gzip";
 
   private final ReplicaRules rules;
@@ -89,7 +89,10 @@ public final class RejectionForecast {
     return rules.warning();
   }
 
-  /** No decoder accepts every level and retry policy. */
+  /**
+   * Returns whether the rejection depends on the configured levels or retry policies. No decoder
+   * can be configured to accept all possible ones.
+   */
   private static boolean isGuess(Rejection rejection) {
     return rejection.reason() == RejectReason.RETRY_UNKNOWN
         || rejection.reason() == RejectReason.RETRIES_EXHAUSTED

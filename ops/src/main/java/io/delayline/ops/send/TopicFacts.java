@@ -49,7 +49,7 @@ public record TopicFacts(boolean missing, int partitions, Map<String, String> co
 
   /** Whether the topic may refuse the record unless it is compressed. */
   boolean mayBeTooLarge(SourceRecord record) {
-    // The footprint exceeds the encoded size, and spares most records their encoding.
+    // The footprint exceeds the encoded size, so checking it first avoids encoding most records.
     return record.footprint() > maxBatchBytes()
         && OperatorClients.batchBytes(record, NO_COMPRESSION) > maxBatchBytes();
   }

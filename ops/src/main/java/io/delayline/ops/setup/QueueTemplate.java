@@ -19,7 +19,10 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
  * @param warnings where the new queue may differ from a deleted one
  */
 record QueueTemplate(Map<QueueAttributeName, String> attributes, List<String> warnings) {
-  /** Returns the latest recorded attributes, or else those that refuse no message. */
+  /**
+   * Returns the latest recorded attributes of a deleted queue. If none are recorded, the queue gets
+   * the largest message size, so that it refuses no message.
+   */
   static QueueTemplate ofDeleted(String queue, Role role, List<JournalStore> journals) {
     Optional<QueueSettings> latest =
         journals.stream()
@@ -51,7 +54,8 @@ record QueueTemplate(Map<QueueAttributeName, String> attributes, List<String> wa
                 VISIBILITY_TIMEOUT ->
                 attributes.put(attribute, value);
             case CONTENT_BASED_DEDUPLICATION, DEDUPLICATION_SCOPE, FIFO_THROUGHPUT_LIMIT -> {
-              if (role == Role.TICKS) { // An emulator also reports them for a standard queue.
+              // An emulator reports these FIFO attributes for a standard queue too.
+              if (role == Role.TICKS) {
                 attributes.put(attribute, value);
               }
             }
@@ -65,7 +69,8 @@ record QueueTemplate(Map<QueueAttributeName, String> attributes, List<String> wa
           }
         });
     if (attributes.containsKey(QueueAttributeName.KMS_MASTER_KEY_ID)) {
-      attributes.remove(QueueAttributeName.SQS_MANAGED_SSE_ENABLED); // SQS allows only one of them.
+      // SQS allows either SSE-KMS or SSE-SQS, but not both.
+      attributes.remove(QueueAttributeName.SQS_MANAGED_SSE_ENABLED);
     }
     return new QueueTemplate(attributes, warnings);
   }

@@ -118,7 +118,10 @@ final class ReplicaComponents {
     return decoded;
   }
 
-  /** An offset that does not rise shows that the topic was created again. */
+  /**
+   * Reports the topic's log at a partition's first record, and again if an offset does not
+   * increase, which shows that the topic was recreated.
+   */
   private void observeLog(RecordOrigin origin) {
     Long last = lastOffsets.put(SourcePartition.of(origin), origin.offset());
     boolean recreated = last != null && last >= origin.offset();

@@ -219,7 +219,10 @@ final class TestRelay {
     return new ConfigurationException("The clock has not moved. " + reason);
   }
 
-  /** The selector returns the record to process in place of one that was read, if any. */
+  /**
+   * Polls once, and schedules the records that the selector returns. The selector maps each record
+   * that was read to the record to process, or to empty to skip it.
+   */
   private List<SourceRecord> poll(Function<SourceRecord, Optional<SourceRecord>> selector) {
     List<SourceRecord> records = reader.poll(POLL_TIMEOUT);
     Instant now = clock.now();

@@ -99,7 +99,11 @@ public record WatchedRecord(
     return Optional.of(new String(header.value(), UTF_8));
   }
 
-  /** The client's view of a record hides inherited headers; its view of the headers does not. */
+  /**
+   * Returns whether the record inherited its headers from a delivery to another topic. {@code
+   * DelayedHeaders} hides inherited headers when it is given the record, but not when it is given
+   * only the headers.
+   */
   private static boolean isCopy(ConsumerRecord<byte[], byte[]> record) {
     DelayedHeaders own = DelayedHeaders.of(record);
     DelayedHeaders all = DelayedHeaders.of(record.headers());

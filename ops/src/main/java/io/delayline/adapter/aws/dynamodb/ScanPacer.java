@@ -108,7 +108,10 @@ final class ScanPacer {
     }
   }
 
-  /** The calls that were running together fail together, which counts once. */
+  /**
+   * Halves the concurrency and the page size after a failed call. Concurrent calls tend to fail
+   * together, so their failures count only once.
+   */
   private synchronized void lower(Start start, boolean throttled) {
     if (start.lowerings() == lowerings) {
       lowerings++;
