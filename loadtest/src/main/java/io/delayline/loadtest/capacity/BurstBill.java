@@ -34,7 +34,8 @@ record BurstBill(
       return List.of();
     }
     List<BillItem> lines = new ArrayList<>();
-    // EventBridge's quota of invocations is less than what one task forwards, so it needs no more.
+    // One task can forward more than EventBridge's invocation quota allows, so a burst needs no
+    // further tasks.
     if (design == DesignAlternative.SCHEDULER) {
       lines.add(millions(UnitPrice.SCHEDULE, "schedules", records(), "one per record"));
     } else {

@@ -32,7 +32,10 @@ record CancelLogModel(Packs log, Packs windows, Packs direct, Packs fromWindows)
   /** A move regroups 8 MB of uncompressed markers at a time. */
   private static final double REGROUPED_MARKERS = 80_000;
 
-  /** A compressed marker for a UUID has 31 to 37 bytes: the more, the further its times scatter. */
+  /**
+   * A compressed marker for a UUID has 31 to 37 bytes. The size grows with the spread of the
+   * markers' times.
+   */
   private static final double MARKER_BYTES = 36;
 
   /** A pack's keys, its attribute names, and the topic names that its markers share. */
@@ -45,7 +48,7 @@ record CancelLogModel(Packs log, Packs windows, Packs direct, Packs fromWindows)
     /**
      * One pack for each bucket.
      *
-     * @param size the markers of the pack for a bucket with this count, or 0 for no pack
+     * @param size maps a bucket's count to the number of markers in its pack, or to 0 for no pack
      */
     static Packs of(PoissonBuckets buckets, DoubleUnaryOperator size) {
       double items = buckets.sum(size.andThen(Math::signum));
@@ -80,7 +83,8 @@ record CancelLogModel(Packs log, Packs windows, Packs direct, Packs fromWindows)
     if (offered == 0) {
       return NONE;
     }
-    // A batch is its first cancel, and those that reach the same replica within the linger time.
+    // A batch has its first cancel, and the cancels that reach the same replica within the linger
+    // time.
     double followers = offered / replicas * Tuning.MARKER_LINGER.toMillis() / 1e3;
     Packs log =
         Packs.of(buckets(followers, 1), count -> fullEnough(1 + count))
@@ -134,7 +138,8 @@ record CancelLogModel(Packs log, Packs windows, Packs direct, Packs fromWindows)
   }
 
   /**
-   * A move of the markers of this many seconds may need several rounds. Returns each one's part.
+   * Returns the seconds' worth of markers that one round regroups. Moving the markers of the given
+   * number of seconds may take several rounds.
    */
   private static double regroupedSeconds(double markersPerSecond, double seconds) {
     return seconds / Math.max(1, Math.ceil(markersPerSecond * seconds / REGROUPED_MARKERS));

@@ -47,7 +47,7 @@ record IdCostModel(SteadyLoad load, int replicas, boolean packed, CancelLogModel
       4 * MarkerPlace.SHARDS / DefaultSettings.TICK_SECONDS;
 
   /**
-   * A replica's concurrent cancels share their reads of the watermark, which start this far apart.
+   * The time between the starts of two watermark reads, which a replica's concurrent cancels share.
    */
   private static final double SHARED_READ_SECONDS = 0.01;
 
@@ -161,7 +161,10 @@ record IdCostModel(SteadyLoad load, int replicas, boolean packed, CancelLogModel
     return Math.max(0, load.cancelsPerSecond() - log.log().markers());
   }
 
-  /** The single markers per second that share their write. With the log, none does. */
+  /**
+   * The single markers per second that are written in batches. Markers that are offered to the log
+   * are never batched.
+   */
   private double batched() {
     double offered = packed ? CancelLogModel.offeredShare(load) : 0;
     return load.cancelsByIdPerSecond() * (1 - offered);

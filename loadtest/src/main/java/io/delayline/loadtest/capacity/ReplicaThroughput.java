@@ -40,7 +40,8 @@ record ReplicaThroughput(double in, double out, double steady, String source) {
 
   /**
    * Records per second on one vCPU, if 90 % are cancelled by due time with packed markers. A new
-   * replica keeps up with 2,000; the rest is for promotion and delivery, which that run omits.
+   * replica keeps up with 2,000 in the benchmark. The difference is left for promotion and
+   * delivery, which the benchmark omits.
    */
   private static final double PACKED_STEADY_PER_VCPU = 1_500;
 
@@ -72,7 +73,8 @@ record ReplicaThroughput(double in, double out, double steady, String source) {
   /**
    * The tasks that the average rate of a load keeps busy.
    *
-   * @param packed whether cancels use the log. A task that they keep busy has enough for its packs.
+   * @param packed whether cancels use the log. A task that is kept busy by cancels receives enough
+   *     of them to form packs.
    */
   double tasksFor(SteadyLoad load, double vcpu, boolean packed) {
     double byId = load.cancelsByIdPerSecond();

@@ -65,7 +65,10 @@ record KillAtCallDrill(
     context.replicas().forEach(replica -> replica.injectFault(Fault.NONE));
   }
 
-  /** Counts from now on, because a slow write may start before the point and end after the kill. */
+  /**
+   * Installs the breakpoint, and starts counting written records. Counting starts now, because a
+   * slow write may start before the breakpoint is hit and end after the kill.
+   */
   private static WrittenRecordCounter arm(ProxiedReplica replica, RequestBreakpoint breakpoint) {
     WrittenRecordCounter written = new WrittenRecordCounter();
     Fault blocking = breakpoint.faultFor(replica.name());
@@ -74,7 +77,10 @@ record KillAtCallDrill(
     return written;
   }
 
-  /** Records that a busy replica reads late take a shorter path, and never reach the point. */
+  /**
+   * Sends records until a request hits the breakpoint. Several rounds may be needed, because
+   * records that a busy replica reads late take a shorter path and never reach the breakpoint.
+   */
   private String sendUntilCaught(DrillContext context, RequestBreakpoint breakpoint) {
     int rounds = 0;
     do {

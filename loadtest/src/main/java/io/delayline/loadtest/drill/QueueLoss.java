@@ -15,11 +15,11 @@ import java.util.Optional;
 /**
  * Purges the delay queue, or deletes it if the drill has the S3 tier, and follows the manual while
  * the replicas run. The queue holds short delays, promoted rows, a cancelled record and the next
- * occurrence of a series. Receives return nothing until the loss, so that it does so on a slow
- * machine too.
+ * occurrence of a series. Receives return nothing until the loss, so that the queue still holds all
+ * of these on a slow machine.
  */
 record QueueLoss(DrillContext context, SeriesTraffic series) {
-  /** Keeps running. */
+  /** The id of a series that keeps running. */
   static final String SERIES = "queued";
 
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
@@ -67,7 +67,7 @@ record QueueLoss(DrillContext context, SeriesTraffic series) {
     }
     manual.follow("Lost queue", damagedAt);
 
-    // The full comparison that follows would restore what this recovery has missed.
+    // Waits now, because the full comparison that follows would hide what this recovery has missed.
     DrillContext.await(
         "the records of the lost queue have arrived",
         TIMEOUT,

@@ -19,9 +19,9 @@ import java.util.function.Consumer;
 /**
  * Follows both procedures of the manual: first for a {@link QueueLoss}, and then for a table that
  * is deleted and a queue that is purged while replicas run. With the S3 tier, the objects are
- * deleted too. Without it, the delay topic has lost its oldest records, so that only the copy of
- * the table has them. That is too close to the damage for the command to vouch for them, so it must
- * exit with 1 although they all arrive.
+ * deleted too. Without the tier, the delay topic has lost its oldest records, so that only the copy
+ * of the table has them. That loss is too close to the damage for the command to prove that nothing
+ * is missing, so the command must exit with 1 although all records arrive.
  */
 record RecoverDrill(String name, String description) implements Drill {
   /** A recovery repeats nothing that was delivered longer than this before the damage. */
@@ -42,7 +42,8 @@ record RecoverDrill(String name, String description) implements Drill {
 
   @Override
   public int run(DrillContext context) {
-    // Shorter times would leave the queue's recovery under two minutes before its rows are deleted.
+    // With shorter times, the queue's recovery would have less than two minutes before the promoted
+    // rows are deleted.
     Map<String, String> settings = new HashMap<>(ScaledTimes.THIRTEEN_SECONDS);
     settings.putAll(context.enableCancellation());
     settings.put("DELAYLINE_ID_INDEX", "on");

@@ -88,7 +88,10 @@ public enum ReleasedJar {
     return jars;
   }
 
-  /** Looks for a class that a release added, as the first two manifests have the same version. */
+  /**
+   * Identifies a jar's release by a class that the release added, because the manifests of the
+   * first two releases have the same version.
+   */
   private static ReleasedJar releaseOf(ZipFile jar) {
     if (jar.getEntry("io/delayline/journal/JournalStore.class") != null) {
       return V0_5_0;

@@ -40,7 +40,8 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
 
   /**
    * The delay of the records that the outgoing version stores for the incoming one. It must outlast
-   * the deployment on a slow machine too. A short drill waits for it beside another drill.
+   * the deployment on a slow machine too. A short drill waits out the delay while another drill
+   * runs.
    */
   private static final Duration STORED_DELAY = Duration.ofSeconds(150);
 
@@ -85,7 +86,9 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
     return run(context, LoadTurn.alone());
   }
 
-  /** Starts in the given turn, and releases it whenever the drill only waits. */
+  /**
+   * Runs the drill, which starts with the given turn and releases the turn whenever it only waits.
+   */
   int run(DrillContext context, LoadTurn turn) {
     Version released = new Version(release.find(), hasPacks() ? "packed" : "on", tierWrites());
     boolean rollsOutTier = context.hasTier() && isFirstRelease();
@@ -116,7 +119,10 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
     return release == ReleasedJar.V0_2_0 ? REPLICAS : 0;
   }
 
-  /** CI waits for the records of a short rollback, so their delay follows the machine's speed. */
+  /**
+   * Returns the delay of the records that are stored for the rollback. CI waits for these records
+   * in a short drill, so the delay there depends on how long the upgrade took.
+   */
   private static Duration rollbackDelay(DrillScale scale, Duration upgradeTime) {
     long seconds = Math.clamp(upgradeTime.toSeconds() * 3 / 2, 100, STORED_DELAY.toSeconds());
     return scale == DrillScale.FULL ? STORED_DELAY : Duration.ofSeconds(seconds);

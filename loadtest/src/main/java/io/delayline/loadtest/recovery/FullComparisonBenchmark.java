@@ -35,7 +35,10 @@ import picocli.CommandLine.Option;
           + " 1 otherwise; 2 invalid usage."
     })
 final class FullComparisonBenchmark implements Callable<Integer> {
-  /** A small heap that grows in small steps, so that a full collection is near the peak. */
+  /**
+   * Starts with a small heap that grows in small steps, so that a full garbage collection occurs
+   * near the peak usage.
+   */
   private static final String GC_OPTIONS = "-Xms56m -Xmn48m -XX:MinHeapFreeRatio=20 -Xlog:gc:file=";
 
   /** Allows for noise, with which even linear growth can exceed the ratio of the counts. */

@@ -71,7 +71,7 @@ final class QueuedMessages implements Fault {
     return firstNanos;
   }
 
-  /** When the last message was sent that was no duplicate. */
+  /** The time of the last send of a message that was not a duplicate. */
   synchronized long lastNanos() {
     return lastNanos;
   }

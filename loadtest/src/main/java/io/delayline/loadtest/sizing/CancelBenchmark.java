@@ -87,7 +87,9 @@ final class CancelBenchmark {
     }
   }
 
-  /** A cold broker and cold emulators would be slower than the services that they stand for. */
+  /**
+   * Warms up the broker and the emulators, which would otherwise be slower than the real services.
+   */
   private void warmUpServices(SystemUnderTest system, String events) {
     try (Admin admin = system.cluster().admin();
         CancelTraffic traffic = new CancelTraffic(system, events)) {
