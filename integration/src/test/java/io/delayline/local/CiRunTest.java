@@ -113,7 +113,9 @@ class CiRunTest {
   void leavesTheStaticChecksToLintOnlyIfThatRuns() throws Exception {
     run("verify");
     run("verify", "lint");
-    assertThat(builds()).extracting(call -> call.contains("-proc:none")).containsExactly(false, true);
+    assertThat(builds())
+        .extracting(call -> call.contains("-proc:none"))
+        .containsExactly(false, true);
   }
 
   @Test

@@ -1,10 +1,9 @@
 package io.delayline.ops;
 
-import io.delayline.local.drill.PromotedSite;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.local.drill.PromotedSite;
 import io.delayline.local.drill.Site;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,5 @@
 package io.delayline.ops;
 
-import io.delayline.local.drill.PromotedSite;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -12,6 +10,7 @@ import io.delayline.client.DelayedRecordFactory;
 import io.delayline.client.Schedule;
 import io.delayline.journal.JournalEntry.Settings;
 import io.delayline.journal.JournalStore;
+import io.delayline.local.drill.PromotedSite;
 import io.delayline.local.drill.Site;
 import io.delayline.marker.FixtureMarkers;
 import io.delayline.marker.MarkerRange;

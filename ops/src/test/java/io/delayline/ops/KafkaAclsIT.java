@@ -97,8 +97,12 @@ class KafkaAclsIT {
       var smoke =
           CompletableFuture.supplyAsync(
               () -> run("operator", "smoke --max-lateness 1m --timeout 1m"));
-      softly.assertThat(run("relay", "check")).contains("delay.shop", "orders, carts.*")
-.as("without the optional ACL").contains("Kafka hides other consumer groups", "Checks that could not be made: 1").doesNotContain("All is well");
+      softly
+          .assertThat(run("relay", "check"))
+          .contains("delay.shop", "orders, carts.*")
+          .as("without the optional ACL")
+          .contains("Kafka hides other consumer groups", "Checks that could not be made: 1")
+          .doesNotContain("All is well");
       sendMessages();
       softly.assertThat(smoke.get()).contains("Skipped or not enabled: s3\n");
       softly.assertAll(); // The next steps would only time out.

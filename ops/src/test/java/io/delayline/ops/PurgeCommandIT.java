@@ -1,7 +1,5 @@
 package io.delayline.ops;
 
-import io.delayline.local.drill.PromotedSite;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,6 +7,7 @@ import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.adapter.kafka.admin.ConsumerGroupMembers;
 import io.delayline.local.RelayProcess;
 import io.delayline.local.drill.Counters;
+import io.delayline.local.drill.PromotedSite;
 import io.delayline.local.drill.Site;
 import java.time.Duration;
 import java.time.Instant;

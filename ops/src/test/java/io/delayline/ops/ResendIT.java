@@ -1,7 +1,5 @@
 package io.delayline.ops;
 
-import io.delayline.local.drill.PromotedSite;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +8,7 @@ import io.delayline.client.DelayedRecordFactory;
 import io.delayline.client.Schedule;
 import io.delayline.index.IndexedMessage;
 import io.delayline.local.RelayProcess;
+import io.delayline.local.drill.PromotedSite;
 import io.delayline.local.drill.Site;
 import io.delayline.model.RecordOrigin;
 import io.delayline.ops.change.CancelAndRescheduleService;

@@ -1,7 +1,5 @@
 package io.delayline.ops;
 
-import io.delayline.local.drill.PromotedSite;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,6 +7,7 @@ import io.delayline.client.DelayedRecordFactory;
 import io.delayline.client.Schedule;
 import io.delayline.codec.SampleMessages;
 import io.delayline.local.drill.Counters;
+import io.delayline.local.drill.PromotedSite;
 import io.delayline.local.drill.Site;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;

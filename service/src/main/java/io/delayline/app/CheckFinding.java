@@ -1,9 +1,8 @@
 package io.delayline.app;
 
 import io.delayline.installation.Findings;
-import java.util.List;
-
 import io.delayline.model.PrintableText;
+import java.util.List;
 
 /** One result of checking an installation. */
 public record CheckFinding(Kind kind, String message) {
@@ -32,6 +31,8 @@ public record CheckFinding(Kind kind, String message) {
     if (problems > 0) {
       return "Problems found: " + problems;
     }
-    return unchecked == 0 ? "All is well." : "No problem was found. Checks that could not be made: " + unchecked;
+    return unchecked == 0
+        ? "All is well."
+        : "No problem was found. Checks that could not be made: " + unchecked;
   }
 }

@@ -1,7 +1,5 @@
 package io.delayline.app;
 
-import java.util.function.Consumer;
-
 import io.delayline.adapter.aws.dynamodb.DynamoStores;
 import io.delayline.adapter.kafka.admin.TopicSetup;
 import io.delayline.adapter.kafka.admin.TopicSetupOptions;
@@ -25,6 +23,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Implements the default run command, {@code --check}, {@code --setup} and {@code --shards}. */
 public final class RelayCommands implements RelayCli.CommandHandler {

@@ -67,7 +67,8 @@ public final class Redefinition implements CancelRules {
     canceller.ifPresent(request -> {
       if (!lookup.willFindThis().contains(request)) {
         found.add(decisions.cancel(request, entry));
-      // Stops the series now, because it could otherwise start before a failed request is retried.
+        // Stops the series now, because it could otherwise start before a failed request is
+        // retried.
       } else if (entry.isSeries()) {
         found.add(decisions.cancelSilently(request, entry));
       }

@@ -1,6 +1,5 @@
 package io.delayline.local.e2e;
 
-import io.delayline.local.drill.PromotedSite;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.kafka.KafkaSettings;
@@ -9,6 +8,7 @@ import io.delayline.config.Config;
 import io.delayline.config.ConfigReader;
 import io.delayline.local.RelayProcess;
 import io.delayline.local.World;
+import io.delayline.local.drill.PromotedSite;
 import io.delayline.local.drill.Site;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.delayline.local.e2e;
 
-import io.delayline.local.drill.PromotedSite;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.local.RelayProcess;
 import io.delayline.local.World;
 import io.delayline.local.drill.Counters;
 import io.delayline.local.drill.Ledger;
+import io.delayline.local.drill.PromotedSite;
 import io.delayline.local.drill.Sender;
 import io.delayline.local.drill.Site;
 import io.delayline.local.drill.Sleep;

@@ -1,6 +1,5 @@
 package io.delayline.local.e2e;
 
-import io.delayline.local.drill.PromotedSite;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +8,7 @@ import io.delayline.local.SecureCluster;
 import io.delayline.local.World;
 import io.delayline.local.WorldOptions;
 import io.delayline.local.drill.Ledger;
+import io.delayline.local.drill.PromotedSite;
 import io.delayline.local.drill.Sender;
 import io.delayline.local.drill.Site;
 import io.delayline.local.drill.Sleep;

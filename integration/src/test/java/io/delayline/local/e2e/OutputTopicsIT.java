@@ -1,6 +1,5 @@
 package io.delayline.local.e2e;
 
-import io.delayline.local.drill.PromotedSite;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,6 +12,7 @@ import io.delayline.local.Topics;
 import io.delayline.local.World;
 import io.delayline.local.WorldOptions;
 import io.delayline.local.drill.Counters;
+import io.delayline.local.drill.PromotedSite;
 import io.delayline.local.drill.Site;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -1,10 +1,10 @@
 package io.delayline.local.e2e;
 
-import io.delayline.local.drill.PromotedSite;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.local.World;
+import io.delayline.local.drill.PromotedSite;
 import io.delayline.local.drill.Site;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -128,7 +128,8 @@ class SharedResourcesIT {
       message.send(producer, fixture.topic);
       message.header("delay-cancel", "true").send(producer, fixture.topic);
       var soon =
-          TestRecordBuilder.to(fixture.target, "delay-until", Instant.now().plusSeconds(30).toString())
+          TestRecordBuilder.to(
+                  fixture.target, "delay-until", Instant.now().plusSeconds(30).toString())
               .header("delay-id", "order-2")
               .partition(0);
       soon.send(producer, fixture.topic);
@@ -159,7 +160,9 @@ class SharedResourcesIT {
       after.stop();
       RelayProcess corrected = fixture.start(changed);
       DelayTopicFixture.awaitMetric(corrected, "delayline_records_cancelled_total", 1);
-      assertThat(fixture.delivered.await(1)).extracting(ObservedRecord::value).containsExactly("stranded");
+      assertThat(fixture.delivered.await(1))
+          .extracting(ObservedRecord::value)
+          .containsExactly("stranded");
     }
   }
 

@@ -1,6 +1,5 @@
 package io.delayline.local.e2e;
 
-import io.delayline.local.drill.PromotedSite;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.codec.BundleBase64;
@@ -10,6 +9,7 @@ import io.delayline.local.World;
 import io.delayline.local.drill.AwsProxy;
 import io.delayline.local.drill.Fault;
 import io.delayline.local.drill.InjectedBundles;
+import io.delayline.local.drill.PromotedSite;
 import io.delayline.local.drill.Site;
 import io.delayline.local.drill.Sleep;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.delayline.local.e2e;
 
-import io.delayline.local.drill.PromotedSite;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.codec.BundleBase64;
@@ -9,6 +8,7 @@ import io.delayline.local.Timing;
 import io.delayline.local.World;
 import io.delayline.local.drill.Counters;
 import io.delayline.local.drill.InjectedBundles;
+import io.delayline.local.drill.PromotedSite;
 import io.delayline.local.drill.Site;
 import io.delayline.local.drill.Sleep;
 import io.delayline.model.Bundle;

@@ -1,7 +1,6 @@
 package io.delayline.local.drill;
 
 import io.delayline.local.World;
-import io.delayline.local.drill.Site;
 import java.time.Instant;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 

@@ -1,16 +1,14 @@
 package io.delayline.adapter.kafka.admin;
 
-import java.util.Optional;
-import io.delayline.model.ServiceUnavailableException;
-
-import org.apache.kafka.common.errors.GroupAuthorizationException;
 import io.delayline.adapter.kafka.ClusterAdmin;
 import io.delayline.adapter.kafka.KafkaProblems;
 import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.installation.ConsumerGroups;
+import io.delayline.model.ServiceUnavailableException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -22,6 +20,7 @@ import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 
 /** Examines consumer groups with an admin client, which the caller closes. Thread-safe. */
@@ -115,7 +114,9 @@ public record KafkaConsumerGroups(ClusterAdmin admin, KafkaSettings settings)
             return Optional.empty();
           } catch (GroupAuthorizationException e) {
             throw new ServiceUnavailableException(
-                "Kafka hides other consumer groups from these credentials. Grant Describe on all groups.", e);
+                "Kafka hides other consumer groups from these credentials. Grant Describe on all"
+                    + " groups.",
+                e);
           }
         });
   }
