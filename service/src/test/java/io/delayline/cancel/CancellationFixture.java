@@ -40,8 +40,8 @@ public final class CancellationFixture {
   final List<String> warnings = new ArrayList<>();
   final List<Instant> cancelledDueTimes = new ArrayList<>();
 
-  /** The reporter of the latest replica. */
-  CancelReporter reporter;
+  /** One for each replica. */
+  final List<CancelReporter> reporters = new ArrayList<>();
 
   private final ManualClock clock;
   private final Random random = new Random(1);
@@ -72,7 +72,7 @@ public final class CancellationFixture {
       ClockSkewMonitor skewMonitor, Executor calls, MeterRegistry registry) {
     var log = new RateLimitedLogger(clock::nanos, warnings::add);
     var events = new EventPublisher(topic, calls, registry.counter("lost"), log);
-    reporter = new CancelReporter(registry, events, log, clock, cancelledDueTimes::add);
+    reporters.add(new CancelReporter(registry, events, log, clock, cancelledDueTimes::add));
     return CancellationService.create(
         store,
         clock,
@@ -87,7 +87,7 @@ public final class CancellationFixture {
         registry,
         new CancelPolicy(WINDOW, Duration.ofSeconds(2), Duration.ofDays(22), Duration.ofMinutes(1)),
         () -> writesPacks,
-        reporter);
+        reporters.getLast());
   }
 
   /** A message for {@code orders}. */

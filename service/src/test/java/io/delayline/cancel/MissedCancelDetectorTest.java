@@ -63,9 +63,9 @@ class MissedCancelDetectorTest {
         .asString()
         .contains(
             "'order-0' for orders is due at " + DUE, "delay-0-8 names " + DUE.plusMillis(error));
-    assertThat(fixture.reporter.problem().orElseThrow()).contains("order-39");
+    assertThat(fixture.reporters.getFirst().problem().orElseThrow()).contains("order-39");
     clock.advance(Duration.ofMinutes(5));
-    assertThat(fixture.reporter.problem()).isEmpty();
+    assertThat(fixture.reporters.getFirst().problem()).isEmpty();
   }
 
   @Test

@@ -12,11 +12,11 @@ sealed interface CancelCause {
   record Cancel() implements CancelCause {}
 
   /**
+   * A request that has scheduled another message.
+   *
    * @param position empty if only an event shows the replacement
    */
   record Replacement(Instant due, Optional<RecordPosition> position) implements CancelCause {}
-
-  CancelCause CANCEL = new Cancel();
 
   static CancelCause replacedBy(MessageId id, RecordPosition position) {
     return new Replacement(id.due(), Optional.of(position));

@@ -33,7 +33,8 @@ record CancelCauseLookup(DeploymentClient client, Duration scanTime) {
   Optional<CancelCause> find(CancelKey subject, Optional<RecordPosition> message) {
     List<CancelMarker> markers = client.cancels().markersOf(subject, message);
     if (markers.isEmpty()) {
-      return Optional.of(CancelCause.CANCEL); // The message is an occurrence of a stopped series.
+      return Optional.of(
+          new CancelCause.Cancel()); // The message is an occurrence of a stopped series.
     }
     Instant since =
         markers.stream()
@@ -88,7 +89,7 @@ record CancelCauseLookup(DeploymentClient client, Duration scanTime) {
             .flatMap(entry -> entry.message().stream())
             .findFirst()
             .map(next -> CancelCause.replacedBy(next.subject().id(), next.position()))
-            .orElse(CancelCause.CANCEL));
+            .orElse(new CancelCause.Cancel()));
   }
 
   /** Reads until it has found a replacement, or all the requests. */
@@ -111,7 +112,7 @@ record CancelCauseLookup(DeploymentClient client, Duration scanTime) {
                     cancel.position(),
                     replacement
                         .map(next -> CancelCause.replacedBy(next.id(), position))
-                        .orElse(CancelCause.CANCEL));
+                        .orElse(new CancelCause.Cancel()));
                 return replacement.isEmpty() && found.size() < requests.size();
               }
               return true;

@@ -158,7 +158,7 @@ final class EventHistory {
                   Stream.<CancelCause>of(
                       new CancelCause.Replacement(
                           time(event, LifecycleEvent.MOVED_TO), Optional.empty()));
-              case "cancelled" -> Stream.of(CancelCause.CANCEL);
+              case "cancelled" -> Stream.of(new CancelCause.Cancel());
               default -> Stream.empty();
             })
         .reduce(CancelCause::orReplacement);

@@ -75,7 +75,7 @@ record MoveFollower(
     warnings.add(
         "The message that was due at %s may have been moved to another time. %s"
             .formatted(due, reason));
-    return CancelCause.CANCEL;
+    return new CancelCause.Cancel();
   }
 
   private static CancelKey keyOf(MessageStatus status, Instant due) {
