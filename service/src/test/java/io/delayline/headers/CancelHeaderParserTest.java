@@ -67,7 +67,7 @@ class CancelHeaderParserTest {
           delay-replaces=1768521600000 delay-for=5s                         | BAD_ID     | delay-id is missing
           delay-cancel=true delay-id=delay-0-7 delay-until=1768521600000    | BAD_ID     | write the message with a delay-id
           delay-cancel=true delay-id=delay-0-7#3 delay-until=1768521600000  | BAD_ID     | write the message with a delay-id
-          delay-replaces=1768521600000 delay-id=a delay-until=1768521600000 | BAD_TIME   | cancel the message, then write it again
+          delay-replaces=1768521600000 delay-id=a delay-until=1768521600000 | BAD_TIME   | due a millisecond later
           delay-replaces=1768521600 delay-id=a delay-for=5s                 | BAD_TIME   | milliseconds, not seconds
           delay-cancel=true delay-id=a delay-retry=quick                    | BAD_HEADER | delay-retry cannot be combined
           delay-replaces=1768521600000 delay-id=a delay-retry=quick         | BAD_HEADER | Send separate records
