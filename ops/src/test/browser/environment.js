@@ -38,31 +38,34 @@ export class ConsoleProcess {
 }
 
 /**
- * Listens on a loopback port, and returns nothing if the port is in use.
+ * Listens on a loopback port and returns it, or returns 0 if the port is in use.
  * @param {number} port 0 for any free port
+ * @param {import('node:net').Server[]} servers receives the server
  */
-async function reserve(port) {
+async function reserve(port, servers) {
   const server = createServer().listen(port, '127.0.0.1');
-  return once(server, 'listening').then(
-    () => server,
-    () => undefined,
-  );
+  try {
+    await once(server, 'listening');
+  } catch {
+    return 0;
+  }
+  servers.push(server);
+  return /** @type {import('node:net').AddressInfo} */ (server.address()).port;
 }
 
-/** Returns options for free ports. Another environment that starts at the same time would choose the default ones too. */
+/** Returns options for free ports. Two environments that start together could both choose the default ones. */
 export async function freePortOptions() {
-  const options = [];
+  /** @type {import('node:net').Server[]} */
   const servers = [];
+  const options = [];
   for (const service of ['kafka', 'sqs', 'dynamodb', 'console', 'http']) {
     let port;
     do {
-      servers.push(await reserve(0));
-      port = servers.at(-1).address().port;
-      servers.push(await reserve(port + 1)); // The second replica takes the next HTTP port.
-    } while (!servers.at(-1));
+      port = await reserve(0, servers);
+    } while (!(await reserve(port + 1, servers))); // The second replica takes the next HTTP port.
     options.push(`--${service}-port=${port}`);
   }
-  await Promise.all(servers.filter(Boolean).map((server) => once(server.close(), 'close')));
+  await Promise.all(servers.map((server) => once(server.close(), 'close')));
   return options;
 }
 

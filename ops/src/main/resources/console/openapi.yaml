@@ -758,7 +758,7 @@ components:
         count: { type: integer }
     DeadLetterEntry:
       type: object
-      required: [position, time, code, detail, origin, target, id, resent, dismissed]
+      required: [position, time, code, detail, origin, target, id, cancel, resent, dismissed]
       properties:
         position: { type: string }
         time: { type: string, format: date-time }
@@ -767,6 +767,7 @@ components:
         origin: { type: string }
         target: { type: string }
         id: { type: string }
+        cancel: { type: boolean }
         resent: { type: boolean }
         dismissed: { type: boolean }
     DeadLetter:

@@ -111,7 +111,7 @@ function DeadLetterList({ session, parameters }) {
           ['Position', ({ position }) => link(url('/dead-letters', { position }), userText(position))],
           ['Error', (letter) => errorCode(letter.code)],
           ['Target', (letter) => targetName(letter.target)],
-          ['Id', (letter) => userText(letter.id)],
+          ['Id', (letter) => [userText(letter.id), letter.cancel && ' (cancel)']],
           [
             'Actions',
             ({ position, resent, dismissed }) =>

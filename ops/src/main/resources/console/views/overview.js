@@ -158,9 +158,15 @@ function backlog({ waiting, cancelled, lastDue }) {
   const total = (counts) => (counts['7d'] ?? 0) + (counts.later ?? 0);
   const cancels =
     total(cancelled) > 0
-      ? [figure(compact(total(cancelled)), 'of these are cancelled'), figure(compact(total(waiting) - total(cancelled)), 'remain')]
+      ? [
+          figure(compact(total(cancelled)), 'of these are cancelled'),
+          figure(compact(total(waiting) - total(cancelled)), 'remain'),
+        ]
       : [];
-  return [html`<div class="figures">${figures}${cancels}</div>`, hint(`Approximate. The last is due ${bothTimes(lastDue)}.`)];
+  return [
+    html`<div class="figures">${figures}${cancels}</div>`,
+    hint(`Approximate. The last is due ${bothTimes(lastDue)}.`),
+  ];
 }
 
 /** @param {Api['Overview']['cost']} figures */

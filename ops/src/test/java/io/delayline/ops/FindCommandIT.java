@@ -231,7 +231,9 @@ class FindCommandIT {
     String moved = "MOVED to " + now + "; that message is DELIVERED\n";
     String handle = new MessageHandle<>(target, "moved", "moved", LATER).toText();
 
-    assertThat(await(handle, moved)).contains("DELIVERED at").doesNotContain("CANCELLED");
+    assertThat(await(handle, moved))
+        .contains("DELIVERED at")
+        .doesNotContain("CANCELLED", "produced again");
     assertThat(find(first)).startsWith(moved).doesNotContain("was not seen");
     assertThat(find(target + " --id moved")).startsWith("DELIVERED at").contains(moved);
     assertThat(find(handle.substring(0, 20))).contains("is not a handle");
@@ -257,6 +259,7 @@ class FindCommandIT {
     String warning = "A cancel for the id order-51 was rejected";
     assertThat(await(target + " --id order-51", "PARKED", warning)).contains("BAD_HEADER");
     assertThat(find(byId("order-51", LATER))).startsWith("PARKED").contains(warning);
-    assertThat(new InProcessCli(environment).run(0, "dead-letters list")).contains(" order-51");
+    assertThat(new InProcessCli(environment).run(0, "dead-letters list"))
+        .contains(" order-51  (cancel)");
   }
 }

@@ -37,8 +37,8 @@ public record BacklogSummary(Instant asOf, List<BucketTotal> amounts, Optional<I
           + " records, records that were due within a minute of acceptance, and counts not yet"
           + " flushed. Replicas flush within seconds, or under load within an hour; a killed"
           + " replica's unflushed counts are lost. Records reread after a crash are counted twice."
-          + " The records include the cancelled ones until their due time. A cancel by due time"
-          + " counts even if it is a repeat or names no message.";
+          + " The records include the cancelled and the moved ones until their due time. A cancel"
+          + " by due time counts even if it is a repeat or names no message.";
 
   /**
    * The size of one bucket.

@@ -250,6 +250,10 @@ final class SendCommand implements Callable<Integer> {
   }
 
   private void warn(String warning) {
+    if (warning.endsWith(LineRecords.CSV_ADVICE)
+        && warnings.stream().anyMatch(earlier -> earlier.endsWith(LineRecords.CSV_ADVICE))) {
+      return; // Both the file's name and its content look like CSV.
+    }
     warnings.add(warning);
     System.err.println("warning  " + warning);
   }

@@ -55,7 +55,7 @@ public record DeadLetterPage(
   /** The dead letters whose details differ only in values, with the detail of the newest. */
   public record DeadLetterCause(String detail, int count) {}
 
-  /** A dead letter, with the fields of {@link DeadLetterMetadata}. */
+  /** A dead letter, with the fields of {@link DeadLetterMetadata}, and whether it is a cancel. */
   public record DeadLetterEntry(
       RecordOrigin position,
       Instant time,
@@ -64,6 +64,7 @@ public record DeadLetterPage(
       String origin,
       String target,
       String id,
+      boolean cancel,
       boolean resent,
       boolean dismissed) {}
 
@@ -103,6 +104,7 @@ public record DeadLetterPage(
         letter.origin(),
         letter.target(),
         letter.id(),
+        letter.record().isCancel(),
         listing.isResent(letter),
         listing.isDismissed(letter));
   }

@@ -22,6 +22,9 @@ final class MessageSearch {
   /** Allows for clock skew and for messages received shortly before the lead time. */
   private static final Duration LEAD_MARGIN = Duration.ofSeconds(5);
 
+  static final String PRODUCED_AGAIN =
+      "If the message was produced again later, that record is unaffected.";
+
   static final String NO_KAFKA = "Topics and replicas were not checked: ";
 
   private final ParkedMessageLookup parked;
@@ -70,9 +73,7 @@ final class MessageSearch {
         && !isPast(id.due())
         && (evidence.state() == MessageState.CANCELLED
             || evidence.state() == MessageState.REJECTED)) {
-      warnings.addFirst(
-          "If the message was produced again later, that record is unaffected and is in the"
-              + " delay queue or on a replica.");
+      warnings.addFirst(PRODUCED_AGAIN);
     }
     Instant dueOfFound = state.active().map(row -> row.message().due()).orElse(id.due());
     state

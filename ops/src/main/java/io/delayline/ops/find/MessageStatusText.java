@@ -34,7 +34,7 @@ public final class MessageStatusText {
           List.of("HELD by the replica at " + replica + " until it is due");
       case MessageSearchEvidence.InTarget(var deliveries) -> delivered(deliveries);
       case MessageSearchEvidence.RecordCancelled(var origin, _) ->
-          List.of("CANCELLED: the record at " + origin + " is not delivered");
+          List.of("CANCELLED: the record at " + origin + " will never be delivered");
       case MessageSearchEvidence.CancelledUpTo(var upTo, var due) ->
           ifDueAt(due, "CANCELLED at " + upTo + ": records written up to then are not delivered");
       case MessageSearchEvidence.Moved moved -> moved(moved);

@@ -40,6 +40,7 @@ record MoveFollower(
                 ? named
                 : null;
         messages.set(i, status.with(new MessageSearchEvidence.Moved(due, null, unseenDue)));
+        warnings.remove(MessageSearch.PRODUCED_AGAIN); // It would be taken for the replacement.
         if (replacement(messages, i).isEmpty()
             && messages.size() < result.messages().size() + MAX_ADDED) {
           FindResult added = search.apply(keyOf(status, due), position);

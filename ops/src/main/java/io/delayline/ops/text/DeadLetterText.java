@@ -22,13 +22,14 @@ public final class DeadLetterText {
     List<String> lines = new ArrayList<>();
     for (var letter : page.letters()) {
       lines.add(
-          "%s  %-18s  %s  %s  %s%s"
+          "%s  %-18s  %s  %s  %s%s%s"
               .formatted(
                   letter.time(),
                   letter.position(),
                   letter.code(),
                   letter.target().isEmpty() ? "-" : letter.target(),
                   PrintableText.sanitize(letter.id(), MAX_ID_LENGTH),
+                  letter.cancel() ? "  (cancel)" : "",
                   letter.resent() ? "  (resent)" : letter.dismissed() ? "  (dismissed)" : ""));
     }
     lines.add("%d dead letters, %s".formatted(page.total(), closed(page)));
