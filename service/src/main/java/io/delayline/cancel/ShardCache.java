@@ -29,7 +29,7 @@ final class ShardCache {
   /** Holds all shards of the largest second that is cached. */
   private static final long MAX_BYTES = MarkerPlace.SHARDS * MarkerCache.MAX_BYTES;
 
-  private static final int MAX_SHARDS = 10_000;
+  static final int MAX_SHARDS = 10_000;
 
   private final MarkerStore store;
   private final CancelMarkerResolver resolver;
@@ -47,7 +47,11 @@ final class ShardCache {
 
   /** Returns a shard without reading it. It remains usable after its eviction. */
   synchronized CachedShard get(MarkerShard key) {
-    return shards.computeIfAbsent(key, CachedShard::new);
+    CachedShard shard = shards.computeIfAbsent(key, CachedShard::new);
+    if (shards.size() > MAX_SHARDS) { // During an outage, no load makes room.
+      countAndEvict(shard);
+    }
+    return shard;
   }
 
   synchronized List<CachedShard> allOf(long second) {

@@ -1,0 +1,38 @@
+package io.delayline.cancel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.delayline.marker.FakeMarkerStore;
+import io.delayline.marker.MarkerShard;
+import io.delayline.runtime.ClockSkewMonitor;
+import io.delayline.runtime.ManualClock;
+import io.delayline.runtime.Sleeper;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+
+class ShardCacheTest {
+
+  @Test
+  void evictsShardsThatWereNeverLoaded() {
+    var clock = new ManualClock(Instant.parse("2026-06-01T12:00:00Z"));
+    var store = new FakeMarkerStore();
+    var policy =
+        new CancelPolicy(
+            CancellationFixture.WINDOW,
+            Duration.ofSeconds(2),
+            Duration.ofDays(1),
+            Duration.ofMinutes(1));
+    var log = new CancelLog(store, clock, Sleeper::real, Runnable::run, policy);
+    var skew = new ClockSkewMonitor(clock, clock::nanos, policy.maxClockSkew());
+    var cache =
+        new ShardCache(store, new CancelWatermark(store, clock, skew, policy, log), Sleeper::real);
+    var first = cache.get(new MarkerShard(0, 0));
+    assertThat(cache.get(new MarkerShard(0, 0))).isSameAs(first);
+
+    for (int second = 1; second <= ShardCache.MAX_SHARDS; second++) {
+      cache.get(new MarkerShard(second, 0));
+    }
+    assertThat(cache.get(new MarkerShard(0, 0))).isNotSameAs(first);
+  }
+}
