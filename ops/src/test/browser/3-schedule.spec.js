@@ -62,7 +62,7 @@ test('a row is cancelled or delivered now', async ({ page }) => {
   await press(page, 'Deliver now');
   await page.getByRole('link', { name: 'Show the replacement' }).click();
   await expect(page.getByRole('article').locator('.badge')).toHaveText('Delivered');
-  await waitForApi(page, `/api/messages?origin=${origin}`, '"CANCELLED"');
+  await waitForApi(page, `/api/messages?origin=${origin}`, '"movedState":"DELIVERED"');
 });
 
 test('the keyboard zooms from a month to a minute', async ({ page }) => {

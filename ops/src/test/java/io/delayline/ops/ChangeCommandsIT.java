@@ -301,6 +301,21 @@ class ChangeCommandsIT {
         .startsWith("MOVED to " + to);
   }
 
+  /** The console moves by due time. The search needs neither the delay topic nor the events. */
+  @Test
+  void findsAMoveByDueTimeInTheIndex() {
+    Instant due = send(indexed, "by-due", Duration.ofDays(50), new byte[0]);
+    String message = indexed + " --id by-due --due " + due;
+    await("find " + message, "PARKED");
+    Instant to = due.plus(Duration.ofDays(1));
+    cli.run(0, "reschedule --until " + to + " " + message);
+
+    Map<String, String> withoutKafka = site.environment();
+    withoutKafka.remove("DELAYLINE_KAFKA_BOOTSTRAP_SERVERS");
+    assertThat(new InProcessCli(withoutKafka).run(0, "find " + message))
+        .startsWith("MOVED to " + to);
+  }
+
   @Test
   void backlogShowsTheCancelledAndTheRemainingRecords() {
     var records = new DelayedRecordFactory(site.delayTopic());

@@ -46,25 +46,46 @@ record CancelCauseLookup(DeploymentClient client, Duration scanTime) {
             .filter(CancelMarker::isByDueTime)
             .map(CancelMarker::position)
             .collect(Collectors.toSet());
+    List<IndexEntry> entries = indexEntries(subject);
     Optional<CancelCause> byId =
         markers.stream()
             .filter(marker -> !marker.isByDueTime())
             .findFirst()
-            .flatMap(marker -> inIndex(subject, message.orElse(marker.position())));
+            .flatMap(marker -> firstRequestAfter(message.orElse(marker.position()), entries));
     if (byId.orElse(null) instanceof CancelCause.Replacement) {
       return byId;
     }
-    return (byDueTime.isEmpty() ? byId : inDelayTopics(subject, byDueTime, since))
-        .or(() -> inEvents(subject, since));
+    Optional<CancelCause> known =
+        byDueTime.isEmpty()
+            ? byId
+            : replacementByDueTime(subject, message, entries)
+                .or(() -> inDelayTopics(subject, byDueTime, since));
+    return known.or(() -> inEvents(subject, since));
   }
 
-  /** The first request after a message has cancelled it. */
-  private Optional<CancelCause> inIndex(CancelKey subject, RecordPosition message) {
-    var key =
-        new IndexKey(subject.topic(), IndexedMessageLookup.withoutAttempt(subject.id().delayId()));
-    List<IndexEntry> entries =
-        new IdIndexQuery(client.table().idIndex(), client.cancels().writeOrder())
-            .entries(key, MAX_ENTRIES);
+  /** Returns the id's latest entries, earliest first. */
+  private List<IndexEntry> indexEntries(CancelKey subject) {
+    String id = IndexedMessageLookup.withoutAttempt(subject.id().delayId());
+    return new IndexedMessageLookup(client).isIndexed(subject.topic())
+        ? new IdIndexQuery(client.table().idIndex(), client.cancels().writeOrder())
+            .entries(new IndexKey(subject.topic(), id), MAX_ENTRIES)
+        : List.of();
+  }
+
+  private static Optional<CancelCause> replacementByDueTime(
+      CancelKey subject, Optional<RecordPosition> message, List<IndexEntry> entries) {
+    return entries.stream()
+        .dropWhile(entry -> message.isPresent() && !message.get().equals(entry.position()))
+        .filter(entry -> entry.movedFrom().equals(Optional.of(subject.due())))
+        .flatMap(entry -> entry.message().stream())
+        .filter(next -> next.subject().id().delayId().equals(subject.id().delayId()))
+        .findFirst()
+        .map(next -> CancelCause.replacedBy(next.subject().id(), next.position()));
+  }
+
+  /** The first request by id after a message has cancelled it. */
+  private static Optional<CancelCause> firstRequestAfter(
+      RecordPosition message, List<IndexEntry> entries) {
     List<IndexEntry> fromRequest =
         entries.stream()
             .dropWhile(entry -> !entry.position().equals(message))
