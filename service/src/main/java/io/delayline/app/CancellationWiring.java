@@ -60,7 +60,7 @@ public record CancellationWiring(
   public CancellationService newService(
       ClockSkewMonitor clock, RandomGenerator random, BooleanSupplier allReplicasPack) {
     boolean packs = config.cancellation().mode() == Config.CancelMode.PACKED;
-    return CancellationService.create(
+    return new CancellationService(
         markers,
         wall,
         clock,

@@ -9,20 +9,18 @@ import java.time.InstantSource;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
-/**
- * The read side and the write side of one replica's cancellation, which share a watermark.
- *
- * @param check tells delivery which messages are cancelled
- * @param handler carries out the cancels that intake reads
- */
-public record CancellationService(CancellationCheck check, CancelHandler handler, CancelLog log) {
+/** The read side and the write side of one replica's cancellation, which share a watermark. */
+public final class CancellationService {
+  private final CancellationCheck check;
+  private final CancelHandler handler;
+  private final CancelLog log;
 
   /**
    * Creates both sides without calling the table.
    *
    * @param writesPacks whether markers may share items at the moment
    */
-  public static CancellationService create(
+  public CancellationService(
       MarkerStore store,
       InstantSource wall,
       ClockSkewMonitor clock,
@@ -32,11 +30,11 @@ public record CancellationService(CancellationCheck check, CancelHandler handler
       CancelPolicy policy,
       BooleanSupplier writesPacks,
       CancelReporter reporter) {
-    var log = new CancelLog(store, wall, executors.sleepers(), executors.threads(), policy);
+    this.log = new CancelLog(store, wall, executors.sleepers(), executors.threads(), policy);
     var watermark = new CancelWatermark(store, wall, clock, policy, log);
     var shards = new ShardCache(store, watermark, executors.sleepers());
     var reads = new MarkerReadScheduler(shards, watermark, log, executors.reads());
-    var check =
+    this.check =
         new MarkerCheck(
             reads,
             new CancelMarkerResolver(store),
@@ -51,13 +49,26 @@ public record CancellationService(CancellationCheck check, CancelHandler handler
             wall,
             policy);
     var writer = new ReplicaMarkerWriter(store, watermark, shards, wall, policy);
-    var handler =
+    this.handler =
         new CancelHandler(
             new CancelDecider(store, writer, paths),
             new TopicLogTracker(store, wall),
             reporter,
             writes,
             wall);
-    return new CancellationService(check, handler, log);
+  }
+
+  /** Tells delivery which messages are cancelled. */
+  public CancellationCheck check() {
+    return check;
+  }
+
+  /** Carries out the cancels that intake reads. */
+  public CancelHandler handler() {
+    return handler;
+  }
+
+  public CancelLog log() {
+    return log;
   }
 }

@@ -73,7 +73,7 @@ public final class CancellationFixture {
     var log = new RateLimitedLogger(clock::nanos, warnings::add);
     var events = new EventPublisher(topic, calls, registry.counter("lost"), log);
     reporters.add(new CancelReporter(registry, events, log, clock, cancelledDueTimes::add));
-    return CancellationService.create(
+    return new CancellationService(
         store,
         clock,
         skewMonitor,
