@@ -7,6 +7,7 @@ import io.delayline.marker.MarkerStore;
 import io.delayline.model.MessageId;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.order.RecordPosition;
+import io.delayline.order.WriteOrder;
 import io.delayline.text.QuotedText;
 import java.time.Duration;
 import java.time.Instant;
@@ -141,7 +142,7 @@ public final class CancelDecider {
   /** A marker for the request's own millisecond could cancel the replacement itself. */
   private static CancelMarker markerFor(
       CancelKey subject, RecordPosition message, RecordPosition request) {
-    return message.timestamp().isBefore(request.timestamp())
+    return WriteOrder.limitExcludes(message, request)
         ? new CancelMarker(subject, CancelMarker.Scope.UP_TO_MILLISECOND, message)
         : CancelMarker.forSingleMessage(subject, message);
   }

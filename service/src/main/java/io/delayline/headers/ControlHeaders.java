@@ -10,6 +10,7 @@ import io.delayline.model.PrintableText;
 import io.delayline.model.RejectReason;
 import io.delayline.model.SourceRecord;
 import io.delayline.order.RecordPosition;
+import io.delayline.order.WriteOrder;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.HashMap;
@@ -118,7 +119,7 @@ record ControlHeaders(Map<String, String> values) {
     return Optional.ofNullable(
             values.getOrDefault(HeaderNames.CANCEL, values.get(HeaderNames.REPLACES)))
         .flatMap(text -> UpToParameter.parse(text).upTo())
-        .filter(upTo -> upTo.timestamp().isBefore(record.timestamp()));
+        .filter(upTo -> WriteOrder.limitExcludes(upTo, RecordPosition.of(record)));
   }
 
   private static Optional<String> add(

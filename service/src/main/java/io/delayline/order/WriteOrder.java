@@ -59,6 +59,14 @@ public record WriteOrder(List<DelayTopicLog> logs) {
   }
 
   /**
+   * Returns whether a limit at the millisecond of one record leaves out the other record, whatever
+   * their offsets are. This does not tell which of them was written later.
+   */
+  public static boolean limitExcludes(RecordPosition limit, RecordPosition record) {
+    return limit.timestamp().isBefore(record.timestamp());
+  }
+
+  /**
    * Returns whether a message has the same timestamp as a record, as a mirror's copy does, or
    * precedes it by both its timestamp and this order.
    */
