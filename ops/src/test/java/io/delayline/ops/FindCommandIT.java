@@ -87,7 +87,13 @@ class FindCommandIT {
 
   /** Produces a record and returns its position. */
   private static String send(String id, Instant due, Map<String, String> more) {
-    var record = new ProducerRecord<byte[], byte[]>(site.delayTopic(), id.getBytes(UTF_8), null);
+    return send(id, Instant.now(), due, more);
+  }
+
+  private static String send(String id, Instant timestamp, Instant due, Map<String, String> more) {
+    var record =
+        new ProducerRecord<byte[], byte[]>(
+            site.delayTopic(), null, timestamp.toEpochMilli(), id.getBytes(UTF_8), null);
     Map<String, String> headers =
         new HashMap<>(Map.of("delay-topic", target, "delay-id", id, "delay-until", due.toString()));
     headers.putAll(more);
@@ -250,6 +256,21 @@ class FindCommandIT {
         .startsWith(
             "NOT FOUND in the delay topics, the events, the dead-letter topics\n"
                 + "The message may still exist");
+  }
+
+  /** The relay delivers such a message without looking for a cancel. */
+  @Test
+  void doesNotReportAMessageAsCancelledIfItsTimestampIsItsDueTime() {
+    Instant due = LATER.minus(Duration.ofHours(1));
+    send("stamped", due, due, Map.of());
+    await(byId("stamped", due), "PARKED");
+
+    var cli = new InProcessCli(environment);
+    assertThat(cli.run(1, "reschedule --for 2h " + byId("stamped", due)))
+        .contains("TOO LATE", "Nothing was changed");
+    assertThat(cli.run(1, "cancel " + byId("stamped", due)))
+        .contains("TOO LATE", "Correct the producer's timestamps");
+    assertThat(find(target + " --id stamped")).startsWith("PARKED").doesNotContain("CANCELLED");
   }
 
   @Test

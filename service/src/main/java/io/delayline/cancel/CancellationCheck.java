@@ -9,15 +9,18 @@ public interface CancellationCheck {
   /** The check to use when cancellation is disabled. */
   CancellationCheck NONE = (message, callback) -> callback.accept(CancelVerdict.NOT_CANCELLED);
 
-  /**
-   * Cancelling requires a producer-assigned id and a delay of at least the minimum window. A
-   * timestamp after the due time can hide such a delay, because the producer's clock may be fast.
-   * The result must not depend on the current time, or a late copy could escape its cancel.
-   */
+  /** Cancelling requires a producer-assigned id, and {@link #allowsCancel enough time}. */
   static boolean canBeCancelled(DelayedMessage message) {
-    Instant written = message.source().timestamp();
-    Instant latest = message.due().minus(CancelDecider.MIN_WINDOW);
-    return (!written.isAfter(latest) || written.isAfter(message.due())) && message.hasProducerId();
+    return allowsCancel(message.source().timestamp(), message.due()) && message.hasProducerId();
+  }
+
+  /**
+   * Returns whether a message may have a delay of at least the minimum window. A timestamp after
+   * the due time can hide such a delay, because the producer's clock may be fast. The result must
+   * not depend on the current time, or a late copy could escape its cancel.
+   */
+  static boolean allowsCancel(Instant written, Instant due) {
+    return !written.isAfter(due.minus(CancelDecider.MIN_WINDOW)) || written.isAfter(due);
   }
 
   /**

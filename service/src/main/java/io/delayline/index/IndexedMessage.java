@@ -1,5 +1,6 @@
 package io.delayline.index;
 
+import io.delayline.cancel.CancellationCheck;
 import io.delayline.marker.CancelKey;
 import io.delayline.order.RecordPosition;
 import java.time.Instant;
@@ -16,5 +17,10 @@ public record IndexedMessage(CancelKey subject, RecordPosition position, boolean
 
   public Instant due() {
     return subject.due();
+  }
+
+  /** Returns whether the relay looks for a cancel before it delivers this message. */
+  public boolean canBeCancelled() {
+    return series || CancellationCheck.allowsCancel(position.timestamp(), due());
   }
 }

@@ -22,6 +22,11 @@ public record ChangeResult(
     @Nullable Instant movedTo,
     @Nullable Instant lastDue,
     String detail) {
+
+  static final String LATE_TIMESTAMP =
+      "The message's timestamp is less than 5 s before its due time, so it cannot be cancelled."
+          + " Correct the producer's timestamps.";
+
   /** One message that the request applied to, with its original due time. */
   public record AffectedMessage(String id, Instant due, ChangeOutcome outcome) {}
 

@@ -44,6 +44,7 @@ record ChangeResultReader(ChangeCandidates before) {
       ChangeOutcome outcome = cancelled.next() ? success : ChangeOutcome.TOO_LATE;
       Instant due = message.due();
       if (outcome != success
+          && message.canBeCancelled()
           && due.getEpochSecond() >= closedBefore
           && due.isAfter(request.timestamp())) {
         return Optional.empty();
@@ -56,11 +57,21 @@ record ChangeResultReader(ChangeCandidates before) {
       return Optional.of(before.cancelledEarlier(request.origin()));
     }
     ChangeResult result = ChangeResult.decided(request, affected, movedTo);
+    if (hasLateTimestamp(covered, request)) {
+      result = result.withNote(ChangeResult.LATE_TIMESTAMP);
+    }
     return Optional.of(
         latest.size() < ChangeCandidates.MAX_REPORTED
             ? result
             : result.withNote(
                 "Only the last %d messages with this id were checked."
                     .formatted(ChangeCandidates.MAX_REPORTED)));
+  }
+
+  /** Whether a message cannot be cancelled although the request was in time. */
+  private boolean hasLateTimestamp(List<IndexedMessage> messages, RecordPosition request) {
+    Instant earliest = request.timestamp().plus(before.client().config().cancellation().window());
+    return messages.stream()
+        .anyMatch(message -> !message.canBeCancelled() && message.due().isAfter(earliest));
   }
 }

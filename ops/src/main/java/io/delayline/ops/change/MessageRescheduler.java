@@ -56,6 +56,10 @@ record MessageRescheduler(DeploymentClient client, Duration timeout) {
           "The message's due time %s is past or less than %s away. Nothing was changed."
               .formatted(found.active().getFirst().due(), DurationFormat.of(window)));
     }
+    if (!pending.get().canBeCancelled()) {
+      return ChangeResult.of(
+          ChangeOutcome.TOO_LATE, null, ChangeResult.LATE_TIMESTAMP + " Nothing was changed.");
+    }
     Instant written = pending.get().position().timestamp();
     if (client.table().purges().read().rules().stream()
         .anyMatch(rule -> rule.covers(topic, written, pending.get().due()))) {

@@ -98,7 +98,8 @@ public record IndexedMessageLookup(DeploymentClient client) {
   /** Returns a test for a page of messages. It reads the cancel log once. */
   public Predicate<IndexedMessage> cancelled() {
     CancelStatusQuery cancels = client.cancels();
-    return message -> cancels.isCancelled(message.subject(), message.position());
+    return message ->
+        message.canBeCancelled() && cancels.isCancelled(message.subject(), message.position());
   }
 
   public boolean isIndexed(String topic) {
