@@ -50,15 +50,20 @@ final class FetchFailureDetector {
   }
 
   /**
-   * Records the result of a poll.
+   * Records the result of a poll. Partitions with a backlog take turns, and a turn can last for
+   * minutes. Only an empty poll therefore begins a stall, and a poll that returns a part of any
+   * backlog ends all stalls.
    *
-   * @param empty only an empty poll begins a stall, because partitions with a backlog take turns
+   * @param withRecords the partitions for which the poll has returned records
    */
-  void polled(Set<TopicPartition> unpaused, boolean empty) {
+  void polled(Set<TopicPartition> unpaused, Set<TopicPartition> withRecords) {
+    if (withRecords.stream().anyMatch(each -> stalled.containsKey(each) || isBehind(each))) {
+      stalled.clear();
+    }
     corrupt.entrySet().removeIf(this::hasMoved);
     stalled.entrySet().removeIf(this::hasMoved);
     stalled.keySet().removeIf(each -> !unpaused.contains(each) || !isBehind(each));
-    if (empty) {
+    if (withRecords.isEmpty()) {
       unpaused.stream()
           .filter(this::isBehind)
           .forEach(each ->

@@ -193,7 +193,7 @@ public final class KafkaMessageSource implements MessageSource {
       logs.report(positions.logs(), polled);
       Set<TopicPartition> unpaused = new HashSet<>(consumer.assignment());
       unpaused.removeAll(consumer.paused());
-      fetchFailures.polled(unpaused, polled.isEmpty());
+      fetchFailures.polled(unpaused, polled.partitions());
       List<SourceRecord> records = new ArrayList<>(polled.count());
       for (TopicPartition partition : polled.partitions()) {
         if (positions.isValid(partition)) {

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -255,15 +256,39 @@ class KafkaMessageSourceTest {
   @Test
   void reportsAnUnpausedPartitionThatStaysBehind() {
     var failures = new FetchFailureDetector(_ -> 3, _ -> 4, () -> nanos);
-    failures.polled(Set.of(PARTITION), true);
+    failures.polled(Set.of(PARTITION), Set.of());
     assertThat(failures.cause(internals.cluster(), List.of("delay"))).isEmpty();
     nanos += Duration.ofSeconds(5).toNanos();
     assertThat(failures.cause(internals.cluster(), List.of("delay")))
         .get()
         .asString()
         .startsWith("delay-0 at offset 3");
-    failures.polled(Set.of(), true);
+    failures.polled(Set.of(), Set.of());
     assertThat(failures.cause(internals.cluster(), List.of("delay"))).isEmpty();
+  }
+
+  /** Both partitions end at offset 100. A position of 101 is that after a new record. */
+  @ParameterizedTest
+  @CsvSource({
+    "0, 50, false, false",
+    "0, 100, false, false",
+    "0, 50, true, false",
+    "100, 101, false, true"
+  })
+  void reportsAWaitingPartitionOnlyIfNoOtherBacklogIsBeingRead(
+      long from, long to, boolean wasPaused, boolean reported) {
+    var other = new TopicPartition("delay", 1);
+    Map<TopicPartition, Long> positions = new HashMap<>(Map.of(other, from));
+    var failures =
+        new FetchFailureDetector(each -> positions.getOrDefault(each, 0L), _ -> 100, () -> nanos);
+    failures.polled(wasPaused ? Set.of(PARTITION) : Set.of(PARTITION, other), Set.of());
+
+    positions.put(other, to);
+    failures.polled(Set.of(PARTITION, other), Set.of(other));
+    nanos += Duration.ofMinutes(1).toNanos();
+
+    assertThat(failures.cause(internals.cluster(), List.of("delay")).isPresent())
+        .isEqualTo(reported);
   }
 
   @Test
