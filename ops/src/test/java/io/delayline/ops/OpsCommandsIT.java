@@ -153,7 +153,7 @@ class OpsCommandsIT {
     site.running().forEach(RelayProcess::stop); // flushes the counts
     site.awaitServing(List.of(site.start(settings)));
     assertThat(script("ops/backlog"))
-        .containsPattern("1h +0 +0\\n1d +1 +\\d+\\n")
+        .containsPattern("1h +0 +0 +0 +0\\n1d +1 +\\d+ +0 +1\\n")
         .containsPattern("not settled in the delay topics: [0-2] offsets"); // two were sent again
   }
 
