@@ -113,6 +113,7 @@ final class ConnectionOptions {
           && (environment.containsKey("AWS_PROFILE") || environment.containsKey("AWS_REGION"))) {
         System.err.println("Using the local environment. To use AWS, pass --config or --region.");
       }
+      ignoredVariablesWarning(environment, local.get()).ifPresent(System.err::println);
       ConfigSources.configureAwsSdk(local.get());
       return local.get();
     }
@@ -123,6 +124,22 @@ final class ConnectionOptions {
       ConfigSources.configureAwsSdk(Map.of("AWS_REGION", region));
     }
     return environment;
+  }
+
+  /** Names the shell's settings that differ from those of the local environment. */
+  static Optional<String> ignoredVariablesWarning(
+      Map<String, String> shell, Map<String, String> local) {
+    return shell.entrySet().stream()
+        .filter(each ->
+            each.getKey().matches("DELAYLINE_\\w+")
+                && !each.getValue().equals(local.get(each.getKey())))
+        .map(Map.Entry::getKey)
+        .sorted()
+        .reduce((names, next) -> names + ", " + next)
+        .map(names ->
+            "warning  The command uses the local environment's settings, and ignores "
+                + names
+                + ".");
   }
 
   /** Returns the settings of the local environment that the user means, if any. */

@@ -53,6 +53,24 @@ class ConnectionOptionsTest {
   }
 
   @Test
+  void namesTheVariablesThatALocalEnvironmentOverrides() {
+    var local = Map.of("DELAYLINE_CANCEL", "on", "DELAYLINE_HISTORY", "on");
+    var shell =
+        Map.of(
+            "DELAYLINE_CANCEL",
+            "off",
+            "DELAYLINE_HISTORY",
+            "on",
+            "DELAYLINE_GROUP_ID",
+            "other",
+            "HOME",
+            "x");
+    assertThat(ConnectionOptions.ignoredVariablesWarning(shell, local).orElseThrow())
+        .endsWith("ignores DELAYLINE_CANCEL, DELAYLINE_GROUP_ID.");
+    assertThat(ConnectionOptions.ignoredVariablesWarning(local, local)).isEmpty();
+  }
+
+  @Test
   void replicaDoesNotJoinALocalEnvironmentUnasked() {
     assertThat(
             new ConnectionOptions().withoutLocalDefault().selectLocal(Map.of(), Stream.of(FIRST)))
