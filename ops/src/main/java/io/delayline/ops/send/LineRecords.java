@@ -29,6 +29,8 @@ public final class LineRecords implements RecordSource {
           "(?:\"[^\"]*+\"|\\p{L}[^,;\t\"]*+)?(?:[,;\t](?:\"[^\"]*+\"|\\p{L}[^,;\t\"]*+)){1,100}[,;"
               + "\t]*+");
 
+  private static final int LAST_HEADER_ROW = 10;
+
   private static final Pattern QUOTED_CELL = Pattern.compile("(?:^|[,;\t])\"");
 
   private final LineReader lines;
@@ -127,9 +129,19 @@ public final class LineRecords implements RecordSource {
       return false;
     }
     String text = new String(line, UTF_8);
-    return (records == 1 && HEADER_ROW.matcher(text).matches())
+    return isHeaderRow(text)
         || (text.chars().filter(each -> each == '"').count() % 2 == 1
             && QUOTED_CELL.matcher(text).find());
+  }
+
+  /** Excel can name the separator first. Below a title, it takes three columns to tell a header. */
+  private boolean isHeaderRow(String text) {
+    if (records == 1) {
+      return text.matches("sep=.") || HEADER_ROW.matcher(text).matches();
+    }
+    return records <= LAST_HEADER_ROW
+        && HEADER_ROW.matcher(text).matches()
+        && text.split("[,;\t]", -1).length >= 3;
   }
 
   private void warnOnce(String warning) {

@@ -56,6 +56,8 @@ class LineRecordsTest {
   @ValueSource(
       strings = {
         "id,text\r\n1,a",
+        "sep=;\n1;2",
+        "Open orders,,\nExported: today,,\nid,text,due\n1,a,2",
         "Kunde;Größe\n1;2",
         "id\tdue date\n",
         "\"id\",\"text\"",
