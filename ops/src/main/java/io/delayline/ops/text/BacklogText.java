@@ -23,6 +23,9 @@ public final class BacklogText {
                   total.cancelled(),
                   total.remaining()));
     }
+    if (report.waiting().stream().anyMatch(total -> total.cancelled() > 0)) {
+      lines.add("more records remain if cancels by due time were repeated or named no message");
+    }
     if (report.lastDue() != null) {
       lines.add("latest counted due time: " + report.lastDue());
     }
