@@ -301,6 +301,24 @@ class ChangeCommandsIT {
         .startsWith("MOVED to " + to);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void namesTheNewTimeIfARequestHasTheTimeBeforeAMove(boolean hasIndex) {
+    String topic = hasIndex ? indexed : unindexed;
+    Instant due = send(topic, "outdated", Duration.ofDays(60), new byte[0]);
+    String message = topic + " --id outdated --due ";
+    await("find " + message + due, "PARKED");
+    Instant to = due.plus(Duration.ofDays(1));
+    cli.run(0, "reschedule --until " + to + " " + message + due);
+
+    for (String command : List.of("cancel ", "reschedule --for 2d ")) {
+      assertThat(cli.run(1, command + message + due))
+          .contains("was moved from " + due + " to " + to)
+          .doesNotContain("CANCELLED");
+    }
+    assertThat(cli.run(0, "cancel " + message + to)).contains("CANCELLED");
+  }
+
   /** The console moves by due time. The search needs neither the delay topic nor the events. */
   @Test
   void findsAMoveByDueTimeInTheIndex() {
@@ -343,6 +361,7 @@ class ChangeCommandsIT {
     }
     // Other tests add a message that is due within minutes, and cancel it.
     assertThat(cli.run(0, "backlog"))
+        .contains("more records remain if cancels by due time were repeated")
         .containsPattern("(?s)cancelled +remaining\n.*1h +10\\d +[\\d,]+ +9\\d +1[01]\n");
   }
 }

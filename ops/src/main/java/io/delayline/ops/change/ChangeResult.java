@@ -71,6 +71,15 @@ public record ChangeResult(
         "The message was already cancelled or replaced, and will not be delivered at " + due + ".");
   }
 
+  /** Reports that the request names the former due time of a message. */
+  static ChangeResult movedEarlier(@Nullable RecordOrigin request, Instant due, Instant movedTo) {
+    return of(
+        ChangeOutcome.NOT_FOUND,
+        request,
+        "The message was moved from %s to %s, so nothing was changed. Try again with its new due time."
+            .formatted(due, movedTo));
+  }
+
   static ChangeResult stopped(
       @Nullable RecordOrigin request, List<AffectedMessage> others, Instant lastDue) {
     return new ChangeResult(
@@ -108,7 +117,7 @@ public record ChangeResult(
           ? "The message will not be delivered."
           : "The message is now due at "
               + movedTo
-              + ". A stored handle or due time no longer cancels it; a cancel by id does.";
+              + ". A stored handle with another due time does not cancel it.";
     }
     return "A message was not cancelled. It was or will be delivered at its original time, unless"
         + " it expires or is rejected."
