@@ -66,8 +66,9 @@ public final class CancelReporter {
   void reportMissed(CancelKey delivered, CancelMarker cancel) {
     String message =
         ("A cancel has missed its message. The message with the id %s for %s is due at %s and is"
-                + " delivered, but the later cancel %s names %s. Cancel by id, or send the due time"
-                + " as the same whole number of milliseconds in both records.")
+             + " delivered, but the later cancel %s names %s. Send the due time as the same whole"
+             + " number of milliseconds in both records, or cancel by id, which needs"
+             + " DELAYLINE_ID_INDEX.")
             .formatted(
                 PrintableText.quoted(delivered.id().delayId()),
                 delivered.topic(),

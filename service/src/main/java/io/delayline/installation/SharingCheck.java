@@ -167,7 +167,8 @@ public final class SharingCheck {
           "The delay topic '%s'".formatted(reader.topic()),
           () -> "consumer group '%s'".formatted(reader.group()),
           "Both would deliver its messages, including cancelled ones. Set DELAYLINE_TOPIC to this"
-              + " installation's own, and create that topic with 'delayline setup'.");
+              + " installation's own, and create that topic with 'delayline setup'. If both are"
+              + " meant to be one installation, correct DELAYLINE_GROUP_ID.");
     }
     if (scope == Scope.ALL_TOPICS) { // At every start, a denied call would fill the audit log.
       own.groups().requireAllVisible();
