@@ -76,7 +76,8 @@ public final class DecodeQueue {
     openWaiting();
   }
 
-  private void openWaiting() {
+  /** Opens the waiting bundles that fit now. */
+  void openWaiting() {
     for (var next = reserveNext(); next.isPresent(); next = reserveNext()) {
       WaitingBundle bundle = next.get();
       try {

@@ -103,6 +103,7 @@ public final class QueueDrainer implements LoopStep {
 
   @Override
   public boolean runOnce() {
+    processor.openWaitingBundles();
     ReceiveResult result = receive(/* standby= */ false);
     if (result == ReceiveResult.SLOW_BACKLOG) {
       // Only regular receivers do this, so a slow SQS gets at most twice their calls.

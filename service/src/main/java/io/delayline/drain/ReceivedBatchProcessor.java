@@ -94,6 +94,14 @@ public record ReceivedBatchProcessor(
     }
   }
 
+  /**
+   * Must be called regularly, because a queue does not notice when others release shared memory.
+   */
+  void openWaitingBundles() {
+    ordinary.openWaiting();
+    large.openWaiting();
+  }
+
   /** Whether bundles wait for memory that newly received ones would also need. */
   boolean lacksMemory() {
     return ordinary.hasWaiting();

@@ -140,6 +140,20 @@ class DecodedMemoryTest {
   }
 
   @Test
+  void opensAWaitingBundleWhenAnotherQueueHasReleasedTheMemory() {
+    fixture.budget.acquire(1, LIMIT);
+    put(1, 2_500, ORDINARY);
+    put(2, 0, ORDINARY);
+    fixture.drainer.runOnce();
+    assertThat(fixture.timer.size()).isOne();
+
+    fixture.budget.release(1, LIMIT);
+    fixture.drainer.runOnce();
+
+    assertThat(fixture.timer.size()).isEqualTo(2);
+  }
+
+  @Test
   void largeBundlesTakeTurnsByDueTimeAndDelayNoOthers() throws Exception {
     put(1, -1_000, LARGE);
     put(2, -2_000, LARGE);
