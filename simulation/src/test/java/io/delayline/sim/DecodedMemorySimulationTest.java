@@ -25,6 +25,9 @@ class DecodedMemorySimulationTest {
   private static final int RECORDS = 16;
   private static final int SMALL_RECORDS = 40;
 
+  /** The start of a burst stays in the delay queue, and must leave room for other records. */
+  private static final int RECORD_LIMIT = Guarantees.TOO_FEW_IN_FLIGHT + 1_000;
+
   enum Path {
     QUEUED,
     PARKED,
@@ -70,7 +73,7 @@ class DecodedMemorySimulationTest {
           s.env()
               .targetFaults()
               .add(0, due + 2, "t0", TargetFaultSchedule.TargetFault.RETRIABLE, 1);
-      case PREFETCHED -> s.stream("t0", 3_000, 3, 0, () -> due - 3);
+      case PREFETCHED -> s.stream("t0", RECORD_LIMIT + 1_000, 3, 0, () -> due - 3);
       default -> {}
     }
     var peak = new DoubleAccumulator(Math::max, 0);
@@ -100,7 +103,10 @@ class DecodedMemorySimulationTest {
             .with("HISTORY", "on")
             .with("EVENTS_TOPIC", "events");
     return switch (path) {
-      case PREFETCHED -> config.with("BURST_QUEUE", "bursts").with("MAX_IN_FLIGHT_RECORDS", "1000");
+      case PREFETCHED ->
+          config
+              .with("BURST_QUEUE", "bursts")
+              .with("MAX_IN_FLIGHT_RECORDS", String.valueOf(RECORD_LIMIT));
       case SLICED ->
           config
               .with("S3_BUCKET", "bucket")
