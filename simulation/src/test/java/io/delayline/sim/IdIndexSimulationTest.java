@@ -399,7 +399,7 @@ class IdIndexSimulationTest {
               default -> load.message(id, at, delay);
             }
           }
-          s.outageEndsAt(75).run(200);
+          s.outageEndsAt(75).run(200).allowForLaterCrashes();
         });
   }
 }

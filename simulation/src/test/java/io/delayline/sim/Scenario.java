@@ -169,6 +169,13 @@ final class Scenario {
         .catchUpWithin(Guarantees.ON_TIME);
   }
 
+  /** Call this after a run in which {@link #killOn} can crash a replica after the outage. */
+  void allowForLaterCrashes() {
+    env.disruptions().stream()
+        .filter(disruption -> disruption.cause() == Disruption.Cause.CRASH)
+        .forEach(crash -> recovered = Math.max(recovered, crash.to() + Guarantees.FAILOVER));
+  }
+
   /** Sets the time by which the replicas have recovered from all faults. */
   Scenario recoveredAt(double seconds) {
     recovered = seconds;
