@@ -30,6 +30,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,6 +83,9 @@ final class Incident {
 
   /** Until then, no replica reads the first partition of the delay topic. */
   double lagEndsAt;
+
+  /** The numbers of the records that were in the delay queue when it was purged. */
+  final Set<Integer> queuedAtDamage = new HashSet<>();
 
   Copy copy = Copy.NONE;
   double copiedAt;
@@ -228,6 +232,11 @@ final class Incident {
   }
 
   private void damage(Damage damage) {
+    if (damage == Damage.QUEUES_PURGED) {
+      env.queue()
+          .bodies()
+          .forEach(body -> queuedAtDamage.addAll(env.catalog().recordsInBody(body)));
+    }
     Random random = scenario.random();
     switch (damage) {
       case TABLE_DELETED, TABLE_EMPTIED -> {

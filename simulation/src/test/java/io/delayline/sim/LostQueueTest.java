@@ -220,4 +220,21 @@ class LostQueueTest extends IncidentTestBase {
     assertThat(incident.run().gaps())
         .anyMatch(limit -> limit.contains("counted 30 messages") && limit.contains("only 0"));
   }
+
+  /** Follows the manual: the last punctual time is before the lag, not before the outage. */
+  @Test
+  void restoresAMessageThatLagHadMadeOverdueBeforeAnOutage() {
+    purge(NEW_TABLE, 750, 830);
+    var lagging = new SourcePartition(SimEnvironment.DELAY_TOPIC, 0);
+    s.at(100, () -> s.env().topics().withhold(lagging));
+    s.at(570, () -> s.env().topics().offer(lagging));
+    TrackedRecord message = s.env().produce(lagging, 110, 60, "t0");
+    s.failCalls(525, 760, RemoteOperation.READ_MARKERS, CallFaultSchedule.CallFault.THROTTLE, 1);
+    incident.punctualAt = 100;
+
+    recoverAndCheck(1_000);
+
+    assertThat(incident.queuedAtDamage).contains(message.number);
+    assertThat(message.appends).hasSize(1);
+  }
 }

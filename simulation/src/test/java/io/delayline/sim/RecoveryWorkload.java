@@ -318,9 +318,7 @@ final class RecoveryWorkload {
         cancelled || (writtenInTime && (reportedInTime.isEmpty() || !knowsResults));
 
     if (!record.delivered()) {
-      return mayBeCancelled || env.purges().mayDrop(record)
-          ? Optional.empty()
-          : Optional.of("lost");
+      return mayBeCancelled || mayBeMissing(record) ? Optional.empty() : Optional.of("lost");
     }
     return record.appends.stream()
         .map(SimLedger.TargetAppend::at)
@@ -335,6 +333,21 @@ final class RecoveryWorkload {
                     : reportedInTime.orElse(false) && isResultReliable(record))
                 .stream())
         .findFirst();
+  }
+
+  private boolean mayBeMissing(TrackedRecord record) {
+    return env.purges().mayDrop(record) || wasOverdueAtTheGivenTime(record);
+  }
+
+  /**
+   * The manual's limit for a {@code --damaged-at} that is too late. A lagging partition has made
+   * the message overdue, and a fault has then kept it in the queue until the loss.
+   */
+  private boolean wasOverdueAtTheGivenTime(TrackedRecord record) {
+    return record.partition.partition() == 0
+        && seconds(record.due) < incident.punctualAt - MARGIN
+        && incident.lagEndsAt > incident.punctualAt - Guarantees.AFTER_OUTAGE
+        && incident.queuedAtDamage.contains(record.number);
   }
 
   private boolean wasRequestedBeforeRecovery(TrackedRecord record) {
@@ -465,7 +478,8 @@ final class RecoveryWorkload {
         && !startedLate(deliveries.getOrDefault(due.getFirst(), List.of(0.0)).getFirst(), missed)
         && !repeatedAsThePlanWarns(deliveries)
         && !isNamedInAGap(history.getFirst().id)
-        && missed.stream().noneMatch(deliveries::containsKey)) {
+        && missed.stream().noneMatch(deliveries::containsKey)
+        && !ranPastItsStop(history.getLast(), deliveries)) {
       return Optional.of(
           "delivered none of the occurrences %s, but %s".formatted(missed, deliveries));
     }
@@ -484,6 +498,16 @@ final class RecoveryWorkload {
             > history.stream().mapToInt(request -> request.tracked.allowedDuplicates).sum()
         ? Optional.of("forked: " + deliveries)
         : Optional.empty();
+  }
+
+  /** While an outage holds up a stop, the one overdue occurrence can be due after that stop. */
+  private boolean ranPastItsStop(
+      SeriesWorkload.Request last, Map<Double, List<Double>> deliveries) {
+    return last.timetable == null
+        && deliveries.keySet().stream()
+            .anyMatch(due ->
+                due > seconds(last.tracked.created)
+                    && due < incident.faultsEndAt + Guarantees.AFTER_OUTAGE);
   }
 
   /** An overdue occurrence skips those that have become due meanwhile. */
