@@ -9,9 +9,11 @@ import io.delayline.model.SourceRecord;
 import io.delayline.queue.DelayQueue.ReceivedMessage;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -28,6 +30,9 @@ final class CrashExposureTracker {
   private final Map<String, NavigableMap<Long, PolledRecord>> polled = new TreeMap<>();
   private final Map<String, String> received = new TreeMap<>();
   private final Map<Integer, List<ReadRow>> pages = new TreeMap<>();
+
+  /** The records whose produce requests wait for a Kafka quota. */
+  final Set<Integer> throttled = new HashSet<>();
 
   CrashExposureTracker(RecordCatalog contents) {
     this.contents = contents;

@@ -39,11 +39,17 @@ final class DeliveryDeadlines {
   List<String> late() {
     return env.ledger().entries().stream()
         .filter(record -> record.delivered() && lateness(record) > Guarantees.ON_TIME)
+        .filter(record -> !isDuplicateAfterAnUndo(record))
         .filter(record -> lateness(record) > allowedLateness(record, false))
         .map(record ->
             "late: %s by %.2f s, and %.2f s are allowed"
                 .formatted(record, lateness(record), allowedLateness(record, false)))
         .toList();
+  }
+
+  /** A purge may have dropped the first copy on time, and a duplicate has no deadline. */
+  private boolean isDuplicateAfterAnUndo(TrackedRecord record) {
+    return record.allowedDuplicates > 0 && env.purges().mayDrop(record);
   }
 
   private static double lateness(TrackedRecord record) {
@@ -79,7 +85,7 @@ final class DeliveryDeadlines {
             hasTinyLimits()
                 || switch (disruption.cause()) {
                   case BUCKET_OUTAGE, TARGET_OUTAGE -> false;
-                  case QUEUE_OUTAGE -> heavy;
+                  case QUEUE_OUTAGE -> heavy || env.fleet().waitedForAStartDuring(disruption);
                   case HANDOVER,
                       CRASH,
                       LOST_RESPONSE,

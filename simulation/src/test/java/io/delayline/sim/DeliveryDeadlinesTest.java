@@ -96,6 +96,40 @@ class DeliveryDeadlinesTest {
     assertThat(noted).hasSize(chains);
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, 80", "false, 32"})
+  void anSqsOutageDelaysACancelOnlyIfNoReplicaHasStarted(boolean allRestart, double appliedBy) {
+    var s = new Scenario(0, ScenarioConfig.SCALED.replicas(2));
+    HangingService.QUEUE.hang(s, 20, 50, "t0");
+    s.at(21, () -> s.env().fleet().kill("a", 1));
+    if (allRestart) {
+      s.at(25, () -> s.env().fleet().kill("b", 1));
+    }
+    TrackedRecord request = s.env().produce(30, 60, "t0");
+    s.run(40);
+    var outage = new Disruption(Cause.QUEUE_OUTAGE, 20, 50);
+
+    assertThat(
+            new DeliveryDeadlines(s.env(), ScenarioConfig.SCALED, List.of(outage), _ -> 0)
+                .appliedBy(request, false))
+        .isEqualTo(appliedBy);
+  }
+
+  @Test
+  void theDuplicateOfAPurgedRecordIsNotLateAfterAnUndo() {
+    var s = new Scenario(0, ScenarioConfig.SCALED.replicas(1));
+    TrackedRecord record = s.env().produce(5, 25, "t0");
+    s.env().purges().undo(32, s.env().purges().add(6, "t0", 4, 6));
+    s.failCalls(29, 60, RemoteOperation.DELETE, CallFaultSchedule.CallFault.THROTTLE, 1);
+    s.at(33, () -> s.env().fleet().kill("a", 1));
+    s.run(90);
+    var deadlines = new DeliveryDeadlines(s.env(), ScenarioConfig.SCALED, List.of(), _ -> 0);
+
+    assertThat(deadlines.late()).isEmpty();
+    record.allowedDuplicates = 0;
+    assertThat(deadlines.late()).hasSize(1);
+  }
+
   private double allowedLateness(TrackedRecord record, List<Disruption> disruptions) {
     return new DeliveryDeadlines(env, ScenarioConfig.SCALED, disruptions, _ -> 0)
         .allowedLateness(record, false);

@@ -32,4 +32,18 @@ class QuotaSimulationTest {
       return s.violations();
     });
   }
+
+  /** The requests wait longer than a handover does, but not as long as the delivery timeout. */
+  @ScenarioTest
+  void aRebalanceRepeatsOnlyTheRecordsThatStillWaitForTheQuota(ScenarioRun run) {
+    Scenario s = run.scenario(ScenarioConfig.SCALED.replicas(2)).withSteadyServices();
+    int records = (int) (4.5 * TargetFaultSchedule.THROTTLED_RATE);
+    s.at(3, () -> s.env().fleet().stop("b", END));
+    s.stream(records, 20, 0.001, () -> 0);
+    s.at(20.5, () -> s.env().fleet().start("b"));
+    s.env().targetFaults().add(0, 60, TargetFaultSchedule.ALL, TargetFault.THROTTLED, 1);
+
+    run.assertNoViolations(s.recoveredAt(60).run(120).violations());
+    assertThat(s.duplicateCount()).isLessThanOrEqualTo(records / 2);
+  }
 }

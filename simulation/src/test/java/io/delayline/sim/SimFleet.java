@@ -23,6 +23,7 @@ final class SimFleet {
   private final Map<String, SimReplica> running = new TreeMap<>();
   private final List<SimReplica> all = new ArrayList<>();
   private final Set<Integer> killSteps = new TreeSet<>();
+  private final List<Double> timesWithoutStartedReplica = new ArrayList<>();
   private int steps;
   private double lastTickTakeover;
   private long outageUntil;
@@ -183,6 +184,9 @@ final class SimFleet {
   private void note(Cause change) {
     double now = env.now();
     env.disruptions().add(new Disruption(change, now, now));
+    if (running.values().stream().noneMatch(each -> each.hasStarted() && canWork(each.process()))) {
+      timesWithoutStartedReplica.add(now);
+    }
     if (running.values().stream().map(SimReplica::process).anyMatch(this::canWork)) {
       withoutReplicaSince.ifPresent(
           from -> env.disruptions().add(new Disruption(Cause.NO_REPLICA, from, now)));
@@ -190,6 +194,11 @@ final class SimFleet {
     } else if (withoutReplicaSince.isEmpty()) {
       withoutReplicaSince = OptionalDouble.of(now);
     }
+  }
+
+  /** Whether no replica could consume during an SQS outage, because a start needs the queue. */
+  boolean waitedForAStartDuring(Disruption outage) {
+    return timesWithoutStartedReplica.stream().anyMatch(time -> outage.overlaps(time, time));
   }
 
   private boolean canWork(SimProcess process) {

@@ -30,12 +30,18 @@ final class SimKafkaProducer implements Emitter, DeadLetterSink, TopicMetadataLo
   private final SimHost host;
   private final Duration deliveryTimeout;
   private final ObservedCounts observed;
+  private final CrashExposureTracker inFlight;
   private int sendsInFlight;
   private long busyUntil;
   private long quotaUsedUntil;
 
   SimKafkaProducer(
-      RemoteCallSimulator calls, SimHost host, Duration deliveryTimeout, ObservedCounts observed) {
+      RemoteCallSimulator calls,
+      SimHost host,
+      Duration deliveryTimeout,
+      ObservedCounts observed,
+      CrashExposureTracker inFlight) {
+    this.inFlight = inFlight;
     this.calls = calls;
     this.env = calls.env();
     this.process = calls.process();
@@ -60,6 +66,7 @@ final class SimKafkaProducer implements Emitter, DeadLetterSink, TopicMetadataLo
     long queued = busyUntil - now;
     long responseAfter = queued + latency;
     Runnable append = () -> env.append(message, process);
+    Runnable onAcknowledged = observed::deliver;
     SendOutcome outcome = SendOutcome.ACKNOWLEDGED;
     switch (mode) {
       case NONE, SLOW -> {}
@@ -70,6 +77,8 @@ final class SimKafkaProducer implements Emitter, DeadLetterSink, TopicMetadataLo
         if (wait.isEmpty()) {
           append = () -> {};
           outcome = SendOutcome.notApplied("a Kafka quota kept the record from being sent");
+        } else {
+          onAcknowledged = trackThrottled(env.catalog().number(message));
         }
       }
       case RETRIABLE -> {
@@ -98,9 +107,18 @@ final class SimKafkaProducer implements Emitter, DeadLetterSink, TopicMetadataLo
       env.deadLetters().refusedBy(message.target().topic());
     }
     send(
-        new SimulatedSend(append, queued + latency / 2, responseAfter, observed::deliver),
+        new SimulatedSend(append, queued + latency / 2, responseAfter, onAcknowledged),
         outcome,
         callback);
+  }
+
+  /** Returns the action for the record's acknowledgement. */
+  private Runnable trackThrottled(int number) {
+    inFlight.throttled.add(number);
+    return () -> {
+      inFlight.throttled.remove(number);
+      observed.deliver();
+    };
   }
 
   /** Returns how long a record waits for the quota; empty if it expires unsent. */

@@ -41,6 +41,7 @@ final class SimMessageSource implements MessageSource {
   private final Map<String, SourcePartition> owned = new TreeMap<>();
   private boolean commitHasFailed;
   private boolean lastCommitFailed;
+  private Set<Integer> throttledAtLastCommit = Set.of();
   private int emptyPolls;
   private int readAheadCalls;
 
@@ -201,6 +202,7 @@ final class SimMessageSource implements MessageSource {
   @Override
   public void commit(Map<SourcePartition, PartitionOffsets> next, boolean wait) {
     CallPlan plan = env.faults().draw(RemoteOperation.COMMIT);
+    throttledAtLastCommit = Set.copyOf(inFlight.throttled);
     boolean reaches = plan.takesEffect();
     if (reaches) {
       group.commit(next, false);
@@ -276,6 +278,15 @@ final class SimMessageSource implements MessageSource {
         env.ledger().addTrace(uncommitted, process, "uncommitted at revocation");
         if (lastCommitFailed) {
           env.ledger().allowDuplicate(uncommitted, "the last commit failed");
+        } else {
+          env.ledger()
+              .allowDuplicate(
+                  uncommitted.stream()
+                      .filter(number ->
+                          throttledAtLastCommit.contains(number)
+                              || inFlight.throttled.contains(number))
+                      .toList(),
+                  "a quota outlasted the handover");
         }
       }
       env.wakeAllPolls();

@@ -34,7 +34,7 @@ final class SimReplica {
         new ClockSkewMonitor(watched, host.nanos(), config.service().maxClockSkew());
     this.calls = new RemoteCallSimulator(env, process, monitor);
     SimKafkaProducer kafka =
-        new SimKafkaProducer(calls, host, config.kafka().deliveryTimeout(), observed);
+        new SimKafkaProducer(calls, host, config.kafka().deliveryTimeout(), observed, inFlight);
     var reader = new FakeRecordReader(env.topics());
     var queries = new SimQuery(calls, host);
     SimTableClient table = new SimTableClient(queries, inFlight);
