@@ -245,6 +245,24 @@ class RecoveryEvidenceTest extends IncidentTestBase {
 
   /** A replica reads the uncommitted cancel again, and finds no marker in the emptied table. */
   @Test
+  void keepsAMessageCancelledByIdAlthoughACancelByDueTimeWasTooLate() {
+    prepare(NEW_TABLE, 50, Damage.TABLE_EMPTIED);
+    incident.stoppedAt = 200;
+    incident.recoveredAt = 300;
+    incident.restartedAt = 310;
+    s.failCalls(100, 260, RemoteOperation.RECEIVE, CallFault.THROTTLE, 1);
+    TrackedRecord message = workload.message(10, 140);
+    workload.cancelById(message, 20);
+    workload.cancelByDue(message, 160);
+
+    incident.run();
+    s.run(450);
+
+    assertThat(s.env().cancelResults().count(LifecycleEvent.EventType.TOO_LATE)).isPositive();
+    assertThat(message.delivered()).isFalse();
+  }
+
+  @Test
   void keepsAMessageCancelledAlthoughARepeatOfItsCancelWasTooLate() {
     prepare(NEW_TABLE, 50, Damage.TABLE_EMPTIED);
     incident.stoppedAt = 200;

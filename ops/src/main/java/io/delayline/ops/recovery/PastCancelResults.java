@@ -85,7 +85,11 @@ final class PastCancelResults {
   }
 
   private void onSecondReading(JsonNode event) {
-    if (event.has(LifecycleEvent.CREATED_UP_TO) && tooLate.contains(Subject.of(event))) {
+    Subject subject = Subject.of(event);
+    // A late request by due time names no origin, and must not void an earlier cancel by id.
+    var byDue = new Subject(subject.target(), subject.delayedId(), "");
+    if (event.has(LifecycleEvent.CREATED_UP_TO)
+        && (tooLate.contains(subject) || tooLate.contains(byDue))) {
       keepSuccess(event);
     }
   }
