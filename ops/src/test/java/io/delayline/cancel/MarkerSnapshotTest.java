@@ -7,6 +7,7 @@ import io.delayline.marker.CancelKey;
 import io.delayline.marker.CancelMarker;
 import io.delayline.marker.FakeMarkerStore;
 import io.delayline.marker.FakeMarkerStore.Call;
+import io.delayline.marker.FixtureMarkers;
 import io.delayline.marker.InMemoryMarkerStore;
 import io.delayline.marker.MarkerPack;
 import io.delayline.marker.MarkerPlace;
@@ -82,7 +83,7 @@ class MarkerSnapshotTest {
   @EnumSource(MarkerState.class)
   void honoursOnlyCancelledMarkersAndDecidesNone(MarkerState state) {
     store.putItem(new InMemoryMarkerStore.Item(marker(message(1, 0)), state, DUE));
-    MarkerPack pack = MarkerPack.forLog(List.of(marker(message(2, 0))), new Random(1)).getFirst();
+    MarkerPack pack = FixtureMarkers.logPack(List.of(marker(message(2, 0))), 1);
     put(List.of(pack.withState(state)));
 
     assertThat(snapshot.cancels(message(1, 0))).isEqualTo(state == MarkerState.CANCELLED);

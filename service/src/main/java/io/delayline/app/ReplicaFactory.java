@@ -41,8 +41,13 @@ final class ReplicaFactory {
     var scaling = context.config().scaling();
     var forecast =
         new ScalingForecast(
-            scaling.maxReplicas(), scaling.replicaRate(), context.wall(), context.lifecycle());
+            scaling.maxReplicas(),
+            scaling.replicaRate(),
+            context.config().cancelForecast(),
+            context.wall(),
+            context.lifecycle());
     context.lifecycle().addProblemCheck(forecast::problem);
+    context.lifecycle().addProblemCheck(forecast::cancelProblem);
     var backlog =
         new BacklogCounter(context.ports().backlog(), forecast, context.wall(), context.nanos())
             .withGauges(context.registry());

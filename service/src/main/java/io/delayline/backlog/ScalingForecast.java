@@ -30,6 +30,7 @@ public final class ScalingForecast {
 
   private final Optional<Integer> maxReplicas;
   private final int rate;
+  private final CancelForecast cancels;
   private final InstantSource wall;
   private final ReplicaLifecycle lifecycle;
 
@@ -37,14 +38,21 @@ public final class ScalingForecast {
   private final Map<Long, Long> lateMinutes = new ConcurrentHashMap<>();
 
   private long quietSince;
-  private volatile ForecastResult result = new ForecastResult(0, 0, Optional.empty());
+  private volatile ForecastResult result =
+      new ForecastResult(0, 0, Optional.empty(), Optional.empty());
 
-  private record ForecastResult(long asOf, int replicas, Optional<String> problem) {}
+  private record ForecastResult(
+      long asOf, int replicas, Optional<String> problem, Optional<String> cancelProblem) {}
 
   public ScalingForecast(
-      Optional<Integer> maxReplicas, int rate, InstantSource wall, ReplicaLifecycle lifecycle) {
+      Optional<Integer> maxReplicas,
+      int rate,
+      CancelForecast cancels,
+      InstantSource wall,
+      ReplicaLifecycle lifecycle) {
     this.maxReplicas = maxReplicas;
     this.rate = rate;
+    this.cancels = cancels;
     this.wall = wall;
     this.lifecycle = lifecycle;
     quietSince = now() - QUIET_TIME;
@@ -58,6 +66,11 @@ public final class ScalingForecast {
   /** Describes the first burst, however distant, for which the maximum is too low. */
   public Optional<String> problem() {
     return result.problem().filter(_ -> now() - result.asOf() <= MAX_COUNT_AGE);
+  }
+
+  /** Describes the first second with too many cancels. More replicas would not help it. */
+  public Optional<String> cancelProblem() {
+    return result.cancelProblem().filter(_ -> now() - result.asOf() <= MAX_COUNT_AGE);
   }
 
   /** Records a delivery. Counts expire after a day, so older due times are ignored. */
@@ -88,7 +101,7 @@ public final class ScalingForecast {
     Optional<String> problem = maxReplicas.flatMap(max -> shortage(bursts, max));
     problem.filter(_ -> !problem.equals(result.problem())).ifPresent(log::warn);
     int replicas = needed == 1 ? 0 : Math.min(needed, maxReplicas.orElse(needed));
-    result = new ForecastResult(now, replicas, problem);
+    result = new ForecastResult(now, replicas, problem, cancels.warning(minutes, wall.instant()));
   }
 
   /**
@@ -97,7 +110,8 @@ public final class ScalingForecast {
    */
   private boolean isBehind(long now) {
     return !lifecycle.unreadyReasons().isEmpty()
-        || lifecycle.problems().size() > problem().stream().count()
+        || lifecycle.problems().size()
+            > problem().stream().count() + cancelProblem().stream().count()
         || lateMinutes.entrySet().stream()
             .anyMatch(it -> it.getValue() >= Math.max(it.getKey() + QUIET_TIME, now - MINUTE));
   }

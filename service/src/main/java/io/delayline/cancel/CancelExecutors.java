@@ -10,7 +10,7 @@ import java.util.function.Supplier;
  *
  * @param reads runs marker reads with bounded concurrency
  * @param writes runs cancel decisions with bounded concurrency
- * @param threads runs the moves of packs, for which both reads and cancel decisions wait
+ * @param threads runs the moves of packs and the reads that can take long
  * @param lingerTimer ends the wait of markers for a shared write
  */
 public record CancelExecutors(

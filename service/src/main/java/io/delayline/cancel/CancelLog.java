@@ -1,7 +1,9 @@
 package io.delayline.cancel;
 
+import io.delayline.marker.MarkerPack;
 import io.delayline.marker.MarkerPlace;
 import io.delayline.marker.MarkerRange;
+import io.delayline.marker.MarkerState;
 import io.delayline.marker.MarkerStore;
 import io.delayline.marker.UnreadablePackException;
 import io.delayline.model.ServiceUnavailableException;
@@ -9,10 +11,11 @@ import io.delayline.runtime.Sleeper;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -22,8 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings packed markers from the log to the keys of their due seconds. Ticks do that ahead of time.
- * Whatever they leave is moved by each replica that closes a second. Thread-safe.
+ * Moves packed markers from the log to the keys of their due seconds, on each tick. No delivery
+ * waits for a move: a replica reads whatever the ticks have left where it is. A window that has
+ * ended is not moved any more, and expires. Thread-safe.
  */
 public final class CancelLog {
   private static final Logger log = LoggerFactory.getLogger(CancelLog.class);
@@ -34,7 +38,8 @@ public final class CancelLog {
   /** An unreadable pack is reported for this many tick periods after it was last found. */
   private static final int REPORTED_TICKS = 5;
 
-  private static final int MAX_KNOWN_WINDOWS = 10_000;
+  private static final int MAX_UNDECIDED_KEYS = 10_000;
+  private static final int MAX_FAILED_READS = 3;
 
   private record Problem(String message, Instant until) {}
 
@@ -43,16 +48,11 @@ public final class CancelLog {
   private final Supplier<Sleeper> sleepers;
   private final Executor threads;
   private final CancelPolicy policy;
-  private final SingleFlight closing;
   private final AtomicBoolean isTicking = new AtomicBoolean();
 
-  /**
-   * Maps the start of a window to an epoch second. The window's seconds before that second have all
-   * their markers under their own keys.
-   */
-  private final NavigableMap<Long, Long> completeBefore = new ConcurrentSkipListMap<>();
+  /** The sort keys of the undecided packs that this replica's last move found. */
+  private Set<String> undecided = Set.of();
 
-  private volatile long logEmptyBefore = Long.MIN_VALUE;
   private volatile boolean stopping;
   private volatile @Nullable Problem problem;
 
@@ -67,36 +67,6 @@ public final class CancelLog {
     this.sleepers = sleepers;
     this.threads = threads;
     this.policy = policy;
-    this.closing = new SingleFlight(sleepers);
-  }
-
-  /**
-   * Blocks until all effective markers of a closed second are stored under that second's keys.
-   * Reads the log first and then the window, which is the direction in which markers move, so it
-   * misses no marker that another replica is moving.
-   *
-   * @param watermark a value above the second that the table is known to have reached
-   */
-  void completeClosing(long second, long watermark) {
-    long window = MarkerPlace.Window.startOf(second);
-    closing.runUntil(
-        () -> second < completeBefore.getOrDefault(window, Long.MIN_VALUE),
-        () -> {
-          if (second >= logEmptyBefore) {
-            move(
-                MarkerPlace.Log.all().stream()
-                    .map(shard -> MarkerRange.dueBefore(shard, watermark))
-                    .toList(),
-                true,
-                () -> {});
-            logEmptyBefore = watermark;
-          }
-          move(all(MarkerPlace.Window.allOf(second)), true, () -> {});
-          if (completeBefore.size() >= MAX_KNOWN_WINDOWS) {
-            completeBefore.pollFirstEntry();
-          }
-          completeBefore.put(window, logEmptyBefore);
-        });
   }
 
   /** Starts to move the near windows and the log, unless the last tick's move still runs. */
@@ -111,26 +81,31 @@ public final class CancelLog {
   }
 
   /**
-   * Moves the packs of the near windows and of the log. Stops after one tick period, because
-   * another replica may receive the next tick.
+   * Moves the packs of the near windows and of the log. Stops reading shortly before the next tick,
+   * so that the replica that receives that tick does not move the same packs.
    */
   private void moveAhead() {
     Instant now = wall.instant();
-    Runnable checkMayContinue =
-        () -> {
-          if (stopping || wall.instant().isAfter(now.plus(policy.tickPeriod()))) {
-            throw new ServiceUnavailableException("The next tick continues the move.");
-          }
-        };
-    List<MarkerPlace> places = new ArrayList<>();
-    for (long start = MarkerPlace.Window.startOf(now.getEpochSecond());
-        start < nearSecond();
-        start += MarkerPlace.Window.SECONDS) {
-      places.addAll(MarkerPlace.Window.allOf(start));
-    }
-    places.addAll(MarkerPlace.Log.all());
+    Instant deadline = now.plus(policy.tickPeriod().multipliedBy(9).dividedBy(10));
+    long nearSecond = now.plus(policy.tickPeriod().multipliedBy(NEAR_TICKS)).getEpochSecond();
+    var reader = new PageReader(rangesToMove(now, nearSecond), store::read, threads, sleepers);
+    var writer = new PackWriter(wall, sleepers, () -> stopping);
+    var mover = new PackMover(store, policy, writer, sleepers, nearSecond);
+    Set<String> abandoned = undecided;
+    undecided = new HashSet<>();
     try {
-      move(all(places), false, checkMayContinue);
+      int failedReads = 0;
+      while (!reader.isDone()
+          && failedReads < MAX_FAILED_READS
+          && !stopping
+          && wall.instant().isBefore(deadline)) {
+        List<MarkerPack> packs = new ArrayList<>();
+        failedReads = tryReadRound(reader, packs) ? 0 : failedReads + 1;
+        // This order spreads the deletes of each flush over the partition keys.
+        packs.sort(Comparator.comparingInt(pack -> pack.sortKey().hashCode()));
+        packs.forEach(pack -> move(pack, abandoned, mover));
+      }
+      mover.flush();
     } catch (ServiceUnavailableException e) { // The store's decorator reports a failed call.
       log.debug("Cancel markers remain to be moved: {}", e.getMessage());
     } finally {
@@ -138,23 +113,44 @@ public final class CancelLog {
     }
   }
 
-  private void move(List<MarkerRange> ranges, boolean isClosed, Runnable checkMayContinue) {
-    try {
-      new PackMover(
-              store, policy.markerRetention(), threads, sleepers, nearSecond(), checkMayContinue)
-          .move(ranges, isClosed);
-    } catch (UnreadablePackException e) {
-      report(e);
-      throw e;
+  private static List<MarkerRange> rangesToMove(Instant now, long nearSecond) {
+    List<MarkerPlace> places = new ArrayList<>();
+    for (long start = MarkerPlace.Window.startOf(now.getEpochSecond());
+        start < nearSecond;
+        start += MarkerPlace.Window.SECONDS) {
+      places.addAll(MarkerPlace.Window.allOf(start));
     }
-  }
-
-  private static List<MarkerRange> all(List<MarkerPlace> places) {
+    places.addAll(MarkerPlace.Log.all());
     return places.stream().map(MarkerRange::all).toList();
   }
 
-  private long nearSecond() {
-    return wall.instant().plus(policy.tickPeriod().multipliedBy(NEAR_TICKS)).getEpochSecond();
+  private static boolean tryReadRound(PageReader reader, List<MarkerPack> found) {
+    try {
+      reader.readRound(page -> {
+        found.addAll(page.packs());
+        return page.next();
+      });
+      return true;
+    } catch (ServiceUnavailableException e) {
+      log.debug("Reading cancel markers for a move failed: {}", e.getMessage());
+      return false;
+    }
+  }
+
+  /**
+   * Leaves an undecided pack to its writer, unless the last move has found it too. Deciding it is
+   * always safe, because the cancels of a pack that does not take effect are repeated.
+   */
+  private void move(MarkerPack pack, Set<String> abandoned, PackMover mover) {
+    try {
+      if (pack.state() != MarkerState.ASKED || abandoned.contains(pack.sortKey())) {
+        mover.add(new CancelMarkerResolver(store).decide(pack));
+      } else if (undecided.size() < MAX_UNDECIDED_KEYS) {
+        undecided.add(pack.sortKey());
+      }
+    } catch (UnreadablePackException e) {
+      report(e);
+    }
   }
 
   /** Ends the move of a tick at its next call. */

@@ -38,11 +38,18 @@ final class CancelLogWriter extends LingeringBatcher<CancelLogWriter.Write, Canc
 
   private final MarkerStore store;
   private final RandomGenerator random;
+  private final MarkerLimits limits;
 
-  CancelLogWriter(MarkerStore store, Executor calls, Executor lingerTimer, RandomGenerator random) {
+  CancelLogWriter(
+      MarkerStore store,
+      Executor calls,
+      Executor lingerTimer,
+      RandomGenerator random,
+      MarkerLimits limits) {
     super(calls, lingerTimer, new InFlightBudget(MarkerCodec.MAX_MARKERS, Long.MAX_VALUE));
     this.store = store;
     this.random = random;
+    this.limits = limits;
   }
 
   /** Adds a marker without blocking. */
@@ -83,7 +90,8 @@ final class CancelLogWriter extends LingeringBatcher<CancelLogWriter.Write, Canc
     SendOutcome outcome;
     try {
       outcome =
-          MarkerPack.forLog(markers, random).stream().allMatch(pack -> write(pack, earliest))
+          MarkerPack.forLog(markers, random, limits.groupMarkers()).stream()
+                  .allMatch(pack -> write(pack, earliest))
               ? SendOutcome.ACKNOWLEDGED
               : SendOutcome.notApplied("the pack of cancel markers did not take effect");
     } catch (ServiceUnavailableException e) {

@@ -2,12 +2,14 @@ package io.delayline.cancel;
 
 import io.delayline.marker.CancelKey;
 import io.delayline.marker.CancelMarker;
+import io.delayline.marker.MarkerPack;
 import io.delayline.marker.MarkerPage;
 import io.delayline.marker.MarkerRange;
 import io.delayline.marker.MarkerState;
 import io.delayline.marker.MarkerStore;
 import io.delayline.order.RecordPosition;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,6 +17,20 @@ import java.util.stream.Collectors;
 
 /** Resolves the markers of a closed second into effective cancellations. */
 record CancelMarkerResolver(MarkerStore store) {
+  /** Decides the packs of a page, and keeps those of its single markers that are in effect. */
+  MarkerPage decide(MarkerPage page) {
+    Map<CancelMarker, MarkerState> markers = new LinkedHashMap<>();
+    resolve(page).forEach(marker -> markers.put(marker, MarkerState.CANCELLED));
+    return new MarkerPage(markers, page.packs().stream().map(this::decide).toList(), page.next());
+  }
+
+  /** Sets an undecided pack to {@code TOO_LATE}, unless its writer decides it first. */
+  MarkerPack decide(MarkerPack pack) {
+    return pack.state() == MarkerState.ASKED
+        ? pack.withState(store.decidePack(pack, MarkerState.TOO_LATE))
+        : pack;
+  }
+
   /**
    * Returns the single markers of a page that are in effect. Undecided markers are set to {@code
    * TOO_LATE}, unless the cancelling replica decides them first.

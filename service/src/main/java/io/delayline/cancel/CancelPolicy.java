@@ -3,7 +3,7 @@ package io.delayline.cancel;
 import java.time.Duration;
 
 /**
- * The time limits of cancellation.
+ * The limits of cancellation.
  *
  * @param window a message can be cancelled until this long before it is due; at least {@link
  *     CancelDecider#MIN_WINDOW}
@@ -12,7 +12,11 @@ import java.time.Duration;
  * @param tickPeriod how often packed markers are moved
  */
 public record CancelPolicy(
-    Duration window, Duration maxClockSkew, Duration markerRetention, Duration tickPeriod) {
+    Duration window,
+    Duration maxClockSkew,
+    Duration markerRetention,
+    Duration tickPeriod,
+    MarkerLimits limits) {
   /**
    * Returns how far ahead of now the watermark may be raised without failing a cancel that arrives
    * before the window. Allows for a slow clock on the cancelling replica, a fast one on the raising

@@ -14,15 +14,18 @@ import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
 import io.delayline.runtime.Sleeper;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Read-only lookup of cancellations for operator tools. Never decides or moves a marker. It reads
@@ -30,11 +33,14 @@ import java.util.stream.Stream;
  * Thread-safe.
  */
 public final class CancelStatusQuery {
+  private static final int HEAP_DIVISOR = 3;
+
   /**
    * The packs of a window and of its seconds. They are discarded together, because a marker that is
    * being moved is found only if its window is read before its second.
    */
-  private record WindowPacks(long start, Map<MarkerPlace, MarkerCache> places) {}
+  private record WindowPacks(
+      long start, MarkerCache log, MarkerCache window, Map<MarkerShard, MarkerCache> shards) {}
 
   /**
    * An effective cancel.
@@ -53,13 +59,25 @@ public final class CancelStatusQuery {
   }
 
   private final MarkerStore store;
-  private final Supplier<Sleeper> sleepers;
-  private final Map<MarkerPlace, MarkerCache> log = new ConcurrentHashMap<>();
-  private WindowPacks latest = new WindowPacks(-1, Map.of());
+  private final MarkerSource source;
+  private @Nullable WindowPacks latest;
 
   public CancelStatusQuery(MarkerStore store, Supplier<Sleeper> sleepers) {
+    this(store, sleepers, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
+  }
+
+  CancelStatusQuery(MarkerStore store, Supplier<Sleeper> sleepers, long cacheBytes) {
     this.store = store;
-    this.sleepers = sleepers;
+    // A query skips no group, so it never pauses, and it evicts nothing for its age.
+    this.source =
+        new MarkerSource(
+            store,
+            UnaryOperator.identity(),
+            MarkerLimits.withCache(cacheBytes).withoutSkipping(),
+            new MarkerMemory(cacheBytes, InstantSource.fixed(Instant.EPOCH)),
+            Runnable::run,
+            sleepers,
+            () -> 0);
   }
 
   /**
@@ -123,33 +141,33 @@ public final class CancelStatusQuery {
   }
 
   CancelledMessages cancelsOf(CancelKey subject) {
-    MarkerShard key = subject.shard();
-    Map<MarkerPlace, MarkerCache> window = windowOf(key.second());
+    List<MarkerCache> caches = cachesOf(subject.shard());
+    caches.forEach(cache -> cache.common().read());
     List<CancelMarker> found = new ArrayList<>();
-    MarkerPlace.Log.all().forEach(place -> found.addAll(packed(log, place, subject)));
-    MarkerPlace.Window.allOf(key.second())
-        .forEach(place -> found.addAll(packed(window, place, subject)));
-    found.addAll(packed(window, key, subject));
+    MarkerCache.read(caches, List.of(subject))
+        .forEach(index -> found.addAll(index.markersOf(subject)));
     MarkerRange.ofSubject(subject).readAll(store, page -> found.addAll(cancelledIn(page)));
     return CancelledMessages.of(subject, found, store);
   }
 
-  private synchronized Map<MarkerPlace, MarkerCache> windowOf(long second) {
-    long start = MarkerPlace.Window.startOf(second);
-    if (latest.start() != start) {
-      latest = new WindowPacks(start, new ConcurrentHashMap<>());
+  private synchronized List<MarkerCache> cachesOf(MarkerShard key) {
+    long start = MarkerPlace.Window.startOf(key.second());
+    WindowPacks packs = latest;
+    if (packs == null || packs.start() != start) {
+      MarkerCache log = packs == null ? newCache(MarkerPlace.Log.all()) : packs.log();
+      packs =
+          new WindowPacks(start, log, newCache(MarkerPlace.Window.allOf(start)), new HashMap<>());
+      latest = packs;
+      source.memory().forgetAllBut(log);
     }
-    return latest.places();
+    return List.of(
+        packs.log(),
+        packs.window(),
+        packs.shards().computeIfAbsent(key, _ -> newCache(List.of(key))));
   }
 
-  private List<CancelMarker> packed(
-      Map<MarkerPlace, MarkerCache> caches, MarkerPlace place, CancelKey subject) {
-    return caches
-        .computeIfAbsent(
-            place,
-            _ -> new MarkerCache(store, MarkerRange.packsOf(place), _ -> List.of(), sleepers))
-        .read(List.of(subject))
-        .markersOf(subject);
+  private MarkerCache newCache(List<MarkerPlace> places) {
+    return new MarkerCache(source, places.stream().map(MarkerRange::packsOf).toList(), _ -> true);
   }
 
   /** Reads the order of the records. */

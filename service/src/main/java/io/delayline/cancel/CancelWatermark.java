@@ -1,5 +1,6 @@
 package io.delayline.cancel;
 
+import io.delayline.marker.MarkerPlace;
 import io.delayline.marker.MarkerStore;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.runtime.ClockSkewMonitor;
@@ -16,28 +17,22 @@ final class CancelWatermark {
   private final InstantSource wall;
   private final ClockSkewMonitor clock;
   private final CancelPolicy policy;
-  private final CancelLog log;
   private final AtomicLong known = new AtomicLong(Long.MIN_VALUE);
 
   CancelWatermark(
-      MarkerStore store,
-      InstantSource wall,
-      ClockSkewMonitor clock,
-      CancelPolicy policy,
-      CancelLog log) {
+      MarkerStore store, InstantSource wall, ClockSkewMonitor clock, CancelPolicy policy) {
     this.store = store;
     this.wall = wall;
     this.clock = clock;
     this.policy = policy;
-    this.log = log;
   }
 
   /**
-   * Blocks until the epoch second is closed, and all its markers are under its keys.
+   * Blocks until the epoch second is closed. Returns a later value that the watermark has reached.
    *
    * @throws ServiceUnavailableException if the table is unavailable or {@link #checkClosable} fails
    */
-  void close(long second) {
+  long close(long second) {
     if (second >= known.get()) {
       checkClosable(second);
       long lookahead = wall.instant().getEpochSecond() + policy.watermarkLookahead().toSeconds();
@@ -45,7 +40,12 @@ final class CancelWatermark {
       store.raiseWatermark(watermark);
       known.accumulateAndGet(watermark, Math::max);
     }
-    log.completeClosing(second, known.get());
+    return known.get();
+  }
+
+  /** Returns whether all messages in the window of this epoch second are overdue. */
+  boolean hasWindowEnded(long second) {
+    return second < MarkerPlace.Window.startOf(wall.instant().getEpochSecond());
   }
 
   /**

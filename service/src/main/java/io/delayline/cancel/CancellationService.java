@@ -31,24 +31,34 @@ public final class CancellationService {
       BooleanSupplier writesPacks,
       CancelReporter reporter) {
     this.log = new CancelLog(store, wall, executors.sleepers(), executors.threads(), policy);
-    var watermark = new CancelWatermark(store, wall, clock, policy, log);
-    var shards = new ShardCache(store, watermark, executors.sleepers());
-    var reads = new MarkerReadScheduler(shards, watermark, log, executors.reads());
+    var watermark = new CancelWatermark(store, wall, clock, policy);
+    var resolver = new CancelMarkerResolver(store);
+    var source =
+        new MarkerSource(
+            store,
+            resolver::decide,
+            policy.limits(),
+            new MarkerMemory(policy.limits().cacheBytes(), wall),
+            executors.threads(),
+            executors.sleepers(),
+            random);
+    var shards = new ShardCache(source, watermark);
+    var reads = new MarkerReadScheduler(shards, watermark, log, executors);
     this.check =
         new MarkerCheck(
             reads,
-            new CancelMarkerResolver(store),
+            resolver,
             new MissedCancelDetector(shards, reads, reporter),
             registry.counter(MeterNames.CANCELLED));
     BoundedExecutor writes = executors.writes();
     var paths =
         new WritePathChooser(
-            new CancelLogWriter(store, writes, executors.lingerTimer(), random),
+            new CancelLogWriter(store, writes, executors.lingerTimer(), random, policy.limits()),
             new MarkerBatcher(store, writes, executors.lingerTimer(), wall, random, policy),
             writesPacks,
             wall,
             policy);
-    var writer = new ReplicaMarkerWriter(store, watermark, shards, wall, policy);
+    var writer = new ReplicaMarkerWriter(store, watermark, reads, wall, policy);
     this.handler =
         new CancelHandler(
             new CancelDecider(store, writer, paths),

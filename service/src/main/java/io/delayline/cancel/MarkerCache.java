@@ -2,146 +2,242 @@ package io.delayline.cancel;
 
 import io.delayline.marker.CancelKey;
 import io.delayline.marker.CancelMarker;
+import io.delayline.marker.MarkerGroup;
 import io.delayline.marker.MarkerIndex;
+import io.delayline.marker.MarkerPack;
 import io.delayline.marker.MarkerPage;
 import io.delayline.marker.MarkerRange;
-import io.delayline.marker.MarkerStore;
-import io.delayline.model.ThrottledException;
-import io.delayline.runtime.Sleeper;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The effective markers of one range, which is read once if it fits in memory. A failed read keeps
- * its pages, and the next one continues it. Thread-safe.
+ * The effective markers of some ranges, which are read once if they fit in memory. The first read
+ * skips each large {@link MarkerGroup}, which is read only if a message of its owner needs it. A
+ * failed read keeps its pages, and the next one continues it. Thread-safe.
  */
 final class MarkerCache {
-  /** Holds at least 100,000 markers with ids like UUIDs. */
-  static final long MAX_BYTES = 12 << 20;
+  private final MarkerSource source;
+  private final List<MarkerRange> ranges;
+  private final Predicate<CancelMarker> isWanted;
+  private final Part common;
 
-  /**
-   * The most calls for one page while the table throttles. Each call retries for about a second.
-   */
-  private static final int MAX_THROTTLED_CALLS = 4;
+  /** Used only by the thread that reads the common part. */
+  private final Map<MarkerGroup.Owner, List<MarkerRange>> skipped = new LinkedHashMap<>();
 
-  private final MarkerStore store;
-  private final MarkerRange range;
-  private final Function<MarkerPage, List<CancelMarker>> singleMarkers;
-  private final SingleFlight reads;
-  private volatile Optional<MarkerRange> unread;
+  private volatile List<Part> groups = List.of();
+  private volatile boolean isEvicted;
+  private volatile boolean isTooLarge;
 
-  /** Null if the range does not fit. */
-  private volatile @Nullable MarkerIndex index = new MarkerIndex();
-
-  private volatile boolean lacksSingleMarkers;
-
-  /**
-   * @param singleMarkers returns those single markers of a page that are in effect
-   */
-  MarkerCache(
-      MarkerStore store,
-      MarkerRange range,
-      Function<MarkerPage, List<CancelMarker>> singleMarkers,
-      Supplier<Sleeper> sleepers) {
-    this.store = store;
-    this.range = range;
-    this.singleMarkers = singleMarkers;
-    this.reads = new SingleFlight(sleepers);
-    this.unread = Optional.of(range);
+  MarkerCache(MarkerSource source, List<MarkerRange> ranges, Predicate<CancelMarker> isWanted) {
+    this.source = source;
+    this.ranges = ranges;
+    this.isWanted = isWanted;
+    this.common = new Part(source.newReader(ranges), null);
   }
 
-  /** Blocks until the range is read, or is known not to fit. */
-  void load() {
-    reads.runUntil(() -> unread.isEmpty(), this::loadPage);
+  /** Returns everything but the skipped groups. */
+  Part common() {
+    return common;
   }
 
-  private void loadPage() {
-    MarkerPage page = readPage(unread.orElseThrow());
-    forEachMarker(page, this::add);
-    if (index == null) {
-      lacksSingleMarkers = page.packs().isEmpty();
+  /** Returns the parts that can have markers of a subject, as far as they are known yet. */
+  private List<Part> partsOf(CancelKey subject) {
+    if (groups.isEmpty()) {
+      return List.of(common);
     }
-    unread = index == null ? Optional.empty() : page.next();
+    return Stream.concat(Stream.of(common), groups.stream())
+        .filter(part -> part.owner == null || part.owner.includes(subject))
+        .toList();
   }
 
-  /**
-   * Reads a page, and repeats a throttled call unless the page is the first. A range with many
-   * pages is prone to throttling, because all replicas read its partition key. A failure would
-   * return the waiting messages to the queue, whose backoff can outlast the rest of the read.
-   */
-  private MarkerPage readPage(MarkerRange rest) {
-    for (int call = 1; ; call++) {
-      try {
-        return store.read(rest);
-      } catch (ThrottledException e) {
-        if (call == MAX_THROTTLED_CALLS || rest.after().isEmpty()) {
-          throw e;
-        }
+  boolean hasGroupOf(CancelKey subject) {
+    return partsOf(subject).size() > 1;
+  }
+
+  /** Returns the next part that must be read for a subject. */
+  Optional<Part> unreadPartOf(CancelKey subject) {
+    if (!common.isRead()) {
+      return Optional.of(common);
+    }
+    for (Part part : partsOf(subject)) {
+      if (!part.isRead()) {
+        return Optional.of(part);
       }
     }
+    return Optional.empty();
   }
 
-  private void add(CancelMarker marker) {
-    MarkerIndex growing = index;
-    if (growing != null) {
-      growing.add(marker);
-      index = growing.bytes() > MAX_BYTES ? null : growing;
-    }
-  }
-
-  private void forEachMarker(MarkerPage page, Consumer<CancelMarker> action) {
-    singleMarkers.apply(page).forEach(action);
-    page.packs().forEach(pack -> pack.effectiveMarkers().forEach(action));
-  }
-
-  /** Returns all markers if that needs no call. */
-  Optional<MarkerIndex> cached() {
-    return unread.isEmpty() ? Optional.ofNullable(index) : Optional.empty();
+  /** Returns whether the ranges were read, and had no wanted marker and no skipped group. */
+  boolean isEmpty() {
+    MarkerIndex index = common.index;
+    return common.isRead() && groups.isEmpty() && index != null && index.bytes() == 0;
   }
 
   /**
-   * Returns at least the markers of these subjects. Packs allow no lookup by key, so a range that
-   * does not fit is scanned, once for all the subjects.
+   * Returns the indexes that have the markers of a subject whose parts are read, or empty if this
+   * cache is evicted.
    */
-  MarkerIndex read(Collection<CancelKey> subjects) {
-    load();
-    return cached().orElseGet(() -> scan(subjects));
+  Optional<List<MarkerIndex>> indexesOf(CancelKey subject) {
+    source.memory().onUse(this);
+    List<MarkerIndex> indexes = new ArrayList<>(1);
+    for (Part part : partsOf(subject)) {
+      MarkerIndex index = part.index;
+      if (index == null) {
+        return Optional.empty();
+      }
+      indexes.add(index);
+    }
+    return isEvicted ? Optional.empty() : Optional.of(indexes);
   }
 
-  private MarkerIndex scan(Collection<CancelKey> subjects) {
+  /**
+   * Returns indexes with at least the markers of some subjects, and scans the caches that are
+   * evicted. A marker may have moved on since the later caches were read, so those are scanned too.
+   *
+   * @param caches in the order in which markers move, with all parts of the subjects read
+   * @param subjects of one target and second
+   */
+  static List<MarkerIndex> read(List<MarkerCache> caches, List<CancelKey> subjects) {
+    List<MarkerIndex> indexes = new ArrayList<>();
+    boolean isScanning = false;
+    for (MarkerCache cache : caches) {
+      Optional<List<MarkerIndex>> cached = cache.indexesOf(subjects.getFirst());
+      isScanning |= cached.isEmpty();
+      indexes.addAll(isScanning ? List.of(cache.scan(subjects)) : cached.orElseThrow());
+    }
+    return indexes;
+  }
+
+  /** Packs allow no lookup by key, so one scan serves all the subjects. */
+  private MarkerIndex scan(List<CancelKey> subjects) {
     Set<CancelKey> wanted = new HashSet<>(subjects);
+    CancelKey any = subjects.getFirst();
     var found = new MarkerIndex();
-    MarkerRange scanned = lacksSingleMarkers ? MarkerRange.packsOf(range.place()) : range;
-    scanned.readAll(
-        store,
-        page ->
-            forEachMarker(
-                page,
-                marker -> {
-                  if (wanted.contains(marker.subject())) {
-                    found.add(marker);
-                  }
-                }));
+    List<MarkerRange> scanned =
+        lacksSingleMarkersOf(any) ? List.of(MarkerRange.packsOf(any.shard())) : ranges;
+    (hasGroupOf(any) ? source.newBulkReader(scanned) : source.newReader(scanned))
+        .readAll(page -> {
+          source.addTo(found, page, marker -> wanted.contains(marker.subject()));
+          return source
+              .largeGroupAtEnd(page)
+              .filter(group -> !group.owner().includes(any))
+              .map(group -> page.next().orElseThrow().skipTo(group.end()))
+              .orElse(page.next());
+        });
     return found;
   }
 
-  /**
-   * Returns whether the range has so many single markers that {@link #read} omits them, and they
-   * must be looked up by key.
-   */
-  boolean lacksSingleMarkers() {
-    return lacksSingleMarkers;
+  /** Returns whether there are so many single markers that they must be looked up by key. */
+  boolean lacksSingleMarkersOf(CancelKey subject) {
+    return partsOf(subject).stream().anyMatch(part -> part.lacksSingleMarkers);
   }
 
-  long bytes() {
-    MarkerIndex current = index;
-    return current == null ? 0 : current.bytes();
+  /** Frees the memory. Lookups that are under way continue by scanning. */
+  void evict() {
+    isTooLarge = common.isReading || groups.stream().anyMatch(part -> part.isReading);
+    isEvicted = true;
+    common.index = null;
+    groups.forEach(part -> part.index = null);
+  }
+
+  boolean isEvicted() {
+    return isEvicted;
+  }
+
+  /**
+   * Returns whether some caches were evicted, and reading all again beats scanning because they
+   * fit.
+   */
+  static boolean shouldBeReplaced(List<MarkerCache> caches) {
+    boolean isAnyEvicted = false;
+    for (MarkerCache cache : caches) {
+      if (cache.isTooLarge) {
+        return false;
+      }
+      isAnyEvicted |= cache.isEvicted;
+    }
+    return isAnyEvicted;
+  }
+
+  /** The common part of the ranges, or the skipped groups of one owner. */
+  final class Part {
+    private final PageReader reader;
+    private final MarkerGroup.@Nullable Owner owner;
+    private final SingleFlight reads = new SingleFlight(source.sleepers());
+    private int singleMarkers;
+    private long countedBytes;
+    private volatile @Nullable MarkerIndex index = new MarkerIndex();
+    private volatile boolean lacksSingleMarkers;
+    private volatile boolean isReading;
+    private volatile boolean isComplete;
+
+    private Part(PageReader reader, MarkerGroup.@Nullable Owner owner) {
+      this.reader = reader;
+      this.owner = owner;
+    }
+
+    boolean isGroup() {
+      return owner != null;
+    }
+
+    private boolean isRead() {
+      return isComplete || isEvicted;
+    }
+
+    /** Blocks until this part is read, or its cache is evicted. */
+    void read() {
+      reads.runUntil(this::isRead, this::readPages);
+    }
+
+    private void readPages() {
+      isReading = true;
+      try {
+        reader.readAll(this::add);
+      } finally {
+        isReading = false;
+      }
+      if (!isGroup()) {
+        groups =
+            skipped.entrySet().stream()
+                .map(each -> new Part(source.newBulkReader(each.getValue()), each.getKey()))
+                .toList();
+      }
+      isComplete = true;
+    }
+
+    private Optional<MarkerRange> add(MarkerPage page) {
+      MarkerIndex growing = index;
+      if (growing != null) {
+        source.addTo(growing, page, isWanted);
+        source.memory().onGrowth(MarkerCache.this, growing.bytes() - countedBytes);
+        countedBytes = growing.bytes();
+        singleMarkers += page.markers().size();
+      }
+      return isEvicted ? Optional.empty() : page.next().flatMap(rest -> continueAfter(page, rest));
+    }
+
+    private Optional<MarkerRange> continueAfter(MarkerPage page, MarkerRange rest) {
+      Optional<MarkerGroup> group = isGroup() ? Optional.empty() : source.largeGroupAtEnd(page);
+      if (group.isPresent()) {
+        skipped
+            .computeIfAbsent(group.get().owner(), _ -> new ArrayList<>())
+            .add(rest.restOf(group.get()));
+        return rest.skipTo(group.get().end());
+      }
+      boolean endsInSingleMarkers = page.packs().isEmpty() && !page.markers().isEmpty();
+      if (endsInSingleMarkers && singleMarkers >= source.limits().singleMarkers()) {
+        lacksSingleMarkers = true;
+        return rest.skipTo(MarkerPack.SORT_KEY_PREFIX);
+      }
+      return Optional.of(rest);
+    }
   }
 }

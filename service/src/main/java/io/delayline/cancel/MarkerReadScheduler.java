@@ -1,9 +1,9 @@
 package io.delayline.cancel;
 
-import io.delayline.cancel.ShardCache.CachedShard;
+import io.delayline.cancel.CachedShard.Read;
 import io.delayline.marker.CancelKey;
 import io.delayline.marker.MarkerIndex;
-import io.delayline.marker.MarkerShard;
+import io.delayline.marker.MarkerPlace;
 import io.delayline.marker.UnreadablePackException;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.ThrottledException;
@@ -12,120 +12,178 @@ import io.delayline.runtime.CircuitBreaker;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Looks up markers without blocking. The lookups of one shard share a read, and all reads share a
- * circuit breaker. Thread-safe.
+ * Looks up markers without blocking. The lookups that need the same read share it, and occupy no
+ * thread while they wait. Reads that can take long have their own limits, so they delay no other
+ * read. Thread-safe.
  */
 final class MarkerReadScheduler {
+  /** Each holds up to four pages of 1 MB. */
+  private static final int PAST_WINDOW_READS = 4;
+
+  /** Enough for all shards of three crowded seconds. */
+  private static final int GROUP_READS = 3 * MarkerPlace.SHARDS;
 
   private record Lookup(
-      CancelKey subject, Consumer<CancelledMessages> onResult, Consumer<String> onFailure) {}
+      CachedShard shard,
+      CancelKey subject,
+      Consumer<CancelledMessages> onResult,
+      Consumer<String> onFailure) {}
+
+  private record ScanKey(CachedShard shard, String target) {}
 
   private final ShardCache shards;
   private final CancelWatermark watermark;
   private final CancelLog log;
   private final BoundedExecutor executor;
+  private final Executor pastWindowReads;
+  private final Executor groupReads;
   private final CircuitBreaker breaker = new CircuitBreaker();
 
-  /** A shard has an entry while a read of it is scheduled or running. */
-  private final Map<MarkerShard, List<Lookup>> waiting = new HashMap<>();
+  /** A read or scan has an entry while it is scheduled or running. */
+  private final Map<Object, List<Lookup>> waiting = new HashMap<>();
 
-  /**
-   * @param executor runs the reads with bounded concurrency
-   */
   MarkerReadScheduler(
-      ShardCache shards, CancelWatermark watermark, CancelLog log, BoundedExecutor executor) {
+      ShardCache shards, CancelWatermark watermark, CancelLog log, CancelExecutors executors) {
     this.shards = shards;
     this.watermark = watermark;
     this.log = log;
-    this.executor = executor;
+    this.executor = executors.reads();
+    this.pastWindowReads = new BoundedExecutor(executors.threads(), PAST_WINDOW_READS);
+    this.groupReads = new BoundedExecutor(executors.threads(), GROUP_READS);
   }
 
-  /** Calls one of the callbacks once: on this thread if the shard is cached. */
+  /** Calls one of the callbacks once: on this thread if the markers are cached. */
   void lookUp(CancelKey subject, Consumer<CancelledMessages> onResult, Consumer<String> onFailure) {
-    MarkerShard key = subject.shard();
-    CachedShard shard = shards.get(key);
-    Optional<MarkerIndex> cached = shard.cached();
-    if (cached.isPresent()) {
-      onResult.accept(shard.cancelsOf(subject, cached.get()));
-    } else if (enqueue(key, new Lookup(subject, onResult, onFailure))) {
-      startRead(key);
+    advance(new Lookup(shards.get(subject.shard()), subject, onResult, onFailure));
+  }
+
+  /**
+   * Closes the subject's second, and returns its markers. Blocks, but not for the read of a large
+   * group, because the caller's thread is shared with other targets.
+   *
+   * @throws ServiceUnavailableException if the table is unavailable, or such a read is under way
+   */
+  CancelledMessages cancelsOf(CancelKey subject) {
+    CachedShard shard = shards.get(subject.shard());
+    while (!shard.readUpToGroup(subject)) {
+      Optional<Object> group = shard.nextRead(subject).map(Read::key);
+      if (group.filter(this::isScheduled).isEmpty()) {
+        advance(new Lookup(shard, subject, _ -> {}, _ -> {}));
+      }
+      if (group.isPresent() && group.equals(shard.nextRead(subject).map(Read::key))) {
+        throw new ServiceUnavailableException(
+            "the many cancels of this target and due second are still being read");
+      }
+    }
+    return shard.cancelsOf(subject, shard.read(List.of(subject)));
+  }
+
+  private void advance(Lookup lookup) {
+    Optional<Read> read = lookup.shard().nextRead(lookup.subject());
+    if (read.isPresent()) {
+      await(read.get(), lookup);
+    } else {
+      lookup
+          .shard()
+          .cached(lookup.subject())
+          .ifPresentOrElse(indexes -> complete(lookup, indexes), () -> awaitScan(lookup));
     }
   }
 
-  /** Returns whether the caller must start a read. */
-  private synchronized boolean enqueue(MarkerShard key, Lookup lookup) {
-    boolean isFirst = !waiting.containsKey(key);
+  private void await(Read read, Lookup lookup) {
+    long second = lookup.subject().due().getEpochSecond();
+    try {
+      watermark.checkClosable(second);
+    } catch (ServiceUnavailableException e) {
+      lookup.onFailure().accept(String.valueOf(e.getMessage()));
+      return;
+    }
+    if (enqueue(read.key(), lookup)) {
+      Executor reads =
+          switch (read.kind()) {
+            case WINDOW -> watermark.hasWindowEnded(second) ? pastWindowReads : executor;
+            case SHARD -> executor;
+            case GROUP -> groupReads;
+          };
+      start(reads, read.action(), () -> takeWaiting(read.key()), this::advance);
+    }
+  }
+
+  private void awaitScan(Lookup first) {
+    CachedShard shard = first.shard();
+    var key = new ScanKey(shard, first.subject().topic());
+    if (enqueue(key, first)) {
+      Set<CancelKey> scanned = new HashSet<>();
+      List<MarkerIndex> found = new ArrayList<>();
+      start(
+          shard.hasGroupOf(first.subject()) ? groupReads : executor,
+          () -> {
+            List<CancelKey> subjects = waitingSubjects(key);
+            found.addAll(shard.read(subjects));
+            scanned.addAll(subjects);
+          },
+          () -> takeWaiting(key),
+          lookup -> {
+            if (scanned.contains(lookup.subject())) {
+              complete(lookup, found);
+            } else {
+              awaitScan(lookup);
+            }
+          });
+    }
+  }
+
+  /** Starts a read, after which its lookups either continue or fail. */
+  private void start(
+      Executor reads, Runnable read, Supplier<List<Lookup>> lookups, Consumer<Lookup> onSuccess) {
+    Consumer<String> fail =
+        cause -> lookups.get().forEach(lookup -> lookup.onFailure().accept(cause));
+    Supplier<Boolean> call =
+        () -> {
+          read.run();
+          return true;
+        };
+    // As the breaker's probe, the read of a group would block all other reads for too long.
+    Supplier<Boolean> guarded = reads.equals(groupReads) ? call : () -> withCircuitBreaker(call);
+    execute(reads, guarded, _ -> lookups.get().forEach(onSuccess), fail);
+  }
+
+  /** Returns whether the caller must start the read. */
+  private synchronized boolean enqueue(Object key, Lookup lookup) {
+    boolean isFirst = !isScheduled(key);
     waiting.computeIfAbsent(key, _ -> new ArrayList<>()).add(lookup);
     return isFirst;
   }
 
-  private synchronized List<Lookup> takeWaiting(MarkerShard key) {
-    return Objects.requireNonNull(waiting.put(key, new ArrayList<>()));
+  private synchronized boolean isScheduled(Object key) {
+    return waiting.containsKey(key);
   }
 
-  private void startRead(MarkerShard key) {
-    execute(executor, () -> read(key), cause -> fail(key, takeWaiting(key), cause));
+  private synchronized List<CancelKey> waitingSubjects(Object key) {
+    return Objects.requireNonNull(waiting.get(key)).stream().map(Lookup::subject).toList();
   }
 
-  private void endRead(MarkerShard key) {
-    boolean hasMore;
-    synchronized (this) {
-      hasMore = !waiting.remove(key, List.of());
-    }
-    if (hasMore) {
-      startRead(key);
-    }
+  private synchronized List<Lookup> takeWaiting(Object key) {
+    return Objects.requireNonNullElse(waiting.remove(key), List.of());
   }
 
-  private void read(MarkerShard key) {
-    CachedShard shard = shards.get(key);
-    List<Lookup> lookups = new ArrayList<>();
-    @Nullable MarkerIndex found = null;
-    String cause = "the marker read was aborted by an unexpected error";
-    try {
-      watermark.checkClosable(key.second());
-      found =
-          withCircuitBreaker(() -> {
-            shard.load();
-            lookups.addAll(takeWaiting(key));
-            return shard.read(lookups.stream().map(Lookup::subject).toList());
-          });
-    } catch (RuntimeException e) {
-      cause = String.valueOf(e.getMessage());
-    } finally { // Complete the waiting lookups even after an Error.
-      if (found == null) {
-        lookups.addAll(takeWaiting(key));
-        fail(key, lookups, cause);
-      }
-    }
-    if (found != null) {
-      endRead(key);
-      for (Lookup lookup : lookups) {
-        complete(lookup, shard, found);
-      }
-    }
-  }
-
-  private void fail(MarkerShard key, List<Lookup> lookups, String cause) {
-    endRead(key);
-    lookups.forEach(lookup -> lookup.onFailure().accept(cause));
-  }
-
-  private void complete(Lookup lookup, CachedShard shard, MarkerIndex index) {
-    Supplier<CancelledMessages> cancels = () -> shard.cancelsOf(lookup.subject(), index);
-    if (shard.needsReadPerSubject()) {
-      readAlone(lookup.subject().due(), cancels, lookup.onResult(), lookup.onFailure());
+  private void complete(Lookup lookup, List<MarkerIndex> indexes) {
+    CancelKey subject = lookup.subject();
+    Supplier<CancelledMessages> cancels = () -> lookup.shard().cancelsOf(subject, indexes);
+    if (lookup.shard().needsReadOf(subject)) {
+      readAlone(subject.due(), cancels, lookup.onResult(), lookup.onFailure());
     } else {
       lookup.onResult().accept(cancels.get());
     }
@@ -134,33 +192,41 @@ final class MarkerReadScheduler {
   /** Makes a read for one message, after the reads of shards. Calls one of the callbacks once. */
   <T> void readAlone(
       Instant due, Supplier<T> read, Consumer<T> onResult, Consumer<String> onFailure) {
-    Runnable call =
-        () -> {
-          T result;
-          try {
-            result = withCircuitBreaker(read);
-          } catch (RuntimeException e) {
-            onFailure.accept(String.valueOf(e.getMessage()));
-            return;
-          }
-          onResult.accept(result);
-        };
-    execute(executor.dueAt(due, due), call, onFailure);
+    execute(executor.dueAt(due, due), () -> withCircuitBreaker(read), onResult, onFailure);
   }
 
-  private static void execute(Executor reads, Runnable call, Consumer<String> onRejected) {
+  private <T> void execute(
+      Executor reads, Supplier<T> read, Consumer<T> onResult, Consumer<String> onFailure) {
     try {
-      reads.execute(call);
+      reads.execute(() -> tryRead(read, onFailure).ifPresent(onResult));
     } catch (RejectedExecutionException e) {
-      onRejected.accept("stopping");
+      onFailure.accept("stopping");
     }
+  }
+
+  private <T> Optional<T> tryRead(Supplier<T> read, Consumer<String> onFailure) {
+    Optional<T> result = Optional.empty();
+    String cause = "the marker read was aborted by an unexpected error";
+    try {
+      result = Optional.of(read.get());
+    } catch (RuntimeException e) {
+      cause = String.valueOf(e.getMessage());
+      if (e instanceof UnreadablePackException unreadable) {
+        log.report(unreadable);
+      }
+    } finally { // Complete the waiting lookups even after an Error.
+      if (result.isEmpty()) {
+        onFailure.accept(cause);
+      }
+    }
+    return result;
   }
 
   /**
    * Fails fast while the table is unavailable, because waiting messages occupy shared memory.
    * Throttling and unreadable packs do not trip the breaker: they may affect only one second.
    */
-  private <T extends @Nullable Object> T withCircuitBreaker(Supplier<T> reading) {
+  private <T> T withCircuitBreaker(Supplier<T> reading) {
     CircuitBreaker.CallPermit ticket =
         breaker
             .tryAcquire()
@@ -171,11 +237,7 @@ final class MarkerReadScheduler {
         T markers = reading.get();
         ticket.onSuccess();
         return markers;
-      } catch (ThrottledException e) {
-        ticket.onSuccess();
-        throw e;
-      } catch (UnreadablePackException e) {
-        log.report(e);
+      } catch (ThrottledException | UnreadablePackException e) {
         ticket.onSuccess();
         throw e;
       }

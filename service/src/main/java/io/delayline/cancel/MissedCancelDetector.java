@@ -1,6 +1,5 @@
 package io.delayline.cancel;
 
-import io.delayline.cancel.ShardCache.CachedShard;
 import io.delayline.marker.CancelKey;
 import io.delayline.marker.CancelMarker;
 import io.delayline.order.RecordPosition;
@@ -14,7 +13,7 @@ import java.util.TreeMap;
  * Finds the delivered messages for which a later cancel names another millisecond of their due
  * second. Such a marker can be in any shard of that second. One read at a time loads the missing
  * shards, and no delivery waits for it. A message is not examined if that read fails, if too many
- * wait for it, or if a shard is too large to cache. Thread-safe.
+ * wait for it, or if its target has a large group of markers that is not cached. Thread-safe.
  */
 final class MissedCancelDetector {
 
@@ -42,7 +41,7 @@ final class MissedCancelDetector {
   void onDelivery(CancelKey subject, RecordPosition position) {
     var delivery = new Delivery(subject, position);
     List<CachedShard> second = shards.allOf(subject.due().getEpochSecond());
-    if (second.stream().allMatch(CachedShard::isLoaded)) {
+    if (second.stream().allMatch(shard -> shard.nextRead(subject).isEmpty())) {
       examine(delivery, second);
     } else if (enqueue(delivery)) {
       readNext();
@@ -77,7 +76,9 @@ final class MissedCancelDetector {
           due,
           () -> {
             List<CachedShard> second = shards.allOf(due.getEpochSecond());
-            second.forEach(CachedShard::load);
+            for (Delivery delivery : deliveries) {
+              second.forEach(shard -> shard.readUpToGroup(delivery.subject()));
+            }
             return second;
           },
           second -> {
@@ -100,18 +101,25 @@ final class MissedCancelDetector {
 
   private void examine(Delivery delivery, List<CachedShard> second) {
     for (CachedShard shard : second) {
-      for (CancelMarker marker :
-          shard
-              .cached()
-              .map(index -> index.markersInSecondOf(delivery.subject()))
-              .orElse(List.of())) {
+      for (CancelMarker marker : cachedMarkers(shard, delivery.subject())) {
         if (marker.isByDueTime()
             && !marker.subject().equals(delivery.subject())
-            && shard.load().isAfter(marker.position(), delivery.position())) {
+            && shard.order().isAfter(marker.position(), delivery.position())) {
           reporter.reportMissed(delivery.subject(), marker);
           return;
         }
       }
     }
+  }
+
+  private static List<CancelMarker> cachedMarkers(CachedShard shard, CancelKey subject) {
+    List<CancelMarker> markers = new ArrayList<>();
+    if (shard.nextRead(subject).isEmpty()) {
+      shard
+          .cached(subject)
+          .orElse(List.of())
+          .forEach(index -> markers.addAll(index.markersInSecondOf(subject)));
+    }
+    return markers;
   }
 }

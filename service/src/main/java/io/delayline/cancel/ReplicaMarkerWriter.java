@@ -12,7 +12,7 @@ import java.time.InstantSource;
 record ReplicaMarkerWriter(
     MarkerStore store,
     CancelWatermark watermark,
-    ShardCache shards,
+    MarkerReadScheduler reads,
     InstantSource wall,
     CancelPolicy policy)
     implements MarkerWriter {
@@ -31,7 +31,7 @@ record ReplicaMarkerWriter(
 
   @Override
   public CancelledMessages cancelsOf(CancelKey subject) {
-    return shards.cancelsOf(subject);
+    return reads.cancelsOf(subject);
   }
 
   /**

@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.toCollection;
 
+import io.delayline.backlog.CancelForecast;
 import io.delayline.cancel.CancelPolicy;
+import io.delayline.cancel.MarkerLimits;
 import io.delayline.checkpoint.CheckpointStore;
 import io.delayline.checkpoint.ValidatingCheckpointStore;
 import io.delayline.checkpoint.ValidatingCheckpointStore.PlausibleRange;
@@ -104,10 +106,20 @@ public record Config(
     return new ValidatingCheckpointStore(store, wall, clock, bounds);
   }
 
+  public CancelForecast cancelForecast() {
+    return cancellation.mode() == CancelMode.ON
+        ? CancelForecast.SINGLE_MARKERS
+        : CancelForecast.PACKED;
+  }
+
   public CancelPolicy cancelPolicy() {
     Duration retention = parking.ttlGrace().plus(PayloadWriter.EXTRA_RETENTION);
     return new CancelPolicy(
-        cancellation.window(), service.maxClockSkew(), retention, parking.tickPeriod());
+        cancellation.window(),
+        service.maxClockSkew(),
+        retention,
+        parking.tickPeriod(),
+        inFlight.markers());
   }
 
   /**
@@ -307,7 +319,7 @@ public record Config(
    *     exceed it
    */
   public record InFlightLimits(
-      int recordsPerSide, long bytesPerSide, int uncommittedPerPartition) {}
+      int recordsPerSide, long bytesPerSide, int uncommittedPerPartition, MarkerLimits markers) {}
 
   /**
    * Process settings.

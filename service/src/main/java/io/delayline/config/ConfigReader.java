@@ -1,5 +1,6 @@
 package io.delayline.config;
 
+import io.delayline.cancel.MarkerLimits;
 import io.delayline.model.PrintableText;
 import io.delayline.runtime.ConfigurationException;
 import java.util.HashMap;
@@ -102,10 +103,13 @@ public record ConfigReader(long heapBytes, Function<String, Optional<String>> lo
   }
 
   private Config.InFlightLimits inFlight(RawSettings settings) {
+    long bytes =
+        settings.optional(ConfigKeys.MAX_IN_FLIGHT_BYTES).orElse(heapBytes / DEFAULT_HEAP_SHARE);
     return new Config.InFlightLimits(
         settings.get(ConfigKeys.MAX_IN_FLIGHT_RECORDS),
-        settings.optional(ConfigKeys.MAX_IN_FLIGHT_BYTES).orElse(heapBytes / DEFAULT_HEAP_SHARE),
-        settings.get(ConfigKeys.MAX_UNCOMMITTED));
+        bytes,
+        settings.get(ConfigKeys.MAX_UNCOMMITTED),
+        MarkerLimits.forReplica(heapBytes, bytes));
   }
 
   private static Config.ProcessSettings service(RawSettings settings) {

@@ -63,8 +63,8 @@ public class InMemoryMarkerStore implements MarkerStore {
   }
 
   private static <T> Stream<T> select(NavigableMap<String, T> stored, MarkerRange range) {
-    String from = range.after().map(sortKey -> sortKey + '\0').orElse(range.prefix());
-    String to = range.below().orElse(range.prefix() + Character.MAX_VALUE);
+    String from = range.after().map(sortKey -> sortKey + '\0').orElse(range.start());
+    String to = range.below().orElse(range.start() + Character.MAX_VALUE);
     return stored.subMap(keyOf(range.place(), from), keyOf(range.place(), to)).values().stream();
   }
 

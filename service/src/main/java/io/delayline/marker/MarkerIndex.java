@@ -1,77 +1,182 @@
 package io.delayline.marker;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.delayline.model.MessageId;
+import io.delayline.model.RecordOrigin;
+import io.delayline.model.Sha256;
+import io.delayline.order.RecordPosition;
 import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Finds markers by their subject. It keeps them encoded, in about 100 bytes each, which is a third
- * of their size as objects. Thread-safe.
+ * Finds markers by their subject, in 38 bytes for each marker whatever the length of its id. It
+ * keeps 96 bits of a SHA-256 digest instead of the target and the id. With ten million messages and
+ * markers in one second, the chance of any false match is about one in 10^15. It drops the tags of
+ * markers, which do not change their effect. Thread-safe.
  */
 public final class MarkerIndex {
-  private byte[] encoded = new byte[0];
-  private int length;
+  // The words of an entry. The second has 32 bits of the digest, the source and the millisecond.
+  private static final int DIGEST = 0;
+  private static final int DETAILS = 1;
+  private static final int TIMESTAMP = 2;
+  private static final int OFFSET = 3;
+  private static final int WORDS = 4;
+
+  private static final int MILLIS_BITS = 10;
+  private static final long DIGEST_MASK = -1L << Integer.SIZE;
+
+  /** Growing by blocks needs neither a copy of all entries nor one large array. */
+  private static final int BLOCK_ENTRIES = 4_096;
+
+  /** The words, a link, and half a bucket. */
+  private static final int ENTRY_BYTES = WORDS * Long.BYTES + Integer.BYTES + Integer.BYTES / 2;
+
+  /** An estimate for a source with its map entry. */
+  private static final int SOURCE_BYTES = 160;
+
+  /** What many markers have in common. */
+  private record Source(String topic, int partition, CancelMarker.Scope scope) {}
+
+  private final List<long[]> blocks = new ArrayList<>();
+  private final List<Source> sources = new ArrayList<>();
+  private final Map<Source, Integer> sourceNumbers = new HashMap<>();
+  private @Nullable MessageDigest sha256;
+  private int count;
 
   /**
-   * Each entry has the hash of a marker's subject in its upper 32 bits, and the marker's offset in
-   * its lower 32 bits.
+   * The first entry of each hash chain, or -1. The first lookup after a change builds the chains.
    */
-  private long[] entries = new long[0];
+  private int[] buckets = {};
 
-  private int count;
-  private boolean isSorted = true;
+  /** The next entry in the chain of each entry, or -1. */
+  private int[] links = {};
 
   public synchronized void add(CancelMarker marker) {
-    byte[] bytes = MarkerCodec.toBytes(marker);
-    if (length + bytes.length > encoded.length) {
-      encoded = Arrays.copyOf(encoded, length + length / 4 + bytes.length);
+    RecordOrigin origin = marker.position().origin();
+    long source =
+        numberOf(new Source(origin.topic(), origin.partition(), marker.withoutTag().scope()));
+    int millis = Math.floorMod(marker.subject().due().toEpochMilli(), 1_000);
+    ByteBuffer digest = digest(marker.subject());
+    long[] block = blockWithRoom();
+    int start = count++ % BLOCK_ENTRIES * WORDS;
+    block[start + DIGEST] = digest.getLong();
+    block[start + DETAILS] = (digest.getLong() & DIGEST_MASK) | (source << MILLIS_BITS) | millis;
+    block[start + TIMESTAMP] = marker.position().timestamp().toEpochMilli();
+    block[start + OFFSET] = origin.offset();
+  }
+
+  private int numberOf(Source source) {
+    return sourceNumbers.computeIfAbsent(
+        source,
+        _ -> {
+          sources.add(source);
+          return sources.size() - 1;
+        });
+  }
+
+  private long[] blockWithRoom() {
+    int number = count / BLOCK_ENTRIES;
+    int used = count % BLOCK_ENTRIES;
+    if (number == blocks.size()) {
+      blocks.add(new long[number == 0 ? WORDS : BLOCK_ENTRIES * WORDS]);
+    } else if (used * WORDS == blocks.get(number).length) {
+      int entries = Math.min(BLOCK_ENTRIES, used + used / 4 + 1);
+      blocks.set(number, Arrays.copyOf(blocks.get(number), entries * WORDS));
     }
-    if (count == entries.length) {
-      entries = Arrays.copyOf(entries, count + count / 4 + 1);
+    return blocks.get(number);
+  }
+
+  /** Adds the markers that the action passes to its argument, or none if the action throws. */
+  public synchronized void addAll(Consumer<Consumer<CancelMarker>> action) {
+    int before = count;
+    try {
+      action.accept(this::add);
+    } catch (RuntimeException e) {
+      count = before;
+      throw e;
     }
-    System.arraycopy(bytes, 0, encoded, length, bytes.length);
-    entries[count++] = ((long) hash(marker.subject()) << Integer.SIZE) + length;
-    length += bytes.length;
-    isSorted = false;
   }
 
   /** Returns the markers for all messages with this key, and those for single ones. */
   public List<CancelMarker> markersOf(CancelKey subject) {
-    return find(subject, subject::equals);
+    List<CancelMarker> markers = markersInSecondOf(subject);
+    markers.removeIf(marker -> !marker.subject().due().equals(subject.due()));
+    return markers;
   }
 
   /** Like {@link #markersOf}, but for any millisecond of the subject's due second. */
-  public List<CancelMarker> markersInSecondOf(CancelKey subject) {
-    return find(subject, subject::equalsToTheSecond);
-  }
-
-  private static int hash(CancelKey subject) {
-    int id = 31 * subject.topic().hashCode() + subject.id().delayId().hashCode();
-    return 31 * id + Long.hashCode(subject.due().getEpochSecond());
-  }
-
-  private synchronized List<CancelMarker> find(CancelKey subject, Predicate<CancelKey> matches) {
-    if (!isSorted) {
-      Arrays.sort(entries, 0, count);
-      isSorted = true;
+  public synchronized List<CancelMarker> markersInSecondOf(CancelKey subject) {
+    List<CancelMarker> markers = new ArrayList<>();
+    if (count == 0) {
+      return markers;
     }
-    int hash = hash(subject);
-    int found = Arrays.binarySearch(entries, 0, count, (long) hash << Integer.SIZE);
-    List<CancelMarker> markers = new ArrayList<>(1);
-    for (int i = found < 0 ? -found - 1 : found;
-        i < count && entries[i] >> Integer.SIZE == hash;
-        i++) {
-      CancelMarker marker = MarkerCodec.read(ByteBuffer.wrap(encoded).position((int) entries[i]));
-      if (matches.test(marker.subject())) {
-        markers.add(marker);
+    if (links.length != count) {
+      buildChains();
+    }
+    ByteBuffer digest = digest(subject);
+    long first = digest.getLong();
+    long second = digest.getLong() & DIGEST_MASK;
+    for (int i = buckets[Math.floorMod(first, buckets.length)]; i >= 0; i = links[i]) {
+      if (word(i, DIGEST) == first && (word(i, DETAILS) & DIGEST_MASK) == second) {
+        markers.add(marker(i, subject));
       }
     }
     return markers;
   }
 
+  private void buildChains() {
+    links = new int[count];
+    buckets = new int[Math.ceilDiv(count, 2)];
+    Arrays.fill(buckets, -1);
+    for (int i = count - 1; i >= 0; i--) {
+      int bucket = Math.floorMod(word(i, DIGEST), buckets.length);
+      links[i] = buckets[bucket];
+      buckets[bucket] = i;
+    }
+  }
+
+  private CancelMarker marker(int entry, CancelKey inSameSecond) {
+    int details = (int) word(entry, DETAILS);
+    Source source = sources.get(details >>> MILLIS_BITS);
+    Instant due =
+        inSameSecond
+            .due()
+            .truncatedTo(ChronoUnit.SECONDS)
+            .plusMillis(details & ((1 << MILLIS_BITS) - 1));
+    return new CancelMarker(
+        new CancelKey(inSameSecond.topic(), new MessageId(inSameSecond.id().delayId(), due)),
+        source.scope(),
+        new RecordPosition(
+            Instant.ofEpochMilli(word(entry, TIMESTAMP)),
+            new RecordOrigin(source.topic(), source.partition(), word(entry, OFFSET))));
+  }
+
+  private long word(int entry, int word) {
+    return blocks.get(entry / BLOCK_ENTRIES)[entry % BLOCK_ENTRIES * WORDS + word];
+  }
+
+  /** A topic name has no space, so different subjects have different texts. */
+  private ByteBuffer digest(CancelKey subject) {
+    if (sha256 == null) {
+      sha256 = Sha256.newDigest();
+    }
+    String text =
+        subject.due().getEpochSecond() + " " + subject.topic() + " " + subject.id().delayId();
+    return ByteBuffer.wrap(sha256.digest(text.getBytes(UTF_8)));
+  }
+
+  /** Returns an estimate of the memory, which is zero if there has never been a marker. */
   public synchronized long bytes() {
-    return encoded.length + (long) Long.BYTES * entries.length;
+    return (long) count * ENTRY_BYTES + (long) sources.size() * SOURCE_BYTES;
   }
 }

@@ -4,10 +4,15 @@ import io.delayline.model.Sha256;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
 /**
  * A table item that holds many markers, which share its state.
@@ -23,23 +28,35 @@ public record MarkerPack(MarkerPlace place, String sortKey, MarkerState state, b
   /** The fewest markers in a pack. For fewer, a pack is not worth the cost of moving it. */
   public static final int MIN_MARKERS = 4;
 
+  /**
+   * This many markers of one target fill about two write units, so their own pack wastes little.
+   */
+  public static final int GROUP_MARKERS = 64;
+
   private static final int HASH_BYTES = 16;
 
-  /** Returns undecided packs under new keys, which no other write can have. */
-  public static List<MarkerPack> forLog(List<CancelMarker> markers, RandomGenerator random) {
-    long earliest = markers.stream().mapToLong(each -> each.shard().second()).min().orElseThrow();
-    return MarkerCodec.encode(markers).stream()
-        .map(content ->
-            new MarkerPack(
-                new MarkerPlace.Log(random.nextInt(MarkerPlace.SHARDS)),
-                "%s %016x%016x"
-                    .formatted(
-                        MarkerPlace.Log.sortKeyPrefix(earliest),
-                        random.nextLong(),
-                        random.nextLong()),
-                MarkerState.ASKED,
-                content))
-        .toList();
+  /**
+   * Returns undecided packs under new keys, which no other write can have.
+   *
+   * @param groupMarkers the fewest markers that form a {@link MarkerGroup}
+   */
+  public static List<MarkerPack> forLog(
+      List<CancelMarker> markers, RandomGenerator random, int groupMarkers) {
+    List<MarkerPack> packs = new ArrayList<>();
+    // A group costs three more calls, so it must have a large share of the markers.
+    int minimum = Math.max(groupMarkers, markers.size() / 4);
+    byLabel(markers, minimum, List.of(MarkerGroup.Owner::oneSecond, MarkerGroup.Owner::anySecond))
+        .forEach((label, group) -> {
+          long earliest =
+              group.stream().mapToLong(each -> each.shard().second()).min().orElseThrow();
+          String prefix = MarkerPlace.Log.sortKeyPrefix(earliest) + " " + label;
+          for (byte[] content : MarkerCodec.encode(group)) {
+            var place = new MarkerPlace.Log(random.nextInt(MarkerPlace.SHARDS));
+            String name = "%016x%016x".formatted(random.nextLong(), random.nextLong());
+            packs.add(new MarkerPack(place, prefix + name, MarkerState.ASKED, content));
+          }
+        });
+    return packs;
   }
 
   /**
@@ -49,12 +66,48 @@ public record MarkerPack(MarkerPlace place, String sortKey, MarkerState state, b
    * @param place for a window, any of its shards
    */
   public static List<MarkerPack> copies(MarkerPlace place, List<CancelMarker> markers) {
-    return MarkerCodec.encode(markers).stream().map(content -> copy(place, content)).toList();
+    return copies(place, markers, GROUP_MARKERS);
   }
 
-  private static MarkerPack copy(MarkerPlace place, byte[] content) {
+  /** Like the other {@code copies}, with the fewest markers that form a {@link MarkerGroup}. */
+  public static List<MarkerPack> copies(
+      MarkerPlace place, List<CancelMarker> markers, int groupMarkers) {
+    List<MarkerPack> packs = new ArrayList<>();
+    byLabel(markers, groupMarkers, List.of(MarkerGroup.Owner::anySecond))
+        .forEach((label, group) ->
+            MarkerCodec.encode(group).forEach(content -> packs.add(copy(place, label, content))));
+    return packs;
+  }
+
+  /** Gives each marker the first of its owners that has enough markers, or else the empty label. */
+  private static Map<String, List<CancelMarker>> byLabel(
+      List<CancelMarker> markers,
+      int minimum,
+      List<Function<CancelMarker, MarkerGroup.Owner>> owners) {
+    Map<String, List<CancelMarker>> labelled = new LinkedHashMap<>();
+    List<CancelMarker> rest = markers;
+    for (var ownerOf : owners) {
+      var groups =
+          rest.stream()
+              .collect(Collectors.groupingBy(ownerOf, LinkedHashMap::new, Collectors.toList()));
+      rest = new ArrayList<>();
+      for (var group : groups.entrySet()) {
+        // A label does not name its second, so only one second of a target can have it.
+        if (group.getValue().size() < minimum
+            || labelled.putIfAbsent(group.getKey().label(), group.getValue()) != null) {
+          rest.addAll(group.getValue());
+        }
+      }
+    }
+    if (!rest.isEmpty()) {
+      labelled.put("", rest);
+    }
+    return labelled;
+  }
+
+  private static MarkerPack copy(MarkerPlace place, String label, byte[] content) {
     byte[] hash = Sha256.newDigest().digest(content);
-    String name = HexFormat.of().formatHex(hash, 0, HASH_BYTES);
+    String name = label + HexFormat.of().formatHex(hash, 0, HASH_BYTES);
     int shard = Math.floorMod(ByteBuffer.wrap(hash).getInt(), MarkerPlace.SHARDS);
     return place instanceof MarkerPlace.Window window
         ? new MarkerPack(

@@ -6,12 +6,15 @@ import java.util.function.Consumer;
 /**
  * A query for the items of one place.
  *
- * @param prefix the start of their sort keys; may be empty
- * @param below an exclusive upper bound of their sort keys, for a range without a prefix
+ * @param start the prefix of their sort keys, or with {@code below} their lower bound; may be empty
+ * @param below an upper bound that is not the sort key of any item
  * @param after the last sort key of the previous page
  */
 public record MarkerRange(
-    MarkerPlace place, String prefix, Optional<String> below, Optional<String> after) {
+    MarkerPlace place, String start, Optional<String> below, Optional<String> after) {
+  /** Sorts after the first character of every sort key. */
+  private static final String END = String.valueOf((char) ('~' + 1));
+
   public static MarkerRange all(MarkerPlace place) {
     return startingWith(place, "");
   }
@@ -31,12 +34,32 @@ public record MarkerRange(
         log, "", Optional.of(MarkerPlace.Log.sortKeyPrefix(second)), Optional.empty());
   }
 
+  /**
+   * Selects the log items that {@link #dueBefore} selects for {@code to}, but not for {@code from}.
+   */
+  public static MarkerRange dueBetween(MarkerPlace log, long from, long to) {
+    return dueBefore(log, to).skipTo(MarkerPlace.Log.sortKeyPrefix(from)).orElseThrow();
+  }
+
   private static MarkerRange startingWith(MarkerPlace place, String prefix) {
     return new MarkerRange(place, prefix, Optional.empty(), Optional.empty());
   }
 
   public MarkerRange continuedAfter(String sortKey) {
-    return new MarkerRange(place, prefix, below, Optional.of(sortKey));
+    return new MarkerRange(place, start, below, Optional.of(sortKey));
+  }
+
+  /** Returns the part of this range from a later sort key on, unless the range ends before it. */
+  public Optional<MarkerRange> skipTo(String sortKey) {
+    String end = below.orElse(start + END);
+    return sortKey.compareTo(end) < 0
+        ? Optional.of(new MarkerRange(place, sortKey, Optional.of(end), Optional.empty()))
+        : Optional.empty();
+  }
+
+  /** Returns the unread items of the group in which the previous page ended. */
+  public MarkerRange restOf(MarkerGroup group) {
+    return new MarkerRange(place, group.prefix(), Optional.empty(), after);
   }
 
   /** Reads all pages. Each is one call, with its own retries. */

@@ -40,6 +40,11 @@ public interface MarkerStore {
   /** Reads one page with strong consistency. */
   MarkerPage read(MarkerRange range);
 
+  /** Like {@link #read}, for a caller that expects throttling and chooses its own pauses. */
+  default MarkerPage readWithoutRetry(MarkerRange range) {
+    return read(range);
+  }
+
   /** Writes an undecided pack. The write has no condition, so the pack must be new. */
   default SendOutcome appendPack(MarkerPack pack) {
     return putPacks(List.of(pack), Duration.ZERO).getFirst();

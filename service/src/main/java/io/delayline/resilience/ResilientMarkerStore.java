@@ -54,6 +54,11 @@ public final class ResilientMarkerStore implements MarkerStore {
     return table.get(ExternalCall.READ_MARKERS, () -> delegate.read(range));
   }
 
+  @Override
+  public MarkerPage readWithoutRetry(MarkerRange range) {
+    return delegate.read(range);
+  }
+
   /** Does not retry, for the same reason as {@link #putAll}. */
   @Override
   public SendOutcome appendPack(MarkerPack pack) {

@@ -24,7 +24,8 @@ class BacklogCounterTest {
   private final BacklogCounter backlog =
       new BacklogCounter(
               store,
-              new ScalingForecast(Optional.empty(), 10_000, clock, new ReplicaLifecycle()),
+              new ScalingForecast(
+                  Optional.empty(), 10_000, CancelForecast.PACKED, clock, new ReplicaLifecycle()),
               clock,
               clock::nanos)
           .withGauges(registry);

@@ -36,7 +36,7 @@ class ScalingForecastTest {
   private ForecastingReplica start(Optional<Integer> max, int rate) {
     var lifecycle = new ReplicaLifecycle();
     lifecycle.enter(ReplicaLifecycle.LifecycleState.RUNNING);
-    var forecast = new ScalingForecast(max, rate, clock, lifecycle);
+    var forecast = new ScalingForecast(max, rate, CancelForecast.PACKED, clock, lifecycle);
     lifecycle.addProblemCheck(forecast::problem);
     lifecycle.addProblemSource(() -> failures);
     return new ForecastingReplica(

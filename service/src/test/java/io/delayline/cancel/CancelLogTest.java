@@ -21,6 +21,7 @@ import io.delayline.marker.MarkerState;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SendOutcome;
+import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.ThrottledException;
 import io.delayline.order.RecordPosition;
 import io.delayline.queue.FakeDelayQueue.CallFault;
@@ -136,12 +137,49 @@ class CancelLogTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
-  void closingASecondMovesWhatTheTicksLeft(int ticks) {
+  void closingASecondOnlyReadsWhatTheTicksLeft(int ticks) {
     cancel(messages);
     IntStream.range(0, ticks).forEach(_ -> tick());
+    List<MarkerPack> before = store.packs();
 
     assertThat(verdicts()).containsOnly(CancelVerdict.CANCELLED);
-    assertThat(places()).containsExactly(MarkerShard.class);
+    assertThat(store.packs()).isEqualTo(before);
+  }
+
+  @Test
+  void aTickMovesACrowdedSecondStraightToItsKeys() {
+    cancel(messages(1_000, DUE));
+    tick();
+
+    assertThat(store.packs()).allMatch(pack -> pack.sortKey().startsWith("~pack#to=orders "));
+  }
+
+  @Test
+  void theSecondTickRemovesAPackThatItsWriterLeftUndecided() {
+    store.fail(Call.DECIDE_PACK, CallFault.LOST_REQUEST);
+    cancel(messages);
+    fixture.service.log().onTick();
+    assertThat(store.packs()).extracting(MarkerPack::state).containsExactly(MarkerState.ASKED);
+    fixture.service.log().onTick();
+
+    assertThat(store.packs()).isEmpty();
+  }
+
+  /** The replica reads the window for an earlier second, and the log only later for this one. */
+  @Test
+  void aFrozenTickMovesNoMarkerToAWindowThatWasAlreadyRead() {
+    List<DelayedMessage> later = messages(8, DUE.plusSeconds(100));
+    cancel(later);
+    beforeNext(
+        Call.PUT_PACKS,
+        () -> {
+          advanceTo(DUE);
+          verdict(fixture.service, messages.getFirst());
+        });
+    tick();
+    advanceTo(DUE.plusSeconds(100));
+
+    assertThat(verdict(fixture.service, later.getFirst())).isEqualTo(CancelVerdict.CANCELLED);
   }
 
   @Test
@@ -221,12 +259,37 @@ class CancelLogTest {
   @EnumSource(names = {"READ_LOG", "READ_WINDOW", "PUT_PACKS", "DELETE_PACKS"})
   void aFailedMoveLosesNoMarker(Call failing) {
     cancel(messages);
+    store.during(
+        failing,
+        () -> {
+          throw new ServiceUnavailableException("injected");
+        });
+    tick();
+    store.during(failing, () -> {});
+
+    assertThat(places()).contains(MarkerPlace.Log.class);
+    assertThat(verdicts()).containsOnly(CancelVerdict.CANCELLED);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"READ_LOG", "READ_WINDOW", "PUT_PACKS", "DELETE_PACKS"})
+  void aMoveContinuesAfterAFailedCall(Call failing) {
+    cancel(messages);
     store.fail(failing, CallFault.LOST_REQUEST);
     tick();
-    store.fail(failing, CallFault.LOST_REQUEST);
 
-    assertThat(verdicts().getFirst()).isInstanceOf(CancelVerdict.CheckFailed.class);
-    assertThat(verdicts()).containsOnly(CancelVerdict.CANCELLED);
+    assertFoundIn(MarkerPlace.Window.class);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"READ_LOG", "READ_WINDOW"})
+  void aFailedClosingHoldsItsMessageBackAndIsContinued(Call failing) {
+    cancel(messages);
+    store.fail(failing, CallFault.LOST_REQUEST);
+    List<CancelVerdict> verdicts = verdicts();
+
+    assertThat(verdicts.getFirst()).isInstanceOf(CancelVerdict.CheckFailed.class);
+    assertThat(verdicts.subList(1, 8)).containsOnly(CancelVerdict.CANCELLED);
   }
 
   /** The other replica has raised the watermark, and crashed before it moved anything. */
@@ -313,24 +376,24 @@ class CancelLogTest {
           }
         });
     advanceTo(DUE.minusSeconds(2));
+    fixture.limits = fixture.limits.withoutSkipping();
+    CancellationService replica = fixture.newReplica();
 
-    assertThat(verdict(fixture.service, message)).isInstanceOf(CancelVerdict.CheckFailed.class);
-    assertThat(verdict(fixture.service, message)).isEqualTo(CancelVerdict.CANCELLED);
+    assertThat(verdict(replica, message)).isInstanceOf(CancelVerdict.CheckFailed.class);
+    assertThat(verdict(replica, message)).isEqualTo(CancelVerdict.CANCELLED);
     assertThat(store.calls(Call.READ)).isEqualTo(9);
   }
 
-  /** Markers of 800 bytes fill the cache of a shard with 16,000. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void findsMarkersInAShardThatIsTooLargeToCache(boolean asSingleMarkers) {
     DelayedMessage packed = messages.getFirst();
     MarkerShard key = CancelKey.of(packed).shard();
-    var position = new RecordPosition(NOON, new RecordOrigin("t".repeat(249), 0, 0));
+    var position = new RecordPosition(NOON, new RecordOrigin("delay", 0, 0));
     List<CancelMarker> filler =
         IntStream.range(0, 20_000)
             .mapToObj(i ->
-                FixtureMarkers.inShard(
-                    key, CancelKey.of(message("x".repeat(500) + i, NOON, DUE)), position))
+                FixtureMarkers.inShard(key, CancelKey.of(message("x" + i, NOON, DUE)), position))
             .toList();
     if (asSingleMarkers) {
       filler.forEach(marker ->
@@ -344,14 +407,16 @@ class CancelLogTest {
             .toList();
     cancel(inShard.subList(0, 4));
     store.cancel(inShard.get(4));
+    fixture.limits = new MarkerLimits(500_000, 64, Integer.MAX_VALUE, 8_000);
+    CancellationService replica = fixture.newReplica();
     advanceTo(DUE.minusSeconds(2));
-    verdict(fixture.service, packed);
+    verdict(replica, packed);
     int reads = store.calls(Call.READ);
 
-    assertThat(verdict(fixture.service, packed)).isEqualTo(CancelVerdict.CANCELLED);
-    assertThat(store.calls(Call.READ) - reads).isEqualTo(asSingleMarkers ? 2 : 1);
-    assertThat(verdict(fixture.service, inShard.get(4))).isEqualTo(CancelVerdict.CANCELLED);
-    assertThat(verdict(fixture.service, inShard.get(5))).isEqualTo(CancelVerdict.NOT_CANCELLED);
+    assertThat(verdict(replica, packed)).isEqualTo(CancelVerdict.CANCELLED);
+    assertThat(store.calls(Call.READ) - reads).isOne();
+    assertThat(verdict(replica, inShard.get(4))).isEqualTo(CancelVerdict.CANCELLED);
+    assertThat(verdict(replica, inShard.get(5))).isEqualTo(CancelVerdict.NOT_CANCELLED);
   }
 
   /** Virtual threads are not preempted, so a move must pause for the others on its carrier. */

@@ -37,6 +37,10 @@ public final class CancellationFixture {
   public final CancellationService service;
   public Executor lingerTimer = Runnable::run;
   public boolean writesPacks;
+
+  /** Applies to the replicas that are created later. */
+  MarkerLimits limits = MarkerLimits.withCache(48 << 20);
+
   final List<String> warnings = new ArrayList<>();
   final List<Instant> cancelledDueTimes = new ArrayList<>();
 
@@ -85,7 +89,8 @@ public final class CancellationFixture {
             () -> new FakeSleeper(clock)),
         random,
         registry,
-        new CancelPolicy(WINDOW, Duration.ofSeconds(2), Duration.ofDays(22), Duration.ofMinutes(1)),
+        new CancelPolicy(
+            WINDOW, Duration.ofSeconds(2), Duration.ofDays(22), Duration.ofMinutes(1), limits),
         () -> writesPacks,
         reporters.getLast());
   }

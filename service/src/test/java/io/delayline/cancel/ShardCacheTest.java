@@ -9,6 +9,7 @@ import io.delayline.runtime.ManualClock;
 import io.delayline.runtime.Sleeper;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class ShardCacheTest {
@@ -22,11 +23,19 @@ class ShardCacheTest {
             CancellationFixture.WINDOW,
             Duration.ofSeconds(2),
             Duration.ofDays(1),
-            Duration.ofMinutes(1));
-    var log = new CancelLog(store, clock, Sleeper::real, Runnable::run, policy);
+            Duration.ofMinutes(1),
+            MarkerLimits.withCache(1 << 20));
+    var source =
+        new MarkerSource(
+            store,
+            page -> page,
+            policy.limits(),
+            new MarkerMemory(1 << 20, clock),
+            Runnable::run,
+            Sleeper::real,
+            new Random(1));
     var skew = new ClockSkewMonitor(clock, clock::nanos, policy.maxClockSkew());
-    var cache =
-        new ShardCache(store, new CancelWatermark(store, clock, skew, policy, log), Sleeper::real);
+    var cache = new ShardCache(source, new CancelWatermark(store, clock, skew, policy));
     var first = cache.get(new MarkerShard(0, 0));
     assertThat(cache.get(new MarkerShard(0, 0))).isSameAs(first);
 

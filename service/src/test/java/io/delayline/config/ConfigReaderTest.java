@@ -3,6 +3,7 @@ package io.delayline.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.delayline.cancel.MarkerLimits;
 import io.delayline.model.PartitionerRule;
 import io.delayline.model.PartitionerRule.KeyHash;
 import io.delayline.model.RetryPolicy;
@@ -108,7 +109,10 @@ class ConfigReaderTest {
         .isEqualTo(
             new Config.ShortDelaySettings(
                 "delayline-delay", Duration.ofSeconds(2), Duration.ofMinutes(15), 61_440));
-    assertThat(config.inFlight()).isEqualTo(new Config.InFlightLimits(20_000, HEAP / 5, 10_000));
+    assertThat(config.inFlight())
+        .isEqualTo(
+            new Config.InFlightLimits(
+                20_000, HEAP / 5, 10_000, MarkerLimits.forReplica(HEAP, HEAP / 5)));
     assertThat(config.service())
         .isEqualTo(
             new Config.ProcessSettings(
@@ -153,7 +157,9 @@ class ConfigReaderTest {
                 Duration.ofSeconds(3),
                 Duration.ofSeconds(800),
                 200_000));
-    assertThat(config.inFlight()).isEqualTo(new Config.InFlightLimits(500, 5_000_000, 600));
+    assertThat(config.inFlight())
+        .isEqualTo(
+            new Config.InFlightLimits(500, 5_000_000, 600, MarkerLimits.withCache(HEAP / 10 * 3)));
     assertThat(config.service())
         .isEqualTo(
             new Config.ProcessSettings(

@@ -14,8 +14,11 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -42,6 +45,7 @@ public final class FakeMarkerStore extends InMemoryMarkerStore {
   private final Map<CancelKey, Set<CancelMarker>> effective = new HashMap<>();
 
   private Duration packRetention = Duration.ZERO;
+  private int pageItems = Integer.MAX_VALUE;
 
   /** Lets the next calls of this kind fail, one fault each, after those scripted before. */
   public synchronized void fail(Call call, CallFault... faults) {
@@ -131,7 +135,31 @@ public final class FakeMarkerStore extends InMemoryMarkerStore {
           case MarkerPlace.Window _ -> Call.READ_WINDOW;
           case MarkerShard _ -> Call.READ;
         };
-    return script.call(call, () -> super.read(range));
+    return script.call(call, () -> shorten(range, super.read(range)));
+  }
+
+  /** Ends each page after this many single markers or packs. */
+  public synchronized void pageItems(int count) {
+    pageItems = count;
+  }
+
+  private MarkerPage shorten(MarkerRange range, MarkerPage page) {
+    if (page.markers().size() >= pageItems) {
+      SequencedMap<CancelMarker, MarkerState> first = new LinkedHashMap<>();
+      page.markers().entrySet().stream()
+          .limit(pageItems)
+          .forEach(each -> first.put(each.getKey(), each.getValue()));
+      return new MarkerPage(
+          first,
+          List.of(),
+          Optional.of(range.continuedAfter(first.lastEntry().getKey().sortKey())));
+    }
+    if (page.packs().size() >= pageItems) {
+      List<MarkerPack> first = page.packs().subList(0, pageItems);
+      return new MarkerPage(
+          page.markers(), first, Optional.of(range.continuedAfter(first.getLast().sortKey())));
+    }
+    return page;
   }
 
   @Override

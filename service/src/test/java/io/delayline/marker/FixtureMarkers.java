@@ -40,7 +40,7 @@ public final class FixtureMarkers {
 
   /** Returns an undecided pack of the log, whose key follows from the seed. */
   public static MarkerPack logPack(List<CancelMarker> markers, long seed) {
-    return MarkerPack.forLog(markers, new Random(seed)).getFirst();
+    return MarkerPack.forLog(markers, new Random(seed), MarkerPack.GROUP_MARKERS).getFirst();
   }
 
   /** Returns the pack that a move writes to the window of the first marker. */

@@ -12,9 +12,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The contract of {@link MarkerStore}, run against the fake and the DynamoDB adapter. */
@@ -119,8 +119,7 @@ public abstract class MarkerStoreContract {
 
   @Test
   protected void decidesAndDeletesAPackOfTheLog() {
-    MarkerPack pack =
-        MarkerPack.forLog(List.of(marker("a"), marker("😀")), new Random(1)).getFirst();
+    MarkerPack pack = FixtureMarkers.logPack(List.of(marker("a"), marker("😀")), 1);
     MarkerRange log = MarkerRange.all(pack.place());
 
     assertThat(store().appendPack(pack)).isEqualTo(SendOutcome.ACKNOWLEDGED);
@@ -158,6 +157,25 @@ public abstract class MarkerStoreContract {
     assertThat(packedIn(MarkerRange.packsOf(single.shard()))).containsExactly(packed);
     assertThat(packedIn(MarkerRange.ofSubject(single.subject()))).isEmpty();
     assertThat(packedIn(MarkerRange.all(packs.getLast().place()))).containsExactly(marker("b"));
+  }
+
+  @Test
+  protected void readsTheRestOfAGroupOrSkipsIt() {
+    MarkerShard shard = marker("a").shard();
+    List<MarkerPack> packs =
+        Stream.of("~pack#0f", "~pack#to=a 01", "~pack#to=a 02", "~pack#to=a-b 01")
+            .map(key -> new MarkerPack(shard, key, MarkerState.CANCELLED, new byte[] {1}))
+            .toList();
+    store().putPacks(packs, Duration.ofDays(22));
+    MarkerRange rest = MarkerRange.all(shard).continuedAfter("~pack#to=a 01");
+    MarkerGroup group = MarkerGroup.of(shard, "~pack#to=a 01").orElseThrow();
+
+    assertThat(FixtureMarkers.readPacks(store(), rest.restOf(group)))
+        .extracting(MarkerPack::sortKey)
+        .containsExactly("~pack#to=a 02");
+    assertThat(FixtureMarkers.readPacks(store(), rest.skipTo(group.end()).orElseThrow()))
+        .extracting(MarkerPack::sortKey)
+        .containsExactly("~pack#to=a-b 01");
   }
 
   private List<CancelMarker> packedIn(MarkerRange range) {

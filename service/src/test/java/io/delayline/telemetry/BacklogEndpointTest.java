@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.delayline.backlog.BacklogCounter;
 import io.delayline.backlog.BacklogMinute;
+import io.delayline.backlog.CancelForecast;
 import io.delayline.backlog.FakeBacklogStore;
 import io.delayline.backlog.ScalingForecast;
 import io.delayline.runtime.ManualClock;
@@ -46,7 +47,8 @@ class BacklogEndpointTest {
     BacklogCounter backlog =
         new BacklogCounter(
                 store,
-                new ScalingForecast(Optional.empty(), 10_000, clock, new ReplicaLifecycle()),
+                new ScalingForecast(
+                    Optional.empty(), 10_000, CancelForecast.PACKED, clock, new ReplicaLifecycle()),
                 clock,
                 clock::nanos)
             .withGauges(registry);

@@ -1,10 +1,12 @@
 package io.delayline.sim;
 
+import io.delayline.cancel.MarkerLimits;
 import io.delayline.events.LifecycleEvent.EventType;
 import io.delayline.marker.FakeMarkerStore.Call;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 
 /** Simulates the races of packed cancels with moves and deliveries. Results must stay final. */
 class CancelLogSimulationTest {
@@ -67,13 +69,32 @@ class CancelLogSimulationTest {
     run.assertNoViolations(violations(s));
   }
 
-  /** No tick moves anything, so each replica that closes a second does. */
+  /** No tick moves anything, so each replica that closes a second reads the log. */
   @ScenarioTest
   void toleratesStalledTicks(ScenarioRun run) {
     Scenario s = run.scenario(SETUP.with("SHORT_DELAY_MAX", "900s"));
     s.failCalls(0, 345, RemoteOperation.RECEIVE_TICK, CallFault.THROTTLE, 1);
     s.failCalls(0, 345, RemoteOperation.READ_MARKERS, CallFault.SLOW_WITHIN_TIMEOUT, 0.02);
     writeGroups(s);
+    run.assertNoViolations(violations(s));
+  }
+
+  /** Ticks come and go, so the skipped or evicted markers move while the replicas read them. */
+  @ScenarioTest
+  void findsCrowdedMarkersWhileTheyMove(ScenarioRun run) {
+    MarkerLimits limits = SimMarkerLimits.draw(new SplittableRandom(run.seed()));
+    Scenario s = run.scenario(SETUP.with("SHORT_DELAY_MAX", "900s").with(limits));
+    for (int at = 10; at < 290; at += 40) {
+      int due = at + 32;
+      s.failCalls(at, due + s.between(-4, 1), RemoteOperation.RECEIVE_TICK, CallFault.THROTTLE, 1);
+      for (int group = 0; group < 20; group++) {
+        int second = group < 16 ? due : 300;
+        double written = at + group * 0.3;
+        var _ =
+            CancelGenerator.writeGroup(
+                s.env(), s.random(), written, () -> second + s.between(0, 1.3) - written);
+      }
+    }
     run.assertNoViolations(violations(s));
   }
 

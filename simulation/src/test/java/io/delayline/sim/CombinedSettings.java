@@ -33,7 +33,9 @@ record CombinedSettings(Set<Feature> features, int inFlightRecords, ScenarioConf
     /** Limits below those that the manual advises, which a few waiting records reach. */
     TINY_LIMITS(8),
     /** Records of up to 1.5 MB, of which a few fill the smallest allowed memory. */
-    HUGE_RECORDS(5);
+    HUGE_RECORDS(5),
+    /** A few markers form a group, are skipped, or exceed the cache. */
+    CROWDED_MARKERS(40);
 
     private final int percent;
 
@@ -74,13 +76,14 @@ record CombinedSettings(Set<Feature> features, int inFlightRecords, ScenarioConf
             .with("MAX_IN_FLIGHT_RECORDS", Integer.toString(inFlight))
             .with("MAX_IN_FLIGHT_BYTES", "200000000");
     for (Feature feature : features) {
-      config = enable(feature, config);
+      config = enable(feature, config, random);
     }
     return new CombinedSettings(features, inFlight, config);
   }
 
-  private static ScenarioConfig enable(Feature feature, ScenarioConfig config) {
+  private static ScenarioConfig enable(Feature feature, ScenarioConfig config, Random random) {
     return switch (feature) {
+      case CROWDED_MARKERS -> config.with(SimMarkerLimits.draw(random));
       case CANCELLATION -> config.with("CANCEL", "on");
       case PACKS -> config.with("CANCEL", "packed");
       case ID_INDEX -> config.with("ID_INDEX", "on");
@@ -123,7 +126,12 @@ record CombinedSettings(Set<Feature> features, int inFlightRecords, ScenarioConf
             config.partitions(),
             config.shards(),
             config.pageRows(),
-            Stream.of("CLEANUP", "BUNDLE_BYTES", "MAX_IN_FLIGHT_RECORDS", "MAX_UNCOMMITTED")
+            Stream.of(
+                    "CLEANUP",
+                    "BUNDLE_BYTES",
+                    "MAX_IN_FLIGHT_RECORDS",
+                    "MAX_UNCOMMITTED",
+                    SimMarkerLimits.VARIABLE)
                 .map(name -> name + "=" + config.variables().get(name))
                 .toList());
   }

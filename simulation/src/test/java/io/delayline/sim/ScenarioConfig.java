@@ -1,5 +1,6 @@
 package io.delayline.sim;
 
+import io.delayline.cancel.MarkerLimits;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -50,5 +51,9 @@ record ScenarioConfig(
     Map<String, String> more = new TreeMap<>(variables);
     more.put(key, value);
     return new ScenarioConfig(scale, skews, partitions, shards, pageRows, more);
+  }
+
+  ScenarioConfig with(MarkerLimits limits) {
+    return with(SimMarkerLimits.VARIABLE, SimMarkerLimits.format(limits));
   }
 }

@@ -27,6 +27,8 @@ record SimTimeScale(double shortDelayMax, double tickPeriod, double tickVisibili
     variables.put("TICK_PERIOD", (int) tickPeriod + "s");
     variables.put("TICK_VISIBILITY", (int) tickVisibility + "s");
     variables.putAll(more);
-    return ReplicaFixture.config(variables);
+    String limits = variables.remove(SimMarkerLimits.VARIABLE);
+    Config config = ReplicaFixture.config(variables);
+    return limits == null ? config : SimMarkerLimits.apply(limits, config);
   }
 }

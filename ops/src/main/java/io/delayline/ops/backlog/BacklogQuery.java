@@ -1,6 +1,11 @@
 package io.delayline.ops.backlog;
 
+import java.util.Optional;
+import io.delayline.backlog.CancelForecast;
+import io.delayline.ops.client.ReplicaRules;
+
 import io.delayline.adapter.kafka.admin.ConsumerGroupLag;
+import io.delayline.backlog.BacklogMinute;
 import io.delayline.backlog.BacklogSummary;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.DeploymentClient;
@@ -16,8 +21,11 @@ public record BacklogQuery(DeploymentClient client) {
 
   /** Sums pending records and bytes by due time. */
   public BacklogSummary summary(Instant now) {
-    return BacklogSummary.of(
-        client.table().backlog().read(now.getEpochSecond(), Long.MAX_VALUE), now);
+    return BacklogSummary.of(minutesFrom(now), now);
+  }
+
+  private List<BacklogMinute> minutesFrom(Instant now) {
+    return client.table().backlog().read(now.getEpochSecond(), Long.MAX_VALUE);
   }
 
   /** Returns the delay topic partitions that have lag, largest lag first. */
@@ -41,7 +49,8 @@ public record BacklogQuery(DeploymentClient client) {
 
   /** Combines counts, promotion and consumer lag. A Kafka failure affects only the lag. */
   public BacklogReport report(Instant now) {
-    BacklogSummary summary = summary(now);
+    List<BacklogMinute> minutes = minutesFrom(now);
+    BacklogSummary summary = BacklogSummary.of(minutes, now);
 
     List<BacklogReport.LaggingPartition> lag = null;
     String lagError = null;
@@ -57,6 +66,16 @@ public record BacklogQuery(DeploymentClient client) {
         client.progress().map(BacklogReport.PromotionLag::of).orElse(null),
         lag,
         lagError,
+        cancelWarning(minutes, now).orElse(null),
         BacklogSummary.ACCURACY_NOTE);
+  }
+
+  /**
+   * Reads the replicas' cancel mode only if the lower limit is exceeded. The rules are not closed,
+   * because they hold nothing but this client's table.
+   */
+  private Optional<String> cancelWarning(List<BacklogMinute> minutes, Instant now) {
+    return CancelForecast.SINGLE_MARKERS.warning(minutes, now)
+        .flatMap(_ -> ReplicaRules.read(client).client().config().cancelForecast().warning(minutes, now));
   }
 }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param promotion null before any replica has run
  * @param lag the delay topic partitions that have lag, largest first; null if Kafka failed
  * @param lagError why {@code lag} is null
+ * @param cancelWarning names the first minute that has a second with too many cancels
  */
 public record BacklogReport(
     Instant asOf,
@@ -22,6 +23,7 @@ public record BacklogReport(
     @Nullable PromotionLag promotion,
     @Nullable List<LaggingPartition> lag,
     @Nullable String lagError,
+    @Nullable String cancelWarning,
     String exactness) {
 
   /** The position of the slowest shard. */

@@ -26,6 +26,9 @@ public final class BacklogText {
     if (report.waiting().stream().anyMatch(total -> total.cancelled() > 0)) {
       lines.add("more records remain if cancels by due time were repeated or named no message");
     }
+    if (report.cancelWarning() != null) {
+      lines.add("warning  " + report.cancelWarning());
+    }
     if (report.lastDue() != null) {
       lines.add("latest counted due time: " + report.lastDue());
     }

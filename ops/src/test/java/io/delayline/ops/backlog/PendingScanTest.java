@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.delayline.backlog.BacklogCounter;
+import io.delayline.backlog.CancelForecast;
 import io.delayline.backlog.FakeBacklogStore;
 import io.delayline.backlog.ScalingForecast;
 import io.delayline.cancel.CancelStatusQuery;
@@ -61,7 +62,8 @@ class PendingScanTest {
   private final BacklogCounter counter =
       new BacklogCounter(
           counts,
-          new ScalingForecast(Optional.empty(), 10_000, clock, new ReplicaLifecycle()),
+          new ScalingForecast(
+              Optional.empty(), 10_000, CancelForecast.PACKED, clock, new ReplicaLifecycle()),
           clock,
           clock::nanos);
   private final List<String> listed = new ArrayList<>();

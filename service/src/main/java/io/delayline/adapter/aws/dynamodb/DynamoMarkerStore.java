@@ -95,15 +95,7 @@ final class DynamoMarkerStore implements MarkerStore {
   @Override
   public MarkerPage read(MarkerRange range) {
     String partition = range.place().partitionKey();
-    QueryRequest.Builder query =
-        range.prefix().isEmpty()
-            ? DynamoCaller.partitionQuery(partition)
-            : DynamoCaller.prefixQuery(partition, range.prefix());
-    if (range.below().isPresent()) {
-      query =
-          DynamoCaller.prefixQuery(partition, range.below().get())
-              .keyConditionExpression("#pk = :pk AND #sk < :sk");
-    }
+    QueryRequest.Builder query = query(partition, range.start(), range.below());
     query.exclusiveStartKey(
         range.after().map(sortKey -> TableAttributes.key(partition, sortKey)).orElse(null));
     QueryResponse page = calls.page(QUERY, query);
@@ -112,6 +104,26 @@ final class DynamoMarkerStore implements MarkerStore {
         page.items(),
         Optional.ofNullable(page.lastEvaluatedKey().get(TableAttributes.SK))
             .map(sortKey -> range.continuedAfter(sortKey.s())));
+  }
+
+  /** DynamoDB refuses an empty string in a key condition. */
+  private static QueryRequest.Builder query(
+      String partition, String start, Optional<String> below) {
+    if (below.isEmpty()) {
+      return start.isEmpty()
+          ? DynamoCaller.partitionQuery(partition)
+          : DynamoCaller.prefixQuery(partition, start);
+    }
+    QueryRequest.Builder query = DynamoCaller.prefixQuery(partition, below.get());
+    return start.isEmpty()
+        ? query.keyConditionExpression("#pk = :pk AND #sk < :sk")
+        : query
+            .keyConditionExpression("#pk = :pk AND #sk BETWEEN :start AND :sk")
+            .expressionAttributeValues(
+                Map.of(
+                    ":pk", TableAttributes.text(partition),
+                    ":start", TableAttributes.text(start),
+                    ":sk", TableAttributes.text(below.get())));
   }
 
   @Override
