@@ -40,14 +40,19 @@ public final class BundleDeleter extends LingeringBatcher<BundleDeleter.Deletion
     this.host = host;
   }
 
-  /** Deletes the messages, and returns one outcome per message, in order. */
-  List<SendOutcome> delete(List<ReceivedMessage> messages) throws InterruptedException {
+  /**
+   * Deletes the messages, and returns one outcome per message, in order.
+   *
+   * @param isUrgent whether to make the call without waiting for further messages
+   */
+  List<SendOutcome> delete(List<ReceivedMessage> messages, boolean isUrgent)
+      throws InterruptedException {
     Sleeper sleeper = host.newSleeper();
     List<Deletion> deletions =
         messages.stream()
             .map(each -> new Deletion(each, new AtomicReference<>(), sleeper))
             .toList();
-    if (deletions.size() == DelayQueue.MAX_BATCH) { // a full call has nothing to wait for
+    if (isUrgent || deletions.size() == DelayQueue.MAX_BATCH) {
       pack(deletions).forEach(this::submit);
     } else {
       add(deletions, 0);

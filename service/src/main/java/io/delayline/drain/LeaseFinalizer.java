@@ -62,10 +62,14 @@ public final class LeaseFinalizer {
     return progress.get(messageId);
   }
 
-  /** Ends up to ten leases that were received together, with as few calls as possible. */
-  void finish(List<BundleLease> leases, Instant now) throws InterruptedException {
+  /**
+   * Ends up to ten leases that were received together, with as few calls as possible.
+   *
+   * @param isUrgent see {@link BundleDeleter#delete}
+   */
+  void finish(List<BundleLease> leases, Instant now, boolean isUrgent) throws InterruptedException {
     leases.stream().filter(lease -> !lease.allSettled()).forEach(this::requeueRemainder);
-    delete(leases.stream().filter(BundleLease::allSettled).toList());
+    delete(leases.stream().filter(BundleLease::allSettled).toList(), isUrgent);
     release(leases.stream().filter(lease -> !lease.allSettled()).toList(), now);
   }
 
@@ -98,12 +102,12 @@ public final class LeaseFinalizer {
     }
   }
 
-  private void delete(List<BundleLease> leases) throws InterruptedException {
+  private void delete(List<BundleLease> leases, boolean isUrgent) throws InterruptedException {
     if (leases.isEmpty()) {
       return;
     }
     List<SendOutcome> outcomes =
-        deleter.delete(leases.stream().map(BundleLease::incoming).toList());
+        deleter.delete(leases.stream().map(BundleLease::incoming).toList(), isUrgent);
     for (int i = 0; i < leases.size(); i++) {
       BundleLease lease = leases.get(i);
       // SQS can report success for a stale receipt handle without deleting the message.

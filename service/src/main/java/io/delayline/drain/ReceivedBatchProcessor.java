@@ -273,7 +273,7 @@ public record ReceivedBatchProcessor(
         while (!leases.isEmpty()) {
           List<BundleLease> ready = awaitCompleted();
           awaitEndOfBurst(ready);
-          finalizer.finish(ready, wall.instant());
+          finalizer.finish(ready, wall.instant(), blocksLargeBundles(ready));
           ready.forEach(this::unregister);
         }
       } catch (InterruptedException e) {
@@ -290,6 +290,7 @@ public record ReceivedBatchProcessor(
     private void awaitEndOfBurst(List<BundleLease> ready) throws InterruptedException {
       long start = nanos.getAsLong();
       while (sender.isInBurst()
+          && !blocksLargeBundles(ready)
           && prefetch.filter(PrefetchBuffer::hasPriority).isEmpty()
           && nanos.getAsLong() - start < MAX_DELETE_DELAY.toNanos()
           && ready.stream()
@@ -325,6 +326,11 @@ public record ReceivedBatchProcessor(
         }
       }
       return ready;
+    }
+
+    /** Large bundles can be opened one at a time, so the delays of their deletes would add up. */
+    private boolean blocksLargeBundles(List<BundleLease> ready) {
+      return large.hasWaiting() && ready.stream().map(leases::get).anyMatch(large::equals);
     }
 
     private void onComplete(BundleLease lease) {

@@ -31,7 +31,7 @@ class BundleDeleterTest {
         IntStream.range(0, 500).mapToObj(i -> messages(i, 1 + i % DelayQueue.MAX_BATCH)).toList();
     List<Callable<List<SendOutcome>>> callers =
         requests.stream()
-            .<Callable<List<SendOutcome>>>map(each -> () -> deleter.delete(each))
+            .<Callable<List<SendOutcome>>>map(each -> () -> deleter.delete(each, false))
             .toList();
 
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {

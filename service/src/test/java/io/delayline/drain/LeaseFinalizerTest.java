@@ -68,7 +68,7 @@ class LeaseFinalizerTest {
       for (ReceivedMessage incoming : some) {
         leases.add(failed(incoming));
       }
-      finalizer.finish(leases, SampleMessages.NOON);
+      finalizer.finish(leases, SampleMessages.NOON, false);
       some = queue.receive(10, Duration.ZERO, DrainFixture.LEASE);
     }
     return received;

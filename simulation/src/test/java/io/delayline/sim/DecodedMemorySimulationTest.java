@@ -48,6 +48,18 @@ class DecodedMemorySimulationTest {
         });
   }
 
+  /** Only one fits in memory, so the next one waits for the delete of each. */
+  @ScenarioTest
+  void largeRecordsThatAreOpenedOneAtATimeAreOnTime(ScenarioRun run) {
+    Scenario s = run.scenario(config(Path.QUEUED)).withSteadyServices();
+    for (int i = 0; i < 22; i++) {
+      s.env()
+          .catalog()
+          .useZeros(s.env().produce(5 + i / 2.0, 17 - i / 2.0, "t0").number, MAX_VALUE);
+    }
+    run.assertNoViolations(s.run(60).violations());
+  }
+
   private static void check(ScenarioRun run, Path path) {
     Scenario s = run.scenario(config(path));
     int due = path == Path.QUEUED || path == Path.RETRIED || path == Path.PREFETCHED ? 22 : 50;
