@@ -132,17 +132,24 @@ final class SimKafkaProducer implements Emitter, DeadLetterSink, TopicMetadataLo
       if (!isInFlight || turn - now > MAX_THROTTLED_WAIT.toNanos()) {
         return OptionalLong.empty();
       }
-      if (env.disruptions().stream().anyMatch(SimKafkaProducer::canEndLease)) {
-        env.ledger()
-            .allowDuplicate(List.of(env.catalog().number(message)), "throttled beyond its lease");
-      }
+      env.scheduler().at(turn, () -> allowDuplicateAfterDisruption(message));
     }
     quotaUsedUntil = turn;
     return OptionalLong.of(turn - now);
   }
 
-  private static boolean canEndLease(Disruption disruption) {
-    return disruption.cause() != Disruption.Cause.BROKER_OUTAGE;
+  private void allowDuplicateAfterDisruption(DelayedMessage message) {
+    if (env.disruptions().stream().anyMatch(this::canHaveEndedLease)) {
+      env.ledger()
+          .allowDuplicate(List.of(env.catalog().number(message)), "throttled beyond its lease");
+    }
+  }
+
+  /** The first start of the replicas, at second 0, ends no lease. */
+  private boolean canHaveEndedLease(Disruption disruption) {
+    return disruption.cause() != Disruption.Cause.BROKER_OUTAGE
+        && disruption.to() > 0
+        && disruption.from() <= env.now();
   }
 
   private record SimulatedSend(
