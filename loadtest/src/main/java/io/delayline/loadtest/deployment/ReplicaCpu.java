@@ -10,6 +10,9 @@ import java.util.stream.Stream;
 
 /** Measures and limits the CPU time of a local replica. Needs Linux. */
 public record ReplicaCpu(ProcessHandle process) {
+  /** Counted before this JVM is pinned. */
+  private static final int CPUS = Runtime.getRuntime().availableProcessors();
+
   /** The CPU time so far without the JIT compilers, whose work would end in a longer run. */
   public Duration withoutCompilers() {
     Duration compilers = ofThreads("C1 Compiler").plus(ofThreads("C2 Compiler"));
@@ -49,7 +52,7 @@ public record ReplicaCpu(ProcessHandle process) {
 
   /** Like {@link #pinToOneCpu}, and moves this JVM and its other children to the other CPUs. */
   public void reserveOneCpu() {
-    String others = "1-" + Math.max(1, Runtime.getRuntime().availableProcessors() - 1);
+    String others = "1-" + Math.max(1, CPUS - 1);
     ProcessHandle self = ProcessHandle.current();
     Stream.concat(Stream.of(self), self.descendants())
         .forEach(each -> pin(each, each.equals(process) ? "0" : others));

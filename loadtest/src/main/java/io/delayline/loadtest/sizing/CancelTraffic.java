@@ -27,9 +27,10 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /**
- * Sends messages with their cancels by due time, and times the results on the events topic. Each
- * cancel picks a random pending message, and the ids are UUIDs, so that markers neither arrive in
- * order nor compress better than those of an application.
+ * Sends messages with their cancels, and times the results and the deliveries. A cancel by due time
+ * picks a random pending message, and the ids are UUIDs, so that markers neither arrive in order
+ * nor compress better than those of an application. A cancel by id follows its message after a
+ * fixed lag.
  */
 final class CancelTraffic implements AutoCloseable {
   private static final Duration READ_INTERVAL = Duration.ofMillis(200);
@@ -41,6 +42,7 @@ final class CancelTraffic implements AutoCloseable {
   private final KafkaConsumer<byte[], byte[]> events;
   private final PeriodicSampler reader;
   private final RandomGenerator random = new SplittableRandom();
+  private final ExpectedDeliveries deliveries = new ExpectedDeliveries();
   private final AtomicLong sent = new AtomicLong();
   private final AtomicLong slowestMillis = new AtomicLong();
   private final Histogram latencyMillis = new SynchronizedHistogram(3);
@@ -54,7 +56,7 @@ final class CancelTraffic implements AutoCloseable {
   CancelTraffic(SystemUnderTest system, String eventsTopic) {
     this.topics = system.topics();
     this.producer = system.cluster().producer();
-    this.events = system.cluster().reader(List.of(eventsTopic));
+    this.events = system.cluster().reader(List.of(eventsTopic, topics.targets().getFirst()));
     producer.partitionsFor(topics.delay()); // fetches metadata before timing starts
     this.reader = PeriodicSampler.every(READ_INTERVAL, this::readResults);
   }
@@ -65,6 +67,8 @@ final class CancelTraffic implements AutoCloseable {
     long startMillis = System.currentTimeMillis();
     var schedule = new SendSchedule(workload, startMillis, random);
     List<Message> pending = new ArrayList<>();
+    boolean isById = workload.ids() == Workload.IdUsage.CANCELLED_BY_ID;
+    int lag = Workload.CANCEL_LAG_SECONDS * workload.perSecond();
     long behindNanos = 0;
     for (int n = 0; n < workload.records(); n++) {
       long at = startNanos + schedule.sendAfterNanos(n);
@@ -74,21 +78,29 @@ final class CancelTraffic implements AutoCloseable {
       behindNanos = Math.max(behindNanos, System.nanoTime() - at);
       String id = new UUID(random.nextLong(), random.nextLong()).toString();
       pending.add(new Message(id, schedule.due(n, startMillis).dueMillis()));
+      deliveries.onSend(id, pending.getLast().dueMillis());
       send(record(pending.getLast(), workload.generator().value(random)));
-      if (workload.isCancelled(n)) {
+      long plannedMillis = startMillis + TimeUnit.NANOSECONDS.toMillis(at - startNanos);
+      if (workload.isCancelled(n) && !isById) {
         Collections.swap(pending, random.nextInt(pending.size()), pending.size() - 1);
-        cancel(pending.removeLast(), startMillis + TimeUnit.NANOSECONDS.toMillis(at - startNanos));
+        send(cancelOf(pending.removeLast(), plannedMillis));
+      } else if (workload.isCancelled(n) && n >= lag) {
+        ProducerRecord<byte[], byte[]> cancel = cancelOf(pending.get(n - lag), plannedMillis);
+        cancel.headers().remove(HeaderNames.UNTIL);
+        send(cancel);
       }
     }
     producer.flush();
     return Duration.ofNanos(behindNanos);
   }
 
-  private void cancel(Message message, long plannedMillis) {
+  /** Returns a cancel by due time, and expects its result instead of the delivery. */
+  private ProducerRecord<byte[], byte[]> cancelOf(Message message, long plannedMillis) {
+    deliveries.onCancel(message.id());
     unanswered.put(message.id(), plannedMillis);
     ProducerRecord<byte[], byte[]> cancel = record(message, new byte[0]);
     cancel.headers().add(HeaderNames.CANCEL, "true".getBytes(UTF_8));
-    send(cancel);
+    return cancel;
   }
 
   private ProducerRecord<byte[], byte[]> record(Message message, byte[] value) {
@@ -117,7 +129,9 @@ final class CancelTraffic implements AutoCloseable {
   }
 
   private void onEvent(ConsumerRecord<byte[], byte[]> event) {
-    if (new String(event.value(), UTF_8).contains("\"event\":\"cancelled\"")) {
+    if (topics.targets().contains(event.topic())) {
+      deliveries.onDelivery(new String(event.key(), UTF_8), event.timestamp());
+    } else if (new String(event.value(), UTF_8).contains("\"event\":\"cancelled\"")) {
       Long plannedMillis = unanswered.remove(new String(event.key(), UTF_8));
       if (plannedMillis != null) {
         long millis = Math.max(0, event.timestamp() - plannedMillis);
@@ -130,6 +144,15 @@ final class CancelTraffic implements AutoCloseable {
   /** The number of messages and cancels so far. */
   long sent() {
     return sent.get();
+  }
+
+  ExpectedDeliveries deliveries() {
+    return deliveries;
+  }
+
+  /** The number of cancels with the result {@code cancelled}. */
+  long answered() {
+    return latencyMillis.getTotalCount();
   }
 
   /** The number of cancels without the result {@code cancelled}. */

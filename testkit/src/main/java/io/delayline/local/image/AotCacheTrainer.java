@@ -66,16 +66,19 @@ public final class AotCacheTrainer {
    * @param command the relay's command line, including the JVM option that writes the cache
    */
   public static void main(String[] command) {
+    System.exit(train(List.of(command)));
+  }
+
+  /** Like {@link #main}, but returns the relay's exit code. */
+  public static int train(List<String> command) {
     Path directory = Directories.local();
-    int code;
     try (World world = World.start(WorldOptions.in(directory))) {
       world.setUp(RelayJar.find());
       ProcessBuilder relay = new ProcessBuilder(command);
       relay.environment().putAll(world.environment());
       relay.environment().putAll(settings(world));
-      code = run(world, RelayProcess.start("training", relay, directory));
+      return run(world, RelayProcess.start("training", relay, directory));
     }
-    System.exit(code);
   }
 
   public static void trainIfStale(Path jar) {

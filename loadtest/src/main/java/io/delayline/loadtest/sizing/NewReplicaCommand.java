@@ -1,0 +1,128 @@
+package io.delayline.loadtest.sizing;
+
+import io.delayline.loadtest.deployment.ImageJvmOptions;
+import io.delayline.loadtest.deployment.LocalTestbed;
+import io.delayline.loadtest.drill.ReleasedJar;
+import io.delayline.local.image.AotCacheTrainer;
+import io.delayline.local.process.RelayJar;
+import io.delayline.ops.terminal.CommandRunner;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code loadtest/new-replica}: repeats a {@link NewReplicaRun}, and prints the medians. */
+@Command(
+    name = "loadtest/new-replica",
+    sortOptions = false,
+    usageHelpAutoWidth = true,
+    description =
+        "Gives a new replica a steady load from its first second, on one CPU, with the image's JVM"
+            + " options and AOT cache, and 20 ms per AWS call. Needs Linux, two idle CPUs, and up"
+            + " to two minutes for each run.%n",
+    footer = {
+      "",
+      "Example: loadtest/new-replica ids --with-release",
+      "Exit codes: 0 measured, 1 a message was missing, early or delivered although cancelled, or a"
+          + " cancel failed, 2 invalid usage."
+    })
+public final class NewReplicaCommand implements Callable<Integer> {
+  private static final int TASK_MEMORY_MIB = 2_048;
+
+  @Parameters(
+      paramLabel = "LOAD",
+      description =
+          "ids: parked messages, 90 %% of them cancelled by id, and a replacement of the replica"
+              + " after a minute. bundles: one record in each SQS message.")
+  private NewReplicaRun.Load load = NewReplicaRun.Load.IDS;
+
+  @Option(
+      names = "--rate",
+      paramLabel = "N",
+      description =
+          "Messages per second, not counting cancels. Default: 800 for ids, 400 for bundles.")
+  private @Nullable Integer rate;
+
+  @Option(names = "--repeat", paramLabel = "N", description = "Runs per version. Default: 3.")
+  private int repetitions = 3;
+
+  @Option(names = "--with-release", description = "Alternates this build with 0.5.0.")
+  private boolean withRelease;
+
+  @Option(
+      names = "--jvm",
+      paramLabel = "OPTIONS",
+      description = "Further JVM options of the replicas, such as a flight recording.")
+  private String moreOptions = "";
+
+  public static void main(String[] arguments) {
+    CommandRunner.runAndExit(new NewReplicaCommand(), arguments);
+  }
+
+  @Override
+  public Integer call() {
+    int perSecond = rate == null ? load.defaultRate() : rate;
+    if (perSecond < 1 || repetitions < 1) {
+      throw new IllegalArgumentException("--rate and --repeat must be positive.");
+    }
+    SequencedMap<String, NewReplicaRun.Build> builds = new LinkedHashMap<>();
+    builds.put("this build", withImageOptions(RelayJar.find()));
+    if (withRelease) {
+      builds.put("0.5.0", withImageOptions(ReleasedJar.V0_5_0.find()));
+    }
+    Map<String, List<NewReplicaRun.Result>> results = new LinkedHashMap<>();
+    try (LocalTestbed testbed = LocalTestbed.forLoadTests(Duration.ZERO)) {
+      System.out.printf("%,d messages a second. Logs: %s%n", perSecond, testbed.directory());
+      var run = new NewReplicaRun(testbed, load, perSecond);
+      run.warmUpServices();
+      for (int i = 0; i < repetitions; i++) {
+        builds.forEach((name, build) -> {
+          System.out.println("A run of " + name);
+          results.computeIfAbsent(name, _ -> new ArrayList<>()).add(run.measure(build));
+        });
+      }
+    }
+    results.forEach(NewReplicaCommand::printMedians);
+    return results.values().stream().flatMap(List::stream).allMatch(NewReplicaRun.Result::isCorrect)
+        ? 0
+        : 1;
+  }
+
+  /** Trains a cache as the image's build does, unless the jar has a current one. */
+  private NewReplicaRun.Build withImageOptions(Path jar) {
+    String options = "-XX:TieredStopAtLevel=4 " + ImageJvmOptions.forTask(TASK_MEMORY_MIB);
+    Path cache = jar.resolveSibling("image.aot").toAbsolutePath();
+    if (cache.toFile().lastModified() <= jar.toFile().lastModified()) {
+      System.out.println("Training an AOT cache for " + jar);
+      List<String> command = new ArrayList<>(List.of(options.split(" ", -1)));
+      command.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+      command.addAll(List.of("-XX:AOTCacheOutput=" + cache, "-jar", jar.toString()));
+      AotCacheTrainer.train(command);
+    }
+    return new NewReplicaRun.Build(
+        jar,
+        "%s -XX:ActiveProcessorCount=1 -XX:AOTMode=on '-XX:AOTCache=%s' %s"
+            .formatted(options, cache, moreOptions));
+  }
+
+  private static void printMedians(String build, List<NewReplicaRun.Result> runs) {
+    System.out.printf("%nMedians of %s%n", build);
+    for (String figure : runs.getFirst().figures().keySet()) {
+      List<Long> values =
+          runs.stream()
+              .map(run -> Objects.requireNonNull(run.figures().get(figure)))
+              .sorted()
+              .toList();
+      System.out.printf("  %-58s %,7d  %s%n", figure, values.get(values.size() / 2), values);
+    }
+  }
+}

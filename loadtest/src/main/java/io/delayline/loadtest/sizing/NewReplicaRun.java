@@ -1,0 +1,199 @@
+package io.delayline.loadtest.sizing;
+
+import io.delayline.loadtest.deployment.LocalTestbed;
+import io.delayline.loadtest.deployment.ReplicaCpu;
+import io.delayline.loadtest.deployment.TestDeployment;
+import io.delayline.loadtest.workload.DelayDistribution;
+import io.delayline.loadtest.workload.RecordGenerator;
+import io.delayline.loadtest.workload.Workload;
+import io.delayline.local.RelayProcess;
+import io.delayline.local.Topics;
+import io.delayline.local.drill.ScaledTimes;
+import io.delayline.local.drill.Site;
+import io.delayline.local.drill.Sleep;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Measures a new replica on one CPU, from intake to delivery. The broker, the in-memory queues and
+ * table, and the sender use the other CPUs. So does a replacement until the old replica has
+ * stopped.
+ */
+final class NewReplicaRun {
+  private static final int EVENT_PARTITIONS = 8;
+  private static final int WARM_UP_SECONDS = 20;
+  private static final int REPLACEMENT_SECOND = 60;
+  private static final Duration CATCH_UP_LIMIT = Duration.ofSeconds(30);
+
+  enum Load {
+    /** With the scaled times, these delays are parked, and their cancels are packed. */
+    IDS(800, 95, "30s..35s", 90),
+    BUNDLES(400, 30, "5s..8s", 0);
+
+    private final int defaultRate;
+    private final int seconds;
+    private final String delays;
+    private final int cancelPercent;
+
+    Load(int defaultRate, int seconds, String delays, int cancelPercent) {
+      this.defaultRate = defaultRate;
+      this.seconds = seconds;
+      this.delays = delays;
+      this.cancelPercent = cancelPercent;
+    }
+
+    int defaultRate() {
+      return defaultRate;
+    }
+  }
+
+  record Build(Path jar, String jvmOptions) {}
+
+  record Result(Map<String, Long> figures, boolean isCorrect) {}
+
+  private final LocalTestbed testbed;
+  private final Load load;
+  private final int rate;
+  private int deployments;
+
+  NewReplicaRun(LocalTestbed testbed, Load load, int rate) {
+    this.testbed = testbed;
+    this.load = load;
+    this.rate = rate;
+  }
+
+  /**
+   * Warms up the broker and the emulators, which would otherwise be slower than the real services.
+   */
+  void warmUpServices() {
+    try (TestDeployment deployment = newDeployment()) {
+      deployment.scaleUpTo(1);
+      try (var traffic = new CancelTraffic(deployment.systemUnderTest(), eventsTopic())) {
+        traffic.send(workload(WARM_UP_SECONDS));
+      }
+    }
+  }
+
+  private TestDeployment newDeployment() {
+    deployments++;
+    testbed
+        .world()
+        .topics()
+        .create(List.of(eventsTopic()), EVENT_PARTITIONS, Topics.LOG_APPEND_TIME);
+    Map<String, String> settings = new HashMap<>(ScaledTimes.TWENTY_SECONDS);
+    settings.putAll(testbed.inMemoryQueues());
+    settings.putAll(testbed.inMemoryTable());
+    settings.putAll(TaskSizeBenchmark.BURST_QUEUE);
+    settings.putAll(
+        load == Load.IDS
+            ? Map.of(
+                "DELAYLINE_CANCEL",
+                "packed",
+                "DELAYLINE_ID_INDEX",
+                "on",
+                "DELAYLINE_EVENTS_TOPIC",
+                eventsTopic())
+            : Map.of("DELAYLINE_BUNDLE_BYTES", "1024"));
+    return new TestDeployment(testbed, "new" + deployments, settings, List.of("out"));
+  }
+
+  private String eventsTopic() {
+    return "events" + deployments;
+  }
+
+  private Workload workload(int seconds) {
+    return new Workload(
+            rate * seconds,
+            rate,
+            DelayDistribution.parse(load.delays),
+            false,
+            RecordGenerator.random(RecordGenerator.KB),
+            load.cancelPercent)
+        .withIds(Workload.IdUsage.CANCELLED_BY_ID);
+  }
+
+  Result measure(Build build) {
+    try (TestDeployment deployment = newDeployment()) {
+      RelayProcess first = start(deployment, build);
+      cpuOf(first).reserveOneCpu();
+      deployment.site().awaitServing(List.of(first));
+      try (var traffic = new CancelTraffic(deployment.systemUnderTest(), eventsTopic())) {
+        Instant start = Instant.now();
+        var sending =
+            CompletableFuture.supplyAsync(
+                () -> traffic.send(workload(load.seconds)),
+                task -> Thread.ofPlatform().daemon().start(task));
+        Map<String, Long> figures = new LinkedHashMap<>();
+        if (load == Load.IDS) {
+          measureFirstMinute(traffic, cpuOf(first), start, figures);
+          RelayProcess second = start(deployment, build);
+          second.awaitReady(Site.START_LIMIT);
+          first.stop();
+          cpuOf(second).pinToOneCpu();
+        }
+        Duration behind = sending.join();
+        boolean isCorrect = awaitAndCheck(traffic);
+        if (load == Load.IDS) {
+          figures.put(
+              "Slowest result during and after the replacement, ms", traffic.takeSlowestMillis());
+        }
+        String phase = load == Load.IDS ? " during and after the replacement" : "";
+        figures.put("Lateness" + phase + ", ms", traffic.deliveries().takeLatestMillis());
+        figures.put("The sender's delay, ms", behind.toMillis());
+        return new Result(figures, isCorrect);
+      }
+    }
+  }
+
+  private static RelayProcess start(TestDeployment deployment, Build build) {
+    return deployment.start(build.jar(), Map.of("_JAVA_OPTIONS", build.jvmOptions()));
+  }
+
+  private static ReplicaCpu cpuOf(RelayProcess relay) {
+    return new ReplicaCpu(ProcessHandle.of(relay.pid()).orElseThrow());
+  }
+
+  /** A rate counts the messages whose cancels have a result, and their share of the others. */
+  private void measureFirstMinute(
+      CancelTraffic traffic, ReplicaCpu cpu, Instant start, Map<String, Long> figures) {
+    int from = 0;
+    for (int to : List.of(10, 20, 30, 40, REPLACEMENT_SECOND)) {
+      long answered = traffic.answered();
+      Duration used = cpu.total();
+      Duration usedForWork = cpu.withoutCompilers();
+      Sleep.forDuration(Duration.between(Instant.now(), start.plusSeconds(to)));
+      long messages = (traffic.answered() - answered) * 100 / load.cancelPercent;
+      String period = "Seconds %d to %d: ".formatted(from, to);
+      figures.put(period + "messages a second", messages / (to - from));
+      figures.put(period + "CPU, %", cpu.total().minus(used).toMillis() / 10 / (to - from));
+      figures.put(
+          period + "CPU without the compilers, %",
+          cpu.withoutCompilers().minus(usedForWork).toMillis() / 10 / (to - from));
+      from = to;
+    }
+    figures.put("Slowest result in the first minute, ms", traffic.takeSlowestMillis());
+    figures.put("Lateness in the first minute, ms", traffic.deliveries().takeLatestMillis());
+  }
+
+  /** Waits for the results, and for the messages that were due while the load ran. */
+  private static boolean awaitAndCheck(CancelTraffic traffic) {
+    Instant end = Instant.now();
+    ExpectedDeliveries deliveries = traffic.deliveries();
+    while (traffic.unanswered() + deliveries.missingBefore(end) > 0
+        && Instant.now().isBefore(end.plus(CATCH_UP_LIMIT))) {
+      Sleep.forDuration(Duration.ofMillis(200));
+    }
+    long missing = deliveries.missingBefore(end);
+    System.out.printf(
+        "  %,d messages missing, %,d early or delivered despite a cancel, %,d cancels without the"
+            + " result 'cancelled'%n",
+        missing, deliveries.wrong(), traffic.unanswered());
+    return missing + deliveries.wrong() + traffic.unanswered() == 0;
+  }
+}
