@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
 import io.delayline.adapter.aws.dynamodb.TableMaintenance;
+import io.delayline.backlog.BacklogMinute;
 import io.delayline.client.DelayedRecordFactory;
 import io.delayline.client.Schedule;
 import io.delayline.journal.JournalEntry.Settings;
@@ -363,5 +364,29 @@ class ChangeCommandsIT {
     assertThat(cli.run(0, "backlog"))
         .contains("more records remain if cancels by due time were repeated")
         .containsPattern("(?s)cancelled +remaining\n.*1h +10\\d +[\\d,]+ +9\\d +1[01]\n");
+  }
+
+  /** The first count is too high only for single markers, which the replica does not write. */
+  @Test
+  void backlogAndTheReplicaWarnOfACrowdedSecond() {
+    long minute = BacklogMinute.hour(Instant.now().plus(Duration.ofDays(20)).getEpochSecond());
+    try (var client = DeploymentClient.create(null, site.environment())) {
+      client
+          .table()
+          .backlog()
+          .add(
+              List.of(
+                  new BacklogMinute(minute, 100_000, 1, 1, 90_000),
+                  new BacklogMinute(minute + 600, 1_000_000, 1, 1, 900_000)));
+    }
+    String warning =
+        "The minute from %s has 900,000 cancels".formatted(Instant.ofEpochSecond(minute + 600));
+
+    assertThat(cli.run(0, "backlog")).contains(warning);
+    Awaitility.await()
+        .atMost(TIMEOUT)
+        .untilAsserted(() ->
+            assertThat(site.running().getFirst().status().path("problems").toString())
+                .contains(warning));
   }
 }

@@ -1,7 +1,6 @@
 package io.delayline.cancel;
 
 import io.delayline.marker.CancelKey;
-import io.delayline.marker.CancelMarker;
 import io.delayline.marker.MarkerGroup;
 import io.delayline.marker.MarkerIndex;
 import io.delayline.marker.MarkerPack;
@@ -14,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class MarkerCache {
   private final MarkerSource source;
   private final List<MarkerRange> ranges;
-  private final Predicate<CancelMarker> isWanted;
+  private final LongPredicate isWanted;
   private final Part common;
 
   /** Used only by the thread that reads the common part. */
@@ -36,7 +35,10 @@ final class MarkerCache {
   private volatile boolean isEvicted;
   private volatile boolean isTooLarge;
 
-  MarkerCache(MarkerSource source, List<MarkerRange> ranges, Predicate<CancelMarker> isWanted) {
+  /**
+   * @param isWanted selects markers by their due epoch second
+   */
+  MarkerCache(MarkerSource source, List<MarkerRange> ranges, LongPredicate isWanted) {
     this.source = source;
     this.ranges = ranges;
     this.isWanted = isWanted;
@@ -125,7 +127,9 @@ final class MarkerCache {
         lacksSingleMarkersOf(any) ? List.of(MarkerRange.packsOf(any.shard())) : ranges;
     (hasGroupOf(any) ? source.newBulkReader(scanned) : source.newReader(scanned))
         .readAll(page -> {
-          source.addTo(found, page, marker -> wanted.contains(marker.subject()));
+          var ofPage = new MarkerIndex();
+          source.addTo(ofPage, page, second -> second == any.due().getEpochSecond());
+          wanted.forEach(subject -> ofPage.markersOf(subject).forEach(found::add));
           return source
               .largeGroupAtEnd(page)
               .filter(group -> !group.owner().includes(any))

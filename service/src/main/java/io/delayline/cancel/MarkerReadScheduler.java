@@ -117,7 +117,12 @@ final class MarkerReadScheduler {
             case SHARD -> executor;
             case GROUP -> groupReads;
           };
-      start(reads, read.action(), () -> takeWaiting(read.key()), this::advance);
+      // The read of the write order follows that of the shard without waiting in the queue again.
+      Runnable action =
+          read.kind() == Read.Kind.SHARD
+              ? () -> lookup.shard().readUpToGroup(lookup.subject())
+              : read.action();
+      start(reads, action, () -> takeWaiting(read.key()), this::advance);
     }
   }
 

@@ -1,6 +1,5 @@
 package io.delayline.cancel;
 
-import io.delayline.marker.CancelMarker;
 import io.delayline.marker.MarkerGroup;
 import io.delayline.marker.MarkerIndex;
 import io.delayline.marker.MarkerPage;
@@ -15,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Predicate;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
@@ -89,14 +88,9 @@ record MarkerSource(
             .sum();
   }
 
-  /** Adds those markers of a page that are in effect and wanted, or none if this method throws. */
-  void addTo(MarkerIndex index, MarkerPage page, Predicate<CancelMarker> isWanted) {
+  /** Decides a page, and adds its markers as {@link MarkerIndex#addAll} does. */
+  void addTo(MarkerIndex index, MarkerPage page, LongPredicate isWanted) {
     MarkerPage decided = decide.apply(page);
-    index.addAll(add -> {
-      decided.markers().keySet().stream().filter(isWanted).forEach(add);
-      decided
-          .packs()
-          .forEach(pack -> pack.effectiveMarkers().stream().filter(isWanted).forEach(add));
-    });
+    index.addAll(decided.markers().keySet(), decided.packs(), isWanted);
   }
 }

@@ -82,7 +82,7 @@ final class UnmovedMarkers {
     return new MarkerCache(
         source,
         places.stream().map(range).toList(),
-        marker -> MarkerPlace.Window.startOf(marker.shard().second()) == start);
+        second -> MarkerPlace.Window.startOf(second) == start);
   }
 
   boolean shouldBeReplaced() {

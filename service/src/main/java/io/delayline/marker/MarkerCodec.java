@@ -61,6 +61,15 @@ public final class MarkerCodec {
 
   /** Throws a RuntimeException if the content is malformed. */
   static List<CancelMarker> decode(byte[] content) {
+    ByteBuffer raw = ByteBuffer.wrap(decompress(content));
+    List<CancelMarker> markers = new ArrayList<>();
+    while (raw.hasRemaining()) {
+      markers.add(read(raw));
+    }
+    return markers;
+  }
+
+  static byte[] decompress(byte[] content) {
     if (content.length == 0 || content[0] != VERSION) {
       throw new IllegalArgumentException("it does not start with format version " + VERSION);
     }
@@ -69,12 +78,7 @@ public final class MarkerCodec {
     if (size <= 0 || size > MAX_MARKERS * MAX_MARKER_BYTES) {
       throw new IllegalArgumentException("its zstd frame has an invalid size");
     }
-    ByteBuffer raw = ByteBuffer.wrap(Zstd.decompress(frame, (int) size));
-    List<CancelMarker> markers = new ArrayList<>();
-    while (raw.hasRemaining()) {
-      markers.add(read(raw));
-    }
-    return markers;
+    return Zstd.decompress(frame, (int) size);
   }
 
   /** Returns one marker as it is in a pack, before compression. */

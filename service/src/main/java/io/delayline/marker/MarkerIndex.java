@@ -4,25 +4,23 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
-import io.delayline.model.Sha256;
 import io.delayline.order.RecordPosition;
-import java.nio.ByteBuffer;
-import java.security.MessageDigest;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds markers by their subject, in 38 bytes for each marker whatever the length of its id. It
- * keeps 96 bits of a SHA-256 digest instead of the target and the id. With ten million messages and
- * markers in one second, the chance of any false match is about one in 10^15. It drops the tags of
- * markers, which do not change their effect. Thread-safe.
+ * keeps a digest of 93 bits instead of the target and the id. With ten million messages and markers
+ * in one second, the chance of any false match is about one in 10^14. It drops the tags of markers,
+ * which do not change their effect. Thread-safe.
  */
 public final class MarkerIndex {
   // The words of an entry. The second has 32 bits of the digest, the source and the millisecond.
@@ -31,6 +29,9 @@ public final class MarkerIndex {
   private static final int TIMESTAMP = 2;
   private static final int OFFSET = 3;
   private static final int WORDS = 4;
+
+  private static final SubjectHash FIRST_HASH = new SubjectHash();
+  private static final SubjectHash SECOND_HASH = new SubjectHash();
 
   private static final int MILLIS_BITS = 10;
   private static final long DIGEST_MASK = -1L << Integer.SIZE;
@@ -50,7 +51,6 @@ public final class MarkerIndex {
   private final List<long[]> blocks = new ArrayList<>();
   private final List<Source> sources = new ArrayList<>();
   private final Map<Source, Integer> sourceNumbers = new HashMap<>();
-  private @Nullable MessageDigest sha256;
   private int count;
 
   /**
@@ -62,20 +62,72 @@ public final class MarkerIndex {
   private int[] links = {};
 
   public synchronized void add(CancelMarker marker) {
+    CancelKey subject = marker.subject();
     RecordOrigin origin = marker.position().origin();
-    long source =
-        numberOf(new Source(origin.topic(), origin.partition(), marker.withoutTag().scope()));
-    int millis = Math.floorMod(marker.subject().due().toEpochMilli(), 1_000);
-    ByteBuffer digest = digest(marker.subject());
-    long[] block = blockWithRoom();
-    int start = count++ % BLOCK_ENTRIES * WORDS;
-    block[start + DIGEST] = digest.getLong();
-    block[start + DETAILS] = (digest.getLong() & DIGEST_MASK) | (source << MILLIS_BITS) | millis;
-    block[start + TIMESTAMP] = marker.position().timestamp().toEpochMilli();
-    block[start + OFFSET] = origin.offset();
+    append(
+        hash(FIRST_HASH, subject),
+        hash(SECOND_HASH, subject),
+        sourceOf(marker, origin.partition()),
+        subject.due().toEpochMilli(),
+        marker.position().timestamp().toEpochMilli(),
+        origin.offset());
   }
 
-  private int numberOf(Source source) {
+  /**
+   * Adds single markers, and those effective markers of packs whose due epoch second is wanted.
+   *
+   * @throws UnreadablePackException without adding anything
+   */
+  public synchronized void addAll(
+      Collection<CancelMarker> markers, List<MarkerPack> packs, LongPredicate isWanted) {
+    int before = count;
+    markers.forEach(this::add);
+    for (MarkerPack pack : packs) {
+      try {
+        if (pack.state() == MarkerState.CANCELLED) {
+          addPack(new PackCursor(pack.content()), isWanted);
+        }
+      } catch (RuntimeException e) {
+        count = before;
+        throw new UnreadablePackException(pack, e.toString());
+      }
+    }
+  }
+
+  private void addPack(PackCursor pack, LongPredicate isWanted) {
+    @Nullable CancelMarker decoded = null;
+    while (pack.next()) {
+      if (decoded == null || !pack.resemblesPrevious()) {
+        decoded = pack.decode();
+        if (isWanted.test(decoded.shard().second())) {
+          add(decoded);
+        }
+      } else if (isWanted.test(pack.dueMillis() / 1_000)) {
+        append(
+            pack.hash(FIRST_HASH),
+            pack.hash(SECOND_HASH),
+            sourceOf(decoded, pack.partition()),
+            pack.dueMillis(),
+            pack.timestampMillis(),
+            pack.offset());
+      }
+    }
+  }
+
+  private void append(
+      long firstHash, long secondHash, long source, long dueMillis, long timestamp, long offset) {
+    long[] block = blockWithRoom();
+    int start = count++ % BLOCK_ENTRIES * WORDS;
+    block[start + DIGEST] = firstHash;
+    block[start + DETAILS] =
+        (secondHash << Integer.SIZE) | (source << MILLIS_BITS) | Math.floorMod(dueMillis, 1_000);
+    block[start + TIMESTAMP] = timestamp;
+    block[start + OFFSET] = offset;
+  }
+
+  private int sourceOf(CancelMarker marker, int partition) {
+    var source =
+        new Source(marker.position().origin().topic(), partition, marker.withoutTag().scope());
     return sourceNumbers.computeIfAbsent(
         source,
         _ -> {
@@ -96,17 +148,6 @@ public final class MarkerIndex {
     return blocks.get(number);
   }
 
-  /** Adds the markers that the action passes to its argument, or none if the action throws. */
-  public synchronized void addAll(Consumer<Consumer<CancelMarker>> action) {
-    int before = count;
-    try {
-      action.accept(this::add);
-    } catch (RuntimeException e) {
-      count = before;
-      throw e;
-    }
-  }
-
   /** Returns the markers for all messages with this key, and those for single ones. */
   public List<CancelMarker> markersOf(CancelKey subject) {
     List<CancelMarker> markers = markersInSecondOf(subject);
@@ -123,9 +164,8 @@ public final class MarkerIndex {
     if (links.length != count) {
       buildChains();
     }
-    ByteBuffer digest = digest(subject);
-    long first = digest.getLong();
-    long second = digest.getLong() & DIGEST_MASK;
+    long first = hash(FIRST_HASH, subject);
+    long second = hash(SECOND_HASH, subject) << Integer.SIZE;
     for (int i = buckets[Math.floorMod(first, buckets.length)]; i >= 0; i = links[i]) {
       if (word(i, DIGEST) == first && (word(i, DETAILS) & DIGEST_MASK) == second) {
         markers.add(marker(i, subject));
@@ -165,14 +205,9 @@ public final class MarkerIndex {
     return blocks.get(entry / BLOCK_ENTRIES)[entry % BLOCK_ENTRIES * WORDS + word];
   }
 
-  /** A topic name has no space, so different subjects have different texts. */
-  private ByteBuffer digest(CancelKey subject) {
-    if (sha256 == null) {
-      sha256 = Sha256.newDigest();
-    }
-    String text =
-        subject.due().getEpochSecond() + " " + subject.topic() + " " + subject.id().delayId();
-    return ByteBuffer.wrap(sha256.digest(text.getBytes(UTF_8)));
+  private static long hash(SubjectHash hash, CancelKey subject) {
+    byte[] text = StoredMarker.targetAndIdOf(subject).getBytes(UTF_8);
+    return hash.of(subject.due().getEpochSecond(), text, 0, text.length);
   }
 
   /** Returns an estimate of the memory, which is zero if there has never been a marker. */

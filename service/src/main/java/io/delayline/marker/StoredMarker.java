@@ -37,8 +37,12 @@ public record StoredMarker(String subject, RecordPosition upTo) {
    * no subject may be a prefix of another.
    */
   static String subjectOf(CancelKey key) {
+    return key.due().toEpochMilli() + " " + targetAndIdOf(key);
+  }
+
+  static String targetAndIdOf(CancelKey key) {
     String delayId = key.id().delayId();
-    return key.due().toEpochMilli() + " " + key.topic() + " " + delayId.length() + ":" + delayId;
+    return key.topic() + " " + delayId.length() + ":" + delayId;
   }
 
   /** Returns empty if the subject is malformed, or has an unknown suffix. */

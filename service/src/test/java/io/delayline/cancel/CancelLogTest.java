@@ -430,4 +430,23 @@ class CancelLogTest {
 
     assertThat(firstWrite.getFirst()).isBetween(NOON.plusMillis(5), NOON.plusMillis(10));
   }
+
+  @Test
+  void theSortKeysOfPacksNameATargetWithManyMarkers() {
+    List<DelayedMessage> cancelled = new ArrayList<>(messages(64, DUE));
+    cancelled.addAll(messages(32, DUE.plusSeconds(1)));
+    cancelled.addAll(messages(32, DUE.plusSeconds(2)));
+    cancel(cancelled);
+    assertThat(sortKeysWithoutIds())
+        .containsExactlyInAnyOrder("001780318800 only=orders ", "001780318801 to=orders ");
+
+    tick();
+    assertThat(sortKeysWithoutIds()).containsExactly("to=orders ");
+  }
+
+  private List<String> sortKeysWithoutIds() {
+    return store.packs().stream()
+        .map(pack -> pack.sortKey().replaceFirst("[0-9a-f]{32}$", ""))
+        .toList();
+  }
 }

@@ -1,19 +1,18 @@
 package io.delayline.ops.backlog;
 
-import java.util.Optional;
-import io.delayline.backlog.CancelForecast;
-import io.delayline.ops.client.ReplicaRules;
-
 import io.delayline.adapter.kafka.admin.ConsumerGroupLag;
 import io.delayline.backlog.BacklogMinute;
 import io.delayline.backlog.BacklogSummary;
+import io.delayline.backlog.CancelForecast;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.client.ReplicaRules;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /** Reads a deployment's backlog counts and consumer lag. */
 public record BacklogQuery(DeploymentClient client) {
@@ -75,7 +74,9 @@ public record BacklogQuery(DeploymentClient client) {
    * because they hold nothing but this client's table.
    */
   private Optional<String> cancelWarning(List<BacklogMinute> minutes, Instant now) {
-    return CancelForecast.SINGLE_MARKERS.warning(minutes, now)
-        .flatMap(_ -> ReplicaRules.read(client).client().config().cancelForecast().warning(minutes, now));
+    return CancelForecast.SINGLE_MARKERS
+        .warning(minutes, now)
+        .flatMap(_ ->
+            ReplicaRules.read(client).client().config().cancelForecast().warning(minutes, now));
   }
 }
