@@ -8,11 +8,13 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 
 /**
  * Estimates by when a record must be indexed. A request by id does not say when its messages are
- * due, so it is urgent if this replica has read a message of its id that is due soon, or if it is
- * not part of a bulk of requests. The estimate affects only the order of work. Thread-safe.
+ * due, so it is urgent if this replica has read a message of its id that is due soon, if it is not
+ * part of a bulk of requests, or if it is written among as many messages that are due soon. The
+ * estimate affects only the order of work. Thread-safe.
  */
 final class IndexDeadlines {
   /** The deadline of a request that gives no reason to hurry. */
@@ -36,12 +38,20 @@ final class IndexDeadlines {
   /** Cancels and replacements count separately, so that a bulk of one does not hide the other. */
   private record RequestGroup(String topic, long second, boolean replaces) {}
 
+  /** The messages of one target that were written in one second, and are due soon. */
+  private record SoonMessages(int count, Instant firstDue) {
+    SoonMessages plus(SoonMessages other) {
+      return new SoonMessages(count + other.count, earlier(firstDue, other.firstDue));
+    }
+  }
+
   private final InstantSource wall;
 
   /** Keyed by the hash of the id, which saves memory: a collision merely hurries a request. */
   private final SequencedMap<Integer, Instant> dueSoon = new LinkedHashMap<>();
 
   private final SequencedMap<RequestGroup, Integer> requests = new LinkedHashMap<>();
+  private final SequencedMap<RequestGroup, SoonMessages> messages = new LinkedHashMap<>();
   private Set<Integer> hurriedIds = new HashSet<>();
 
   IndexDeadlines(InstantSource wall) {
@@ -55,8 +65,9 @@ final class IndexDeadlines {
         entry.scheduled().map(MessageId::due).filter(now.plus(SOON)::isAfter).orElse(NONE);
     Instant deadline = due;
     if (entry.kind() == IndexEntry.EntryKind.REQUEST) {
-      deadline = earlier(deadline, forKnownMessage(entry.key(), now));
-      deadline = earlier(deadline, isOccasional(entry) ? now.plus(OCCASIONAL_WAIT) : NONE);
+      deadline = earlier(deadline, forRequest(entry, now));
+    } else if (!due.equals(NONE)) {
+      merge(messages, groupOf(entry, false), new SoonMessages(1, due), SoonMessages::plus);
     }
     if (!due.equals(NONE)) {
       if (due.isBefore(nextDue(entry.key(), now))) {
@@ -89,14 +100,32 @@ final class IndexDeadlines {
     return due.isAfter(now) ? due : NONE;
   }
 
-  private boolean isOccasional(IndexEntry request) {
-    long second = request.position().timestamp().getEpochSecond();
-    var group = new RequestGroup(request.key().topic(), second, request.scheduled().isPresent());
-    int count = requests.merge(group, 1, Integer::sum);
-    if (requests.size() > MAX_COUNTS) {
-      requests.pollFirstEntry();
+  /**
+   * After a handover, another replica has read the messages of the first requests. These requests
+   * take their deadline from the messages around them, or they would wait behind all later records.
+   */
+  private Instant forRequest(IndexEntry request, Instant now) {
+    int count = merge(requests, groupOf(request, request.scheduled().isPresent()), 1, Integer::sum);
+    Instant deadline = forKnownMessage(request.key(), now);
+    SoonMessages around = messages.get(groupOf(request, false));
+    if (deadline.equals(NONE) && around != null && count <= 2 * around.count()) {
+      deadline = around.firstDue().minus(CANCEL_MARGIN);
     }
-    return count <= OCCASIONAL_PER_SECOND;
+    return earlier(deadline, count <= OCCASIONAL_PER_SECOND ? now.plus(OCCASIONAL_WAIT) : NONE);
+  }
+
+  private static RequestGroup groupOf(IndexEntry entry, boolean replaces) {
+    return new RequestGroup(
+        entry.key().topic(), entry.position().timestamp().getEpochSecond(), replaces);
+  }
+
+  private static <T> T merge(
+      SequencedMap<RequestGroup, T> counts, RequestGroup group, T more, BinaryOperator<T> sum) {
+    T total = counts.merge(group, more, sum);
+    if (counts.size() > MAX_COUNTS) {
+      counts.pollFirstEntry();
+    }
+    return total;
   }
 
   static Instant earlier(Instant one, Instant other) {

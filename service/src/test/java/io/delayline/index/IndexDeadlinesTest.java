@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class IndexDeadlinesTest {
@@ -25,6 +26,22 @@ class IndexDeadlinesTest {
 
     assertThat(deadlines.register(request(100, nextWeek))).isEqualTo(IndexDeadlines.NONE);
     assertThat(deadlines.register(request(101, Optional.empty()))).isEqualTo(NOW.plusSeconds(30));
+  }
+
+  /** The previous owner of the partition has read the messages of these cancels. */
+  @Test
+  void cancelsForUnknownIdsKeepUpWithTheMessagesAroundThemUnlessTheyAreABulk() {
+    for (int offset = 0; offset < 1_000; offset += 2) {
+      IndexEntry any = request(offset, Optional.of(new MessageId("id", NOW.plusSeconds(25))));
+      deadlines.register(
+          new IndexEntry(any.key(), IndexEntry.EntryKind.MESSAGE, any.position(), any.scheduled()));
+      assertThat(deadlines.register(request(offset + 1, Optional.empty())))
+          .isEqualTo(NOW.plusSeconds(15));
+    }
+    IntStream.range(1_000, 1_500)
+        .forEach(offset -> deadlines.register(request(offset, Optional.empty())));
+
+    assertThat(deadlines.register(request(1_500, Optional.empty()))).isEqualTo(IndexDeadlines.NONE);
   }
 
   private static IndexEntry request(int offset, Optional<MessageId> replacement) {
