@@ -97,7 +97,7 @@ COPY --from=files /opt/delayline/delayline.jar /opt/delayline/java.options /opt/
 COPY --from=files /opt/delayline/ops /opt/delayline/lib
 COPY --from=files /opt/delayline/bin /opt/delayline/bin
 COPY --from=files /opt/delayline/scripts /opt/delayline/ops
-COPY --from=files /opt/delayline/entrypoint /opt/delayline/logback-tools.xml /opt/delayline/
+COPY --from=files /opt/delayline/entrypoint /opt/delayline/compiler.options /opt/delayline/compiler.json /opt/delayline/logback-tools.xml /opt/delayline/
 ENV PATH=/opt/delayline/bin:$PATH JAVA_HOME=/opt/java LANG=C.UTF-8
 COPY --from=trained /opt/delayline/delayline.aot /opt/delayline/
 # A JVM that its cache does not fit starts without it, and slowly. This one ends instead, and the build with it.

@@ -170,10 +170,13 @@ public final class CompareCommand implements Callable<Integer> {
    * This variable overrides the options on the command line of a local relay. Only this build may
    * have an AOT cache, so none is used.
    */
-  private Map<String, String> relayJvmOptions() {
+  private Map<String, String> relayJvmOptions(SystemName name) {
     boolean isTask = taskMemoryMib > 0;
     String heap = isTask ? ImageJvmOptions.forTask(taskMemoryMib) : RelayProcessBuilder.LARGE_HEAP;
     String compiler = isTask || optimizingCompiler ? " -XX:TieredStopAtLevel=4" : "";
+    if (isTask && name == SystemName.DELAYLINE) {
+      compiler += " " + ImageJvmOptions.forCompilers();
+    }
     return Map.of("_JAVA_OPTIONS", "-XX:AOTMode=off " + heap + compiler);
   }
 
@@ -188,7 +191,7 @@ public final class CompareCommand implements Callable<Integer> {
           testbed.world().topics().create(List.of(name + "-" + suffix), 4, Map.of());
           return name + "-" + suffix;
         });
-    Map<String, String> jvm = relayJvmOptions();
+    Map<String, String> jvm = relayJvmOptions(name);
     BiFunction<String, Path, ComparedSystem> relay =
         (site, jar) ->
             new ComparedRelay(new TestDeployment(testbed, site, withBurstQueue, targets), jar, jvm);

@@ -6,8 +6,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** The memory and collector options of the container image, for a relay outside a container. */
+/** The JVM options of the container image, for a relay outside a container. */
 public final class ImageJvmOptions {
   private static final String HEAP_PERCENTAGE = "-XX:MaxRAMPercentage=";
 
@@ -15,16 +17,30 @@ public final class ImageJvmOptions {
 
   /** Returns the options, separated by spaces, for a task with this much memory. */
   public static String forTask(int memoryMib) {
-    Path file = RelayJar.find().resolveSibling("../image/java.options").normalize();
+    List<String> options =
+        read("java.options").map(option -> withHeapSize(option, memoryMib)).toList();
+    // The image's entry point makes this choice.
+    String initialHeap = memoryMib >= 1_024 ? "-XX:InitialRAMPercentage=100" : "-XX:NewSize=48m";
+    return "-XX:MaxRAM=" + memoryMib + "m " + initialHeap + " " + String.join(" ", options);
+  }
+
+  /**
+   * Returns the options of the JIT compilers for {@code _JAVA_OPTIONS}. Earlier images had none.
+   */
+  public static String forCompilers() {
+    return read("compiler.options")
+        .map(option -> "'" + option.replace("/opt/delayline", directory().toString()) + "'")
+        .collect(Collectors.joining(" "));
+  }
+
+  private static Path directory() {
+    return RelayJar.find().resolveSibling("../image").toAbsolutePath().normalize();
+  }
+
+  private static Stream<String> read(String name) {
+    Path file = directory().resolve(name);
     try {
-      List<String> options =
-          Files.readAllLines(file).stream()
-              .filter(line -> line.startsWith("-XX:"))
-              .map(option -> withHeapSize(option, memoryMib))
-              .toList();
-      // The image's entry point makes this choice.
-      String initialHeap = memoryMib >= 1_024 ? "-XX:InitialRAMPercentage=100" : "-XX:NewSize=48m";
-      return "-XX:MaxRAM=" + memoryMib + "m " + initialHeap + " " + String.join(" ", options);
+      return Files.readAllLines(file).stream().filter(line -> line.startsWith("-XX:"));
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot read the image's JVM options from " + file, e);
     }

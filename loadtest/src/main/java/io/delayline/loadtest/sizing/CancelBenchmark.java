@@ -121,7 +121,9 @@ final class CancelBenchmark {
   private String jvmOptions() {
     String jvm =
         "-XX:AOTMode=off -XX:TieredStopAtLevel=4 -XX:ActiveProcessorCount=1 "
-            + ImageJvmOptions.forTask(memoryMib);
+            + ImageJvmOptions.forTask(memoryMib)
+            + " "
+            + ImageJvmOptions.forCompilers();
     return options.profile == null
         ? jvm
         : "%s -XX:+DebugNonSafepoints '-XX:StartFlightRecording=settings=profile,filename=%s'"

@@ -71,6 +71,9 @@ public record KafkaSettings(
    */
   private static final int LINGER_MS = 1;
 
+  /** Lets the results of many cancels share a request, which saves CPU time. */
+  private static final int EVENT_LINGER_MS = 25;
+
   /** Keys are partitioned by a stale partition count for this long. Kafka's default is 5 min. */
   private static final int PRODUCER_METADATA_MAX_AGE_MS = 1_000;
 
@@ -256,6 +259,13 @@ public record KafkaSettings(
    */
   public Map<String, Object> forEventProducer(Duration deliveryTimeout, long bufferBytes) {
     Map<String, Object> config = forProducer(deliveryTimeout, bufferBytes);
+    // Kafka requires both to fit into the delivery timeout.
+    if (!isSet(ProducerConfig.LINGER_MS_CONFIG)
+        && !isSet(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG)) {
+      config.put(
+          ProducerConfig.LINGER_MS_CONFIG,
+          Math.min(EVENT_LINGER_MS, deliveryTimeout.toMillis() / 20));
+    }
     if (!isSet(ProducerConfig.MAX_BLOCK_MS_CONFIG)) {
       config.put(
           ProducerConfig.MAX_BLOCK_MS_CONFIG,
