@@ -34,7 +34,7 @@ record MarkerSource(
     RandomGenerator random) {
 
   private static final Backoff BULK_BACKOFF =
-      new Backoff(Duration.ofMillis(250), Duration.ofSeconds(2));
+      new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(2));
 
   /** After this many throttled calls for one page, a bulk read competes like any other. */
   private static final int MAX_BULK_CALLS = 10;

@@ -56,7 +56,8 @@ public final class ResilientMarkerStore implements MarkerStore {
 
   @Override
   public MarkerPage readWithoutRetry(MarkerRange range) {
-    return delegate.read(range);
+    return table.get(
+        ExternalCall.READ_MARKERS, Policy.NONE, () -> delegate.readWithoutRetry(range));
   }
 
   /** Does not retry, for the same reason as {@link #putAll}. */

@@ -79,6 +79,7 @@ class ExternalCallsTest {
       markers.putAll             | BatchWriteItem               | parked         | dynamodb:BatchWriteItem     | unready
       markers.decide             | UpdateItem                   | parked         | dynamodb:UpdateItem         | unready
       markers.read               | Query                        | parked         | dynamodb:Query              | unready
+      markers.readWithoutRetry   | Query                        | parked         | dynamodb:Query              | unready
       markers.readWatermark             | GetItem                      | parked         | dynamodb:GetItem            | unready
       markers.raiseWatermark              | UpdateItem                   | parked         | dynamodb:UpdateItem         | unready
       markers.readTopicLogs           | Query                        | parked         | dynamodb:Query              | unready

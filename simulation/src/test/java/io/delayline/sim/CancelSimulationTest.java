@@ -72,7 +72,12 @@ class CancelSimulationTest {
       cancel(s, named, 30, false);
     }
     run.assertNoViolations(s.run().violations());
-    assertThat(s.counterSum(MeterNames.CANCELS_MISSED)).isEqualTo(20);
+    // The 20 missed messages count once for each delivery, because SQS can return a deleted one.
+    List<SimLedger.TrackedRecord> delivered =
+        env.ledger().entries().stream().filter(SimLedger.TrackedRecord::delivered).toList();
+    assertThat(delivered).hasSize(20);
+    assertThat(s.counterSum(MeterNames.CANCELS_MISSED))
+        .isEqualTo(delivered.stream().mapToInt(each -> each.appends.size()).sum());
     assertThat(
             env.table().backlog().read(0, Long.MAX_VALUE).stream()
                 .mapToLong(BacklogMinute::cancelledRecords)

@@ -380,8 +380,11 @@ final class Incident {
               case "newSleeper" ->
                   proxy(
                       Sleeper.class,
-                      (_, duration) ->
-                          scenario.run(env.now() + ((Duration) duration[0]).toMillis() / 1e3));
+                      (call, duration) ->
+                          call.getName().equals("wake")
+                              ? scenario // The tasks have run on this thread, so nothing sleeps.
+                              : scenario.run(
+                                  env.now() + ((Duration) duration[0]).toMillis() / 1e3));
               default -> throw new UnsupportedOperationException(method.getName());
             });
   }

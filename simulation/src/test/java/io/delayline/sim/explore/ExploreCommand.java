@@ -54,6 +54,9 @@ final class ExploreCommand implements Callable<Integer> {
   /** Longer than the simulator's own timeout, which can say where a run hangs. */
   private static final Duration RUN_TIMEOUT = Duration.ofMinutes(10);
 
+  /** A benchmark replays its scenarios at a larger size. */
+  private static final Duration REPLAY_TIMEOUT = Duration.ofHours(1);
+
   @Parameters(
       paramLabel = "TEST",
       description = "A family (a test class) or Family#method; * matches any text. Default: all.")
@@ -215,7 +218,7 @@ final class ExploreCommand implements Callable<Integer> {
     if (traced != null) {
       flags.add("-Dsimulation.record=" + traced);
     }
-    return new WorkerProcess.Settings(flags, RUN_TIMEOUT, out::println);
+    return new WorkerProcess.Settings(flags, REPLAY_TIMEOUT, out::println);
   }
 
   private void writeReports(List<String> notRun, BranchCounter branches)
