@@ -36,11 +36,11 @@ record IdCostModel(SteadyLoad load, int replicas, boolean packed, CancelLogModel
   /** A delivering replica closes three seconds at a time. */
   private static final double CLOSINGS_PER_SECOND = 1 / 3.0;
 
-  /** The reads of several shards may raise the cancel watermark at once. */
-  private static final double WRITES_PER_CLOSING = 1.5;
-
-  /** After a closing, a replica looks for packs in the log and in one window, in every mode. */
-  private static final double QUERIES_PER_CLOSING = 2 * MarkerPlace.SHARDS;
+  /**
+   * After a closing, a replica looks for packs in the log, in every mode. It reads each window
+   * once.
+   */
+  private static final double QUERIES_PER_CLOSING = MarkerPlace.SHARDS;
 
   /** A tick looks in the log and in three windows. */
   static final double TICK_QUERIES_PER_SECOND =
@@ -98,7 +98,7 @@ record IdCostModel(SteadyLoad load, int replicas, boolean packed, CancelLogModel
     return prices.monthly(
         UnitPrice.WRITE,
         MARKERS,
-        singles * WRITES_PER_MARKER + log.writeUnits() + closings() * WRITES_PER_CLOSING,
+        singles * WRITES_PER_MARKER + log.writeUnits() + closings(),
         "%s single markers/s × %s%s, and the watermark"
             .formatted(number(singles), count(WRITES_PER_MARKER, "unit"), packWritesFormula()));
   }
@@ -125,7 +125,7 @@ record IdCostModel(SteadyLoad load, int replicas, boolean packed, CancelLogModel
     double withMarkers = nonEmptyShards(load.cancelsPerSecond());
     double orders = queries * withMarkers / MarkerPlace.SHARDS;
     double moves =
-        closings() * QUERIES_PER_CLOSING
+        (closings() + windowReads()) * QUERIES_PER_CLOSING
             + TICK_QUERIES_PER_SECOND
             + log.movedBytes() / RecordSizeModel.READ_UNIT_BYTES;
     double checks = watermarkReads();
@@ -192,5 +192,9 @@ record IdCostModel(SteadyLoad load, int replicas, boolean packed, CancelLogModel
   private double delayDays() {
     double parked = load.parkedPerSecond();
     return parked / (parked + load.queuedPerSecond()) * load.parkedDelays().meanDays();
+  }
+
+  private double windowReads() {
+    return Math.min(closings(), (double) replicas / MarkerPlace.Window.SECONDS);
   }
 }

@@ -34,8 +34,6 @@ record ReplicaThroughput(double in, double out, double steady, String source) {
   private static final double INDEX_CPU = 545e-6;
 
   /** Estimated from the number of a cancel's calls, at the CPU time of an index call. */
-  private static final double CANCEL_BY_ID_CPU = 1_090e-6;
-
   private static final double CANCEL_BY_DUE_TIME_CPU = 1_400e-6;
 
   /**
@@ -47,6 +45,18 @@ record ReplicaThroughput(double in, double out, double steady, String source) {
 
   private static final double PACKED_CANCEL_CPU =
       (1 / PACKED_STEADY_PER_VCPU - 1 / STEADY_PER_VCPU) / 0.9;
+
+  /**
+   * The same, cancelled by id. In {@code loadtest/new-replica ids}, a replica sustains 500 with
+   * delivery, and is replaced at this rate.
+   */
+  private static final double PACKED_BY_ID_PER_VCPU = 400;
+
+  private static final double PACKED_CANCEL_BY_ID_CPU =
+      (1 / PACKED_BY_ID_PER_VCPU - 1 / STEADY_PER_VCPU - INDEX_CPU) / 0.9;
+
+  /** Estimated: a marker that is not packed needs one more call. */
+  private static final double CANCEL_BY_ID_CPU = PACKED_CANCEL_BY_ID_CPU + INDEX_CPU;
 
   /** For rates that the user has supplied, of which the lower one limits a steady load. */
   ReplicaThroughput(double in, double out, String source) {
@@ -80,7 +90,8 @@ record ReplicaThroughput(double in, double out, double steady, String source) {
     double byId = load.cancelsByIdPerSecond();
     double singleCpu =
         byId * CANCEL_BY_ID_CPU + load.cancelsByDueTimePerSecond() * CANCEL_BY_DUE_TIME_CPU;
-    double packedCpu = byId * INDEX_CPU + load.cancelsPerSecond() * PACKED_CANCEL_CPU;
+    double packedCpu =
+        byId * PACKED_CANCEL_BY_ID_CPU + load.cancelsByDueTimePerSecond() * PACKED_CANCEL_CPU;
     double inLog = packed ? CancelLogModel.offeredShare(load) : 0;
     double idCpu =
         load.indexedPerSecond() * INDEX_CPU + inLog * packedCpu + (1 - inLog) * singleCpu;

@@ -35,6 +35,12 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 final class CancelTraffic implements AutoCloseable {
   private static final Duration READ_INTERVAL = Duration.ofMillis(200);
 
+  /**
+   * A replica that is further behind than this indexes a message together with its cancel, which
+   * saves a query. Real cancels come too late for that.
+   */
+  private static final int CANCEL_LAG_SECONDS = 10;
+
   private record Message(String id, long dueMillis) {}
 
   private final SystemUnderTest.KafkaResources topics;
@@ -68,7 +74,7 @@ final class CancelTraffic implements AutoCloseable {
     var schedule = new SendSchedule(workload, startMillis, random);
     List<Message> pending = new ArrayList<>();
     boolean isById = workload.ids() == Workload.IdUsage.CANCELLED_BY_ID;
-    int lag = Workload.CANCEL_LAG_SECONDS * workload.perSecond();
+    int lag = CANCEL_LAG_SECONDS * workload.perSecond();
     long behindNanos = 0;
     for (int n = 0; n < workload.records(); n++) {
       long at = startNanos + schedule.sendAfterNanos(n);

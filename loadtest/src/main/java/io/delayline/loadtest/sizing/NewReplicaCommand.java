@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.concurrent.Callable;
@@ -32,8 +31,8 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "Example: loadtest/new-replica ids --with-release",
-      "Exit codes: 0 measured, 1 a message was missing, early or delivered although cancelled, or a"
-          + " cancel failed, 2 invalid usage."
+      "Exit codes: 0 measured, 1 with this build, a message was missing, early or delivered"
+          + " although cancelled, or a cancel failed, 2 invalid usage."
     })
 public final class NewReplicaCommand implements Callable<Integer> {
   private static final int TASK_MEMORY_MIB = 2_048;
@@ -42,14 +41,15 @@ public final class NewReplicaCommand implements Callable<Integer> {
       paramLabel = "LOAD",
       description =
           "ids: parked messages, 90 %% of them cancelled by id, and a replacement of the replica"
-              + " after a minute. bundles: one record in each SQS message.")
+              + " after a minute, at four fifths of the rate. bundles: one record in each SQS"
+              + " message.")
   private NewReplicaRun.Load load = NewReplicaRun.Load.IDS;
 
   @Option(
       names = "--rate",
       paramLabel = "N",
       description =
-          "Messages per second, not counting cancels. Default: 800 for ids, 400 for bundles.")
+          "Messages per second, not counting cancels. Default: 500 for ids, 400 for bundles.")
   private @Nullable Integer rate;
 
   @Option(names = "--repeat", paramLabel = "N", description = "Runs per version. Default: 3.")
@@ -75,11 +75,11 @@ public final class NewReplicaCommand implements Callable<Integer> {
       throw new IllegalArgumentException("--rate and --repeat must be positive.");
     }
     SequencedMap<String, NewReplicaRun.Build> builds = new LinkedHashMap<>();
-    builds.put("this build", withImageOptions(RelayJar.find()));
+    builds.put("this build", withImageOptions(RelayJar.find(), ImageJvmOptions.forCompilers()));
     if (withRelease) {
-      builds.put("0.5.0", withImageOptions(ReleasedJar.V0_5_0.find()));
+      builds.put("0.5.0", withImageOptions(ReleasedJar.V0_5_0.find(), ""));
     }
-    Map<String, List<NewReplicaRun.Result>> results = new LinkedHashMap<>();
+    SequencedMap<String, List<NewReplicaRun.Result>> results = new LinkedHashMap<>();
     try (LocalTestbed testbed = LocalTestbed.forLoadTests(Duration.ZERO)) {
       System.out.printf("%,d messages a second. Logs: %s%n", perSecond, testbed.directory());
       var run = new NewReplicaRun(testbed, load, perSecond);
@@ -92,13 +92,13 @@ public final class NewReplicaCommand implements Callable<Integer> {
       }
     }
     results.forEach(NewReplicaCommand::printMedians);
-    return results.values().stream().flatMap(List::stream).allMatch(NewReplicaRun.Result::isCorrect)
+    return results.firstEntry().getValue().stream().allMatch(NewReplicaRun.Result::isCorrect)
         ? 0
         : 1;
   }
 
   /** Trains a cache as the image's build does, unless the jar has a current one. */
-  private NewReplicaRun.Build withImageOptions(Path jar) {
+  private NewReplicaRun.Build withImageOptions(Path jar, String compilerOptions) {
     String options = "-XX:TieredStopAtLevel=4 " + ImageJvmOptions.forTask(TASK_MEMORY_MIB);
     Path cache = jar.resolveSibling("image.aot").toAbsolutePath();
     if (cache.toFile().lastModified() <= jar.toFile().lastModified()) {
@@ -110,8 +110,8 @@ public final class NewReplicaCommand implements Callable<Integer> {
     }
     return new NewReplicaRun.Build(
         jar,
-        "%s -XX:ActiveProcessorCount=1 -XX:AOTMode=on '-XX:AOTCache=%s' %s"
-            .formatted(options, cache, moreOptions));
+        "%s -XX:ActiveProcessorCount=1 -XX:AOTMode=on '-XX:AOTCache=%s' %s %s"
+            .formatted(options, cache, compilerOptions, moreOptions));
   }
 
   private static void printMedians(String build, List<NewReplicaRun.Result> runs) {

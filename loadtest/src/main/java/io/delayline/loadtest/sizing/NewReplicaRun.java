@@ -22,18 +22,22 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Measures a new replica on one CPU, from intake to delivery. The broker, the in-memory queues and
- * table, and the sender use the other CPUs. So does a replacement until the old replica has
- * stopped.
+ * table, and the sender use the other CPUs. So does a replacement until it is ready, which slows
+ * those services.
  */
 final class NewReplicaRun {
   private static final int EVENT_PARTITIONS = 8;
   private static final int WARM_UP_SECONDS = 20;
-  private static final int REPLACEMENT_SECOND = 60;
-  private static final Duration CATCH_UP_LIMIT = Duration.ofSeconds(30);
+  private static final int REPLACEMENT_SECONDS = 40;
+
+  /** The share of the rate at which the replica is replaced. The rest lets the new one catch up. */
+  private static final int PLANNED_PERCENT = 80;
+
+  private static final Duration CATCH_UP_LIMIT = Duration.ofSeconds(20);
 
   enum Load {
     /** With the scaled times, these delays are parked, and their cancels are packed. */
-    IDS(800, 95, "30s..35s", 90),
+    IDS(500, 60, "40s..45s", 90),
     BUNDLES(400, 30, "5s..8s", 0);
 
     private final int defaultRate;
@@ -75,7 +79,7 @@ final class NewReplicaRun {
     try (TestDeployment deployment = newDeployment()) {
       deployment.scaleUpTo(1);
       try (var traffic = new CancelTraffic(deployment.systemUnderTest(), eventsTopic())) {
-        traffic.send(workload(WARM_UP_SECONDS));
+        traffic.send(workload(rate, WARM_UP_SECONDS));
       }
     }
   }
@@ -107,10 +111,10 @@ final class NewReplicaRun {
     return "events" + deployments;
   }
 
-  private Workload workload(int seconds) {
+  private Workload workload(int perSecond, int seconds) {
     return new Workload(
-            rate * seconds,
-            rate,
+            perSecond * seconds,
+            perSecond,
             DelayDistribution.parse(load.delays),
             false,
             RecordGenerator.random(RecordGenerator.KB),
@@ -124,18 +128,17 @@ final class NewReplicaRun {
       cpuOf(first).reserveOneCpu();
       deployment.site().awaitServing(List.of(first));
       try (var traffic = new CancelTraffic(deployment.systemUnderTest(), eventsTopic())) {
-        Instant start = Instant.now();
-        var sending =
-            CompletableFuture.supplyAsync(
-                () -> traffic.send(workload(load.seconds)),
-                task -> Thread.ofPlatform().daemon().start(task));
+        var sending = startSending(traffic, workload(rate, load.seconds));
         Map<String, Long> figures = new LinkedHashMap<>();
         if (load == Load.IDS) {
-          measureFirstMinute(traffic, cpuOf(first), start, figures);
+          measureFirstMinute(traffic, cpuOf(first), Instant.now(), figures);
+          sending.join();
+          sending =
+              startSending(traffic, workload(rate * PLANNED_PERCENT / 100, REPLACEMENT_SECONDS));
           RelayProcess second = start(deployment, build);
           second.awaitReady(Site.START_LIMIT);
-          first.stop();
           cpuOf(second).pinToOneCpu();
+          first.stop();
         }
         Duration behind = sending.join();
         boolean isCorrect = awaitAndCheck(traffic);
@@ -146,9 +149,16 @@ final class NewReplicaRun {
         String phase = load == Load.IDS ? " during and after the replacement" : "";
         figures.put("Lateness" + phase + ", ms", traffic.deliveries().takeLatestMillis());
         figures.put("The sender's delay, ms", behind.toMillis());
+        System.out.println("  Figures, in the order of the medians below: " + figures.values());
         return new Result(figures, isCorrect);
       }
     }
+  }
+
+  private static CompletableFuture<Duration> startSending(
+      CancelTraffic traffic, Workload workload) {
+    return CompletableFuture.supplyAsync(
+        () -> traffic.send(workload), task -> Thread.ofPlatform().daemon().start(task));
   }
 
   private static RelayProcess start(TestDeployment deployment, Build build) {
@@ -163,14 +173,16 @@ final class NewReplicaRun {
   private void measureFirstMinute(
       CancelTraffic traffic, ReplicaCpu cpu, Instant start, Map<String, Long> figures) {
     int from = 0;
-    for (int to : List.of(10, 20, 30, 40, REPLACEMENT_SECOND)) {
+    for (int to : List.of(10, 20, 30, 40, load.seconds)) {
       long answered = traffic.answered();
       Duration used = cpu.total();
       Duration usedForWork = cpu.withoutCompilers();
       Sleep.forDuration(Duration.between(Instant.now(), start.plusSeconds(to)));
       long messages = (traffic.answered() - answered) * 100 / load.cancelPercent;
       String period = "Seconds %d to %d: ".formatted(from, to);
-      figures.put(period + "messages a second", messages / (to - from));
+      if (from > 0) { // No cancel is sent in the first period.
+        figures.put(period + "messages a second", messages / (to - from));
+      }
       figures.put(period + "CPU, %", cpu.total().minus(used).toMillis() / 10 / (to - from));
       figures.put(
           period + "CPU without the compilers, %",
