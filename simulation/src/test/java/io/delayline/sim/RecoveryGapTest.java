@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.model.SourceLog;
 import io.delayline.ops.recovery.RecoveryPlan;
+import io.delayline.sim.CallFaultSchedule.CallFault;
 import io.delayline.sim.IdIndexWorkload.Placement;
 import io.delayline.sim.Incident.Copy;
 import io.delayline.sim.Incident.Damage;
@@ -129,6 +130,20 @@ class RecoveryGapTest extends IncidentTestBase {
     recovery.restoreMessages(incident.table());
 
     assertThat(recovery.plan().gaps()).anyMatch(gap -> gap.contains("cancels and series are lost"));
+  }
+
+  @Test
+  void reportsNoLossForALargeMessageThatTheReplicasReadAgain() {
+    prepare(NEW_TABLE, 50, Damage.QUEUES_PURGED);
+    s.env().catalog().useLargeRecords(1, s.env().table());
+    IntStream.range(0, 40).forEach(_ -> workload.message(5, 1));
+    s.failCalls(20, 150, RemoteOperation.COMMIT, CallFault.THROTTLE, 1);
+    var uncommitted = IntStream.range(0, 10).mapToObj(_ -> workload.message(30, 2_000)).toList();
+    incident.beforeRecovery = () -> deleteAll(SimTableMaintenance.ItemKind.CHUNKS);
+
+    assertThat(incident.run().gaps()).isEmpty();
+    s.run(2_100);
+    assertThat(uncommitted).allMatch(TrackedRecord::delivered);
   }
 
   @Test

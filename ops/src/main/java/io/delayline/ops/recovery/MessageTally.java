@@ -30,6 +30,7 @@ final class MessageTally {
   private final PositionSet notArriving = new PositionSet();
 
   private final PositionSet done = new PositionSet();
+  private final PositionSet unread = new PositionSet();
   private final Map<RecordPosition, DelayedMessage> withoutContent = new ConcurrentHashMap<>();
 
   /**
@@ -71,6 +72,13 @@ final class MessageTally {
     missing.removeAll(safe);
     unverified.removeAll(safe);
     withoutContent.keySet().removeIf(safe::contains);
+  }
+
+  /**
+   * Notes a record that intake will read, so that its content is safe even if its chunks are lost.
+   */
+  void markUnread(RecordPosition position) {
+    unread.add(position);
   }
 
   /** Leaves a message out of the count, although it is restored. */
@@ -127,7 +135,7 @@ final class MessageTally {
 
   /** A modifiable view of the messages whose content no source has. */
   Collection<DelayedMessage> withoutContent() {
-    withoutContent.keySet().removeIf(missing::contains);
+    withoutContent.keySet().removeIf(each -> missing.contains(each) || unread.contains(each));
     return withoutContent.values();
   }
 }

@@ -102,6 +102,9 @@ final class MissingMessages {
     Optional<DelayedMessage> message = record.decoded().messageToDeliver();
     message.ifPresent(onSeen);
     coverage.onRecord(record.source());
+    if (scope.holds(record)) {
+      tally.markUnread(RecordPosition.of(record.source()));
+    }
     boolean isMissing =
         !scope.holds(record)
             && !tally.contains(RecordPosition.of(record.source()))
