@@ -1,5 +1,6 @@
 package io.delayline.cancel;
 
+import io.delayline.marker.MarkerGroup;
 import io.delayline.marker.MarkerPack;
 import io.delayline.marker.MarkerPlace;
 import io.delayline.marker.MarkerRange;
@@ -124,17 +125,32 @@ public final class CancelLog {
     return places.stream().map(MarkerRange::all).toList();
   }
 
-  private static boolean tryReadRound(PageReader reader, List<MarkerPack> found) {
+  private boolean tryReadRound(PageReader reader, List<MarkerPack> found) {
     try {
       reader.readRound(page -> {
-        found.addAll(page.packs());
-        return page.next();
+        page.packs().stream().filter(pack -> dueGroupOf(pack).isEmpty()).forEach(found::add);
+        Optional<MarkerGroup> skipped =
+            page.packs().isEmpty() ? Optional.empty() : dueGroupOf(page.packs().getLast());
+        return skipped.isEmpty()
+            ? page.next()
+            : page.next().flatMap(rest -> rest.skipTo(skipped.get().end()));
       });
       return true;
     } catch (ServiceUnavailableException e) {
       log.debug("Reading cancel markers for a move failed: {}", e.getMessage());
       return false;
     }
+  }
+
+  /**
+   * Returns the group of a pack that has recently become due, and so is not moved yet. The replicas
+   * can take minutes to read a group, and would then read and cache its markers twice.
+   */
+  private Optional<MarkerGroup> dueGroupOf(MarkerPack pack) {
+    long now = wall.instant().getEpochSecond();
+    long since = now - policy.tickPeriod().multipliedBy(NEAR_TICKS).toSeconds();
+    return MarkerGroup.of(pack.place(), pack.sortKey())
+        .filter(group -> since < group.firstSecond() && group.firstSecond() <= now);
   }
 
   /**

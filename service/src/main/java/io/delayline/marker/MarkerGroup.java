@@ -11,8 +11,9 @@ import java.util.regex.Pattern;
  * read these items like any others.
  *
  * @param prefix the start of the items' sort keys, which ends with a space
+ * @param firstSecond no marker is due before this epoch second
  */
-public record MarkerGroup(String prefix, Owner owner) {
+public record MarkerGroup(String prefix, long firstSecond, Owner owner) {
   private static final Pattern LOG_KEY = Pattern.compile("(\\d{12}) (to|only)=(\\S+) ");
   private static final Pattern COPY_KEY = Pattern.compile("(?:~pack#)?to=(\\S+) ");
   private static final Pattern SINGLE_MARKER_KEY = Pattern.compile("\\d+ (\\S+) ");
@@ -49,12 +50,16 @@ public record MarkerGroup(String prefix, Owner owner) {
     if (!key.lookingAt()) {
       return Optional.empty();
     }
+    long first =
+        switch (place) {
+          case MarkerPlace.Log _ -> Long.parseLong(key.group(1));
+          case MarkerPlace.Window window -> window.start();
+          case MarkerShard shard -> shard.second();
+        };
     OptionalLong second =
-        isLog && key.group(2).equals("only")
-            ? OptionalLong.of(Long.parseLong(key.group(1)))
-            : OptionalLong.empty();
+        isLog && key.group(2).equals("only") ? OptionalLong.of(first) : OptionalLong.empty();
     return Optional.of(
-        new MarkerGroup(key.group(), new Owner(key.group(key.groupCount()), second)));
+        new MarkerGroup(key.group(), first, new Owner(key.group(key.groupCount()), second)));
   }
 
   private static Pattern patternOf(MarkerPlace place, String sortKey) {

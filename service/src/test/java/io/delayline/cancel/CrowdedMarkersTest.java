@@ -183,6 +183,20 @@ class CrowdedMarkersTest {
   }
 
   @Test
+  void ticksLeaveTheCrowdInTheLogWhileReplicasMayBeReadingIt() {
+    cancel(crowd, Stored.LOG);
+    CancellationService replica = newReplica(1 << 20);
+    clock.advance(Duration.ofSeconds(30));
+    replica.log().onTick();
+    assertThat(store.packs()).extracting(MarkerPack::place).doesNotContain(SHARD);
+    assertThat(store.calls(Call.READ_LOG)).isLessThan(20);
+
+    clock.advance(Duration.ofMinutes(10));
+    replica.log().onTick();
+    assertThat(store.packs()).extracting(MarkerPack::place).containsOnly(SHARD);
+  }
+
+  @Test
   void theReadOfTheCrowdPausesWhenItIsThrottled() {
     cancel(crowd, Stored.SECOND);
     store.during(
