@@ -54,9 +54,10 @@ public record CancelForecast(long limit) {
   private String describe(BacklogMinute minute) {
     return String.format(
         Locale.ROOT,
-        "The minute from %s has %,d cancels, probably more than %,d of them in one second. Every"
+        "The minute from %s has %,d cancels, probably more than %,d of them for one second. Every"
             + " replica must read them, so the remaining messages of that second and target can be"
-            + " late. To avoid that, purge those messages, and send them again for another second.",
+            + " late. To avoid that, move those messages to another second. See 'Many cancels' in"
+            + " docs/cancellation.md.",
         Instant.ofEpochSecond(minute.start()),
         minute.cancelled(),
         limit);

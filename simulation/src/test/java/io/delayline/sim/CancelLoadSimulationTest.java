@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The cost and the punctuality of heavy traffic of which 90 % is cancelled by due time. */
 class CancelLoadSimulationTest {
-  /** The manual's figures are for 200,000 and 300,000, which take minutes to simulate. */
+  /** A burst of 300,000 takes minutes to simulate. */
   private static final int BURST = Integer.getInteger("simulation.burst", 30_000);
 
   private static final int BURST_REPLICAS = 10;
