@@ -145,6 +145,7 @@ class RecoverCommandIT {
                   "DELAYLINE_TICK_VISIBILITY", "5s",
                   "DELAYLINE_LEVELS", "30s"));
       site.awaitServing(List.of(replica));
+      awaitJournal(2);
       for (String each : List.of(target, compacted)) {
         producer
             .send(
@@ -203,7 +204,7 @@ class RecoverCommandIT {
       Awaitility.await()
           .atMost(TIMEOUT)
           .until(() -> cli.json("backlog").path("lag").toString().equals("[]"));
-      Awaitility.await().atMost(TIMEOUT).until(() -> recordedQueues() == queues.size());
+      awaitJournal(queues.size());
       String recover = "recover --yes --damaged-at " + Instant.now();
       for (String queue : queues) {
         String url = sqs.getQueueUrl(request -> request.queueName(queue)).queueUrl();
@@ -225,10 +226,17 @@ class RecoverCommandIT {
     }
   }
 
-  private long recordedQueues() {
+  /** A ready replica records its queues first, and its settings after it has read the frontier. */
+  private void awaitJournal(int queues) {
+    Awaitility.await()
+        .atMost(TIMEOUT)
+        .until(() -> itemsWith("queue") >= queues && itemsWith("newTable") > 0);
+  }
+
+  private long itemsWith(String attribute) {
     try (var dynamo = Tables.client(world.dynamo())) {
       return dynamo.scan(request -> request.tableName(site.table())).items().stream()
-          .filter(item -> item.containsKey("queue"))
+          .filter(item -> item.containsKey(attribute))
           .count();
     }
   }
