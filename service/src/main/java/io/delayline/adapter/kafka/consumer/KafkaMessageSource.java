@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -61,6 +62,7 @@ public final class KafkaMessageSource implements MessageSource {
   private final FetchFailureDetector fetchFailures;
   private final Supplier<ReadAheadConsumer> openReadAhead;
   private final ConsumerLagMonitor lag;
+  private final PollPacer pacer;
   private final List<String> topics;
   private final Duration session;
   private final LongSupplier nanos;
@@ -90,6 +92,7 @@ public final class KafkaMessageSource implements MessageSource {
         new FetchFailureDetector(positions::position, lag::lastStableOffset, nanos);
     this.openReadAhead = openReadAhead;
     this.lag = lag;
+    this.pacer = new PollPacer(nanos);
     this.topics = List.copyOf(topics);
     this.session = session;
     this.nanos = nanos;
@@ -188,12 +191,14 @@ public final class KafkaMessageSource implements MessageSource {
       member.restart(positions.invalidated());
       positions.initialize();
       reconcilePauses();
+      LockSupport.parkNanos(pacer.pauseNanos(wait, this::hasCaughtUp));
       ConsumerRecords<byte[], byte[]> polled = pollOrRewind(wait);
       positions.update(polled);
       logs.report(positions.logs(), polled);
       Set<TopicPartition> unpaused = new HashSet<>(consumer.assignment());
       unpaused.removeAll(consumer.paused());
       fetchFailures.polled(unpaused, polled.partitions());
+      pacer.onPolled(polled.count());
       List<SourceRecord> records = new ArrayList<>(polled.count());
       for (TopicPartition partition : polled.partitions()) {
         if (positions.isValid(partition)) {
@@ -207,6 +212,13 @@ public final class KafkaMessageSource implements MessageSource {
     } catch (KafkaException e) {
       throw KafkaErrorClassifier.failed("Polling Kafka topics " + topics, e);
     }
+  }
+
+  /** Returns whether the last fetch of every partition has reached its end. */
+  private boolean hasCaughtUp() {
+    return consumer.paused().isEmpty()
+        && consumer.assignment().stream()
+            .allMatch(partition -> consumer.currentLag(partition).orElse(1) == 0);
   }
 
   /**
