@@ -20,7 +20,10 @@ public final class ImageJvmOptions {
     List<String> options =
         read("java.options").map(option -> withHeapSize(option, memoryMib)).toList();
     // The image's entry point makes this choice.
-    String initialHeap = memoryMib >= 1_024 ? "-XX:InitialRAMPercentage=100" : "-XX:NewSize=48m";
+    String initialHeap =
+        memoryMib >= 1_024
+            ? "-XX:InitialRAMPercentage=100 -XX:+UseTransparentHugePages"
+            : "-XX:NewSize=48m";
     return "-XX:MaxRAM=" + memoryMib + "m " + initialHeap + " " + String.join(" ", options);
   }
 

@@ -8,9 +8,12 @@ import io.delayline.local.RelayProcess;
 import io.delayline.local.Topics;
 import io.delayline.local.World;
 import io.delayline.local.WorldOptions;
+import io.delayline.local.drill.AwsProxy;
+import io.delayline.local.drill.Counters;
 import io.delayline.local.drill.ScaledTimes;
 import io.delayline.local.process.RelayJar;
 import io.delayline.local.process.RelayProcessBuilder;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -35,12 +39,22 @@ public final class AotCacheTrainer {
   private static final Duration CACHE_WRITE_TIMEOUT = Duration.ofMinutes(15);
 
   private static final String TARGET = "training";
+  private static final String EVENTS = "training-events";
 
   /** One delay per path: delivery timer, SQS and DynamoDB. */
   private static final List<String> DELAYS = List.of("500ms", "3s", "10s");
 
   /** Enough for the indexer to share calls. */
   private static final int CANCELLED = 50;
+
+  /**
+   * Messages that are cancelled by id. The cache keeps the profiles of the methods that were
+   * compiled, so that a new replica need not collect them. That takes thousands of calls.
+   */
+  private static final int STEADY_IDS = 2_000;
+
+  /** Spreads those records over many polls and calls. */
+  private static final Duration STEADY_INTERVAL = Duration.ofMillis(4);
 
   /** With the drain's limit below, a part of these is prefetched from the burst queue. */
   private static final int BURST = 4_000;
@@ -72,12 +86,17 @@ public final class AotCacheTrainer {
   /** Like {@link #main}, but returns the relay's exit code. */
   public static int train(List<String> command) {
     Path directory = Directories.local();
-    try (World world = World.start(WorldOptions.in(directory))) {
+    // The proxy adds PartiQL to the emulator.
+    try (World world = World.start(WorldOptions.in(directory));
+        AwsProxy table = AwsProxy.ofDynamo(world.dynamo().endpoint())) {
+      world.topics().create(List.of(EVENTS), 1, Topics.LOG_APPEND_TIME);
       world.setUp(RelayJar.find());
       ProcessBuilder relay = new ProcessBuilder(command);
       relay.environment().putAll(world.environment());
       relay.environment().putAll(settings(world));
-      return run(world, RelayProcess.start("training", relay, directory));
+      relay.environment().putAll(table.environment());
+      relay.environment().put("DELAYLINE_EVENTS_TOPIC", EVENTS);
+      return run(world, RelayProcess.start("training", relay, directory), STEADY_IDS);
     }
   }
 
@@ -87,20 +106,27 @@ public final class AotCacheTrainer {
     }
     try (World world = World.start(WorldOptions.in(Directories.local()))) {
       world.setUp(jar);
-      run(world, world.startTraining(jar, settings(world)));
+      // A local relay has no optimizing compiler, and so no use for profiles.
+      run(world, world.startTraining(jar, settings(world)), /* steadyIds= */ 0);
     }
   }
 
   /** Sends the training records, stops the relay after delivery and returns its exit code. */
-  public static int run(World world, RelayProcess started) {
+  private static int run(World world, RelayProcess started, int steadyIds) {
     try (RelayProcess relay = started) {
       world.topics().create(List.of(TARGET), 1, Topics.LOG_APPEND_TIME);
       relay.awaitReady(TIMEOUT);
-      send(world.kafka().bootstrap());
+      send(world, records(), Duration.ZERO);
       int expected = DELAYS.size() + BURST + 1; // with the large record
       Awaitility.await("all training records are delivered")
           .atMost(TIMEOUT)
           .until(() -> relay.status().at("/records/delivered").asInt() >= expected);
+      send(world, cancelledById(steadyIds), STEADY_INTERVAL);
+      Awaitility.await("the cancels are decided")
+          .atMost(TIMEOUT)
+          .pollInterval(Duration.ofMillis(500))
+          .ignoreException(UncheckedIOException.class) // a busy replica may time out
+          .until(() -> Counters.of(List.of(relay)).sum("delayline_cancels_total") >= steadyIds);
       relay.requestStop();
       Awaitility.await("the relay has written its cache and exited")
           .atMost(CACHE_WRITE_TIMEOUT)
@@ -109,12 +135,26 @@ public final class AotCacheTrainer {
     }
   }
 
-  private static void send(String bootstrap) {
-    Map<String, Object> settings = Map.of("bootstrap.servers", bootstrap);
+  private static List<ProducerRecord<byte[], byte[]>> cancelledById(int ids) {
+    List<ProducerRecord<byte[], byte[]>> records = new ArrayList<>();
+    String due = String.valueOf(Instant.now().plusSeconds(3_600).toEpochMilli());
+    for (int i = 0; i < ids; i++) {
+      records.add(record(Map.of("delay-id", "timeout-" + i, "delay-until", due)));
+    }
+    for (int i = 0; i < ids; i++) {
+      records.add(record(Map.of("delay-id", "timeout-" + i, "delay-cancel", "true")));
+    }
+    return records;
+  }
+
+  private static void send(
+      World world, List<ProducerRecord<byte[], byte[]>> records, Duration interval) {
+    Map<String, Object> settings = Map.of("bootstrap.servers", world.kafka().bootstrap());
     try (KafkaProducer<byte[], byte[]> producer =
         new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
-      for (ProducerRecord<byte[], byte[]> record : records()) {
+      for (ProducerRecord<byte[], byte[]> record : records) {
         var _ = producer.send(record);
+        LockSupport.parkNanos(interval.toNanos());
       }
     }
   }
