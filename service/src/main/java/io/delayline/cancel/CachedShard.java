@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +36,9 @@ final class CachedShard {
     }
   }
 
-  /** The key of {@link #stored} for the targets that have no skipped group in the log or window. */
+  /**
+   * The key of {@link #byTarget} for the targets that have no skipped group in the log or window.
+   */
   private static final String ANY_TARGET = "";
 
   private final MarkerShard key;
@@ -43,10 +46,11 @@ final class CachedShard {
   private final MarkerSource source;
 
   /**
-   * The markers under the shard's own key. That key must be read after the skipped groups of the
-   * log and the window, so a target with such a group needs a read of its own.
+   * The caches of the log, the window and the shard's own key. That key must be read after the
+   * skipped groups of the log and the window, so a target with such a group needs a read of its
+   * own.
    */
-  private final Map<String, MarkerCache> stored = new ConcurrentHashMap<>();
+  private final Map<String, List<MarkerCache>> byTarget = new ConcurrentHashMap<>();
 
   /** Null until the second is closed. Later reads of the log have no markers of this second. */
   private @Nullable List<MarkerCache> unmoved;
@@ -102,16 +106,17 @@ final class CachedShard {
   }
 
   private List<MarkerCache> cachesOf(CancelKey subject) {
-    List<MarkerCache> caches = new ArrayList<>(unmoved().orElseThrow());
+    List<MarkerCache> caches = unmoved().orElseThrow();
     boolean followsGroup = false;
     for (MarkerCache cache : caches) {
       followsGroup |= cache.hasGroupOf(subject);
     }
-    caches.add(
-        stored.computeIfAbsent(
-            followsGroup ? subject.topic() : ANY_TARGET,
-            _ -> new MarkerCache(source, List.of(MarkerRange.all(key)), _ -> true)));
-    return caches;
+    return byTarget.computeIfAbsent(
+        followsGroup ? subject.topic() : ANY_TARGET,
+        _ -> {
+          var own = new MarkerCache(source, List.of(MarkerRange.all(key)), _ -> true);
+          return Stream.concat(caches.stream(), Stream.of(own)).toList();
+        });
   }
 
   /** Returns the markers for a subject that has no next read, unless they were evicted. */
@@ -157,7 +162,8 @@ final class CachedShard {
   }
 
   boolean shouldBeReplaced() {
-    List<MarkerCache> caches = new ArrayList<>(stored.values());
+    List<MarkerCache> caches = new ArrayList<>();
+    byTarget.values().forEach(ofTarget -> caches.add(ofTarget.getLast()));
     unmoved().ifPresent(caches::addAll);
     return MarkerCache.shouldBeReplaced(caches);
   }

@@ -61,7 +61,7 @@ final class MarkerCache {
   }
 
   boolean hasGroupOf(CancelKey subject) {
-    return partsOf(subject).size() > 1;
+    return !groups.isEmpty() && partsOf(subject).size() > 1;
   }
 
   /** Returns the next part that must be read for a subject. */
@@ -141,7 +141,9 @@ final class MarkerCache {
 
   /** Returns whether there are so many single markers that they must be looked up by key. */
   boolean lacksSingleMarkersOf(CancelKey subject) {
-    return partsOf(subject).stream().anyMatch(part -> part.lacksSingleMarkers);
+    return groups.isEmpty()
+        ? common.lacksSingleMarkers
+        : partsOf(subject).stream().anyMatch(part -> part.lacksSingleMarkers);
   }
 
   /** Frees the memory. Lookups that are under way continue by scanning. */

@@ -8,9 +8,13 @@ import java.time.Instant;
  * The entries of one id and kind whose {@link IndexEntry#order} lies strictly between two bounds.
  */
 public record IndexRange(IndexKey key, EntryKind kind, String lower, String upper) {
-  /** Returns an unbounded range: every order starts with a digit. */
+  // Every order starts with a digit.
+  private static final String BELOW_ALL = "/";
+  private static final String ABOVE_ALL = ":";
+
+  /** Returns an unbounded range. */
   public static IndexRange all(IndexKey key, EntryKind kind) {
-    return new IndexRange(key, kind, "/", ":");
+    return new IndexRange(key, kind, BELOW_ALL, ABOVE_ALL);
   }
 
   /** Returns the range of the entries with this timestamp. */
@@ -27,6 +31,9 @@ public record IndexRange(IndexKey key, EntryKind kind, String lower, String uppe
   boolean contains(IndexEntry entry) {
     if (entry.kind() != kind) {
       return false;
+    }
+    if (lower.equals(BELOW_ALL) && upper.equals(ABOVE_ALL)) {
+      return true; // Saves building the order.
     }
     String order = entry.order();
     return lower.compareTo(order) < 0 && order.compareTo(upper) < 0;

@@ -34,6 +34,9 @@ public final class TotalWriteOrder implements Comparator<RecordPosition> {
       Collection<T> records,
       Function<T, RecordPosition> position,
       Function<T, Object> content) {
+    if (records.size() < 2) {
+      return; // The usual lookup of a message has nothing to rank.
+    }
     records.stream()
         .map(record -> new Written(position.apply(record), content.apply(record)))
         .filter(record -> order.includes(record.position()))
