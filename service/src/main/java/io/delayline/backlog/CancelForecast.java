@@ -56,7 +56,8 @@ public record CancelForecast(long limit) {
         Locale.ROOT,
         "The minute from %s has %,d cancels, probably more than %,d of them for one second. Every"
             + " replica must read them, so the remaining messages of that second and target can be"
-            + " late. To avoid that, move those messages to another second. See 'Many cancels' in"
+            + " late. To avoid that, purge those messages and send them again for another"
+            + " second. See 'Many cancels' in"
             + " docs/cancellation.md.",
         Instant.ofEpochSecond(minute.start()),
         minute.cancelled(),

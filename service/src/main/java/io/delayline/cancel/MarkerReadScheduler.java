@@ -71,7 +71,8 @@ final class MarkerReadScheduler {
 
   /**
    * Closes the subject's second, and returns its markers. Blocks, but not for the read of a large
-   * group, because the caller's thread is shared with other targets.
+   * group, because the caller's thread is shared with other targets. The exception is a group that
+   * does not fit in memory, which this thread scans.
    *
    * @throws ServiceUnavailableException if the table is unavailable, or such a read is under way
    */

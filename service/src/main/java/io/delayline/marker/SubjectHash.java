@@ -5,8 +5,8 @@ import java.security.SecureRandom;
 /**
  * A hash of a due second, a target and an id. It evaluates their bytes as a polynomial modulo the
  * prime 2^61 - 1, at a secret random point. Two different subjects of n words have the same hash
- * for at most n of these points, whoever has chosen them. SHA-256 would take most of the time of
- * reading a marker.
+ * for at most n of these points, even if a sender chooses them to collide. SHA-256 would take most
+ * of the time of reading a marker.
  */
 final class SubjectHash {
   private static final int BITS = 61;
