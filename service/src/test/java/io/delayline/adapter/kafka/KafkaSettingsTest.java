@@ -32,6 +32,15 @@ class KafkaSettingsTest {
   }
 
   @Test
+  void eventsLingerWithinTheirDeliveryTimeout() {
+    KafkaSettings defaults = settings(Map.of(), Map.of(), Map.of());
+
+    assertThat(defaults.forEventProducer(Duration.ofSeconds(9), 0)).containsEntry("linger.ms", 25L);
+    assertThat(defaults.forEventProducer(Duration.ofMillis(200), 0))
+        .containsEntry("linger.ms", 10L);
+  }
+
+  @Test
   void scalesMaxPollRecordsWithTheHeap() {
     assertThat(KafkaSettings.pollRecords(256L << 20)).isEqualTo(51);
     assertThat(KafkaSettings.pollRecords(16L << 20)).isEqualTo(10);
