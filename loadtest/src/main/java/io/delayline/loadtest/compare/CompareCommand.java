@@ -41,7 +41,8 @@ public final class CompareCommand implements Callable<Integer> {
       paramLabel = "SCENARIO",
       arity = "1..*",
       description =
-          "first-burst, burst, local-burst, spread, trickle, large-burst, large-parked or million.")
+          "first-burst, burst, local-burst, spread, trickle, large-burst, large-parked, million or"
+              + " ten-million.")
   private List<ComparisonScenario> scenarios = new ArrayList<>();
 
   @Option(

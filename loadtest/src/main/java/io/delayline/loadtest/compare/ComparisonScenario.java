@@ -59,7 +59,16 @@ record ComparisonScenario(
               Map.of()),
           new ComparisonScenario(
               "large-parked", burst(LARGE_BURST, "60s"), Optional.empty(), PARKING),
-          of("million", burst(1_000_000, "180s")));
+          of("million", burst(1_000_000, "180s")),
+          of(
+              "ten-million",
+              new Workload(
+                      10_000_000,
+                      25_000,
+                      DelayDistribution.parse("1m"),
+                      false,
+                      RecordGenerator.random(100))
+                  .withIds(Workload.IdUsage.NONE)));
 
   /**
    * Returns a shorter scenario that lets the JIT compile the code of this one. A small burst is not

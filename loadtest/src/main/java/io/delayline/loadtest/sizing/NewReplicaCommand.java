@@ -49,7 +49,7 @@ public final class NewReplicaCommand implements Callable<Integer> {
       names = "--rate",
       paramLabel = "N",
       description =
-          "Messages per second, not counting cancels. Default: 500 for ids, 400 for bundles.")
+          "Messages per second, not counting cancels. Default: 800 for ids, 400 for bundles.")
   private @Nullable Integer rate;
 
   @Option(names = "--repeat", paramLabel = "N", description = "Runs per version. Default: 3.")

@@ -37,7 +37,7 @@ final class NewReplicaRun {
 
   enum Load {
     /** With the scaled times, these delays are parked, and their cancels are packed. */
-    IDS(500, 60, "40s..45s", 90),
+    IDS(800, 60, "40s..45s", 90),
     BUNDLES(400, 30, "5s..8s", 0);
 
     private final int defaultRate;
