@@ -49,6 +49,13 @@ locals {
       ]
     },
     {
+      Sid       = "SharedReads"
+      Effect    = "Allow"
+      Resource  = [aws_dynamodb_table.parked.arn]
+      Action    = ["dynamodb:PartiQLSelect"]
+      Condition = { BoolIfExists = { "dynamodb:FullTableScan" = "false" } }
+    },
+    {
       Sid       = "Metrics"
       Effect    = "Allow"
       Resource  = ["*"] # metrics have no ARN; the condition restricts the namespace

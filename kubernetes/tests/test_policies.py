@@ -49,6 +49,8 @@ def terraform_statements(file: str) -> list[Any]:
         for operator, key in re.findall(r'Condition = \{ "(.*?)" = \{ "(.*?)" = keys\(local.queue_tags', body):
             tags = re.findall(r'queue_tags = \{ "(.*?)"', (ROOT / "terraform/queues.tf").read_text())
             statement["Condition"] = {operator: {key: tags}}
+        for operator, key, value in re.findall(r'Condition = \{ (\w+) = \{ "(.*?)" = "(\w+)"', body):
+            statement["Condition"] = {operator: {key: value}}
         found.append(statement)
     return found
 

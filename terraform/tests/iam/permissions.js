@@ -22,6 +22,11 @@ export async function requiredPermissions(call, account) {
   const { service, operation } = call;
   if (service === 's3') return s3Permissions(call);
   if (service === 'sts' && operation === 'GetCallerIdentity') return [];
+  const selected = service === 'dynamodb' && /^SELECT \* FROM "(.+)"( WHERE pk IN )?/.exec(call.input.Statement ?? '');
+  if (selected) {
+    const context = { 'dynamodb:FullTableScan': String(!selected[2]) };
+    return [{ action: 'dynamodb:PartiQLSelect', resource: arn(call, `table/${selected[1]}`), context }];
+  }
 
   const name = service === 'sqs' ? operation.replace(/Batch$/, '') : operation;
   if (!(await iamActionExists(service, name))) throw new Error(`${service}:${name} is not an IAM action`);

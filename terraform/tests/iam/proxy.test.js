@@ -76,6 +76,17 @@ test('needs the permission on every resource of a call', async (context) => {
   assert.equal(await aws.json('dynamodb', 'BatchWriteItem', { RequestItems: { shop: [], other: [] } }), 403);
 });
 
+test('tells a PartiQL statement with partition keys from a scan', async (context) => {
+  const aws = await start(context);
+  const Condition = { BoolIfExists: { 'dynamodb:FullTableScan': 'false' } };
+  const Resource = 'arn:aws:dynamodb:eu-west-1:123456789012:table/shop';
+  await aws.grant({ Action: 'dynamodb:PartiQLSelect', Resource, Condition });
+  const execute = (/** @type {string} */ Statement) => aws.json('dynamodb', 'ExecuteStatement', { Statement });
+
+  assert.equal(await execute('SELECT * FROM "shop" WHERE pk IN [?, ?]'), 200);
+  assert.equal(await execute('SELECT * FROM "shop"'), 403);
+});
+
 test('evaluates a condition on a compressed CBOR call', async (context) => {
   const aws = await start(context);
   const Condition = { StringEquals: { 'cloudwatch:namespace': 'shop' } };

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class RoleTest {
   private static final Path ROLE = Path.of("..", "terraform", "relay-role.tf");
   private static final Pattern ACTION =
-      Pattern.compile("\"((?:sqs|dynamodb|cloudwatch|s3):[A-Z]\\w+)\"");
+      Pattern.compile("\"((?:sqs|dynamodb|cloudwatch|s3):[A-Z]\\w+)\"(?! =)"); // not condition keys
   private static final String SERVICES = "software.amazon.awssdk.services.";
 
   /** Client methods that are not API operations. */
@@ -37,6 +37,8 @@ class RoleTest {
   /** Operations whose IAM action has another name. */
   private static final Map<String, String> RENAMED =
       Map.of(
+          "ExecuteStatement",
+          "PartiQLSelect",
           "ListObjectsV2",
           "ListBucket",
           "GetBucketLifecycleConfiguration",

@@ -36,6 +36,8 @@ class OperatorPolicyTest {
       Set.of("builder", "close", "serviceClientConfiguration");
   private static final Map<String, String> RENAMED =
       Map.of(
+          "dynamodb:ExecuteStatement",
+          "dynamodb:PartiQLSelect",
           "sqs:SendMessageBatch",
           "sqs:SendMessage",
           "s3:GetObjectAsBytes",

@@ -43,6 +43,7 @@ public enum ExternalCall {
       "stop or replace a series",
       "dynamodb:UpdateItem, dynamodb:GetItem and dynamodb:DeleteItem"),
   READ_INDEX("Query", "read the id index", "dynamodb:Query"),
+  READ_SEVERAL_IDS("ExecuteStatement", "read several ids at once", "dynamodb:PartiQLSelect"),
   READ_DEFINITION("GetItem", "read the definition of a series", "dynamodb:GetItem"),
   READ_FRONTIER("GetItem", "read the frontier", "dynamodb:GetItem"),
   CREATE_FRONTIER("PutItem", "create the frontier", "dynamodb:PutItem"),
@@ -115,6 +116,8 @@ public enum ExternalCall {
           CHANGE_BUNDLE_VISIBILITY,
           CHANGE_TICK_VISIBILITY ->
           false;
+      // The replica then queries each id.
+      case READ_SEVERAL_IDS -> false;
       // The replica keeps its last copy of the rules.
       case READ_PURGES, WRITE_PURGES -> false;
       // Only a recovery needs the journal.

@@ -32,4 +32,10 @@ public interface IdIndexStore extends IdIndexReader {
    * Reads up to {@code limit} entries of an id: its requests and then its messages, latest first.
    */
   List<IndexEntry> entriesOf(IndexKey key, int limit);
+
+  /**
+   * Reads up to {@code limit} entries of up to 50 different ids. Those of one id have the order of
+   * {@link #entriesOf}. Returns no entries if the table cannot make this read.
+   */
+  List<IndexEntry> entriesOfAll(List<IndexKey> keys, int limit);
 }

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * so that a cancel finds the message just before it and each result is published once. A batch
  * never spans partitions: a message may leave its cancel to a request in the batch, and the
  * request's partition could move to a replica that has read too early. The batches of different ids
- * start in groups, which share their writes.
+ * start in groups, which share their writes and reads.
  */
 public final class IdIndexer {
   /** Leaves calls for other ids, and keeps one id below DynamoDB's write limit per key. */
@@ -103,6 +103,7 @@ public final class IdIndexer {
   private final Duration retention;
   private final BoundedExecutor executor;
   private final BatchStarter starter;
+  private final SharedIndexReads sharedReads;
   private final Counter indexed;
   private final IndexDeadlines deadlines;
   private final EarlyRequests early;
@@ -137,6 +138,7 @@ public final class IdIndexer {
     this.retention = retention;
     this.executor = executor;
     this.starter = new BatchStarter(lingerTimer);
+    this.sharedReads = new SharedIndexReads(store);
     this.indexed = registry.counter(MeterNames.INDEXED);
     this.deadlines = new IndexDeadlines(wall);
     this.early = new EarlyRequests(this, deadlines, wall);
@@ -263,7 +265,7 @@ public final class IdIndexer {
                   .map(IndexAttempt::operation)
                   .toList());
     } finally { // A batch that never ends would block its id.
-      batches.forEach(IndexOperationBatch::start);
+      sharedReads.start(batches);
     }
   }
 

@@ -52,29 +52,63 @@ record IndexOperationBatch(
     }
   }
 
+  /** Returns whether every operation has stored its entries, and has read nothing yet. */
+  boolean isReadyForLookup() {
+    for (IndexAttempt attempt : attempts) {
+      if (!attempt.operation().isWritten() || !attempt.operation().isBeforeLookup()) {
+        return false;
+      }
+    }
+    return !attempts.isEmpty();
+  }
+
+  IndexKey key() {
+    return attempts.getFirst().operation().entry().key();
+  }
+
+  /** Estimates the id's entries: those of this batch, and one earlier message for each request. */
+  int expectedEntries() {
+    int count = 0;
+    for (IndexAttempt attempt : attempts) {
+      count += attempt.operation().entry().kind() == IndexEntry.EntryKind.REQUEST ? 2 : 1;
+    }
+    return count;
+  }
+
   /** Starts the batch without blocking. */
   void start() {
+    start(List.of());
+  }
+
+  /**
+   * Like {@link #start()}.
+   *
+   * @param known all entries of the id, read after the batch was ready for its lookup; or none
+   */
+  void start(List<IndexEntry> known) {
     try {
-      executor.execute(this::write);
+      executor.execute(() -> write(known));
     } catch (RejectedExecutionException e) {
       attempts.forEach(attempt -> attempt.fail("stopping"));
       onDone.run();
     }
   }
 
-  private void write() {
+  private void write(List<IndexEntry> known) {
     attempts.forEach(IndexAttempt::tryStart); // A handover can have ended since the shared write.
-    runPhase(operation -> !operation.isWritten(), IndexOperation::write, this::lookUp);
+    runPhase(operation -> !operation.isWritten(), IndexOperation::write, () -> lookUp(known));
   }
 
-  private void lookUp() {
+  private void lookUp(List<IndexEntry> known) {
     Set<IndexEntry> lookingUp =
         attempts.stream()
             .map(IndexAttempt::operation)
             .filter(IndexOperation::isBeforeLookup)
             .map(IndexOperation::entry)
             .collect(Collectors.toSet());
-    var lookup = ordered(prefetch(lookingUp), lookingUp);
+    IdIndexReader reader =
+        known.isEmpty() ? prefetch(lookingUp) : PrefetchedIndexReader.ofAll(table, key(), known);
+    var lookup = ordered(reader, lookingUp);
     runPhase(_ -> true, operation -> operation.lookUp(lookup), this::decide);
   }
 

@@ -36,15 +36,23 @@ record PrefetchedIndexReader(
         : readBetween(table, key, batch.stream().map(IndexEntry::order).sorted().toList());
   }
 
+  /** Returns the reader for an id of which all entries are known. */
+  static IdIndexReader ofAll(IdIndexReader table, IndexKey key, List<IndexEntry> entries) {
+    var covered =
+        List.of(IndexRange.all(key, EntryKind.REQUEST), IndexRange.all(key, EntryKind.MESSAGE));
+    return new PrefetchedIndexReader(table, covered, entries);
+  }
+
   /** The usual id has so few entries that this reads them all. */
   private static IdIndexReader readLatest(IdIndexStore table, IndexKey key, int limit) {
     List<IndexEntry> entries = table.entriesOf(key, limit);
+    if (entries.size() < limit) {
+      return ofAll(table, key, entries);
+    }
     IndexRange requests = IndexRange.all(key, EntryKind.REQUEST);
     IndexRange messages = IndexRange.all(key, EntryKind.MESSAGE);
     List<IndexRange> covered;
-    if (entries.size() < limit) {
-      covered = List.of(requests, messages);
-    } else if (entries.getLast().kind() == EntryKind.MESSAGE) {
+    if (entries.getLast().kind() == EntryKind.MESSAGE) {
       covered = List.of(requests, messages.after(entries.getLast()));
     } else {
       covered = List.of(requests.after(entries.getLast()));

@@ -38,6 +38,12 @@ public record ResilientIdIndexStore(SeriesStore delegate, ResourceCaller table)
   }
 
   @Override
+  public List<IndexEntry> entriesOfAll(List<IndexKey> keys, int limit) {
+    return table.get(
+        ExternalCall.READ_SEVERAL_IDS, Policy.BRIEF, () -> delegate.entriesOfAll(keys, limit));
+  }
+
+  @Override
   public Optional<IndexEntry> earliest(IndexRange range) {
     return table.get(ExternalCall.READ_INDEX, () -> delegate.earliest(range));
   }

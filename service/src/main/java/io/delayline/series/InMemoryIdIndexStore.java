@@ -81,6 +81,11 @@ public class InMemoryIdIndexStore implements SeriesStore {
   }
 
   @Override
+  public synchronized List<IndexEntry> entriesOfAll(List<IndexKey> keys, int limit) {
+    return keys.stream().flatMap(key -> entriesOf(key, limit).stream()).limit(limit).toList();
+  }
+
+  @Override
   public synchronized Optional<IndexEntry> earliest(IndexRange range) {
     return itemsIn(range).stream().findFirst().map(Item::entry);
   }

@@ -91,6 +91,7 @@ class ExternalCallsTest {
       idIndex.put                | PutItem                      | parked         | dynamodb:PutItem            | unready
       idIndex.putAll             | BatchWriteItem               | parked         | dynamodb:BatchWriteItem     | unready
       idIndex.entriesOf          | Query                        | parked         | dynamodb:Query              | unready
+      idIndex.entriesOfAll       | ExecuteStatement             | parked         | dynamodb:PartiQLSelect      | ready
       idIndex.earliest           | Query                        | parked         | dynamodb:Query              | unready
       idIndex.latest             | Query                        | parked         | dynamodb:Query              | unready
       idIndex.states             | Query                        | parked         | dynamodb:Query              | unready

@@ -111,6 +111,29 @@ public abstract class IdIndexStoreContract {
   }
 
   @Test
+  public void readsSeveralIdsAcrossPages() {
+    SeriesStore store = filledStore();
+    List<IndexKey> keys =
+        Stream.of("a", "it's", "\"?]", "z").map(id -> new IndexKey("orders", id)).toList();
+    for (IndexKey key : keys) {
+      ENTRIES.forEach(like ->
+          store.put(new IndexEntry(key, like.kind(), like.position(), Optional.empty()), DUE));
+    }
+
+    List<IndexEntry> all = store.entriesOfAll(keys, 30);
+
+    assertThat(all).hasSize(16);
+    for (IndexKey key : keys) {
+      assertThat(all)
+          .filteredOn(entry -> entry.key().equals(key))
+          .containsExactlyElementsOf(store.entriesOf(key, 9));
+    }
+    assertThat(store.entriesOfAll(keys, 13)).hasSize(13);
+    assertThat(store.entriesOfAll(List.of(KEY, new IndexKey("audit", "a")), 30))
+        .containsExactlyElementsOf(ENTRIES.reversed());
+  }
+
+  @Test
   public void keepsAMoveAndADefinitionWithoutOccurrencesButStartsNoSeries() {
     SeriesStore store = newStore();
     SERIES_CHANGES.forEach(entry -> store.put(entry, DUE));

@@ -47,9 +47,18 @@ class BulkWorkSimulationTest {
   @ParameterizedTest
   @EnumSource
   void shortDelaysAndTheirCancelsOvertake(BulkKind kind) {
-    Scenario s = scenario(INDEXED);
+    assertOvertaking(scenario(INDEXED), kind, BULK);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"MESSAGES_WITH_IDS", "CANCELS_BY_ID"})
+  void theyAlsoOvertakeABulkThatSharesItsReads(BulkKind kind) {
+    assertOvertaking(withSlowServices(INDEXED), kind, 5 * BULK);
+  }
+
+  private static void assertOvertaking(Scenario s, BulkKind kind, int records) {
     var load = new IdIndexWorkload(s.env());
-    bulk(s, load, kind, BULK);
+    bulk(s, load, kind, records);
     List<TrackedRecord> soon = new ArrayList<>();
     List<TrackedRecord> cancelled = new ArrayList<>();
     for (int i = 0; i < 6; i++) { // The first are written in the middle of the bulk.
@@ -69,7 +78,7 @@ class BulkWorkSimulationTest {
 
     run(s, START + 8.5);
 
-    assertThat(s.env().topics().committed(partition(0))).isLessThan(BULK / 2);
+    assertThat(s.env().topics().committed(partition(0))).isLessThan(records / 2);
     assertThat(Scenario.maxLateness(soon)).isLessThan(Guarantees.ON_TIME);
     assertThat(cancelled).allMatch(s.env().cancelResults()::isCancelled);
   }
@@ -242,7 +251,14 @@ class BulkWorkSimulationTest {
     assertThat(s.violationsOfTheManual()).isEmpty();
   }
 
+  /** Without shared reads, a small bulk of ids lasts for the whole run. */
   private static Scenario scenario(ScenarioConfig config) {
+    Scenario s = withSlowServices(config);
+    s.env().behavior().withoutPartiQl();
+    return s;
+  }
+
+  private static Scenario withSlowServices(ScenarioConfig config) {
     Scenario s = new Scenario(Seeds.exploredOr(0), config);
     s.at(START, () -> s.env().faults().awsCapacity(380));
     return s;

@@ -103,8 +103,17 @@ class IdIndexSimulationTest {
 
   /** Counts all calls to the table at 200 messages a second, with cancels 2 s after them. */
   @ParameterizedTest
-  @CsvSource({"false, 1.2", "true, 2.2"})
-  void idsShareTheirWrites(boolean halfCancelled, double maxCallsPerMessage) {
+  @CsvSource({
+    "false, false, 1, 1.2",
+    "false, true, 1, 2.2",
+    "true, false, 0.1, 0.3",
+    "true, true, 0.5, 1.1"
+  })
+  void idsShareTheirCalls(
+      boolean partiQl,
+      boolean halfCancelled,
+      double minCallsPerMessage,
+      double maxCallsPerMessage) {
     int messages = 3_000;
     Scenario s =
         new Scenario(
@@ -113,6 +122,9 @@ class IdIndexSimulationTest {
     s.env().faults().awsLatency(20);
     s.env().behavior().withoutShortPages();
     var load = new IdIndexWorkload(s.env());
+    if (!partiQl) {
+      s.env().behavior().withoutPartiQl();
+    }
     for (int i = 0; i < messages + 600; i++) {
       load.message("id" + i, on(i % 4, 4 + i / 200.0), 1_800);
       if (halfCancelled && i % 2 == 0) {
@@ -128,7 +140,7 @@ class IdIndexSimulationTest {
     double callsPerMessage = calls.doubleValue() / messages;
     SimulationRunner.withoutLogs(() -> s.run(26));
 
-    assertThat(callsPerMessage).isBetween(1.0, maxCallsPerMessage);
+    assertThat(callsPerMessage).isBetween(minCallsPerMessage, maxCallsPerMessage);
     assertThat(resultCounts(s))
         .isEqualTo(halfCancelled ? Map.of(EventType.CANCELLED, 1_800L) : Map.of());
   }

@@ -645,6 +645,7 @@ class SeriesSimulationTest {
                 .with("MAX_UNCOMMITTED", "2001"));
     SeriesWorkload load = s.env().series();
     s.skipFirstPromotion();
+    s.env().behavior().withoutPartiQl();
     s.env().faults().awsCapacity(200); // Indexing the backfill takes 30 s.
     s.stream("t1", 6_000, 3, 0, () -> 1_000);
     Request stopped = load.define("stopped", "t0", on(0, 5), TENS);

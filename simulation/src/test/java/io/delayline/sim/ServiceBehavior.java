@@ -31,6 +31,7 @@ final class ServiceBehavior {
   private int maxReceive = 3;
   private ReceiveOrder order;
   private boolean shortPages = true;
+  private boolean partiQl = true;
   private boolean missedDeletes = true;
   private boolean emptyReceives = true;
 
@@ -58,6 +59,15 @@ final class ServiceBehavior {
   /** Lets no deleted SQS message return, for a test that allows no duplicate at all. */
   void withoutMissedDeletes() {
     missedDeletes = false;
+  }
+
+  /** Refuses shared reads of the id index, as with the IAM role of an earlier release. */
+  void withoutPartiQl() {
+    partiQl = false;
+  }
+
+  boolean allowsPartiQl() {
+    return partiQl;
   }
 
   /** Lets no long poll overlook a visible message. */

@@ -8,6 +8,7 @@ import io.delayline.index.IndexKey;
 import io.delayline.index.IndexRange;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.SendOutcome;
+import io.delayline.model.ServiceUnavailableException;
 import io.delayline.series.SeriesState;
 import io.delayline.series.SeriesStore;
 import java.time.Instant;
@@ -27,6 +28,9 @@ import java.util.stream.Stream;
  */
 final class SimIdIndexStore implements SeriesStore {
   private static final String IN_USE = "definitions";
+
+  /** The most items in a page of a PartiQL statement with several partition keys. */
+  private static final int STATEMENT_PAGE = 10;
 
   /** An entry, with the state that it had when it was read. */
   private record ReadEntry(IndexEntry entry, Optional<SeriesState> state) {}
@@ -97,6 +101,41 @@ final class SimIdIndexStore implements SeriesStore {
         (last, max) ->
             last.map(entry -> entriesAfter(entry, max)).orElseGet(() -> store.entriesOf(key, max)),
         limit);
+  }
+
+  /** Each page is a call, is charged for each of its ids, and fails if one of them is throttled. */
+  @Override
+  public List<IndexEntry> entriesOfAll(List<IndexKey> keys, int limit) {
+    PartitionThroughput.Capacity reads = calls.env().table().throughput().reads();
+    List<IndexEntry> found = new ArrayList<>();
+    while (calls.env().behavior().allowsPartiQl() && found.size() < limit) {
+      int size = calls.env().behavior().shortPage(STATEMENT_PAGE).orElse(STATEMENT_PAGE);
+      List<IndexEntry> earlier = List.copyOf(found);
+      List<IndexEntry> page =
+          calls.call(RemoteOperation.READ_INDEX, () -> pageAfter(earlier, keys, size));
+      if (!page.stream()
+          .map(IndexEntry::key)
+          .distinct()
+          .allMatch(key -> reads.tryConsume(key.toString(), 0))) {
+        throw new ServiceUnavailableException("the partition of an id is at its limit");
+      }
+      found.addAll(page);
+      if (page.size() < size) {
+        break;
+      }
+    }
+    return found.stream().limit(limit).toList();
+  }
+
+  private List<IndexEntry> pageAfter(List<IndexEntry> earlier, List<IndexKey> keys, int size) {
+    List<IndexEntry> page = new ArrayList<>();
+    int next = 0;
+    if (!earlier.isEmpty()) {
+      page.addAll(entriesAfter(earlier.getLast(), size));
+      next = keys.indexOf(earlier.getLast().key()) + 1;
+    }
+    page.addAll(store.entriesOfAll(keys.subList(next, keys.size()), size - page.size()));
+    return page;
   }
 
   /** Requests precede messages in the descending order of sort keys. */

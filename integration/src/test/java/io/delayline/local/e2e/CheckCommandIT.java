@@ -157,7 +157,7 @@ class CheckCommandIT {
   /** Grants each reported permission, as an operator would, until none is missing. */
   @Test
   void reportsEveryMissingIamPermission() throws IOException {
-    Set<String> optional = Set.of("sqs:ListQueueTags", "sqs:TagQueue");
+    Set<String> optional = Set.of("sqs:ListQueueTags", "sqs:TagQueue", "dynamodb:PartiQLSelect");
     Set<String> missing = rolePermissions();
     missing.removeAll(optional);
     try (AwsProxy sqs = site.sqsProxy();
@@ -188,7 +188,7 @@ class CheckCommandIT {
   }
 
   private static Set<String> rolePermissions() throws IOException {
-    return Pattern.compile("\"((?:sqs|dynamodb):\\w+)\"")
+    return Pattern.compile("\"((?:sqs|dynamodb):\\w+)\"(?! =)") // not condition keys
         .matcher(Files.readString(Path.of("..", "terraform", "relay-role.tf")))
         .results()
         .map(permission -> permission.group(1))

@@ -193,7 +193,8 @@ public final class AwsProxy implements AwsApi {
   }
 
   private Fault.Reply forwardDeduplicated(Fault.Call call) throws InterruptedException {
-    return behavior.answer(call, same -> deduplication.answer(same, this::forward));
+    Fault.Api emulator = same -> PartiQlSelect.forward(same, this::forward);
+    return behavior.answer(call, same -> deduplication.answer(same, emulator));
   }
 
   private Fault.Reply forward(Fault.Call call) throws InterruptedException {

@@ -45,7 +45,7 @@ public final class Faults {
   private static String permission(Call call) {
     return call.isToSqs()
         ? "sqs:" + call.action().replaceFirst("Batch$", "")
-        : "dynamodb:" + call.action();
+        : "dynamodb:" + call.action().replace(PartiQlSelect.ACTION, "PartiQLSelect");
   }
 
   /** Fails the request with HTTP 503. */

@@ -15,7 +15,7 @@ import software.amazon.awssdk.awscore.exception.AwsServiceException;
 /** Classifies AWS errors as retriable, permanent or of unknown outcome. */
 public final class AwsErrorClassifier {
   /** SQS returns KmsAccessDenied when a permission on the queue's KMS key is missing. */
-  static final Set<String> DENIED =
+  public static final Set<String> DENIED =
       Set.of("AccessDenied", "AccessDeniedException", "KmsAccessDenied");
 
   static final Set<String> BAD_CREDENTIALS =

@@ -44,10 +44,18 @@ public final class InMemoryTable implements Fault {
       return api.answer(call);
     }
     try {
-      return execute(call.action(), request);
+      return call.action().equals(PartiQlSelect.ACTION)
+          ? PartiQlSelect.answer(request, this::readPage)
+          : execute(call.action(), request);
     } catch (UnsupportedOperationException e) {
       return Faults.error(BAD_REQUEST, "ValidationException", "Not supported: " + e.getMessage());
     }
+  }
+
+  private synchronized ObjectNode readPage(ObjectNode request) {
+    ObjectNode response = request.objectNode();
+    response.putObject("ConsumedCapacity").put("CapacityUnits", query(request, response));
+    return response;
   }
 
   private synchronized Reply execute(String action, ObjectNode request) {

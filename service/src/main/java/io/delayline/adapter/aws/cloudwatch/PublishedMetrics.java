@@ -42,6 +42,7 @@ final class PublishedMetrics {
           "DeleteItem",
           "DescribeTable",
           "DescribeTimeToLive",
+          "ExecuteStatement",
           "GetItem",
           "PutItem",
           "Query",

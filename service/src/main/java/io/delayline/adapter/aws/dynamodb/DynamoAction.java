@@ -14,9 +14,12 @@ final class DynamoAction {
   static final AwsAction PUT = action("PutItem", CallPurpose.TICKS);
   static final AwsAction UPDATE = action("UpdateItem", CallPurpose.TICKS);
 
+  static final AwsAction SELECT =
+      new AwsAction("ExecuteStatement", "dynamodb:PartiQLSelect", CallPurpose.INDEX);
+
   private DynamoAction() {}
 
-  /** Every call is its own IAM action. */
+  /** Returns a call whose IAM action has the same name. */
   private static AwsAction action(String call, CallPurpose purpose) {
     return new AwsAction(call, "dynamodb:" + call, purpose);
   }

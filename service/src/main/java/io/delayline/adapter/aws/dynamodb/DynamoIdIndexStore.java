@@ -37,12 +37,14 @@ final class DynamoIdIndexStore implements SeriesStore {
   private final DynamoDbTable<IdIndexItem> items;
   private final DynamoDbTable<DefinitionItem> definitions;
   private final DynamoCaller calls;
+  private final MultiPartitionReader partitions;
   private volatile boolean markedInUse;
 
   DynamoIdIndexStore(DynamoCaller calls) {
     this.items = calls.bind(IdIndexItem.SCHEMA);
     this.definitions = calls.bind(DefinitionItem.SCHEMA);
     this.calls = calls;
+    this.partitions = new MultiPartitionReader(calls);
   }
 
   @Override
@@ -73,6 +75,19 @@ final class DynamoIdIndexStore implements SeriesStore {
   public List<IndexEntry> entriesOf(IndexKey key, int limit) {
     var query = DynamoCaller.partitionQuery(IdIndexItem.partitionKey(key)).scanIndexForward(false);
     return read(query, limit, item -> item.toEntry(key));
+  }
+
+  @Override
+  public List<IndexEntry> entriesOfAll(List<IndexKey> keys, int limit) {
+    Map<String, IndexKey> ids = new HashMap<>();
+    keys.forEach(key -> ids.put(IdIndexItem.partitionKey(key), key));
+    return partitions.read(
+        ids.keySet(),
+        limit,
+        attributes -> {
+          IdIndexItem item = AbstractKeyedItem.read(IdIndexItem.SCHEMA, attributes);
+          return Optional.ofNullable(ids.get(item.partitionKey)).flatMap(item::toEntry);
+        });
   }
 
   @Override

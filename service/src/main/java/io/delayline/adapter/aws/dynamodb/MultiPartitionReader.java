@@ -1,0 +1,103 @@
+package io.delayline.adapter.aws.dynamodb;
+
+import io.delayline.adapter.aws.AwsErrorClassifier;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
+import software.amazon.awssdk.services.dynamodb.model.DynamoDbException;
+import software.amazon.awssdk.services.dynamodb.model.ExecuteStatementRequest;
+import software.amazon.awssdk.services.dynamodb.model.ExecuteStatementResponse;
+import software.amazon.awssdk.services.dynamodb.model.ReturnConsumedCapacity;
+
+/**
+ * Reads the items of several partition keys with one PartiQL statement. The role of an earlier
+ * release lacks the permission, and some emulators lack the operation. After such a refusal, this
+ * reader makes no more calls and returns no items. Thread-safe.
+ */
+final class MultiPartitionReader {
+  private static final Logger log = LoggerFactory.getLogger(MultiPartitionReader.class);
+
+  private final DynamoCaller calls;
+  private final AtomicBoolean isRefused = new AtomicBoolean();
+
+  MultiPartitionReader(DynamoCaller calls) {
+    this.calls = calls;
+  }
+
+  /**
+   * Reads up to {@code limit} items with strong consistency, in descending order of their keys.
+   *
+   * @param partitionKeys at most 50
+   * @param mapper returns empty for a malformed item, which is skipped
+   */
+  <T> List<T> read(
+      Set<String> partitionKeys,
+      int limit,
+      Function<Map<String, AttributeValue>, Optional<T>> mapper) {
+    ExecuteStatementRequest.Builder request =
+        ExecuteStatementRequest.builder()
+            .statement(statement(partitionKeys.size()))
+            .parameters(partitionKeys.stream().map(TableAttributes::text).toList())
+            .limit(limit)
+            .consistentRead(true)
+            .returnConsumedCapacity(ReturnConsumedCapacity.TOTAL);
+    List<T> found = new ArrayList<>();
+    while (!isRefused.get()) {
+      ExecuteStatementResponse page =
+          calls.call(DynamoAction.SELECT, () -> readPage(request.build())).orElse(null);
+      if (page != null) {
+        calls.metrics().read(DynamoAction.SELECT, page.consumedCapacity());
+        page.items().forEach(item -> mapper.apply(item).ifPresent(found::add));
+        if (found.size() >= limit) {
+          return found.subList(0, limit);
+        }
+        if (page.nextToken() == null) {
+          // A last evaluated key means that items can remain, but a request cannot start from it.
+          return page.lastEvaluatedKey().isEmpty() ? found : List.of();
+        }
+        request.nextToken(page.nextToken());
+      }
+    }
+    return List.of();
+  }
+
+  /** A table name cannot contain a quotation mark. */
+  private String statement(int keys) {
+    return "SELECT * FROM \""
+        + calls.table()
+        + "\" WHERE pk IN [?"
+        + ", ?".repeat(keys - 1)
+        + "] ORDER BY pk DESC, sk DESC";
+  }
+
+  private Optional<ExecuteStatementResponse> readPage(ExecuteStatementRequest request) {
+    try {
+      ExecuteStatementResponse page = calls.dynamo().executeStatement(request);
+      if (!page.hasItems()) {
+        throw new IllegalStateException("truncated response: Items is missing");
+      }
+      return Optional.of(page);
+    } catch (DynamoDbException e) {
+      boolean isDenied = AwsErrorClassifier.hasCode(e, AwsErrorClassifier.DENIED);
+      if (!isDenied && !AwsErrorClassifier.hasCode(e, DynamoErrorCodes.UNKNOWN_OPERATION)) {
+        throw e;
+      }
+      if (!isRefused.getAndSet(true) && isDenied) {
+        log.warn(
+            "The IAM action {} on the table '{}' is not allowed. This replica queries each id"
+                + " separately, and handles fewer messages with ids. Grant the action, and restart"
+                + " the replica.",
+            DynamoAction.SELECT.permission(),
+            calls.table());
+      }
+      return Optional.empty();
+    }
+  }
+}
