@@ -32,7 +32,11 @@ final class IndexerFixture {
   private long offset;
 
   IndexerFixture(SeriesStore store) {
-    indexer = newIndexer(store);
+    this(store, Integer.MAX_VALUE);
+}
+
+IndexerFixture(SeriesStore store, int maxCalls) {
+indexer = newIndexer(store, maxCalls);
   }
 
   /** The number of results {@code cancelled}. */
@@ -65,7 +69,7 @@ final class IndexerFixture {
     indexer.submit(indexer.newOperation(entry, () -> completed.add(name)), () -> true, _ -> {});
   }
 
-  private IdIndexer newIndexer(SeriesStore store) {
+  private IdIndexer newIndexer(SeriesStore store, int maxCalls) {
 
     var skew = new ClockSkewMonitor(clock, clock::nanos, Duration.ofSeconds(2));
     var cancellation = new CancellationFixture(clock, skew, Runnable::run, registry);
@@ -78,7 +82,7 @@ final class IndexerFixture {
             store, cancellation.service.handler().decider(), clock, Duration.ofDays(1)),
         clock,
         Duration.ofDays(1),
-        new BoundedExecutor(Runnable::run, Integer.MAX_VALUE),
+        new BoundedExecutor(Runnable::run, maxCalls),
         timers::add,
         registry);
   }
