@@ -166,7 +166,10 @@ final class CancelTraffic implements AutoCloseable {
     return unanswered.size();
   }
 
-  /** The time from a cancel's planned send until the broker appended its result. */
+  /** The number of messages that arrived early, or despite the result {@code cancelled}. */
+long wrongDeliveries() { synchronized (deliveries) { return deliveries.wrong() - deliveries.deliveredAmong(unanswered.keySet()); } }
+
+/** The time from a cancel's planned send until the broker appended its result. */
   long latencyMillis(double percentile) {
     return latencyMillis.getValueAtPercentile(percentile);
   }

@@ -10,7 +10,8 @@ import java.util.Set;
 final class ExpectedDeliveries {
   private final Map<String, Long> dueMillis = new HashMap<>();
   private final Set<String> delivered = new HashSet<>();
-  private long latestMillis;
+  private final Set<String> despiteCancel = new HashSet<>();
+private long latestMillis;
   private long wrong;
 
   synchronized void onSend(String id, long due) {
@@ -27,6 +28,7 @@ final class ExpectedDeliveries {
       Long due = dueMillis.remove(id);
       if (due == null || appendedMillis < due) {
         wrong++;
+if (due == null) { despiteCancel.add(id); }
       } else {
         latestMillis = Math.max(latestMillis, appendedMillis - due);
       }
@@ -48,4 +50,7 @@ final class ExpectedDeliveries {
   synchronized long wrong() {
     return wrong;
   }
+
+/** Returns how many of these messages arrived despite their cancel. */
+synchronized long deliveredAmong(Set<String> cancelledIds) { return cancelledIds.stream().filter(despiteCancel::contains).count(); }
 }

@@ -27,11 +27,11 @@ import java.util.concurrent.CompletableFuture;
  */
 final class NewReplicaRun {
   private static final int EVENT_PARTITIONS = 8;
-  private static final int WARM_UP_SECONDS = 20;
+  private static final int WARM_UP_SECONDS = 60;
   private static final int REPLACEMENT_SECONDS = 40;
 
-  /** The share of the rate at which the replica is replaced. The rest lets the new one catch up. */
-  private static final int PLANNED_PERCENT = 80;
+  /** The share of the rate at which the replica is replaced. Terraform adds tasks at this share of the CPU, and the rest lets a new replica catch up. */
+  private static final int PLANNED_PERCENT = 60;
 
   private static final Duration CATCH_UP_LIMIT = Duration.ofSeconds(20);
 
@@ -203,9 +203,8 @@ final class NewReplicaRun {
     }
     long missing = deliveries.missingBefore(end);
     System.out.printf(
-        "  %,d messages missing, %,d early or delivered despite a cancel, %,d cancels without the"
-            + " result 'cancelled'%n",
-        missing, deliveries.wrong(), traffic.unanswered());
+        "  %,d messages missing, %,d early or delivered despite the result 'cancelled', %,d"
+ + " cancels without that result%n", missing, traffic.wrongDeliveries(), traffic.unanswered());
     return missing + deliveries.wrong() + traffic.unanswered() == 0;
   }
 }

@@ -1,5 +1,6 @@
 package io.delayline.loadtest.sizing;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
@@ -22,5 +23,6 @@ class ExpectedDeliveriesTest {
     assertThat(deliveries.takeLatestMillis()).isZero();
     assertThat(deliveries.missingBefore(Instant.ofEpochMilli(6_000))).isOne();
     assertThat(deliveries.wrong()).isEqualTo(2);
+assertThat(deliveries.deliveredAmong(Set.of("cancelled", "early", "late"))).isOne();
   }
 }
