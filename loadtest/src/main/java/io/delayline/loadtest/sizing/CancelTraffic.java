@@ -39,7 +39,7 @@ final class CancelTraffic implements AutoCloseable {
    * A replica that is further behind than this indexes a message together with its cancel, which
    * saves a query. Real cancels come too late for that.
    */
-  private static final int CANCEL_LAG_SECONDS = 10;
+  static final int CANCEL_LAG_SECONDS = 10;
 
   private record Message(String id, long dueMillis) {}
 
@@ -167,9 +167,13 @@ final class CancelTraffic implements AutoCloseable {
   }
 
   /** The number of messages that arrived early, or despite the result {@code cancelled}. */
-long wrongDeliveries() { synchronized (deliveries) { return deliveries.wrong() - deliveries.deliveredAmong(unanswered.keySet()); } }
+  long wrongDeliveries() {
+    synchronized (deliveries) {
+      return deliveries.wrong() - deliveries.deliveredAmong(unanswered.keySet());
+    }
+  }
 
-/** The time from a cancel's planned send until the broker appended its result. */
+  /** The time from a cancel's planned send until the broker appended its result. */
   long latencyMillis(double percentile) {
     return latencyMillis.getValueAtPercentile(percentile);
   }

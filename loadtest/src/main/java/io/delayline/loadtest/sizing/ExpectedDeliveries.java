@@ -11,7 +11,7 @@ final class ExpectedDeliveries {
   private final Map<String, Long> dueMillis = new HashMap<>();
   private final Set<String> delivered = new HashSet<>();
   private final Set<String> despiteCancel = new HashSet<>();
-private long latestMillis;
+  private long latestMillis;
   private long wrong;
 
   synchronized void onSend(String id, long due) {
@@ -28,7 +28,9 @@ private long latestMillis;
       Long due = dueMillis.remove(id);
       if (due == null || appendedMillis < due) {
         wrong++;
-if (due == null) { despiteCancel.add(id); }
+        if (due == null) {
+          despiteCancel.add(id);
+        }
       } else {
         latestMillis = Math.max(latestMillis, appendedMillis - due);
       }
@@ -51,6 +53,8 @@ if (due == null) { despiteCancel.add(id); }
     return wrong;
   }
 
-/** Returns how many of these messages arrived despite their cancel. */
-synchronized long deliveredAmong(Set<String> cancelledIds) { return cancelledIds.stream().filter(despiteCancel::contains).count(); }
+  /** Returns how many of these messages arrived despite their cancel. */
+  synchronized long deliveredAmong(Set<String> cancelledIds) {
+    return cancelledIds.stream().filter(despiteCancel::contains).count();
+  }
 }

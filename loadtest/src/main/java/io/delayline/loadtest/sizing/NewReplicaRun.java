@@ -18,19 +18,23 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
  * Measures a new replica on one CPU, from intake to delivery. The broker, the in-memory queues and
- * table, and the sender use the other CPUs. So does a replacement until it is ready, which slows
- * those services.
+ * table, and the sender use the other CPUs. So do a replacement for the end of its start, and its
+ * predecessor while it stops.
  */
 final class NewReplicaRun {
   private static final int EVENT_PARTITIONS = 8;
   private static final int WARM_UP_SECONDS = 60;
   private static final int REPLACEMENT_SECONDS = 40;
 
-  /** The share of the rate at which the replica is replaced. Terraform adds tasks at this share of the CPU, and the rest lets a new replica catch up. */
+  /**
+   * The share of the rate at which the replica is replaced. Terraform adds tasks at this share of
+   * the CPU, and the rest lets a new replica catch up.
+   */
   private static final int PLANNED_PERCENT = 60;
 
   private static final Duration CATCH_UP_LIMIT = Duration.ofSeconds(20);
@@ -124,21 +128,20 @@ final class NewReplicaRun {
 
   Result measure(Build build) {
     try (TestDeployment deployment = newDeployment()) {
+      Optional<RelayProcess> replacement =
+          load == Load.IDS ? Optional.of(startAndPause(deployment, build)) : Optional.empty();
       RelayProcess first = start(deployment, build);
       cpuOf(first).reserveOneCpu();
       deployment.site().awaitServing(List.of(first));
       try (var traffic = new CancelTraffic(deployment.systemUnderTest(), eventsTopic())) {
         var sending = startSending(traffic, workload(rate, load.seconds));
         Map<String, Long> figures = new LinkedHashMap<>();
-        if (load == Load.IDS) {
+        if (replacement.isPresent()) {
           measureFirstMinute(traffic, cpuOf(first), Instant.now(), figures);
           sending.join();
           sending =
               startSending(traffic, workload(rate * PLANNED_PERCENT / 100, REPLACEMENT_SECONDS));
-          RelayProcess second = start(deployment, build);
-          second.awaitReady(Site.START_LIMIT);
-          cpuOf(second).pinToOneCpu();
-          first.stop();
+          replace(first, replacement.get());
         }
         Duration behind = sending.join();
         boolean isCorrect = awaitAndCheck(traffic);
@@ -153,6 +156,32 @@ final class NewReplicaRun {
         return new Result(figures, isCorrect);
       }
     }
+  }
+
+  /**
+   * Pauses a new replica before it joins the group. A whole start during the load would take the
+   * CPU of the broker and the emulators, which is an outage rather than a deployment.
+   */
+  private static RelayProcess startAndPause(TestDeployment deployment, Build build) {
+    RelayProcess relay = start(deployment, build);
+    Instant deadline = Instant.now().plus(Site.START_LIMIT);
+    while (!relay.log().contains("Connected to Kafka")) {
+      if (Instant.now().isAfter(deadline)) {
+        throw new IllegalStateException("The replacement did not start: " + relay.lastLines());
+      }
+      Sleep.forDuration(Duration.ofMillis(20));
+    }
+    relay.pause();
+    return relay;
+  }
+
+  /** Waits for the first cancels of the lower rate, so that the handover has the whole load. */
+  private static void replace(RelayProcess old, RelayProcess paused) {
+    Sleep.forDuration(Duration.ofSeconds(CancelTraffic.CANCEL_LAG_SECONDS));
+    paused.resume();
+    paused.awaitReady(Site.START_LIMIT);
+    cpuOf(paused).reserveOneCpu();
+    old.stop();
   }
 
   private static CompletableFuture<Duration> startSending(
@@ -204,7 +233,8 @@ final class NewReplicaRun {
     long missing = deliveries.missingBefore(end);
     System.out.printf(
         "  %,d messages missing, %,d early or delivered despite the result 'cancelled', %,d"
- + " cancels without that result%n", missing, traffic.wrongDeliveries(), traffic.unanswered());
+            + " cancels without that result%n",
+        missing, traffic.wrongDeliveries(), traffic.unanswered());
     return missing + deliveries.wrong() + traffic.unanswered() == 0;
   }
 }
