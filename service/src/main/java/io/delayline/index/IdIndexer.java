@@ -256,7 +256,8 @@ public final class IdIndexer {
 
   private void start(List<ScheduledBatch> group) {
     Instant first = group.getFirst().deadline();
-List<IndexOperationBatch> batches = group.stream().map(each -> takeBatch(each, first)).flatMap(Optional::stream).toList();
+    List<IndexOperationBatch> batches =
+        group.stream().map(each -> takeBatch(each, first)).flatMap(Optional::stream).toList();
     try {
       new SharedIndexWrites(store)
           .write(
@@ -270,14 +271,14 @@ List<IndexOperationBatch> batches = group.stream().map(each -> takeBatch(each, f
   }
 
   /**
- * A batch with a deadline continues with that of its group. With its own, it would wait behind
- * groups that have not started, and so would an urgent request for its id.
- */
-private Optional<IndexOperationBatch> takeBatch(ScheduledBatch scheduled, Instant groupDeadline) {
-Instant deadline = scheduled.deadline().equals(IndexDeadlines.NONE) ? IndexDeadlines.NONE : groupDeadline;
+   * A batch with a deadline continues with that of its group. With its own, it would wait behind
+   * groups that have not started, and so would an urgent request for its id.
+   */
+  private Optional<IndexOperationBatch> takeBatch(ScheduledBatch scheduled, Instant groupDeadline) {
+    Instant deadline =
+        scheduled.deadline().equals(IndexDeadlines.NONE) ? IndexDeadlines.NONE : groupDeadline;
     Instant now = wall.instant();
-    Executor calls =
-        executor.dueAt(IndexDeadlines.earlier(deadline, now.plus(STARTED_WAIT)), now);
+    Executor calls = executor.dueAt(IndexDeadlines.earlier(deadline, now.plus(STARTED_WAIT)), now);
     return take(scheduled.key(), MAX_BATCH_SIZE)
         .map(batch ->
             new IndexOperationBatch(

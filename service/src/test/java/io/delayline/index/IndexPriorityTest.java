@@ -1,14 +1,16 @@
 package io.delayline.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import io.delayline.model.SendOutcome;
-import java.util.Queue;
-import java.util.Optional;
-import java.util.ArrayDeque;
-import io.delayline.series.InMemoryIdIndexStore;
-import java.util.List;
+
 import io.delayline.index.IdIndexStore.ExpiringEntry;
+import io.delayline.model.SendOutcome;
+import io.delayline.series.InMemoryIdIndexStore;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import org.junit.jupiter.api.Test;
+
 /** The order of the work of a busy indexer, which makes one call at a time here. */
 class IndexPriorityTest {
   private final Queue<Runnable> duringWrite = new ArrayDeque<>();
@@ -38,6 +40,7 @@ class IndexPriorityTest {
 
     fixture.endLingers();
 
-    assertThat(fixture.completed).endsWith("message urgent", "message started", "message next", "message distant");
+    assertThat(fixture.completed)
+        .endsWith("message urgent", "message started", "message next", "message distant");
   }
 }

@@ -33,10 +33,10 @@ final class IndexerFixture {
 
   IndexerFixture(SeriesStore store) {
     this(store, Integer.MAX_VALUE);
-}
+  }
 
-IndexerFixture(SeriesStore store, int maxCalls) {
-indexer = newIndexer(store, maxCalls);
+  IndexerFixture(SeriesStore store, int maxCalls) {
+    indexer = newIndexer(store, maxCalls);
   }
 
   /** The number of results {@code cancelled}. */

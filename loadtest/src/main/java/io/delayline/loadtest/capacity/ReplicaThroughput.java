@@ -47,10 +47,10 @@ record ReplicaThroughput(double in, double out, double steady, String source) {
       (1 / PACKED_STEADY_PER_VCPU - 1 / STEADY_PER_VCPU) / 0.9;
 
   /**
-   * The same, cancelled by id. In {@code loadtest/new-replica ids}, a replica sustains 500 with
+   * The same, cancelled by id. In {@code loadtest/new-replica ids}, a replica sustains 800 with
    * delivery, and is replaced at this rate.
    */
-  private static final double PACKED_BY_ID_PER_VCPU = 400;
+  private static final double PACKED_BY_ID_PER_VCPU = 480;
 
   private static final double PACKED_CANCEL_BY_ID_CPU =
       (1 / PACKED_BY_ID_PER_VCPU - 1 / STEADY_PER_VCPU - INDEX_CPU) / 0.9;

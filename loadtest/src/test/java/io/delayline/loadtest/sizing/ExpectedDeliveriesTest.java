@@ -1,10 +1,10 @@
 package io.delayline.loadtest.sizing;
 
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ExpectedDeliveriesTest {
@@ -23,6 +23,6 @@ class ExpectedDeliveriesTest {
     assertThat(deliveries.takeLatestMillis()).isZero();
     assertThat(deliveries.missingBefore(Instant.ofEpochMilli(6_000))).isOne();
     assertThat(deliveries.wrong()).isEqualTo(2);
-assertThat(deliveries.deliveredAmong(Set.of("cancelled", "early", "late"))).isOne();
+    assertThat(deliveries.deliveredAmong(Set.of("cancelled", "early", "late"))).isOne();
   }
 }
