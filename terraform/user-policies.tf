@@ -58,7 +58,9 @@ locals {
 locals {
   operator_write_statements = [
     for statement in concat(
-      local.relay_statements,
+      # An operator may scan anyway. Without its condition, this action shares a statement, which keeps the policy within IAM's size limit.
+      [for statement in local.relay_statements : statement if statement.Sid != "SharedReads"],
+      [{ Resource = [aws_dynamodb_table.parked.arn], Action = ["dynamodb:PartiQLSelect"] }],
       local.key_statements,
       local.recovery_statements,
       [
