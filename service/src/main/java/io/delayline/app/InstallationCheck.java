@@ -181,9 +181,10 @@ final class InstallationCheck {
 
   private void checkTable(AwsResources aws, DynamoStores table) {
     table.warnings().forEach(this::warning);
-    List<String> missing =
-        new DynamoPermissionChecker(aws.dynamo(), aws.registry()).missing(table.name());
+    var permissions = new DynamoPermissionChecker(aws.dynamo(), aws.registry());
+    List<String> missing = permissions.missing(table.name());
     if (missing.isEmpty()) {
+      permissions.warnings(table.name()).forEach(this::warning);
       checkCheckpoint(table);
       DynamoStores stores = table.withRetries();
       queueSize

@@ -183,6 +183,7 @@ class CheckCommandIT {
       dynamo.fault(Faults.denied(optional));
       RelayCommandResult check = InProcessRelayCli.execute(environment, "--check");
       assertThat(check.out()).contains("warning  Cannot check", "Grant sqs:ListQueueTags");
+      assertThat(check.out()).contains("warning  The IAM action dynamodb:PartiQLSelect ");
       assertThat(check.exit()).as(check.toString()).isZero();
     }
   }

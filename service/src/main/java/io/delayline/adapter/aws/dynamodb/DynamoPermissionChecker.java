@@ -21,13 +21,28 @@ public record DynamoPermissionChecker(DynamoClients clients, MeterRegistry regis
 
   /** Returns one message per missing permission. */
   public List<String> missing(String table) {
-    AwsResourceProbe probe =
-        new AwsResourceProbe(
-            new DynamoMetrics(registry).calls(),
-            "table '" + table + "'",
-            clients.region(),
-            DynamoErrorCodes.MISSING_TABLE);
-    return probe.missingPermissions(trials(clients.client(), table));
+    return probe(table).missingPermissions(trials(clients.client(), table));
+  }
+
+  /** Tries the optional statement that reads several ids. An emulator may lack the operation. */
+  public List<String> warnings(String table) {
+    var request = MultiPartitionReader.request(table, Set.of("none", "nothing")).build();
+    var trial =
+        new TrialCall(
+            DynamoAction.SELECT,
+            DynamoErrorCodes.UNKNOWN_OPERATION,
+            () -> clients.client().executeStatement(request));
+    return probe(table).missingPermissions(List.of(trial)).stream()
+        .map(refusal -> refusal + " Until then, the id index handles about half as many messages.")
+        .toList();
+  }
+
+  private AwsResourceProbe probe(String table) {
+    return new AwsResourceProbe(
+        new DynamoMetrics(registry).calls(),
+        "table '" + table + "'",
+        clients.region(),
+        DynamoErrorCodes.MISSING_TABLE);
   }
 
   static List<TrialCall> trials(DynamoDbClient dynamo, String table) {

@@ -4,6 +4,7 @@ import io.delayline.adapter.aws.AwsErrorClassifier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -41,19 +42,16 @@ final class MultiPartitionReader {
       Set<String> partitionKeys,
       int limit,
       Function<Map<String, AttributeValue>, Optional<T>> mapper) {
-    ExecuteStatementRequest.Builder request =
-        ExecuteStatementRequest.builder()
-            .statement(statement(partitionKeys.size()))
-            .parameters(partitionKeys.stream().map(TableAttributes::text).toList())
-            .limit(limit)
-            .consistentRead(true)
-            .returnConsumedCapacity(ReturnConsumedCapacity.TOTAL);
+    ExecuteStatementRequest.Builder request = request(calls.table(), partitionKeys).limit(limit);
     List<T> found = new ArrayList<>();
     while (!isRefused.get()) {
       ExecuteStatementResponse page =
           calls.call(DynamoAction.SELECT, () -> readPage(request.build())).orElse(null);
       if (page != null) {
         calls.metrics().read(DynamoAction.SELECT, page.consumedCapacity());
+        if (!isDescending(page.items())) {
+          return List.of();
+        }
         page.items().forEach(item -> mapper.apply(item).ifPresent(found::add));
         if (found.size() >= limit) {
           return found.subList(0, limit);
@@ -69,12 +67,31 @@ final class MultiPartitionReader {
   }
 
   /** A table name cannot contain a quotation mark. */
-  private String statement(int keys) {
-    return "SELECT * FROM \""
-        + calls.table()
-        + "\" WHERE pk IN [?"
-        + ", ?".repeat(keys - 1)
-        + "] ORDER BY pk DESC, sk DESC";
+  static ExecuteStatementRequest.Builder request(String table, Set<String> partitionKeys) {
+    String keys = "?" + ", ?".repeat(partitionKeys.size() - 1);
+    return ExecuteStatementRequest.builder()
+        .statement(
+            "SELECT * FROM \"" + table + "\" WHERE pk IN [" + keys + "] ORDER BY pk DESC, sk DESC")
+        .parameters(partitionKeys.stream().map(TableAttributes::text).toList())
+        .consistentRead(true)
+        .returnConsumedCapacity(ReturnConsumedCapacity.TOTAL);
+  }
+
+  /** An emulator may accept the statement and ignore its order, as moto does. */
+  private static boolean isDescending(List<Map<String, AttributeValue>> items) {
+    for (int i = 1; i < items.size(); i++) {
+      Map<String, AttributeValue> before = items.get(i - 1);
+      Map<String, AttributeValue> after = items.get(i);
+      if (text(before, TableAttributes.PK).equals(text(after, TableAttributes.PK))
+          && text(before, TableAttributes.SK).compareTo(text(after, TableAttributes.SK)) < 0) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static String text(Map<String, AttributeValue> item, String key) {
+    return Objects.requireNonNull(item.get(key)).s();
   }
 
   private Optional<ExecuteStatementResponse> readPage(ExecuteStatementRequest request) {

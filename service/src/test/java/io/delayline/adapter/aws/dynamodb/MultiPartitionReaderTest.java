@@ -51,6 +51,13 @@ class MultiPartitionReaderTest {
   }
 
   @Test
+  void returnsNothingIfTheTableIgnoresTheOrder() {
+    dynamo.then(page(0).items(List.of(ITEM, TableAttributes.key("a", "2"))).build());
+
+    assertThat(read()).isEmpty();
+  }
+
+  @Test
   void stopsAtTheLimit() {
     dynamo.then(page(3).nextToken("x").build()).then(page(3).nextToken("y").build());
 
