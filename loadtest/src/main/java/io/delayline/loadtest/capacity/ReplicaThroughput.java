@@ -48,9 +48,9 @@ record ReplicaThroughput(double in, double out, double steady, String source) {
 
   /**
    * The same, cancelled by id. In {@code loadtest/new-replica ids}, a replica sustains 800 with
-   * delivery, and is replaced at this rate.
+   * delivery, but its replacement can fall behind at 480.
    */
-  private static final double PACKED_BY_ID_PER_VCPU = 480;
+  private static final double PACKED_BY_ID_PER_VCPU = 400;
 
   private static final double PACKED_CANCEL_BY_ID_CPU =
       (1 / PACKED_BY_ID_PER_VCPU - 1 / STEADY_PER_VCPU - INDEX_CPU) / 0.9;
