@@ -27,6 +27,7 @@ final class MultiPartitionReader {
 
   private final DynamoCaller calls;
   private final AtomicBoolean isRefused = new AtomicBoolean();
+  private final AtomicBoolean hasDiscarded = new AtomicBoolean();
 
   MultiPartitionReader(DynamoCaller calls) {
     this.calls = calls;
@@ -43,14 +44,16 @@ final class MultiPartitionReader {
       int limit,
       Function<Map<String, AttributeValue>, Optional<T>> mapper) {
     ExecuteStatementRequest.Builder request = request(calls.table(), partitionKeys).limit(limit);
+    List<Map<String, AttributeValue>> items = new ArrayList<>();
     List<T> found = new ArrayList<>();
     while (!isRefused.get()) {
       ExecuteStatementResponse page =
           calls.call(DynamoAction.SELECT, () -> readPage(request.build())).orElse(null);
       if (page != null) {
         calls.metrics().read(DynamoAction.SELECT, page.consumedCapacity());
-        if (!isDescending(page.items())) {
-          return List.of();
+        items.addAll(page.items());
+        if (!isDescending(items)) {
+          return discard("was not in the requested order");
         }
         page.items().forEach(item -> mapper.apply(item).ifPresent(found::add));
         if (found.size() >= limit) {
@@ -58,10 +61,23 @@ final class MultiPartitionReader {
         }
         if (page.nextToken() == null) {
           // A last evaluated key means that items can remain, but a request cannot start from it.
-          return page.lastEvaluatedKey().isEmpty() ? found : List.of();
+          return page.lastEvaluatedKey().isEmpty()
+              ? found
+              : discard("was incomplete and had no NextToken");
         }
         request.nextToken(page.nextToken());
       }
+    }
+    return List.of();
+  }
+
+  private <T> List<T> discard(String reason) {
+    if (!hasDiscarded.getAndSet(true)) {
+      log.info(
+          "The result of a PartiQL statement on the table '{}' {}. Whenever that happens, this"
+              + " replica queries each id separately, which is slower.",
+          calls.table(),
+          reason);
     }
     return List.of();
   }

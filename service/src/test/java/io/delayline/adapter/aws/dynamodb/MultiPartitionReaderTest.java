@@ -58,6 +58,15 @@ class MultiPartitionReaderTest {
   }
 
   @Test
+  void returnsNothingIfThePagesAreOutOfOrder() {
+    dynamo
+        .then(page(1).nextToken("x").build())
+        .then(page(0).items(List.of(TableAttributes.key("a", "2"))).build());
+
+    assertThat(read()).isEmpty();
+  }
+
+  @Test
   void stopsAtTheLimit() {
     dynamo.then(page(3).nextToken("x").build()).then(page(3).nextToken("y").build());
 
