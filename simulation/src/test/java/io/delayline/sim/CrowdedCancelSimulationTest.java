@@ -122,12 +122,32 @@ class CrowdedCancelSimulationTest {
   @ParameterizedTest
   @ValueSource(ints = {400_000, 1_000_000, 3_000_000, 9_000_000})
   void inOneSecond(int count) {
-    for (int left = scaled(count); left > 0; left -= 100_000) {
-      store(markers(Math.min(left, 100_000), () -> 45), CancelMarker::shard);
-    }
+    fillSecond(count, 45);
     produceBurst(count / 90, () -> 45);
     produceOthers(45, 105);
     check("One second", 45 + MAX_BURST_LATENESS, MAX_BURST_LATENESS);
+  }
+
+  /** Follows "Many cancels" in docs/cancellation.md. */
+  @Test
+  void purgedAndSentAgainForAnotherSecond() {
+    fillSecond(3_000_000, 45);
+    produceBurst(10_000, () -> 45);
+    List<TrackedRecord> purged = List.copyOf(burst);
+    burst.clear();
+    s.env().purges().add(21, "t0", 10, 20);
+    purged.forEach(_ -> burst.add(s.env().produce(30, 16, "t0")));
+    produceOthers(45, 105);
+
+    check("Purged and sent again", 105, Guarantees.ON_TIME);
+
+    assertThat(purged).noneMatch(TrackedRecord::delivered);
+  }
+
+  private void fillSecond(int count, int second) {
+    for (int left = scaled(count); left > 0; left -= 100_000) {
+      store(markers(Math.min(left, 100_000), () -> second), CancelMarker::shard);
+    }
   }
 
   private static int scaled(int count) {
