@@ -41,7 +41,7 @@ public final class NewReplicaCommand implements Callable<Integer> {
       paramLabel = "LOAD",
       description =
           "ids: parked messages, 90 %% of them cancelled by id, and a replacement of the replica"
-              + " after a minute, at three fifths of the rate. bundles: one record in each SQS"
+              + " after a minute, at half the rate. bundles: one record in each SQS"
               + " message.")
   private NewReplicaRun.Load load = NewReplicaRun.Load.IDS;
 

@@ -31,11 +31,8 @@ final class NewReplicaRun {
   private static final int WARM_UP_SECONDS = 60;
   private static final int REPLACEMENT_SECONDS = 40;
 
-  /**
-   * The share of the rate at which the replica is replaced. Terraform adds tasks at this share of
-   * the CPU, and the rest lets a new replica catch up.
-   */
-  private static final int PLANNED_PERCENT = 60;
+  /** The replica is replaced at the share of the rate with which docs/capacity.md plans. */
+  private static final int PLANNED_PERCENT = 50;
 
   private static final Duration CATCH_UP_LIMIT = Duration.ofSeconds(20);
 
