@@ -62,7 +62,12 @@ public final class CancelDecider {
       callback.accept(SharedWrites.Result.WRITE_ALONE); // A quoted id needs two markers.
     } else {
       var marker = CancelMarker.of(cancel.subject(), cancel.position());
-      shared.start(marker, cancel.replacement().map(MessageId::due), mayStart, callback);
+      shared.start(
+          marker,
+          cancel.position().timestamp(),
+          cancel.replacement().map(MessageId::due),
+          mayStart,
+          callback);
     }
   }
 
@@ -117,6 +122,7 @@ public final class CancelDecider {
       Consumer<BooleanSupplier> callback) {
     shared.start(
         markerFor(subject, message, request),
+        request.timestamp(),
         Optional.empty(),
         () -> true,
         result ->

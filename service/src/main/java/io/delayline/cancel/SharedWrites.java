@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 interface SharedWrites {
 
   /** Leaves every marker to the {@link MarkerWriter}. */
-  SharedWrites NONE = (_, _, _, callback) -> callback.accept(Result.WRITE_ALONE);
+  SharedWrites NONE = (_, _, _, _, callback) -> callback.accept(Result.WRITE_ALONE);
 
   /** What remains to be done for a marker. */
   sealed interface Result {
@@ -35,12 +35,14 @@ interface SharedWrites {
   /**
    * Starts the write of a marker.
    *
+   * @param requestedAt the timestamp of the cancelling record
    * @param replacementDue the due time of a message that must wait for the result, if any
    * @param mayStart is asked just before a pack is written; if it refuses, the write fails
    * @param callback is called once, and must not block
    */
   void start(
       CancelMarker marker,
+      Instant requestedAt,
       Optional<Instant> replacementDue,
       BooleanSupplier mayStart,
       Consumer<Result> callback);

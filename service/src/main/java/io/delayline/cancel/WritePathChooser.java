@@ -2,6 +2,7 @@ package io.delayline.cancel;
 
 import io.delayline.marker.CancelMarker;
 import io.delayline.model.SendOutcome;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -22,12 +23,16 @@ record WritePathChooser(
     CancelPolicy policy)
     implements SharedWrites {
 
-  /** A packed marker needs a margin of this many tick periods, so that a tick can move it. */
+  /** With a margin of this many tick periods, a tick moves a packed marker before it is read. */
   private static final int MIN_TICKS = 2;
+
+  /** A marker with less time than this must not wait for others, or make their pack too late. */
+  private static final Duration PACK_WRITE_TIME = Duration.ofSeconds(2);
 
   @Override
   public void start(
       CancelMarker marker,
+      Instant requestedAt,
       Optional<Instant> replacementDue,
       BooleanSupplier mayStart,
       Consumer<Result> callback) {
@@ -37,8 +42,7 @@ record WritePathChooser(
         replacementDue.filter(now.plus(CancelDecider.MIN_WINDOW)::isAfter).isPresent();
     if (cannotLinger || CancelDecider.isPastDeadline(marker) || !now.isBefore(windowStart)) {
       callback.accept(Result.WRITE_ALONE);
-    } else if (writesPacks.getAsBoolean()
-        && now.plus(policy.tickPeriod().multipliedBy(MIN_TICKS)).isBefore(windowStart)) {
+    } else if (writesPacks.getAsBoolean() && hasTimeForPack(requestedAt, now, windowStart)) {
       packs.write(
           new CancelLogWriter.Write(
               marker,
@@ -56,6 +60,17 @@ record WritePathChooser(
     } else {
       callback.accept(Result.WRITE_ALONE);
     }
+  }
+
+  /**
+   * The margin counts from the request's timestamp, because the other writes take a call for each
+   * marker. A lagging replica that changed to them would fall further behind. Readers find its
+   * markers in the log if no tick has moved them.
+   */
+  private boolean hasTimeForPack(Instant requestedAt, Instant now, Instant windowStart) {
+    Instant marginStart = windowStart.minus(policy.tickPeriod().multipliedBy(MIN_TICKS));
+    return now.isBefore(marginStart)
+        || (requestedAt.isBefore(marginStart) && now.plus(PACK_WRITE_TIME).isBefore(windowStart));
   }
 
   /**

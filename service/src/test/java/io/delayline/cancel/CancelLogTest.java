@@ -36,6 +36,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -123,6 +124,18 @@ class CancelLogTest {
     advanceTo(DUE.minusSeconds(599));
     tick();
     assertFoundIn(MarkerShard.class);
+    assertThat(verdicts()).containsOnly(CancelVerdict.CANCELLED);
+  }
+
+  /** The cancels were written an hour before the due time. The cancel window is 10 s. */
+  @ParameterizedTest
+  @CsvSource({"129, 1", "13, 1", "12, 0"})
+  void aLaggingReplicaPacksUntilShortlyBeforeTheCancelWindow(int secondsLeft, int packs) {
+    advanceTo(DUE.minusSeconds(secondsLeft));
+
+    assertThat(cancel(messages)).containsOnly(SendOutcome.ACKNOWLEDGED);
+
+    assertThat(store.packs()).hasSize(packs);
     assertThat(verdicts()).containsOnly(CancelVerdict.CANCELLED);
   }
 

@@ -79,6 +79,24 @@ class CancelLogSimulationTest {
     run.assertNoViolations(violations(s));
   }
 
+  /**
+   * After each outage, the replicas pack cancels whose seconds close before a tick can move them.
+   */
+  @ScenarioTest
+  void packsCancelsThatAreReadLate(ScenarioRun run) {
+    Scenario s = run.scenario(SETUP);
+    s.failCalls(0, 340, RemoteOperation.PUT_MARKER, CallFault.SLOW, 0.1);
+    for (int at = 10; at < 290; at += 60) {
+      s.at(at, () -> s.env().fleet().outage(20));
+      for (int group = 1; group <= 10; group++) {
+        var _ =
+            CancelGenerator.writeGroup(s.env(), s.random(), at + group, () -> s.between(21, 40));
+      }
+    }
+
+    run.assertNoViolations(violations(s));
+  }
+
   /** Ticks come and go, so the skipped or evicted markers move while the replicas read them. */
   @ScenarioTest
   void findsCrowdedMarkersWhileTheyMove(ScenarioRun run) {
