@@ -39,7 +39,7 @@ final class CancelTraffic implements AutoCloseable {
    * A replica that is further behind than this indexes a message together with its cancel, which
    * saves a query. Real cancels come too late for that.
    */
-  static final int CANCEL_LAG_SECONDS = 10;
+  private static final int CANCEL_LAG_SECONDS = 10;
 
   private record Message(String id, long dueMillis) {}
 

@@ -40,16 +40,15 @@ public final class NewReplicaCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "LOAD",
       description =
-          "ids: parked messages, 90 %% of them cancelled by id, and a replacement of the replica"
-              + " after a minute, at half the rate. bundles: one record in each SQS"
-              + " message.")
+          "ids: parked messages, 90 %% of them cancelled by id. replacement: the same, and another"
+ + " replica takes over after 45 s. bundles: one record in each SQS message.")
   private NewReplicaRun.Load load = NewReplicaRun.Load.IDS;
 
   @Option(
       names = "--rate",
       paramLabel = "N",
       description =
-          "Messages per second, not counting cancels. Default: 800 for ids, 400 for bundles.")
+          "Messages per second, not counting cancels. Default: 800 for ids, otherwise 400.")
   private @Nullable Integer rate;
 
   @Option(names = "--repeat", paramLabel = "N", description = "Runs per version. Default: 3.")

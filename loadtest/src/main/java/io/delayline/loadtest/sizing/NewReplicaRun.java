@@ -29,16 +29,17 @@ import java.util.concurrent.CompletableFuture;
 final class NewReplicaRun {
   private static final int EVENT_PARTITIONS = 8;
   private static final int WARM_UP_SECONDS = 60;
-  private static final int REPLACEMENT_SECONDS = 40;
-
-  /** The replica is replaced at the share of the rate with which docs/capacity.md plans. */
-  private static final int PLANNED_PERCENT = 50;
+  
+  /** The first replica is delivering by then, so the handover has the whole load. */
+  private static final Duration REPLACED_AFTER = Duration.ofSeconds(45);
 
   private static final Duration CATCH_UP_LIMIT = Duration.ofSeconds(20);
 
   enum Load {
     /** With the scaled times, these delays are parked, and their cancels are packed. */
     IDS(800, 60, "40s..45s", 90),
+    /** The same messages, at the rate with which docs/capacity.md plans. */
+    REPLACEMENT(400, 80, "40s..45s", 90),
     BUNDLES(400, 30, "5s..8s", 0);
 
     private final int defaultRate;
@@ -96,8 +97,7 @@ final class NewReplicaRun {
     settings.putAll(testbed.inMemoryTable());
     settings.putAll(TaskSizeBenchmark.BURST_QUEUE);
     settings.putAll(
-        load == Load.IDS
-            ? Map.of(
+        load.cancelPercent > 0 ? Map.of(
                 "DELAYLINE_CANCEL",
                 "packed",
                 "DELAYLINE_ID_INDEX",
@@ -126,28 +126,23 @@ final class NewReplicaRun {
   Result measure(Build build) {
     try (TestDeployment deployment = newDeployment()) {
       Optional<RelayProcess> replacement =
-          load == Load.IDS ? Optional.of(startAndPause(deployment, build)) : Optional.empty();
+          load == Load.REPLACEMENT ? Optional.of(startAndPause(deployment, build)) : Optional.empty();
       RelayProcess first = start(deployment, build);
       cpuOf(first).reserveOneCpu();
       deployment.site().awaitServing(List.of(first));
       try (var traffic = new CancelTraffic(deployment.systemUnderTest(), eventsTopic())) {
         var sending = startSending(traffic, workload(rate, load.seconds));
         Map<String, Long> figures = new LinkedHashMap<>();
-        if (replacement.isPresent()) {
-          measureFirstMinute(traffic, cpuOf(first), Instant.now(), figures);
-          sending.join();
-          sending =
-              startSending(traffic, workload(rate * PLANNED_PERCENT / 100, REPLACEMENT_SECONDS));
-          replace(first, replacement.get());
-        }
-        Duration behind = sending.join();
-        boolean isCorrect = awaitAndCheck(traffic);
         if (load == Load.IDS) {
-          figures.put(
-              "Slowest result during and after the replacement, ms", traffic.takeSlowestMillis());
-        }
-        String phase = load == Load.IDS ? " during and after the replacement" : "";
-        figures.put("Lateness" + phase + ", ms", traffic.deliveries().takeLatestMillis());
+ measureFirstMinute(traffic, cpuOf(first), Instant.now(), figures);
+}
+replacement.ifPresent(paused -> replace(first, paused));
+Duration behind = sending.join();
+boolean isCorrect = awaitAndCheck(traffic);
+if (load.cancelPercent > 0) {
+ figures.put("Slowest result, ms", traffic.takeSlowestMillis());
+}
+figures.put("Lateness, ms", traffic.deliveries().takeLatestMillis());
         figures.put("The sender's delay, ms", behind.toMillis());
         System.out.println("  Figures, in the order of the medians below: " + figures.values());
         return new Result(figures, isCorrect);
@@ -172,9 +167,8 @@ final class NewReplicaRun {
     return relay;
   }
 
-  /** Waits for the first cancels of the lower rate, so that the handover has the whole load. */
   private static void replace(RelayProcess old, RelayProcess paused) {
-    Sleep.forDuration(Duration.ofSeconds(CancelTraffic.CANCEL_LAG_SECONDS));
+    Sleep.forDuration(REPLACED_AFTER);
     paused.resume();
     paused.awaitReady(Site.START_LIMIT);
     cpuOf(paused).reserveOneCpu();
@@ -215,9 +209,7 @@ final class NewReplicaRun {
           cpu.withoutCompilers().minus(usedForWork).toMillis() / 10 / (to - from));
       from = to;
     }
-    figures.put("Slowest result in the first minute, ms", traffic.takeSlowestMillis());
-    figures.put("Lateness in the first minute, ms", traffic.deliveries().takeLatestMillis());
-  }
+      }
 
   /** Waits for the results, and for the messages that were due while the load ran. */
   private static boolean awaitAndCheck(CancelTraffic traffic) {
