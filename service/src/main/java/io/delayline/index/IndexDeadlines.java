@@ -109,7 +109,9 @@ final class IndexDeadlines {
     Instant deadline = forKnownMessage(request.key(), now);
     SoonMessages around = messages.get(groupOf(request, false));
     if (deadline.equals(NONE) && around != null && count <= 2 * around.count()) {
-      deadline = around.firstDue().minus(CANCEL_MARGIN);
+      // The request's own message is older than these, so assume that half of its time is over.
+Instant latest = around.firstDue().minus(CANCEL_MARGIN);
+deadline = earlier(latest, now.plus(Duration.between(now, latest).dividedBy(2)));
     }
     return earlier(deadline, count <= OCCASIONAL_PER_SECOND ? now.plus(OCCASIONAL_WAIT) : NONE);
   }

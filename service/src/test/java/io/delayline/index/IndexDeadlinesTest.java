@@ -32,16 +32,29 @@ class IndexDeadlinesTest {
   @Test
   void cancelsForUnknownIdsKeepUpWithTheMessagesAroundThemUnlessTheyAreABulk() {
     for (int offset = 0; offset < 1_000; offset += 2) {
-      IndexEntry any = request(offset, Optional.of(new MessageId("id", NOW.plusSeconds(25))));
-      deadlines.register(
-          new IndexEntry(any.key(), IndexEntry.EntryKind.MESSAGE, any.position(), any.scheduled()));
+      deadlines.register(message(offset, NOW.plusSeconds(25)));
       assertThat(deadlines.register(request(offset + 1, Optional.empty())))
-          .isEqualTo(NOW.plusSeconds(15));
+          .isEqualTo(NOW.plusMillis(7_500));
     }
     IntStream.range(1_000, 1_500)
         .forEach(offset -> deadlines.register(request(offset, Optional.empty())));
 
     assertThat(deadlines.register(request(1_500, Optional.empty()))).isEqualTo(IndexDeadlines.NONE);
+  }
+
+  /** All messages have a delay of 40 s, and are cancelled after 10 s. */
+  @Test
+  void aCancelForAnUnknownIdStaysAheadOfTheCancelsOfLaterMessages() {
+    deadlines.register(message(0, NOW.plusSeconds(40)));
+    Instant unknown = deadlines.register(request(1, Optional.empty()));
+    deadlines.register(message(2, NOW.plusSeconds(31)));
+
+    assertThat(unknown).isBefore(deadlines.register(request(2, Optional.empty())));
+  }
+
+  private static IndexEntry message(int offset, Instant due) {
+    IndexEntry any = request(offset, Optional.of(new MessageId("id", due)));
+    return new IndexEntry(any.key(), IndexEntry.EntryKind.MESSAGE, any.position(), any.scheduled());
   }
 
   private static IndexEntry request(int offset, Optional<MessageId> replacement) {
