@@ -38,8 +38,8 @@ final class NewReplicaRun {
   enum Load {
     /** With the scaled times, these delays are parked, and their cancels are packed. */
     IDS(800, 60, "40s..45s", 90),
-    /** The same messages, at the rate with which docs/capacity.md plans. */
-    REPLACEMENT(400, 80, "40s..45s", 90),
+    /** The same messages at the manual's planning rate, until those of the handover are due. */
+    REPLACEMENT(400, 100, "40s..45s", 90),
     BUNDLES(400, 30, "5s..8s", 0);
 
     private final int defaultRate;
