@@ -84,8 +84,14 @@ final class IntakeBackPressure {
       return exhausted(1);
     }
     Set<SourcePartition> paused =
-        waitsForParking || indexFull.getAsBoolean() ? partitions.all() : exhausted(POLLING_SHARE);
+        new HashSet<>(waitsForParking ? partitions.all() : exhausted(POLLING_SHARE));
     heldBack.addAll(paused);
+    if (indexFull.getAsBoolean()) {
+      // The read-ahead can keep the index full for long. The other partitions are still polled,
+      // because a previous owner can have left urgent cancels below their read-ahead offsets.
+      paused.addAll(withDeferrable());
+      heldBack.addAll(partitions.all());
+    }
     return paused;
   }
 
@@ -143,7 +149,11 @@ final class IntakeBackPressure {
   }
 
   private boolean hasDeferrable() {
-    return !partitions.matching(PartitionOffsetsTracker::hasUncommittedDeferrable).isEmpty();
+    return !withDeferrable().isEmpty();
+}
+
+private Set<SourcePartition> withDeferrable() {
+return partitions.matching(PartitionOffsetsTracker::hasUncommittedDeferrable);
   }
 
   private boolean waitsForParking() {

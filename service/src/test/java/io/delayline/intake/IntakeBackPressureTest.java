@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class IntakeBackPressureTest {
   private long nanos;
   private boolean parkingFull;
+  private boolean indexFull;
   private final AssignedPartitions partitions =
       new AssignedPartitions(
           Duration.ofSeconds(10), () -> nanos, new SimpleMeterRegistry().counter("reread"));
@@ -26,8 +27,7 @@ class IntakeBackPressureTest {
           partitions,
           new InFlightBudget(1, 1),
           1_000,
-          () -> parkingFull,
-          () -> false,
+          () -> parkingFull, () -> indexFull,
           () -> false,
           () -> nanos);
 
@@ -86,6 +86,19 @@ class IntakeBackPressureTest {
     pollDeferrable(records);
     backPressure.onPolled(age);
     assertThat(backPressure.lagging()).hasSize(lagging);
+  }
+
+  /** Only polling finds the cancels that the previous owner left below the read-ahead offset. */
+  @Test
+  void aFullIndexDoesNotPauseAPartitionBeforeItsFirstDeferrableRecord() {
+    pollDeferrable(1);
+    indexFull = true;
+
+    assertThat(backPressure.toPause()).containsOnly(ZERO);
+    assertThat(backPressure.lagging()).containsOnly(ZERO, ONE);
+
+    partitions.track(new RecordOrigin(ONE.topic(), ONE.partition(), 0), true);
+    assertThat(backPressure.toPause()).containsOnly(ZERO, ONE);
   }
 
   private void pollDeferrable(int records) {
