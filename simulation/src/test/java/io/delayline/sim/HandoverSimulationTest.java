@@ -9,6 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Stops, joins and leaves repeat no record, however much work is in flight. */
 class HandoverSimulationTest {
@@ -159,6 +160,29 @@ class HandoverSimulationTest {
     s.at(9.5, () -> s.env().fleet().stop("a", 0.1));
 
     SimulationRunner.withoutLogs(() -> s.run(22));
+
+    assertThat(s.env().cancelResults().isCancelled(message)).isTrue();
+  }
+
+  /**
+   * The cancel lies below the committed read-ahead offset, so only polling finds it. Either replica
+   * can own its partition, while short delays keep the index of the other one full.
+   */
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "b"})
+  void aBusyReplicaFinishesACancelThatThePreviousOwnerHadPolled(String stopped) {
+    Scenario s = scenario(INDEXED.replicas(2)).withSteadyServices();
+    var load = new IdIndexWorkload(s.env());
+    s.env().faults().awsLatency(600);
+    TrackedRecord message = load.message("a", on(1, 3), 70);
+    for (int i = 0; i < 4_000; i++) {
+      load.message("bulk" + i, on(0, 15), i == 0 ? 86_400 : 200);
+    }
+    load.cancel("a", on(1, 20));
+    s.failCalls(19, 26, RemoteOperation.PUT_MARKER, CallFault.THROTTLE, 1);
+    s.at(21, () -> s.env().fleet().stop(stopped, 1_000));
+
+    SimulationRunner.withoutLogs(() -> s.run(63));
 
     assertThat(s.env().cancelResults().isCancelled(message)).isTrue();
   }
