@@ -110,8 +110,8 @@ final class IndexDeadlines {
     SoonMessages around = messages.get(groupOf(request, false));
     if (deadline.equals(NONE) && around != null && count <= 2 * around.count()) {
       // The request's own message is older than these, so assume that half of its time is over.
-Instant latest = around.firstDue().minus(CANCEL_MARGIN);
-deadline = earlier(latest, now.plus(Duration.between(now, latest).dividedBy(2)));
+      Instant latest = around.firstDue().minus(CANCEL_MARGIN);
+      deadline = earlier(latest, now.plus(Duration.between(now, latest).dividedBy(2)));
     }
     return earlier(deadline, count <= OCCASIONAL_PER_SECOND ? now.plus(OCCASIONAL_WAIT) : NONE);
   }

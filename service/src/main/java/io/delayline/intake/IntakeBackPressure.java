@@ -150,10 +150,10 @@ final class IntakeBackPressure {
 
   private boolean hasDeferrable() {
     return !withDeferrable().isEmpty();
-}
+  }
 
-private Set<SourcePartition> withDeferrable() {
-return partitions.matching(PartitionOffsetsTracker::hasUncommittedDeferrable);
+  private Set<SourcePartition> withDeferrable() {
+    return partitions.matching(PartitionOffsetsTracker::hasUncommittedDeferrable);
   }
 
   private boolean waitsForParking() {

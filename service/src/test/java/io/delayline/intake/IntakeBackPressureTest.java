@@ -27,7 +27,8 @@ class IntakeBackPressureTest {
           partitions,
           new InFlightBudget(1, 1),
           1_000,
-          () -> parkingFull, () -> indexFull,
+          () -> parkingFull,
+          () -> indexFull,
           () -> false,
           () -> nanos);
 

@@ -41,7 +41,7 @@ public final class NewReplicaCommand implements Callable<Integer> {
       paramLabel = "LOAD",
       description =
           "ids: parked messages, 90 %% of them cancelled by id. replacement: the same, and another"
- + " replica takes over after 45 s. bundles: one record in each SQS message.")
+              + " replica takes over after 45 s. bundles: one record in each SQS message.")
   private NewReplicaRun.Load load = NewReplicaRun.Load.IDS;
 
   @Option(

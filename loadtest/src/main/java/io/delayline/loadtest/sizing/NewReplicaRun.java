@@ -29,7 +29,7 @@ import java.util.concurrent.CompletableFuture;
 final class NewReplicaRun {
   private static final int EVENT_PARTITIONS = 8;
   private static final int WARM_UP_SECONDS = 60;
-  
+
   /** The first replica is delivering by then, so the handover has the whole load. */
   private static final Duration REPLACED_AFTER = Duration.ofSeconds(45);
 
@@ -97,7 +97,8 @@ final class NewReplicaRun {
     settings.putAll(testbed.inMemoryTable());
     settings.putAll(TaskSizeBenchmark.BURST_QUEUE);
     settings.putAll(
-        load.cancelPercent > 0 ? Map.of(
+        load.cancelPercent > 0
+            ? Map.of(
                 "DELAYLINE_CANCEL",
                 "packed",
                 "DELAYLINE_ID_INDEX",
@@ -126,7 +127,9 @@ final class NewReplicaRun {
   Result measure(Build build) {
     try (TestDeployment deployment = newDeployment()) {
       Optional<RelayProcess> replacement =
-          load == Load.REPLACEMENT ? Optional.of(startAndPause(deployment, build)) : Optional.empty();
+          load == Load.REPLACEMENT
+              ? Optional.of(startAndPause(deployment, build))
+              : Optional.empty();
       RelayProcess first = start(deployment, build);
       cpuOf(first).reserveOneCpu();
       deployment.site().awaitServing(List.of(first));
@@ -134,15 +137,15 @@ final class NewReplicaRun {
         var sending = startSending(traffic, workload(rate, load.seconds));
         Map<String, Long> figures = new LinkedHashMap<>();
         if (load == Load.IDS) {
- measureFirstMinute(traffic, cpuOf(first), Instant.now(), figures);
-}
-replacement.ifPresent(paused -> replace(first, paused));
-Duration behind = sending.join();
-boolean isCorrect = awaitAndCheck(traffic);
-if (load.cancelPercent > 0) {
- figures.put("Slowest result, ms", traffic.takeSlowestMillis());
-}
-figures.put("Lateness, ms", traffic.deliveries().takeLatestMillis());
+          measureFirstMinute(traffic, cpuOf(first), Instant.now(), figures);
+        }
+        replacement.ifPresent(paused -> replace(first, paused));
+        Duration behind = sending.join();
+        boolean isCorrect = awaitAndCheck(traffic);
+        if (load.cancelPercent > 0) {
+          figures.put("Slowest result, ms", traffic.takeSlowestMillis());
+        }
+        figures.put("Lateness, ms", traffic.deliveries().takeLatestMillis());
         figures.put("The sender's delay, ms", behind.toMillis());
         System.out.println("  Figures, in the order of the medians below: " + figures.values());
         return new Result(figures, isCorrect);
@@ -209,7 +212,7 @@ figures.put("Lateness, ms", traffic.deliveries().takeLatestMillis());
           cpu.withoutCompilers().minus(usedForWork).toMillis() / 10 / (to - from));
       from = to;
     }
-      }
+  }
 
   /** Waits for the results, and for the messages that were due while the load ran. */
   private static boolean awaitAndCheck(CancelTraffic traffic) {
