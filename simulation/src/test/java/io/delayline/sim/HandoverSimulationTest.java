@@ -3,6 +3,7 @@ package io.delayline.sim;
 import static io.delayline.sim.IdIndexWorkload.Placement.on;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.intake.FakeMessageSource;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import io.delayline.sim.SimLedger.TrackedRecord;
 import java.util.Map;
@@ -166,7 +167,7 @@ class HandoverSimulationTest {
 
   /**
    * The cancel lies below the committed read-ahead offset, so only polling finds it. Either replica
-   * can own its partition, while short delays keep the index of the other one full.
+   * can own its partition, while the messages of one id keep the index of the other one full.
    */
   @ParameterizedTest
   @ValueSource(strings = {"a", "b"})
@@ -176,11 +177,20 @@ class HandoverSimulationTest {
     s.env().faults().awsLatency(600);
     TrackedRecord message = load.message("a", on(1, 3), 70);
     for (int i = 0; i < 4_000; i++) {
-      load.message("bulk" + i, on(0, 15), i == 0 ? 86_400 : 200);
+      load.message("bulk", on(0, 12 + i * 0.001), 200);
+    }
+    load.message("deferrable", on(0, 17), 86_400);
+    // The poll that assigns the partition can return records, but it does not reach the last
+    // cancel.
+    load.message("first", on(1, 3), 70);
+    load.cancel("first", on(1, 19));
+    for (int i = 0; i < FakeMessageSource.MAX_POLL; i++) {
+      load.messageWithoutId(on(1, 19.5), 0);
     }
     load.cancel("a", on(1, 20));
-    s.failCalls(19, 26, RemoteOperation.PUT_MARKER, CallFault.THROTTLE, 1);
-    s.at(21, () -> s.env().fleet().stop(stopped, 1_000));
+    load.messageWithoutId(on(1, 20.5), 0);
+    s.failCalls(19, 28, RemoteOperation.PUT_MARKER, CallFault.THROTTLE, 1);
+    s.at(23, () -> s.env().fleet().stop(stopped, 1_000));
 
     SimulationRunner.withoutLogs(() -> s.run(63));
 
