@@ -48,7 +48,7 @@ public final class AotCacheTrainer {
   private static final int CANCELLED = 50;
 
   /**
-   * Messages that are cancelled by id. The cache keeps the profiles of the methods that were
+   * This many messages are cancelled by id, and as many are delivered. The cache keeps the profiles of the methods that were
    * compiled, so that a new replica need not collect them. That takes thousands of calls.
    */
   private static final int STEADY_IDS = 2_000;
@@ -121,12 +121,13 @@ public final class AotCacheTrainer {
       Awaitility.await("all training records are delivered")
           .atMost(TIMEOUT)
           .until(() -> relay.status().at("/records/delivered").asInt() >= expected);
-      send(world, cancelledById(steadyIds), STEADY_INTERVAL);
-      Awaitility.await("the cancels are decided")
+      send(world, steadyRecords(steadyIds), STEADY_INTERVAL);
+      Awaitility.await("the steady records are cancelled or delivered")
           .atMost(TIMEOUT)
           .pollInterval(Duration.ofMillis(500))
           .ignoreException(UncheckedIOException.class) // a busy replica may time out
-          .until(() -> Counters.of(List.of(relay)).sum("delayline_cancels_total") >= steadyIds);
+          .until(() -> Counters.of(List.of(relay)).sum("delayline_cancels_total") >= steadyIds
+ && relay.status().at("/records/delivered").asInt() >= expected + steadyIds);
       relay.requestStop();
       Awaitility.await("the relay has written its cache and exited")
           .atMost(CACHE_WRITE_TIMEOUT)
@@ -135,11 +136,13 @@ public final class AotCacheTrainer {
     }
   }
 
-  private static List<ProducerRecord<byte[], byte[]>> cancelledById(int ids) {
+  private static List<ProducerRecord<byte[], byte[]>> steadyRecords(int ids) {
     List<ProducerRecord<byte[], byte[]>> records = new ArrayList<>();
     String due = String.valueOf(Instant.now().plusSeconds(3_600).toEpochMilli());
     for (int i = 0; i < ids; i++) {
       records.add(record(Map.of("delay-id", "timeout-" + i, "delay-until", due)));
+      // Many different delays make many small bundles, and so many calls to SQS.
+      records.add(record(Map.of("delay-id", "reminder-" + i, "delay-for", (3 + i % 10) + "s")));
     }
     for (int i = 0; i < ids; i++) {
       records.add(record(Map.of("delay-id", "timeout-" + i, "delay-cancel", "true")));
