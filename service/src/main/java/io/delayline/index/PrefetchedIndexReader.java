@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Answers the lookups of a batch from one or two reads instead of up to three reads per record. A
@@ -82,22 +83,29 @@ record PrefetchedIndexReader(
 
   @Override
   public List<IndexEntry> latest(IndexRange range, int limit) {
-    List<IndexEntry> known = entriesIn(range).stream().limit(limit).toList();
-    return coversEnd(range) && (known.size() == limit || coversStart(range))
-        ? known
+    List<IndexEntry> known = entriesIn(range);
+    return coversEnd(range) && (known.size() >= limit || coversStart(range))
+        ? known.subList(0, Math.min(limit, known.size()))
         : table.latest(range, limit);
   }
 
   private boolean coversStart(IndexRange range) {
-    return covered.stream()
-        .anyMatch(
-            read -> read.kind() == range.kind() && read.lower().compareTo(range.lower()) <= 0);
+    IndexRange read = coveredOfKind(range.kind());
+    return read != null && read.lower().compareTo(range.lower()) <= 0;
   }
 
   private boolean coversEnd(IndexRange range) {
-    return covered.stream()
-        .anyMatch(
-            read -> read.kind() == range.kind() && read.upper().compareTo(range.upper()) >= 0);
+    IndexRange read = coveredOfKind(range.kind());
+    return read != null && read.upper().compareTo(range.upper()) >= 0;
+  }
+
+  private @Nullable IndexRange coveredOfKind(EntryKind kind) {
+    for (IndexRange read : covered) {
+      if (read.kind() == kind) {
+        return read;
+      }
+    }
+    return null;
   }
 
   private List<IndexEntry> entriesIn(IndexRange range) {

@@ -80,7 +80,8 @@ final class IntakeBackPressure {
   /** Returns the partitions to pause in the next poll. */
   Set<SourcePartition> toPause() {
     boolean waitsForParking = waitsForParking();
-    if (!hasDeferrable()) {
+    Set<SourcePartition> withDeferrable = withDeferrable();
+    if (withDeferrable.isEmpty()) {
       return exhausted(1);
     }
     Set<SourcePartition> paused =
@@ -89,7 +90,7 @@ final class IntakeBackPressure {
     if (indexFull.getAsBoolean()) {
       // The read-ahead can keep the index full for long. The other partitions are still polled,
       // because a previous owner can have left urgent cancels below their read-ahead offsets.
-      paused.addAll(withDeferrable());
+      paused.addAll(withDeferrable);
       heldBack.addAll(partitions.all());
     }
     return paused;

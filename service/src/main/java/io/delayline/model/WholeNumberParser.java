@@ -14,10 +14,12 @@ public final class WholeNumberParser {
 
   /** Parses a number, saturating at {@link Long#MAX_VALUE}; empty if invalid. */
   public static OptionalLong parse(String text) {
-    if (text.isEmpty() || !text.chars().allMatch(WholeNumberParser::isDigit)) {
-      return OptionalLong.empty();
+    for (int i = 0; i < text.length(); i++) {
+      if (!isDigit(text.charAt(i))) {
+        return OptionalLong.empty();
+      }
     }
-    return OptionalLong.of(saturated(text));
+    return text.isEmpty() ? OptionalLong.empty() : OptionalLong.of(saturated(text));
   }
 
   private static boolean isDigit(int c) {
