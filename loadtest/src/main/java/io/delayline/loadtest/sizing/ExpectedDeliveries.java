@@ -37,11 +37,9 @@ final class ExpectedDeliveries {
     }
   }
 
-  /** Returns the highest lateness since the previous call. */
-  synchronized long takeLatestMillis() {
-    long latest = latestMillis;
-    latestMillis = 0;
-    return latest;
+  /** Returns the highest lateness. */
+  synchronized long latestMillis() {
+    return latestMillis;
   }
 
   synchronized long missingBefore(Instant time) {

@@ -145,7 +145,7 @@ final class NewReplicaRun {
         if (load.cancelPercent > 0) {
           figures.put("Slowest result, ms", traffic.takeSlowestMillis());
         }
-        figures.put("Lateness, ms", traffic.deliveries().takeLatestMillis());
+        figures.put("Lateness, ms", traffic.deliveries().latestMillis());
         figures.put("The sender's delay, ms", behind.toMillis());
         System.out.println("  Figures, in the order of the medians below: " + figures.values());
         return new Result(figures, isCorrect);

@@ -19,8 +19,7 @@ class ExpectedDeliveriesTest {
     deliveries.onDelivery("early", 999);
     deliveries.onDelivery("cancelled", 1_000);
 
-    assertThat(deliveries.takeLatestMillis()).isEqualTo(300);
-    assertThat(deliveries.takeLatestMillis()).isZero();
+    assertThat(deliveries.latestMillis()).isEqualTo(300);
     assertThat(deliveries.missingBefore(Instant.ofEpochMilli(6_000))).isOne();
     assertThat(deliveries.wrong()).isEqualTo(2);
     assertThat(deliveries.deliveredAmong(Set.of("cancelled", "early", "late"))).isOne();

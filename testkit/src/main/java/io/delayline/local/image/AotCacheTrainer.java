@@ -48,8 +48,9 @@ public final class AotCacheTrainer {
   private static final int CANCELLED = 50;
 
   /**
-   * This many messages are cancelled by id, and as many are delivered. The cache keeps the profiles of the methods that were
-   * compiled, so that a new replica need not collect them. That takes thousands of calls.
+   * This many messages are cancelled by id, and as many are delivered. The cache keeps the profiles
+   * of the methods that were compiled, so that a new replica need not collect them. That takes
+   * thousands of calls.
    */
   private static final int STEADY_IDS = 2_000;
 
@@ -126,8 +127,9 @@ public final class AotCacheTrainer {
           .atMost(TIMEOUT)
           .pollInterval(Duration.ofMillis(500))
           .ignoreException(UncheckedIOException.class) // a busy replica may time out
-          .until(() -> Counters.of(List.of(relay)).sum("delayline_cancels_total") >= steadyIds
- && relay.status().at("/records/delivered").asInt() >= expected + steadyIds);
+          .until(() ->
+              Counters.of(List.of(relay)).sum("delayline_cancels_total") >= steadyIds
+                  && relay.status().at("/records/delivered").asInt() >= expected + steadyIds);
       relay.requestStop();
       Awaitility.await("the relay has written its cache and exited")
           .atMost(CACHE_WRITE_TIMEOUT)
