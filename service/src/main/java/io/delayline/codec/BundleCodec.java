@@ -65,10 +65,19 @@ public final class BundleCodec {
    *     spans several seconds
    */
   public EncodedBundlePart encode(List<DelayedMessage> messages) {
-    if (messages.stream().mapToLong(DelayedMessage::dueSecond).distinct().count() > 1) {
+    if (spansSeveralSeconds(messages)) {
       throw new IllegalArgumentException("the messages of a part must be due in one second");
     }
     return encodePart(messages.stream().map(messageCodec::write).toList());
+  }
+
+  private static boolean spansSeveralSeconds(List<DelayedMessage> messages) {
+    for (DelayedMessage message : messages) {
+      if (message.dueSecond() != messages.getFirst().dueSecond()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Encodes one message, uncompressed. */
@@ -152,7 +161,7 @@ public final class BundleCodec {
       throws UnreadableBundleException, NewerBundleVersionException {
     checkVersion(bundle);
     DecodedBundle decoded = decodeParts(bundle.bytes(), withPayloads, maxHeaders);
-    if (decoded.messages().stream().mapToLong(DelayedMessage::dueSecond).distinct().count() != 1) {
+    if (decoded.messages().isEmpty() || spansSeveralSeconds(decoded.messages())) {
       throw new UnreadableBundleException("The bundle's messages are not due in the same second.");
     }
     return decoded;

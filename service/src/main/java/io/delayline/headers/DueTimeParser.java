@@ -12,6 +12,7 @@ import io.delayline.model.WholeNumberParser;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -50,8 +51,8 @@ record DueTimeParser(List<Duration> levels, Duration horizon) {
       Instant timestamp,
       Instant now,
       Supplier<ParseResult<Duration>> retry) {
-    List<String> given =
-        HeaderNames.TIMES.stream().filter(name -> headers.get(name).isPresent()).toList();
+    List<String> given = new ArrayList<>(HeaderNames.TIMES);
+    given.retainAll(headers.values().keySet());
     if (given.isEmpty()) {
       return ParseResult.invalid(
           RejectReason.MISSING_TIME,
