@@ -52,7 +52,7 @@ record DueTimeParser(List<Duration> levels, Duration horizon) {
       Instant now,
       Supplier<ParseResult<Duration>> retry) {
     List<String> given = new ArrayList<>(HeaderNames.TIMES);
-    given.retainAll(headers.values().keySet());
+    given.removeIf(name -> !headers.has(name));
     if (given.isEmpty()) {
       return ParseResult.invalid(
           RejectReason.MISSING_TIME,

@@ -35,17 +35,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
-import org.apache.kafka.common.errors.InterruptException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -264,26 +260,10 @@ public final class DeploymentClient implements AutoCloseable {
    */
   public RecordPosition produce(List<ProducerRecord<byte[], byte[]>> records) {
     try (var producer = OperatorClients.producer(kafka())) {
-      List<Future<RecordMetadata>> writes = new ArrayList<>();
-      for (var record : records) {
-        writes.add(producer.send(record));
-        if (writes.getLast().state() == Future.State.FAILED) {
-          break; // Each further send could block until its timeout.
-        }
-      }
-      for (var write : writes) {
-        write.get();
-      }
-      RecordMetadata last = writes.getLast().get();
+      RecordMetadata last = RecordWriter.write(producer, records).getLast();
       return new RecordPosition(
           Instant.ofEpochMilli(last.timestamp()),
           new RecordOrigin(last.topic(), last.partition(), last.offset()));
-    } catch (ExecutionException e) {
-      throw new ServiceUnavailableException(
-          "Producing to topic %s failed: %s".formatted(records.getFirst().topic(), e.getMessage()),
-          e);
-    } catch (InterruptedException e) {
-      throw new InterruptException(e);
     }
   }
 

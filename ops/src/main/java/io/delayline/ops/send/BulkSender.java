@@ -1,10 +1,10 @@
 package io.delayline.ops.send;
 
-import io.delayline.adapter.kafka.KafkaProblems;
 import io.delayline.headers.SeriesHeaderParser;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
+import io.delayline.ops.client.RecordWriter;
 import io.delayline.ops.send.SendResult.SendFailure;
 import io.delayline.ops.send.SendResult.SentRecord;
 import io.delayline.ops.terminal.ProgressReporter;
@@ -108,10 +108,7 @@ public final class BulkSender {
   }
 
   private String describe(Exception error) {
-    return KafkaProblems.explain(error)
-        .orElse(
-            "Producing to topic %s failed. Check the brokers, the topic's limits and your permission to write to it. Cause: %s"
-                .formatted(delayTopic, error.getMessage()));
+    return RecordWriter.describeFailure(delayTopic, error);
   }
 
   /** Collects Kafka's answers, which arrive on the producer's thread and in any order. */

@@ -4,6 +4,7 @@ import io.delayline.adapter.kafka.OperatorClients;
 import io.delayline.model.MessageId;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.client.RecordWriter;
 import io.delayline.ops.client.TopicAdmin;
 import io.delayline.ops.client.TopicSpec;
 import io.delayline.ops.terminal.ProgressReporter;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.RecordMetadata;
 
@@ -112,17 +112,8 @@ public record SmokeRunner(
   }
 
   private static List<RecordMetadata> send(
-      Producer<byte[], byte[]> producer, List<SmokeRecord> records) throws InterruptedException {
-    try {
-      List<RecordMetadata> written = new ArrayList<>();
-      for (var result : records.stream().map(smoke -> producer.send(smoke.record())).toList()) {
-        written.add(result.get());
-      }
-      return written;
-    } catch (ExecutionException e) {
-      throw new IllegalStateException(
-          "Producing to the delay topic failed. Check your permission to write to it", e);
-    }
+      Producer<byte[], byte[]> producer, List<SmokeRecord> records) {
+    return RecordWriter.write(producer, records.stream().map(SmokeRecord::record).toList());
   }
 
   private void awaitArrivals(
