@@ -15,6 +15,7 @@ import io.delayline.events.LifecycleEventRecorder;
 import io.delayline.index.IdIndexer;
 import io.delayline.model.Bundle;
 import io.delayline.model.DelayedMessage;
+import io.delayline.runtime.BoundedExecutor;
 import io.delayline.runtime.Host;
 import io.delayline.runtime.MeterNames;
 import io.delayline.runtime.Tuning;
@@ -54,9 +55,9 @@ final class CancellationFactory {
             context.ports().idIndex().withBreaker(),
             context.wall(),
             new CancelExecutors(
-                context.newExecutor(Tuning.MARKER_READS),
+                new BoundedExecutor(host.urgentThreads(), Tuning.MARKER_READS),
                 host.bulkExecutor(Tuning.MARKER_WRITES),
-                host.threads(),
+                host.urgentThreads(),
                 host.timer(Tuning.MARKER_LINGER),
                 host::newSleeper),
             host.bulkExecutor(Tuning.INDEX_CALLS),

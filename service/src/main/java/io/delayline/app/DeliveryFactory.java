@@ -91,7 +91,7 @@ final class DeliveryFactory {
         context.config().targetRules(),
         new TargetStatusCache(
             ports.topics(),
-            host.threads(),
+            host.urgentThreads(),
             host.nanos(),
             context.newWarningLogger(TargetStatusCache.class)),
         ports.emitter(),

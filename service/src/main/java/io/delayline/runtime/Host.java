@@ -25,6 +25,14 @@ public interface Host {
   Executor threads();
 
   /**
+   * Like {@link #threads}, for the reads that a delivery waits for. On one vCPU, all virtual
+   * threads share one carrier, which a backlog of intake can occupy for seconds.
+   */
+  default Executor urgentThreads() {
+    return threads();
+  }
+
+  /**
    * Like {@link #threads}, for at most this many calls at once, and fewer while the service is slow
    * or CPU is short.
    */

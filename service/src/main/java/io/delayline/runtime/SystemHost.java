@@ -4,10 +4,13 @@ import java.lang.management.ManagementFactory;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
@@ -16,7 +19,19 @@ import jdk.management.VirtualThreadSchedulerMXBean;
 
 /** The production {@link Host}: system clocks and real threads. */
 final class SystemHost implements Host {
+  /** Bounds the memory for stacks. Further urgent tasks get virtual threads instead of waiting. */
+  static final int MAX_URGENT_THREADS = 32;
+
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+  private final ExecutorService urgentThreads =
+      new ThreadPoolExecutor(
+          0,
+          MAX_URGENT_THREADS,
+          1,
+          TimeUnit.MINUTES,
+          new SynchronousQueue<>(),
+          Thread.ofPlatform().name("urgent-", 1).daemon().factory(),
+          (task, _) -> threads.execute(task));
   private final RandomGenerator random = new SecureRandom();
 
   @Override
@@ -37,6 +52,11 @@ final class SystemHost implements Host {
   @Override
   public Executor threads() {
     return threads;
+  }
+
+  @Override
+  public Executor urgentThreads() {
+    return urgentThreads;
   }
 
   @Override
@@ -78,9 +98,13 @@ final class SystemHost implements Host {
 
   @Override
   public void close(Duration timeout) throws InterruptedException {
-    threads.shutdown();
-    if (!threads.awaitTermination(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-      threads.shutdownNow();
+    long deadline = System.nanoTime() + timeout.toNanos();
+    List<ExecutorService> executors = List.of(threads, urgentThreads);
+    executors.forEach(ExecutorService::shutdown);
+    for (ExecutorService executor : executors) {
+      if (!executor.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+        executor.shutdownNow();
+      }
     }
   }
 }
