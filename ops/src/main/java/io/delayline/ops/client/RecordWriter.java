@@ -37,6 +37,8 @@ public final class RecordWriter {
         written.add(write.get());
       }
       return written;
+    } catch (InterruptException e) {
+      throw e;
     } catch (ExecutionException | KafkaException e) {
       // If the broker has already refused the producer, send throws instead of failing its future.
       throw new ServiceUnavailableException(describeFailure(records.getFirst().topic(), e), e);

@@ -11,6 +11,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
+import org.apache.kafka.common.errors.InterruptException;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -35,5 +37,16 @@ class RecordWriterTest {
         .isInstanceOf(ServiceUnavailableException.class)
         .hasMessageContainingAll(
             "topic delay.shop", "your permission to write", "Cause: Cluster authorization failed.");
+  }
+
+  @Test
+  void anInterruptIsNotReportedAsAFailureOfKafka() {
+    var producer = new MockProducer<byte[], byte[]>();
+    producer.sendException = new InterruptException("interrupted while waiting for metadata");
+    Thread.interrupted(); // The exception's constructor sets the flag.
+    var record = new ProducerRecord<byte[], byte[]>("delay.shop", new byte[0]);
+
+    assertThatThrownBy(() -> RecordWriter.write(producer, List.of(record)))
+        .isSameAs(producer.sendException);
   }
 }
