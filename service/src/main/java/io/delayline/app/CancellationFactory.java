@@ -58,6 +58,7 @@ final class CancellationFactory {
                 new BoundedExecutor(host.urgentThreads(), Tuning.MARKER_READS),
                 host.bulkExecutor(Tuning.MARKER_WRITES),
                 host.urgentThreads(),
+                host.threads(),
                 host.timer(Tuning.MARKER_LINGER),
                 host::newSleeper),
             host.bulkExecutor(Tuning.INDEX_CALLS),

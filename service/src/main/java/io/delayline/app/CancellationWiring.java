@@ -47,7 +47,7 @@ public record CancellationWiring(
       CancelReporter reporter) {
     Executor direct = Runnable::run;
     var calls = new BoundedExecutor(direct, Integer.MAX_VALUE);
-    var executors = new CancelExecutors(calls, calls, direct, direct, Sleeper::real);
+    var executors = new CancelExecutors(calls, calls, direct, direct, direct, Sleeper::real);
     return new CancellationWiring(
         config, markers, index, wall, executors, calls, direct, registry, reporter);
   }

@@ -10,12 +10,14 @@ import java.util.function.Supplier;
  *
  * @param reads runs marker reads with bounded concurrency
  * @param writes runs cancel decisions with bounded concurrency
- * @param threads runs the moves of packs and the reads that can take long
+ * @param longReads runs the marker reads that can take long
+ * @param moves runs the moves of packs, which no delivery waits for
  * @param lingerTimer ends the wait of markers for a shared write
  */
 public record CancelExecutors(
     BoundedExecutor reads,
     BoundedExecutor writes,
-    Executor threads,
+    Executor longReads,
+    Executor moves,
     Executor lingerTimer,
     Supplier<Sleeper> sleepers) {}

@@ -30,7 +30,7 @@ public final class CancellationService {
       CancelPolicy policy,
       BooleanSupplier writesPacks,
       CancelReporter reporter) {
-    this.log = new CancelLog(store, wall, executors.sleepers(), executors.threads(), policy);
+    this.log = new CancelLog(store, wall, executors.sleepers(), executors.moves(), policy);
     var watermark = new CancelWatermark(store, wall, clock, policy);
     var resolver = new CancelMarkerResolver(store);
     var source =
@@ -39,7 +39,7 @@ public final class CancellationService {
             resolver::decide,
             policy.limits(),
             new MarkerMemory(policy.limits().cacheBytes(), wall),
-            executors.threads(),
+            executors.longReads(),
             executors.sleepers(),
             random);
     var shards = new ShardCache(source, watermark);

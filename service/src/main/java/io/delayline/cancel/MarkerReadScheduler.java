@@ -60,8 +60,8 @@ final class MarkerReadScheduler {
     this.watermark = watermark;
     this.log = log;
     this.executor = executors.reads();
-    this.pastWindowReads = new BoundedExecutor(executors.threads(), PAST_WINDOW_READS);
-    this.groupReads = new BoundedExecutor(executors.threads(), GROUP_READS);
+    this.pastWindowReads = new BoundedExecutor(executors.longReads(), PAST_WINDOW_READS);
+    this.groupReads = new BoundedExecutor(executors.longReads(), GROUP_READS);
   }
 
   /** Calls one of the callbacks once: on this thread if the markers are cached. */

@@ -85,6 +85,7 @@ public final class CancellationFixture {
             new BoundedExecutor(calls, Integer.MAX_VALUE),
             new BoundedExecutor(calls, Integer.MAX_VALUE),
             Runnable::run,
+            Runnable::run,
             task -> lingerTimer.execute(task),
             () -> new FakeSleeper(clock)),
         random,
