@@ -162,7 +162,10 @@ public record LeasedRecordSender(
 
     @Override
     public void fire() {
-      if (beginSend(lease, index, callback)) {
+      if (deliverer.purges().covers(message())) {
+        // The purge is newer than this task. If it is undone, a retry through SQS would be late.
+        deliverer.purges().drop(message(), callback, () -> timer.schedule(this));
+      } else if (beginSend(lease, index, callback)) {
         deliverer.deliver(prepared, path, lease.isPossibleDuplicate(), callback);
       }
     }

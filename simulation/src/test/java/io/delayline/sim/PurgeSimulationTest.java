@@ -62,6 +62,24 @@ class PurgeSimulationTest {
     assertThat(dropped(scenario)).hasSizeBetween(95, 101);
   }
 
+  /** A replica learns of such a purge while it already holds the records that the undo restores. */
+  @ScenarioTest
+  void aPurgeThatIsUndoneAtOnceMakesNoRecordWaitForARetry(ScenarioRun run) {
+    Scenario scenario = run.scenario(ScenarioConfig.SCALED.replicas(1));
+    scenario.stream("t0", 800, 4, 0.05, () -> 8);
+    scenario.stream("t0", 800, 11, 0.05, () -> 1);
+    PurgeOracle purges = scenario.env().purges();
+    for (int at = 12; at < 50; at += 4) {
+      purges.undo(at + 1.5, purges.add(at, "t0", 0, 50));
+    }
+    run.assertNoViolations(scenario.run(80).violations());
+    assertThat(dropped(scenario)).isNotEmpty();
+    assertThat(scenario.env().ledger().entries())
+        .filteredOn(record -> record.delivered() && record.allowedDuplicates == 0)
+        .filteredOn(record -> record.lateness().toSeconds() >= 1)
+        .isEmpty();
+  }
+
   @ScenarioTest
   void deletesThePayloadsOfPurgedRecordsWithoutLoadingThem(ScenarioRun run) {
     Scenario scenario = run.scenario(ScenarioConfig.SCALED);
