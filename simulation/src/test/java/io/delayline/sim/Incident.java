@@ -4,6 +4,7 @@ import io.delayline.adapter.aws.dynamodb.DynamoStores;
 import io.delayline.adapter.aws.dynamodb.TableMaintenance;
 import io.delayline.backlog.BacklogStore;
 import io.delayline.checkpoint.CheckpointStore;
+import io.delayline.intake.SourcePartition;
 import io.delayline.journal.JournalStore;
 import io.delayline.marker.MarkerStore;
 import io.delayline.model.ObjectRange;
@@ -71,6 +72,8 @@ final class Incident {
   /** ECS then kills a replica that is frozen. */
   private static final double STOP_TIMEOUT = 45;
 
+  private static final SourcePartition LAGGING = new SourcePartition(SimEnvironment.DELAY_TOPIC, 0);
+
   final SimRecoveryKafka kafka;
   final Set<Damage> damages;
   final double damagedAt;
@@ -83,6 +86,8 @@ final class Incident {
 
   /** Until then, no replica reads the first partition of the delay topic. */
   double lagEndsAt;
+
+  private double lagBeginsAt = Double.MAX_VALUE;
 
   /** The numbers of the records that were in the delay queue when it was purged. */
   final Set<Integer> queuedAtDamage = new HashSet<>();
@@ -145,6 +150,14 @@ final class Incident {
     copy = kind;
     copiedAt = at;
     return this;
+  }
+
+  /** Keeps the first partition of the delay topic from the replicas. */
+  void lag(double from, double to) {
+    scenario.at(from, () -> env.topics().withhold(LAGGING));
+    scenario.at(to, () -> env.topics().offer(LAGGING));
+    lagBeginsAt = from;
+    lagEndsAt = to;
   }
 
   boolean damagesTable() {
@@ -226,6 +239,10 @@ final class Incident {
       tableExists = true;
     }
     if (damages.contains(Damage.OFFSETS_EXPIRED)) {
+      // A fault can prolong the lag until the replicas stop. The manual then asks for its start.
+      if (kafka.lagsBehind(LAGGING, SimEnvironment.instant(punctualAt - RecoveryWorkload.MARGIN))) {
+        punctualAt = Math.min(punctualAt, lagBeginsAt);
+      }
       kafka.expireOffsets(SimEnvironment.instant(punctualAt));
     }
     beforeRecovery.run();

@@ -273,6 +273,23 @@ class RecoveryScenarioTest extends IncidentTestBase {
   }
 
   @Test
+  void deliversUnreadRecordsAfterTheOffsetsHaveExpiredIfGivenTheStartOfTheLag() {
+    prepare(SETUP, 600, Damage.OFFSETS_EXPIRED);
+    incident.lag(20, incident.recoveredAt - 1);
+    incident.kafka.deny("t0");
+    List<TrackedRecord> overdue =
+        IntStream.range(0, 50).mapToObj(i -> workload.message(30 + i, 100)).toList();
+
+    RecoveryPlan plan = recoverAndCheck(1_100);
+
+    assertThat(overdue)
+        .allMatch(TrackedRecord::delivered)
+        .anyMatch(record -> record.firstDeliveredAt().isAfter(SimEnvironment.instant(600)));
+    assertThat(plan.damagedAt()).isEqualTo(SimEnvironment.instant(20));
+    assertThat(plan.unrecoverable()).anyMatch(limit -> limit.contains("when the lag began"));
+  }
+
+  @Test
   void restoresDeletedObjectsAndLeavesNoDeadLetters() {
     prepare(RecoverySimulationTest.withTier(SETUP), 600, Damage.OBJECTS_DELETED);
     IntStream.range(0, 200)

@@ -2,7 +2,6 @@ package io.delayline.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.intake.SourcePartition;
 import io.delayline.ops.recovery.RecoveryOptions;
 import io.delayline.ops.recovery.RecoveryPlan;
 import io.delayline.sim.Incident.Copy;
@@ -260,11 +259,8 @@ class RecoverySimulationTest {
             s.between(incident.copiedAt, incident.stoppedAt + 300),
             expires ? incident.damagedAt - 60 : incident.recoveredAt);
     String lag = List.of("no lag", "lag", "overflow").get(to > from ? random.nextInt(3) : 0);
-    var partition = new SourcePartition(SimEnvironment.DELAY_TOPIC, 0);
     if (lag.equals("lag")) {
-      s.at(from, () -> s.env().topics().withhold(partition));
-      s.at(to, () -> s.env().topics().offer(partition));
-      incident.lagEndsAt = to;
+      incident.lag(from, to);
     } else if (lag.equals("overflow")) {
 
       s.failCalls(from, to, RemoteOperation.PUT_ROWS, CallFaultSchedule.CallFault.THROTTLE, 1);

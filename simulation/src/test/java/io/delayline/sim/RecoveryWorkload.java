@@ -35,7 +35,7 @@ final class RecoveryWorkload {
   static final String ENDED_SERIES = "stopped or replaced series";
 
   private static final int PARTITIONS = 4;
-  private static final double MARGIN = 300;
+  static final double MARGIN = 300;
 
   /** The time for restarted replicas to promote what the recovery has stored. */
   private static final double CATCH_UP = 120;

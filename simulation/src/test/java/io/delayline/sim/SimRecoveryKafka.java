@@ -150,6 +150,16 @@ final class SimRecoveryKafka implements RecoveryKafka, SimLedger.OutputListener 
     }
   }
 
+  /**
+   * Whether the committed offset of the partition has not passed a record from before this time.
+   */
+  boolean lagsBehind(SourcePartition partition, Instant time) {
+    long committed = env.topics().committedOffsets(partition).next();
+    return records(partition)
+        .anyMatch(
+            record -> record.origin().offset() >= committed && record.timestamp().isBefore(time));
+  }
+
   private long offsetAt(SourcePartition partition, Instant time) {
     return records(partition)
         .filter(record -> !record.timestamp().isBefore(time))

@@ -115,6 +115,12 @@ final class RecoveryPlanner {
 
   private void checkTable(RecoverySurvey.Full full) {
     survey.topicSince().ifPresent(since -> checkRetention(full, since));
+    if (full.offsetsExpired()) {
+      warnings.add(
+          "The offsets have expired, so they cannot show which records the replicas had read. If a"
+              + " partition had consumer lag at --damaged-at, pass the time when the lag began."
+              + " Otherwise its overdue messages are lost.");
+    }
     if (!survey.purges().isComplete()) {
       warnings.add(
           "The table has no record of 'delayline purge' commands%s, and the delay topic never has one. If there were any, repeat those purges and undos just before you start the replicas. The log lines 'The purge rules are now' show them."
