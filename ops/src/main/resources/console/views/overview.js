@@ -166,7 +166,7 @@ function backlog({ waiting, cancelled, lastDue }) {
   return [
     html`<div class="figures">${figures}${cancels}</div>`,
     hint(`Approximate. The last is due ${bothTimes(lastDue)}.`),
-    cancels.length > 0 && hint('More remain if cancels by due time were repeated or named no message.'),
+    cancels.length > 0 && hint('More remain if cancels by due time were repeated or named no message, or if a retry repeated a result.'),
   ];
 }
 

@@ -24,13 +24,15 @@ public final class BacklogText {
                   total.remaining()));
     }
     if (report.waiting().stream().anyMatch(total -> total.cancelled() > 0)) {
-      lines.add("more records remain if cancels by due time were repeated or named no message");
+      lines.add(
+          "more records remain if cancels by due time were repeated or named no message, or if a"
+              + " retry repeated a result");
     }
     if (report.cancelWarning() != null) {
       lines.add("warning  " + report.cancelWarning());
     }
     if (report.lastDue() != null) {
-      lines.add("latest counted due time: " + report.lastDue());
+      lines.add("latest counted due time: " + report.lastDue() + " (rounded down to the minute)");
     }
     BacklogReport.PromotionLag promotion = report.promotion();
     if (promotion != null) {
