@@ -239,17 +239,20 @@ public record LeasedRecordSender(
       }
     }
 
-    /** Also deletes after a missing chunk, because an interrupted deletion may have left others. */
+    /**
+     * Leaves the chunks to TTL. If they are missing or corrupt, a recovery may be about to restore
+     * them under the same keys, and a deletion would then lose the record.
+     */
     private void complete(SendOutcome outcome) {
       lease.completeSend(index, outcome);
-      if (outcome instanceof SendOutcome.Settled) {
-        payloads.deleter().deleteAsync(message());
-      }
     }
 
     private Consumer<SendOutcome> completeAndFree(DelayedMessage loaded) {
       return outcome -> {
         complete(outcome);
+        if (outcome instanceof SendOutcome.Settled) {
+          payloads.deleter().deleteAsync(message());
+        }
         payloads.loader().release(loaded);
       };
     }

@@ -112,7 +112,7 @@ class LargeRecordDrainTest {
   }
 
   @Test
-  void settlesADuplicateAndFinishesAnInterruptedDeletion() throws Exception {
+  void settlesADuplicateAndLeavesItsRemainingChunksToTtl() throws Exception {
     send(large);
     drain();
     fixture.chunks.fail(ChunkCall.DELETE, CallFault.THROTTLED);
@@ -129,7 +129,10 @@ class LargeRecordDrainTest {
     drain();
     assertThat(fixture.emitter.delivered()).hasSize(1);
     assertThat(alreadySettled()).isEqualTo(1);
-    assertSettled();
+    assertThat(fixture.queue.size()).isZero();
+    fixture.deletions.runAll();
+    assertThat(fixture.chunks.all()).as("chunks that a recovery may be restoring").hasSize(1);
+    fixture.assertNothingInFlight();
   }
 
   @Test

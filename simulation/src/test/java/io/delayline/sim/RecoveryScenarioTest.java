@@ -289,6 +289,21 @@ class RecoveryScenarioTest extends IncidentTestBase {
     assertThat(plan.unrecoverable()).anyMatch(limit -> limit.contains("when the lag began"));
   }
 
+  /** The restored chunks have the keys that the references in the queue found missing. */
+  @ParameterizedTest
+  @ValueSource(doubles = {1, 2, 4})
+  void aReplicaThatStartsDuringTheRecoveryDeletesNoRestoredChunks(double headStart) {
+    prepare(SETUP, 600, Damage.TABLE_EMPTIED);
+    s.env().catalog().useLargeRecords(1, s.env().table());
+    List<TrackedRecord> queued =
+        IntStream.range(0, 40).mapToObj(i -> workload.messageWithoutId(100 + i, 650)).toList();
+    incident.beforeMessages = () -> s.run(incident.restartedAt + headStart);
+
+    recoverAndCheck(1_100);
+
+    assertThat(queued).allMatch(TrackedRecord::delivered);
+  }
+
   @Test
   void restoresDeletedObjectsAndLeavesNoDeadLetters() {
     prepare(RecoverySimulationTest.withTier(SETUP), 600, Damage.OBJECTS_DELETED);
