@@ -85,33 +85,33 @@ public record MessageDeliverer(
     }
   }
 
-  /** Prepares and delivers a message that is due. */
+  /** Prepares and delivers a message that is due, unless it is purged. */
   public void deliver(
       DelayedMessage message,
       DeliveryPath path,
       boolean possibleDuplicate,
       Consumer<SendOutcome> callback) {
-    deliver(prepare(message), path, possibleDuplicate, callback);
+    if (purges.covers(message)) {
+      // After the wait for the rules, the caller may no longer have the right to send.
+      purges.drop(
+          message, callback, () -> callback.accept(SendOutcome.notApplied("its purge was undone")));
+    } else {
+      deliverUnpurged(prepare(message), path, possibleDuplicate, callback);
+    }
   }
 
   /**
-   * Delivers a message that is due.
+   * Delivers a message that is due. The caller has just checked it against {@link #purges}.
    *
    * @param possibleDuplicate whether an earlier attempt may have reached the target
    * @param callback called exactly once, on any thread
    */
-  public void deliver(
+  public void deliverUnpurged(
       PreparedDelivery prepared,
       DeliveryPath path,
       boolean possibleDuplicate,
       Consumer<SendOutcome> callback) {
     DelayedMessage message = prepared.message();
-    if (purges.covers(message)) {
-      // After the wait for the rules, the caller may no longer have the right to send.
-      purges.drop(
-          message, callback, () -> callback.accept(SendOutcome.notApplied("its purge was undone")));
-      return;
-    }
     if (prepared.rejection().isPresent()) {
       reject(message, prepared.rejection().get(), callback);
       return;

@@ -166,7 +166,7 @@ public record LeasedRecordSender(
         // The purge is newer than this task. If it is undone, a retry through SQS would be late.
         deliverer.purges().drop(message(), callback, () -> timer.schedule(this));
       } else if (beginSend(lease, index, callback)) {
-        deliverer.deliver(prepared, path, lease.isPossibleDuplicate(), callback);
+        deliverer.deliverUnpurged(prepared, path, lease.isPossibleDuplicate(), callback);
       }
     }
   }
