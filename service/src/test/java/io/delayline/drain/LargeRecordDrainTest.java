@@ -10,6 +10,7 @@ import io.delayline.model.DeliveryTarget;
 import io.delayline.model.RejectReason;
 import io.delayline.model.Rejection;
 import io.delayline.model.SendOutcome;
+import io.delayline.payload.ChunkStore.Chunk;
 import io.delayline.payload.FakeChunkStore.ChunkCall;
 import io.delayline.payload.PayloadChunker;
 import io.delayline.payload.PayloadOffloader;
@@ -223,5 +224,20 @@ class LargeRecordDrainTest {
         .singleElement()
         .satisfies(letter -> assertThat(letter.rejection().detail()).contains("expired"));
     assertSettled();
+  }
+
+  @Test
+  void deadLettersACorruptPayloadAndLeavesItsChunksToTtl() throws Exception {
+    send(large);
+    Chunk last = fixture.chunks.all().getLast();
+    fixture.chunks.putDirectly(new Chunk(last.key(), new byte[] {1}, last.expiresAt()));
+    drain();
+    assertThat(fixture.deadLetters.letters())
+        .singleElement()
+        .satisfies(letter -> assertThat(letter.rejection().detail()).contains("checksum"));
+    assertThat(fixture.queue.size()).isZero();
+    fixture.deletions.runAll();
+    assertThat(fixture.chunks.all()).as("chunks that a recovery may be restoring").hasSize(3);
+    fixture.assertNothingInFlight();
   }
 }
