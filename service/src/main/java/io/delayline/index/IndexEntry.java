@@ -5,12 +5,10 @@ import io.delayline.model.MessageId;
 import io.delayline.order.RecordPosition;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BinaryOperator;
-import java.util.stream.Stream;
 
 /**
  * What the id index stores about one record.
@@ -101,9 +99,8 @@ public record IndexEntry(
 
   /** Returns the TTL of an entry that is written now: the retention after its latest time. */
   public Instant expiry(Instant now, Duration retention) {
-    return Stream.concat(scheduled.map(MessageId::due).stream(), movedFrom.stream())
-        .reduce(now, BinaryOperator.maxBy(Comparator.naturalOrder()))
-        .plus(retention);
+    Instant due = scheduled.map(MessageId::due).orElse(now);
+    return Collections.max(List.of(now, due, movedFrom.orElse(now))).plus(retention);
   }
 
   /** Returns a request's entry at the position up to which it cancels. */

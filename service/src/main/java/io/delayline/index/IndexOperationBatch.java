@@ -3,6 +3,8 @@ package io.delayline.index;
 import io.delayline.cancel.CancelDecider;
 import io.delayline.cancel.TopicLogTracker;
 import io.delayline.order.WriteOrder;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -10,7 +12,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * Advances the operations of one id in three phases: write what no shared call has written, look
@@ -100,15 +101,15 @@ record IndexOperationBatch(
   }
 
   private void lookUp(List<IndexEntry> known) {
-    Set<IndexEntry> lookingUp =
-        attempts.stream()
-            .map(IndexAttempt::operation)
-            .filter(IndexOperation::isBeforeLookup)
-            .map(IndexOperation::entry)
-            .collect(Collectors.toSet());
+    Set<IndexEntry> lookingUp = new HashSet<>();
+    for (IndexAttempt attempt : attempts) {
+      if (attempt.operation().isBeforeLookup()) {
+        lookingUp.add(attempt.operation().entry());
+      }
+    }
     IdIndexReader reader =
         known.isEmpty() ? prefetch(lookingUp) : PrefetchedIndexReader.ofAll(table, key(), known);
-    var lookup = ordered(reader, lookingUp);
+    var lookup = ordered(reader, lookingUp, known);
     runPhase(_ -> true, operation -> operation.lookUp(lookup), this::decide);
   }
 
@@ -116,7 +117,8 @@ record IndexOperationBatch(
    * Returns a lookup that reads entries in the order in which they were written. Fails the batch if
    * that order cannot be read, because the order of the timestamps could cancel the wrong message.
    */
-  private CancelRules.Lookup ordered(IdIndexReader reader, Set<IndexEntry> entries) {
+  private CancelRules.Lookup ordered(
+      IdIndexReader reader, Set<IndexEntry> entries, List<IndexEntry> known) {
     var byTimestamp = new CancelRules.Lookup(reader, IndexOrder.BY_TIMESTAMP, entries);
     if (entries.isEmpty() || active().isEmpty()) {
       return byTimestamp;
@@ -125,7 +127,10 @@ record IndexOperationBatch(
         offsets.mayBeSkewed() ? SKEWED_ENTRIES : IndexOperation.EARLIER_REQUESTS + entries.size();
     try {
       WriteOrder order = offsets.current();
-      return order.logs().isEmpty()
+      boolean needsNoReordering =
+          order.logs().isEmpty()
+              || (!known.isEmpty() && new IndexOrder(known, order).followsTimestamps());
+      return needsNoReordering
           ? byTimestamp
           : OrderedIndexReader.forBatch(reader, entries, depth, order);
     } catch (RuntimeException e) {
@@ -160,13 +165,22 @@ record IndexOperationBatch(
   }
 
   private List<IndexAttempt> active() {
-    return attempts.stream().filter(attempt -> !attempt.hasFailed()).toList();
+    return active(_ -> true);
+  }
+
+  private List<IndexAttempt> active(Predicate<IndexOperation> needed) {
+    List<IndexAttempt> active = new ArrayList<>(attempts.size());
+    for (IndexAttempt attempt : attempts) {
+      if (!attempt.hasFailed() && needed.test(attempt.operation())) {
+        active.add(attempt);
+      }
+    }
+    return active;
   }
 
   private void runPhase(
       Predicate<IndexOperation> needed, Consumer<IndexOperation> step, Runnable next) {
-    List<IndexAttempt> steps =
-        active().stream().filter(each -> needed.test(each.operation())).toList();
+    List<IndexAttempt> steps = active(needed);
     if (steps.isEmpty()) {
       next.run();
       return;

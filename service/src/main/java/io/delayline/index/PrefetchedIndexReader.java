@@ -1,6 +1,7 @@
 package io.delayline.index;
 
 import io.delayline.index.IndexEntry.EntryKind;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -76,9 +77,10 @@ record PrefetchedIndexReader(
   @Override
   public Optional<IndexEntry> earliest(IndexRange range) {
     List<IndexEntry> known = entriesIn(range);
-    return coversStart(range) && (!known.isEmpty() || coversEnd(range))
-        ? known.reversed().stream().findFirst()
-        : table.earliest(range);
+    if (!coversStart(range) || (known.isEmpty() && !coversEnd(range))) {
+      return table.earliest(range);
+    }
+    return known.isEmpty() ? Optional.empty() : Optional.of(known.getLast());
   }
 
   @Override
@@ -109,6 +111,12 @@ record PrefetchedIndexReader(
   }
 
   private List<IndexEntry> entriesIn(IndexRange range) {
-    return entries.stream().filter(range::contains).toList();
+    List<IndexEntry> found = new ArrayList<>();
+    for (IndexEntry entry : entries) {
+      if (range.contains(entry)) {
+        found.add(entry);
+      }
+    }
+    return found;
   }
 }

@@ -4,6 +4,7 @@ import io.delayline.cancel.CancellationFixture;
 import io.delayline.index.IndexEntry.EntryKind;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
+import io.delayline.order.DelayTopicLog;
 import io.delayline.order.RecordPosition;
 import io.delayline.runtime.BoundedExecutor;
 import io.delayline.runtime.ClockSkewMonitor;
@@ -74,6 +75,7 @@ final class IndexerFixture {
     var skew = new ClockSkewMonitor(clock, clock::nanos, Duration.ofSeconds(2));
     var cancellation = new CancellationFixture(clock, skew, Runnable::run, registry);
     cancellation.lingerTimer = timers::add;
+    cancellation.store.putTopicLog(new DelayTopicLog("delay", "cluster/topic", Instant.EPOCH));
 
     return new IdIndexer(
         store,

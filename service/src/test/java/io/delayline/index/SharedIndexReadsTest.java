@@ -7,6 +7,7 @@ import io.delayline.index.IndexEntry.EntryKind;
 import io.delayline.model.MessageId;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.order.RecordPosition;
 import io.delayline.series.InMemoryIdIndexStore;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -105,6 +106,21 @@ class SharedIndexReadsTest {
     }
     storeAndCancel("busy", "c", "d");
     assertThat(sharedReads).containsExactly(List.of("busy", "a"), List.of("c", "d"));
+  }
+
+  @Test
+  void aCancelFindsAnEarlierMessageWhoseProducerHasAFastClock() {
+    var id = Optional.of(new MessageId("a", fixture.clock.instant().plusSeconds(1_800)));
+    IndexEntry message = fixture.entry("a", EntryKind.MESSAGE, id);
+    var ahead =
+        new RecordPosition(fixture.clock.instant().plusSeconds(5), message.position().origin());
+    table.put(new IndexEntry(message.key(), EntryKind.MESSAGE, ahead, id), Instant.MAX);
+
+    fixture.cancel("a");
+    storeAndCancel("b");
+
+    assertThat(sharedReads).containsExactly(List.of("a", "b"));
+    assertThat(fixture.cancelled()).isEqualTo(2);
   }
 
   private void storeAndCancel(String... ids) {

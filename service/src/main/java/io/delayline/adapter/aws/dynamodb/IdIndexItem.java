@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.enhanced.dynamodb.TableSchema;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
@@ -139,10 +138,12 @@ final class IdIndexItem extends AbstractKeyedItem {
 
   /** Returns the entry of an item of this id; empty if the item is malformed. */
   Optional<IndexEntry> toEntry(IndexKey key) {
-    return Stream.of(EntryKind.values())
-        .filter(kind -> sortKey.startsWith(prefix(kind)))
-        .findFirst()
-        .flatMap(kind -> toEntry(key, kind));
+    if (sortKey.startsWith(prefix(EntryKind.MESSAGE))) {
+      return toEntry(key, EntryKind.MESSAGE);
+    }
+    return sortKey.startsWith(prefix(EntryKind.REQUEST))
+        ? toEntry(key, EntryKind.REQUEST)
+        : Optional.empty();
   }
 
   private Optional<IndexEntry> toEntry(IndexKey key, EntryKind kind) {
