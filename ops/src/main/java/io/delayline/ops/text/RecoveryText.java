@@ -134,7 +134,8 @@ public final class RecoveryText {
         : List.of(
             "Cancels and series are restored. If the plan asks you to repeat purges, do that first."
                 + " Start the replicas now, and leave this command running: it restores the"
-                + " messages.");
+                + " messages. If the replicas are older than 0.6.0, wait until this command has"
+                + " ended instead, because they can delete large records that it is restoring.");
   }
 
   public static List<String> result(RecoveryPlan plan) {
