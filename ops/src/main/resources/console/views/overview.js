@@ -165,8 +165,9 @@ function backlog({ waiting, cancelled, lastDue }) {
       : [];
   return [
     html`<div class="figures">${figures}${cancels}</div>`,
-    hint(`Approximate. The last is due ${bothTimes(lastDue)}.`),
-    cancels.length > 0 && hint('More remain if cancels by due time were repeated or named no message, or if a retry repeated a result.'),
+    hint(`Approximate. The last is due ${bothTimes(lastDue)}, rounded down to the minute.`),
+    cancels.length > 0 &&
+      hint('More remain if cancels by due time were repeated or named no message, or if a cancel was counted twice.'),
   ];
 }
 

@@ -26,7 +26,7 @@ public final class BacklogText {
     if (report.waiting().stream().anyMatch(total -> total.cancelled() > 0)) {
       lines.add(
           "more records remain if cancels by due time were repeated or named no message, or if a"
-              + " retry repeated a result");
+              + " cancel was counted twice");
     }
     if (report.cancelWarning() != null) {
       lines.add("warning  " + report.cancelWarning());
