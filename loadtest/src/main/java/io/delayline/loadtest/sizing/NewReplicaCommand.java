@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
     description =
         "Gives a new replica a steady load from its first second, on one CPU, with the image's JVM"
             + " options and AOT cache, and 20 ms per AWS call. Needs Linux, two idle CPUs, and up"
-            + " to two minutes for each run.%n",
+            + " to three minutes for each run.%n",
     footer = {
       "",
       "Example: loadtest/new-replica ids --with-release",

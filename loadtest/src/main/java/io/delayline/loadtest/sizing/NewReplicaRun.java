@@ -37,7 +37,7 @@ final class NewReplicaRun {
 
   enum Load {
     /** With the scaled times, these delays are parked, and their cancels are packed. */
-    IDS(800, 60, "40s..45s", 90),
+    IDS(800, 120, "40s..45s", 90),
     /** The same messages at the manual's planning rate, until those of the handover are due. */
     REPLACEMENT(400, 100, "40s..45s", 90),
     BUNDLES(400, 30, "5s..8s", 0);
@@ -137,7 +137,7 @@ final class NewReplicaRun {
         var sending = startSending(traffic, workload(rate, load.seconds));
         Map<String, Long> figures = new LinkedHashMap<>();
         if (load == Load.IDS) {
-          measureFirstMinute(traffic, cpuOf(first), Instant.now(), figures);
+          measureRates(traffic, cpuOf(first), Instant.now(), figures);
         }
         replacement.ifPresent(paused -> replace(first, paused));
         Duration behind = sending.join();
@@ -193,10 +193,10 @@ final class NewReplicaRun {
   }
 
   /** A rate counts the messages whose cancels have a result, and their share of the others. */
-  private void measureFirstMinute(
+  private void measureRates(
       CancelTraffic traffic, ReplicaCpu cpu, Instant start, Map<String, Long> figures) {
     int from = 0;
-    for (int to : List.of(10, 20, 30, 40, load.seconds)) {
+    for (int to : List.of(10, 20, 30, 40, 60, 90, load.seconds)) {
       long answered = traffic.answered();
       Duration used = cpu.total();
       Duration usedForWork = cpu.withoutCompilers();
