@@ -67,13 +67,15 @@ record IndexOperationBatch(
     return attempts.getFirst().operation().entry().key();
   }
 
-  /** Estimates the id's entries: those of this batch, and one earlier message for each request. */
+  /**
+   * Estimates the id's entries. Each request is taken to have a message, in this batch or before.
+   */
   int expectedEntries() {
-    int count = 0;
+    int requests = 0;
     for (IndexAttempt attempt : attempts) {
-      count += attempt.operation().entry().kind() == IndexEntry.EntryKind.REQUEST ? 2 : 1;
+      requests += attempt.operation().entry().kind() == IndexEntry.EntryKind.REQUEST ? 1 : 0;
     }
-    return count;
+    return Math.max(attempts.size(), 2 * requests);
   }
 
   /** Starts the batch without blocking. */

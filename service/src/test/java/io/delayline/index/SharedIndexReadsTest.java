@@ -69,6 +69,19 @@ class SharedIndexReadsTest {
     assertThat(fixture.cancelled()).isEqualTo(6);
   }
 
+  /** A lagging replica indexes a message together with its cancel. */
+  @Test
+  void aMessageInTheBatchOfItsCancelCountsOnceAgainstThePage() {
+    for (String id : List.of("a", "b", "c", "d")) {
+      fixture.message(id, 1_800);
+      fixture.cancel(id);
+    }
+    fixture.endLingers();
+
+    assertThat(sharedReads).containsExactly(List.of("a", "b", "c", "d"));
+    assertThat(fixture.cancelled()).isEqualTo(4);
+  }
+
   /** A record that reads before it writes can miss a record that misses it in turn. */
   @Test
   void aRecordWhoseWriteFailedReadsAfterItsOwnWrite() {
