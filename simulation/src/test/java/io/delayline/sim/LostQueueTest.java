@@ -81,11 +81,12 @@ class LostQueueTest extends IncidentTestBase {
     for (int elsewhere : List.of(100, 1_000)) {
       calls.clear();
       prepare(NEW_TABLE, DAMAGE + 10);
-      List<TrackedRecord> promoted = produceEarly(20, DAMAGE, DAMAGE + 800);
+      // No replica has received these at the purge, so both runs lose the same messages.
+      produceEarly(20, DAMAGE + 30, DAMAGE + 800);
       workload.message(DAMAGE - 10, 100);
       produceEarly(elsewhere, 10_000, 500_000);
 
-      assertThat(incident.run().messages()).isEqualTo(21 - arrivedWithoutRecovery(promoted));
+      assertThat(incident.run().messages()).isEqualTo(21);
       work.add(List.of(calls.size(), incident.kafka.recordsRead()));
     }
 
