@@ -286,6 +286,10 @@ final class RecoveryWorkload {
     int perMessage =
         runs.size()
             + (plan.possibleDuplicates() > plan.messages() ? (env.bucket().puts() > 0 ? 2 : 1) : 0);
+    // Expired offsets add their copy to those of a new checkpoint.
+    if (incident.damagesTable() && incident.damages.contains(Incident.Damage.OFFSETS_EXPIRED)) {
+      perMessage++;
+    }
     List<String> violations = new ArrayList<>();
     long total = 0;
     for (TrackedRecord record : env.ledger().entries()) {
