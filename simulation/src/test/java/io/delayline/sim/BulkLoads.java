@@ -28,6 +28,9 @@ final class BulkLoads {
   /** The producer's timeout. Until then, a send without a response counts against the limits. */
   private static final double UNANSWERED_SEND = 8;
 
+  /** The same for a write to DynamoDB, whose records then overflow to the queue. */
+  private static final double UNANSWERED_WRITE = 3.5;
+
   private final Scenario scenario;
   private final CombinedSettings settings;
   private final IdIndexWorkload ids;
@@ -99,7 +102,8 @@ final class BulkLoads {
         scenario.env().isDisrupted(Disruption.Cause.TARGET_OUTAGE, start, start + work);
     double duration = work + (targetFails ? UNANSWERED_SEND : 0);
     double due = seconds(record.deliverableAt());
-    boolean behindInTheTopic = seconds(record.written) >= start && due < start + duration;
+    double intake = duration + waitForTheTable(limit, work);
+    boolean behindInTheTopic = seconds(record.written) >= start && due < start + intake;
     boolean behindInTheQueue =
         bursts.stream()
             .anyMatch(burst ->
@@ -109,7 +113,25 @@ final class BulkLoads {
                     // second.
                     ? record.target.equals("t0") && Math.floor(due) == burst.second()
                     : due >= burst.second() - SimTimeScale.LEAD && due < burst.second() + duration);
-    return work > Guarantees.ON_TIME && (behindInTheTopic || behindInTheQueue) ? duration : 0;
+    if (work <= Guarantees.ON_TIME || !(behindInTheTopic || behindInTheQueue)) {
+      return 0;
+    }
+    return behindInTheTopic ? intake : duration;
+  }
+
+  /**
+   * Each time that unanswered writes fill the limit, polling waits for their timeout. With scaled
+   * times, a parked burst is not deferrable, so no record overtakes it.
+   */
+  private double waitForTheTable(int limit, double work) {
+    int parked =
+        bursts.stream()
+            .filter(burst -> burst.second() - start > settings.config().scale().shortDelayMax())
+            .mapToInt(Burst::records)
+            .sum();
+    return scenario.env().isDisrupted(Disruption.Cause.TABLE_OUTAGE, start, start + work)
+        ? Math.floorDiv(parked, limit) * UNANSWERED_WRITE
+        : 0;
   }
 
   @Override
