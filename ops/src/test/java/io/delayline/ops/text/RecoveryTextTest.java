@@ -1,0 +1,29 @@
+package io.delayline.ops.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.delayline.ops.recovery.RecoveryPlan;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RecoveryTextTest {
+  @Test
+  void warnsOfOlderReplicasBeforeItSaysToStartThem() {
+    assertThat(String.join(" ", RecoveryText.requestsRestored(plan(/* queueOnly= */ false))))
+        .containsSubsequence(
+            "older than 0.6.0 stopped", "Start the replicas now if they run 0.6.0");
+  }
+
+  @Test
+  void doesNotAskToStartReplicasThatKeptRunning() {
+    assertThat(RecoveryText.requestsRestored(plan(/* queueOnly= */ true))).isEmpty();
+  }
+
+  private static RecoveryPlan plan(boolean queueOnly) {
+    Instant at = Instant.EPOCH;
+    List<String> none = List.of();
+    return new RecoveryPlan(
+        at, at, false, queueOnly, false, none, 1, 0, 0, 0, none, false, false, 1, none, none);
+  }
+}
