@@ -286,15 +286,14 @@ final class RecoveryWorkload {
     int perMessage =
         runs.size()
             + (plan.possibleDuplicates() > plan.messages() ? (env.bucket().puts() > 0 ? 2 : 1) : 0);
-    // Expired offsets add their copy to those of a new checkpoint.
-    if (incident.damagesTable() && incident.damages.contains(Incident.Damage.OFFSETS_EXPIRED)) {
-      perMessage++;
-    }
+    // Expired offsets add their copy to that of a promotion that the damage has repeated.
+    boolean hasBothCauses =
+        incident.damagesTable() && incident.damages.contains(Incident.Damage.OFFSETS_EXPIRED);
     List<String> violations = new ArrayList<>();
     long total = 0;
     for (TrackedRecord record : env.ledger().entries()) {
       int duplicates = record.appends.size() - 1 - record.allowedDuplicates;
-      if (duplicates > perMessage) {
+      if (duplicates > perMessage + (hasBothCauses && record.wasPromotedAgain ? 1 : 0)) {
         violations.add("repeated too often: " + record + ", " + record.appends);
       }
       total += Math.max(0, duplicates);

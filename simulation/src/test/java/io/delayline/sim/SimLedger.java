@@ -49,6 +49,7 @@ final class SimLedger {
     int sqsDuplicates;
     boolean altered;
     boolean wasInTheBucket;
+    boolean wasPromotedAgain;
     boolean cancelsById;
     String id;
     @Nullable CancelIntent cancelIntent;
@@ -218,6 +219,11 @@ final class SimLedger {
       entries.get(number).allowedDuplicates++;
     }
     addTrace(records, null, "duplicate allowed: " + reason);
+  }
+
+  /** Notes that a promoter has read the row of these records once more. */
+  void promotedAgain(Collection<Integer> records) {
+    records.forEach(number -> entries.get(number).wasPromotedAgain = true);
   }
 
   /** Allows exactly one more delivery of each record, because SQS returned a deleted message. */

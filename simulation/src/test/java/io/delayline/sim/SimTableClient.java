@@ -132,6 +132,9 @@ final class SimTableClient implements ParkedStore, CheckpointStore {
       if (stored instanceof StoredRow(String sortKey, Bundle bundle)) {
         inFlight.read(key.shard(), new Cursor(key.second(), sortKey), bundle);
         boolean again = !env.lateWrites().read(new RowKey(key, sortKey));
+        if (again) {
+          env.ledger().promotedAgain(env.catalog().recordsIn(bundle));
+        }
         if (again && SimTickQueue.hasExpiringAssignments(env)) {
           env.ledger().allowDuplicate(env.catalog().recordsIn(bundle), "assignment expired");
         }
