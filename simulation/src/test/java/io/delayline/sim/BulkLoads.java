@@ -3,6 +3,7 @@ package io.delayline.sim;
 import static io.delayline.Fuzz.pick;
 import static io.delayline.sim.SimEnvironment.seconds;
 
+import io.delayline.adapter.aws.AwsClientLimits;
 import io.delayline.sim.CombinedSettings.Feature;
 import io.delayline.sim.IdIndexWorkload.Placement;
 import io.delayline.sim.SimLedger.TrackedRecord;
@@ -29,7 +30,8 @@ final class BulkLoads {
   private static final double UNANSWERED_SEND = 8;
 
   /** The same for a write to DynamoDB, whose records then overflow to the queue. */
-  private static final double UNANSWERED_WRITE = 3.5;
+  private static final double UNANSWERED_WRITE =
+      AwsClientLimits.CALL_TIMEOUT.plus(AwsClientLimits.MARGIN).toMillis() / 1_000.0;
 
   private final Scenario scenario;
   private final CombinedSettings settings;
