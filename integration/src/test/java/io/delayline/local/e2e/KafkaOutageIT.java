@@ -24,10 +24,13 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceAccessMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Kafka cannot be reached for a minute, while records are due. */
 @Order(0)
 @Tag("drill")
+@ResourceLock(value = TestLocks.CPU, mode = ResourceAccessMode.READ) // It starts its own broker.
 class KafkaOutageIT {
   private static final Duration OUTAGE = Duration.ofSeconds(60);
   private static final Duration NOTICED_WITHIN = Duration.ofSeconds(15);
