@@ -47,8 +47,8 @@ record ReplicaThroughput(double in, double out, double steady, String source) {
       (1 / PACKED_STEADY_PER_VCPU - 1 / STEADY_PER_VCPU) / 0.9;
 
   /**
-   * The same, cancelled by id. In {@code loadtest/new-replica ids}, a replica sustains 600. The
-   * rest lets its replacement catch up.
+   * The same, cancelled by id. In {@code loadtest/new-replica ids}, a replica sustains 600 to 800,
+   * depending on the CPU. The rest lets its replacement catch up.
    */
   private static final double PACKED_BY_ID_PER_VCPU = 400;
 
