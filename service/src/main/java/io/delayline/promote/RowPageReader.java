@@ -8,6 +8,8 @@ import io.delayline.park.ParkedStore.StoredItem;
 import io.delayline.park.RowKey;
 import io.delayline.runtime.Host;
 import io.delayline.runtime.Tuning;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +29,12 @@ final class RowPageReader {
 
   /** The maximum number of seconds read in parallel across an empty range. */
   private static final int MAX_STRIDE = 32;
+
+  /** A row that is due within this many seconds needs that time to pass through the queue. */
+  private static final int URGENT_SECONDS = 5;
+
+  /** Even a page with an urgent row may take this long, because a further page costs two calls. */
+  private static final Duration URGENT_PAGE_TIME = Duration.ofMillis(500);
 
   /** A row or a malformed item, with its key. */
   record KeyedItem(RowKey key, StoredItem stored) {}
@@ -59,10 +67,15 @@ final class RowPageReader {
     int maxReads = shortPage ? SHORT_PAGE_READS : MAX_READS;
     List<KeyedItem> found = new ArrayList<>();
     Cursor position = from;
+    Instant start = wall.instant();
     long bytes = 0;
     int stride = 1;
     for (int reads = 0;
-        reads < maxReads && position.second() < end && !isFull(found, bytes) && lease.mayContinue();
+        reads < maxReads
+            && position.second() < end
+            && !isFull(found, bytes)
+            && !delaysUrgentRow(found, position, start)
+            && lease.mayContinue();
         reads += stride) {
       stride = reads > 0 && probesAhead(found, position) ? Math.min(MAX_STRIDE, 2 * stride) : 1;
       List<ParkedStore.RowPage> pages;
@@ -107,6 +120,19 @@ final class RowPageReader {
         LongStream.range(from.second(), end)
             .mapToObj(second -> new RowPartitionKey(second, shard))
             .toList());
+  }
+
+  /**
+   * An urgent row must not wait for the reads of seconds that are not urgent. After an outage,
+   * hundreds of those lie before the frontier.
+   */
+  private boolean delaysUrgentRow(List<KeyedItem> found, Cursor position, Instant pageStart) {
+    Instant now = wall.instant();
+    long urgentUntil = now.getEpochSecond() + URGENT_SECONDS;
+    return !found.isEmpty()
+        && found.getFirst().key().key().second() <= urgentUntil
+        && position.second() > urgentUntil
+        && now.isAfter(pageStart.plus(URGENT_PAGE_TIME));
   }
 
   private static boolean isFull(List<KeyedItem> found, long bytes) {

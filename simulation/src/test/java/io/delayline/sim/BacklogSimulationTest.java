@@ -1,5 +1,7 @@
 package io.delayline.sim;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.delayline.runtime.MeterNames;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import java.time.Duration;
@@ -243,5 +245,19 @@ class BacklogSimulationTest {
     s.failCalls(22, 60, RemoteOperation.READ_ROWS, CallFault.THROTTLE, 1);
     s.killOn(12, RemoteOperation.ROLL_BACK_ROW, CallPhase.AFTER_EFFECT, 2, 1);
     run.assertNoViolations(s.outageEndsAt(60).run().violations());
+  }
+
+  /** After the outage, promotion needs most of a minute to read up to the frontier. */
+  @ScenarioTest
+  void aRowThatIsDueDoesNotWaitForTheReadsOfLaterSeconds(ScenarioRun run) {
+    Scenario s = run.scenario(ScenarioConfig.DEFAULT.replicas(1).shards(1)).withSteadyServices();
+    s.env().faults().awsLatency(50);
+    var overdue = s.env().produce(10, 1_020, "t0");
+    var dueSoon = s.env().produce(10, 1_060, "t0");
+    s.at(50, () -> s.env().fleet().kill("a", 990));
+    run.assertNoViolations(s.run(1_200).violationsExceptLateness());
+    assertThat(overdue.firstDeliveredAt())
+        .isBefore(SimEnvironment.instant(1_040 + Guarantees.AFTER_OUTAGE));
+    assertThat(Scenario.maxLateness(List.of(dueSoon))).isLessThan(Guarantees.ON_TIME);
   }
 }
