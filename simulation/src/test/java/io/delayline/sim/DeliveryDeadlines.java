@@ -39,17 +39,12 @@ final class DeliveryDeadlines {
   List<String> late() {
     return env.ledger().entries().stream()
         .filter(record -> record.delivered() && lateness(record) > Guarantees.ON_TIME)
-        .filter(record -> !isDuplicateAfterAnUndo(record))
+        .filter(record -> !env.purges().mayBeDuplicateAfterAnUndo(record))
         .filter(record -> lateness(record) > allowedLateness(record, false))
         .map(record ->
             "late: %s by %.2f s, and %.2f s are allowed"
                 .formatted(record, lateness(record), allowedLateness(record, false)))
         .toList();
-  }
-
-  /** A purge may have dropped the first copy on time, and a duplicate has no deadline. */
-  private boolean isDuplicateAfterAnUndo(TrackedRecord record) {
-    return record.allowedDuplicates > 0 && env.purges().mayDrop(record);
   }
 
   private static double lateness(TrackedRecord record) {

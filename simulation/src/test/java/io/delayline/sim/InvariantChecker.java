@@ -87,7 +87,7 @@ final class InvariantChecker {
     Instant from = SimEnvironment.instant(recovered);
     List<String> late = new ArrayList<>();
     for (SimLedger.TrackedRecord entry : env.ledger().entries()) {
-      if (!entry.delivered()) {
+      if (!entry.delivered() || env.purges().mayBeDuplicateAfterAnUndo(entry)) {
         continue;
       }
       Instant basis = entry.deliverableAt().isBefore(from) ? from : entry.deliverableAt();

@@ -125,6 +125,11 @@ final class PurgeOracle {
                     && !record.due.minus(env.fleet().fastestClock()).isAfter(purge.undoneAt));
   }
 
+  /** A purge may have dropped the first copy on time, and a duplicate has no deadline. */
+  boolean mayBeDuplicateAfterAnUndo(TrackedRecord record) {
+    return record.allowedDuplicates > 0 && mayDrop(record);
+  }
+
   /** Whether a purge was in effect from the record's due time until it reached a topic. */
   boolean forbids(TrackedRecord record, Instant emittedAt) {
     return purges.stream()
