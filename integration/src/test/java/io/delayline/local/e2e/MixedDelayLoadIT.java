@@ -62,7 +62,7 @@ class MixedDelayLoadIT {
       Counters counted = Counters.of(site.relays()).since(before);
       print(ledger, counted);
       ledger.verdict().assertPromisesKept();
-      assertResults(ledger.verdict(), counted);
+      assertResults(ledger, counted);
       assertThat(site.queue().messages()).as("left in the queue").isZero();
     }
   }
@@ -78,25 +78,31 @@ class MixedDelayLoadIT {
 
   private static void print(Ledger ledger, Counters counted) {
     System.out.printf(
-        "%,d records over a minute: %s%n  held: %s%n  queue: %s%n  parked: %s%n"
+        "%,d records over a minute: %s%n%s%n"
             + "  per record %.3f SQS calls; per parked record %.3f DynamoDB calls, %.3f units%s%n",
         RECORDS,
         ledger.verdict(),
-        ledger.lateness(promise -> promise.delayMillis() <= LEAD_MILLIS),
-        ledger.lateness(promise ->
-            promise.delayMillis() > LEAD_MILLIS && promise.delayMillis() <= SHORT_MILLIS),
-        ledger.lateness(promise -> promise.delayMillis() > SHORT_MILLIS),
+        latenessByPath(ledger),
         counted.sqsCalls() / RECORDS,
         counted.dynamoCalls() / counted.parked(),
         counted.dynamoUnits() / counted.parked(),
         counted.report());
   }
 
-  private static void assertResults(Verdict verdict, Counters counted) {
+  private static String latenessByPath(Ledger ledger) {
+    return String.format(
+        "  held: %s%n  queue: %s%n  parked: %s",
+        ledger.lateness(promise -> promise.delayMillis() <= LEAD_MILLIS),
+        ledger.lateness(promise ->
+            promise.delayMillis() > LEAD_MILLIS && promise.delayMillis() <= SHORT_MILLIS),
+        ledger.lateness(promise -> promise.delayMillis() > SHORT_MILLIS));
+  }
 
+  private static void assertResults(Ledger ledger, Counters counted) {
+    Verdict verdict = ledger.verdict();
     verdict.assertNoDuplicates();
     assertThat(verdict.lateness().max())
-        .as("maximum lateness in ms: %s", verdict)
+        .as("maximum lateness in ms: %s%n%s", verdict, latenessByPath(ledger))
         .isLessThan(2_000);
     assertThat(counted.delivered()).as("delivered records").isEqualTo(RECORDS);
     assertThat(counted.parked())
