@@ -33,9 +33,10 @@ public record BacklogSummary(Instant asOf, List<BucketTotal> amounts, Optional<I
       Stream.concat(BOUNDS.stream().map(DurationFormat::of), Stream.of(LATER)).toList();
 
   public static final String ACCURACY_NOTE =
-      "Records are counted by due minute when they are accepted. The counts exclude overdue"
-          + " records, records that were due within a minute of acceptance, and counts not yet"
-          + " flushed. Replicas flush within seconds, or under load within an hour; a killed"
+      "Records are counted by due minute when they are accepted, so the count for a part of a"
+          + " minute is an estimate, and can include delivered records. The counts exclude other"
+          + " overdue records, records that were due within a minute of acceptance, and counts not"
+          + " yet flushed. Replicas flush within seconds, or under load within an hour; a killed"
           + " replica's unflushed counts are lost. Records reread after a crash are counted twice."
           + " The records include the cancelled and the moved ones until their due time. A cancel"
           + " by due time counts even if it is a repeat or names no message.";

@@ -95,7 +95,7 @@ final class PendingScan {
     table.purges().note().ifPresent(notes::add);
     if (filter.from() == null || from.isBefore(firstParked)) {
       notes.add(
-          "Messages due before %s are in the delay queue, which cannot be listed."
+          "Messages due before %s are in the delay queue, which cannot be listed. Later messages also wait there for a while if DynamoDB was too slow to store them."
               .formatted(firstParked));
     }
     table

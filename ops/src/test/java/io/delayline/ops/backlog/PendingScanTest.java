@@ -165,7 +165,11 @@ class PendingScanTest {
             page(new PendingFilter(NOON, NOON.plusSeconds(910), null, false, false), null, 9, true)
                 .notes())
         .satisfiesExactly(
-            note -> assertThat(note).contains("before 2026-06-01T12:15:00Z are in the delay queue"),
+            note ->
+                assertThat(note)
+                    .contains(
+                        "before 2026-06-01T12:15:00Z are in the delay queue",
+                        "DynamoDB was too slow"),
             note -> assertThat(note).contains(key + " is unreadable"));
   }
 
