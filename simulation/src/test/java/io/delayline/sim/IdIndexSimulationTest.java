@@ -121,6 +121,7 @@ class IdIndexSimulationTest {
             ScenarioConfig.DEFAULT.replicas(1).with("CANCEL", "on").with("ID_INDEX", "on"));
     s.env().faults().awsLatency(20);
     s.env().behavior().withoutShortPages();
+    s.skipFirstPromotion();
     var load = new IdIndexWorkload(s.env());
     if (!partiQl) {
       s.env().behavior().withoutPartiQl();
