@@ -84,7 +84,7 @@ class ProducerClockSimulationTest {
                   SimEnvironment.instant(-10_000),
                   Comparator.comparingInt(record -> record.number))
               .violations();
-      violations.addAll(s.violations());
+      violations.addAll(s.violationsOfTheManual());
       return violations;
     });
   }
