@@ -8,7 +8,8 @@ import io.delayline.runtime.InFlightBudget;
 import io.delayline.runtime.LoopStep;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
@@ -41,6 +42,9 @@ public final class QueueDrainer implements LoopStep {
    */
   private static final int MIN_BUSY_RECEIVERS = 4;
 
+  /** A receive that has been open for longer may be such a poll, and does not count. */
+  private static final Duration STALLED_RECEIVE = Duration.ofMillis(100);
+
   private enum ReceiveResult {
     SKIPPED,
     COMPLETED,
@@ -59,7 +63,9 @@ public final class QueueDrainer implements LoopStep {
   private final BooleanSupplier mayReceive;
   private final Runnable onBacklog;
   private final ReceiverShortageDetector shortage;
-  private final AtomicInteger receiving = new AtomicInteger();
+
+  /** The start time of each open receive. */
+  private final Queue<Long> openReceives = new ConcurrentLinkedQueue<>();
 
   /**
    * What a regular receiver reserves. With more than a quarter of a small budget, it would have to
@@ -116,7 +122,12 @@ public final class QueueDrainer implements LoopStep {
   public boolean receiveBacklog() {
     ReceiveResult result = receive(/* standby= */ true);
     return result == ReceiveResult.BACKLOG
-        || (result == ReceiveResult.BUSY && receiving.get() < MIN_BUSY_RECEIVERS);
+        || (result == ReceiveResult.BUSY && recentReceives() < MIN_BUSY_RECEIVERS);
+  }
+
+  private long recentReceives() {
+    long now = nanos.getAsLong();
+    return openReceives.stream().filter(start -> now - start < STALLED_RECEIVE.toNanos()).count();
   }
 
   private ReceiveResult receive(boolean standby) {
@@ -128,9 +139,9 @@ public final class QueueDrainer implements LoopStep {
         || !budget.tryReserve(records, bytes)) {
       return ReceiveResult.SKIPPED;
     }
-    receiving.incrementAndGet();
+    long before = nanos.getAsLong();
+    openReceives.add(before);
     try {
-      long before = nanos.getAsLong();
       List<ReceivedMessage> received =
           queue.receive(maxMessages, standby ? STANDBY_WAIT : POLL_WAIT, lease);
       if (!received.isEmpty()) {
@@ -139,7 +150,7 @@ public final class QueueDrainer implements LoopStep {
       }
       return process(received, before);
     } finally {
-      receiving.decrementAndGet();
+      openReceives.remove(before);
       budget.unreserve(records, bytes);
     }
   }

@@ -4,7 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.queue.FakeDelayQueue;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StandbyReceiveTest {
   private final DrainFixture fixture = new DrainFixture();
@@ -88,5 +93,37 @@ class StandbyReceiveTest {
     for (int i = 0; i < bundles; i++) {
       fixture.put(DrainFixture.dueAfter(i, 1_000));
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"20, false", "300, true"})
+  void standbyReceiverOfABusyQueueContinuesIfTheOtherReceivesAreStalled(
+      int openMillis, boolean continues) {
+    List<Boolean> results = new ArrayList<>();
+
+    whileReceivesAreOpen(
+        4,
+        () -> {
+          fixture.advance(Duration.ofMillis(openMillis));
+          enqueue(1);
+          results.add(fixture.drainer.receiveBacklog());
+        });
+
+    assertThat(results).containsExactly(continues);
+  }
+
+  private void whileReceivesAreOpen(int count, Runnable action) {
+    var started = new AtomicInteger();
+    fixture.queue.during(
+        FakeDelayQueue.QueueCall.RECEIVE,
+        () -> {
+          int open = started.incrementAndGet();
+          if (open < count) {
+            fixture.drainer.runOnce();
+          } else if (open == count) {
+            action.run();
+          }
+        });
+    fixture.drainer.runOnce();
   }
 }
