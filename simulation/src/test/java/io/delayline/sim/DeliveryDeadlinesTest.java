@@ -97,6 +97,20 @@ class DeliveryDeadlinesTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"1.15, 1", "1.5, 0"})
+  void aChainFollowsARecordThatAnotherReplicaReceivesAtOnce(double receivedAt, int chains) {
+    List<Disruption> noted = new ArrayList<>();
+    var sender = new SlowCallChains(noted::add);
+    var receiver = new SlowCallChains(noted::add);
+
+    sender.onCall(RemoteOperation.PUT_INDEX_ENTRY, 0, 1);
+    receiver.resume(sender.leadingTo(RemoteOperation.SEND, 1.1).orElseThrow(), receivedAt);
+    receiver.onCall(RemoteOperation.RAISE_WATERMARK, receivedAt, receivedAt + 1.3);
+
+    assertThat(noted).hasSize(chains);
+  }
+
+  @ParameterizedTest
   @CsvSource({"true, 80", "false, 32"})
   void anSqsOutageDelaysACancelOnlyIfNoReplicaHasStarted(boolean allRestart, double appliedBy) {
     var s = new Scenario(0, ScenarioConfig.SCALED.replicas(2));

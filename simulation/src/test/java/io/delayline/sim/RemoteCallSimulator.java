@@ -71,6 +71,10 @@ final class RemoteCallSimulator {
     return env;
   }
 
+  SlowCallChains slowCalls() {
+    return slowCalls;
+  }
+
   SimProcess process() {
     return process;
   }

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 
 /** One process's delay queue client, with simulated latency and faults. */
@@ -73,6 +74,10 @@ final class SimDelayQueue implements DelayQueue {
                   "requeued without an end"));
     }
     double start = env.now();
+    calls
+        .slowCalls()
+        .leadingTo(RemoteOperation.SEND, start)
+        .ifPresent(chain -> noteSlowCalls(entries, chain));
     List<SendOutcome> outcomes =
         calls.batch(RemoteOperation.SEND, entries, taken -> applySend(taken, env.now() - start));
     if (queue == env.burstQueue() && env.now() - start > 2) {
@@ -81,6 +86,13 @@ final class SimDelayQueue implements DelayQueue {
     }
     allowDuplicate(entries, outcomes, "send with unknown outcome");
     return outcomes;
+  }
+
+  private void noteSlowCalls(List<OutgoingBundle> entries, SlowCallChains.Chain chain) {
+    entries.stream()
+        .filter(entry -> entry.delaySeconds() == 0)
+        .flatMap(entry -> env.catalog().recordsIn(entry.bundle()).stream())
+        .forEach(number -> env.ledger().slowCallsBeforeSend.put(number, chain));
   }
 
   private boolean holdsSuccessor(OutgoingBundle entry) {
@@ -141,12 +153,22 @@ final class SimDelayQueue implements DelayQueue {
   @Override
   public List<ReceivedMessage> receive(int maxMessages, Duration wait, Duration visibility) {
     requestedLease = visibility;
-    return calls.longPoll(
-        RemoteOperation.RECEIVE,
-        polls,
-        wait,
-        () -> take(maxMessages, visibility),
-        List.<ReceivedMessage>of());
+    List<ReceivedMessage> received =
+        calls.longPoll(
+            RemoteOperation.RECEIVE,
+            polls,
+            wait,
+            () -> take(maxMessages, visibility),
+            List.<ReceivedMessage>of());
+    if (!env.ledger().slowCallsBeforeSend.isEmpty()) { // Saves decoding the messages.
+      received.stream()
+          .flatMap(message -> numbers(message).stream())
+          .map(env.ledger().slowCallsBeforeSend::remove)
+          .filter(Objects::nonNull)
+          .distinct()
+          .forEach(chain -> calls.slowCalls().resume(chain, env.now()));
+    }
+    return received;
   }
 
   private List<ReceivedMessage> take(int maxMessages, Duration visibility) {

@@ -104,6 +104,9 @@ final class SimLedger {
   /** By due time and then by record, because the occurrences of a series share their record. */
   private final Map<Long, Map<Integer, Double>> slowSends = new HashMap<>();
 
+  /** The slow calls that preceded the send of a record that is now visible in SQS. */
+  final Map<Integer, SlowCallChains.Chain> slowCallsBeforeSend = new HashMap<>();
+
   private @Nullable OutputListener listener;
   private int unknownDeadLetters;
   private long digest = 17;

@@ -4,6 +4,7 @@ import io.delayline.runtime.Tuning;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -13,14 +14,14 @@ import java.util.function.Consumer;
  * seconds.
  */
 final class SlowCallChains {
-  /** Allows for a few ordinary calls between two slow ones. */
-  private static final double MAX_GAP = 0.25;
+  /** Allows for a few ordinary calls and the linger of a send between two slow calls. */
+  private static final double MAX_GAP = 0.25 + InvariantChecker.seconds(Tuning.SHORT_LINGER);
 
   /** The time for passing a response from thread to thread. */
   private static final double DISPATCH = 0.002;
 
   /** Calls that waited for each other, of which the first is slow. */
-  private record Chain(double from, double lastSlowEnd, double end) {}
+  record Chain(double from, double lastSlowEnd, double end) {}
 
   private final Consumer<Disruption> disruptions;
   private final List<Chain> chains = new ArrayList<>();
@@ -30,13 +31,7 @@ final class SlowCallChains {
   }
 
   void onCall(RemoteOperation operation, double start, double end) {
-    chains.removeIf(chain -> chain.lastSlowEnd() < start - MAX_GAP);
-    Chain before =
-        chains.stream()
-            .filter(chain -> chain.end() <= start + 1e-6)
-            .filter(chain -> start - chain.end() <= linger(operation) + DISPATCH)
-            .min(Comparator.comparingDouble(Chain::from))
-            .orElse(null);
+    Chain before = leadingTo(operation, start).orElse(null);
     if (end - start > Guarantees.SLOW_CALL) {
       double from = before == null ? start : before.from();
       chains.add(new Chain(from, end, end));
@@ -46,6 +41,20 @@ final class SlowCallChains {
     } else if (before != null) {
       chains.add(new Chain(before.from(), before.lastSlowEnd(), end));
     }
+  }
+
+  /** Returns the chain for which a call that starts at this time has waited. */
+  Optional<Chain> leadingTo(RemoteOperation operation, double start) {
+    chains.removeIf(chain -> chain.lastSlowEnd() < start - MAX_GAP);
+    return chains.stream()
+        .filter(chain -> chain.end() <= start + 1e-6)
+        .filter(chain -> start - chain.end() <= linger(operation) + DISPATCH)
+        .min(Comparator.comparingDouble(Chain::from));
+  }
+
+  /** Continues the chain of a record's sender, because this replica has received the record. */
+  void resume(Chain chain, double receivedAt) {
+    chains.add(new Chain(chain.from(), chain.lastSlowEnd(), receivedAt));
   }
 
   /** How long a record that is about to be due waits for others to share the call. */
