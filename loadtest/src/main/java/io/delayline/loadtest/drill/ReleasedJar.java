@@ -22,7 +22,8 @@ public enum ReleasedJar {
   V0_2_0("0.2.0", "d2b7ce30a02af1511231719d70dc653232b3e914"),
   V0_3_0("0.3.0", "fad90013722fe4abcadad0a33190badc84ff6e8f"),
   V0_4_0("0.4.0", "0eb18cc4fe2bde358246f387b9a0aed769be5ad1"),
-  V0_5_0("0.5.0", "a36af6e574d6611079570c9cbc8e2229e04bd74a");
+  V0_5_0("0.5.0", "a36af6e574d6611079570c9cbc8e2229e04bd74a"),
+  V0_6_0("0.6.0", "42731c3eb0335d0279addd37c71284e84ef42ef1");
 
   private static final String OVERRIDE = "DELAYLINE_RELEASED_JAR";
   private static final String ERROR_PRONE = "-Xplugin:ErrorProne ${null-away}";
@@ -93,6 +94,9 @@ public enum ReleasedJar {
    * first two releases have the same version.
    */
   private static ReleasedJar releaseOf(ZipFile jar) {
+    if (jar.getEntry("io/delayline/installation/SharingCheck.class") != null) {
+      return V0_6_0;
+    }
     if (jar.getEntry("io/delayline/journal/JournalStore.class") != null) {
       return V0_5_0;
     }

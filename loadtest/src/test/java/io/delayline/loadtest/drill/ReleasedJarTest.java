@@ -50,8 +50,9 @@ class ReleasedJarTest {
     Path fourth =
         jar(directory.resolve("d.jar"), "io/delayline/adapter/aws/dynamodb/DefinitionItem.class");
     Path fifth = jar(directory.resolve("e.jar"), "io/delayline/journal/JournalStore.class");
+    Path sixth = jar(directory.resolve("f.jar"), "io/delayline/installation/SharingCheck.class");
     String paths =
-        Stream.of(second, fourth, fifth, third, first)
+        Stream.of(second, sixth, fourth, fifth, third, first)
             .map(Path::toString)
             .collect(Collectors.joining(File.pathSeparator));
 
@@ -61,7 +62,8 @@ class ReleasedJarTest {
             Map.entry(ReleasedJar.V0_2_0, second),
             Map.entry(ReleasedJar.V0_3_0, third),
             Map.entry(ReleasedJar.V0_4_0, fourth),
-            Map.entry(ReleasedJar.V0_5_0, fifth));
+            Map.entry(ReleasedJar.V0_5_0, fifth),
+            Map.entry(ReleasedJar.V0_6_0, sixth));
     assertThatThrownBy(() -> ReleasedJar.supplied(directory.toString()))
         .hasMessageContainingAll("DELAYLINE_RELEASED_JAR", "not a jar");
   }
