@@ -142,7 +142,8 @@ class CancelLogFormatIT {
             text(item, "pk").replaceFirst("^(cancelwindow1#\\d+#)[0-3]$", "$1<shard>")));
     plain.put(
         "sk",
-        AttributeValue.fromS(text(item, "sk").replaceFirst("(^|#)[0-9a-f]{32}$", "$1<hash>")));
+        AttributeValue.fromS(
+            text(item, "sk").replaceFirst("(^|#|^to=\\S+ |#to=\\S+ )[0-9a-f]{32}$", "$1<hash>")));
     return DynamoJson.toJson(plain);
   }
 

@@ -60,6 +60,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -472,6 +473,44 @@ class ReleasedItemsIT {
         .containsExactly("too-late");
   }
 
+  @Test
+  void packsByTargetAreCompatible() throws IOException {
+    var position = new RecordPosition(CREATED, new RecordOrigin("delay", 3, 9));
+    List<CancelMarker> oneSecond = group("one-second", 1, position);
+    List<CancelMarker> twoSeconds = group("two-seconds", 2, position);
+    List<CancelMarker> inWindow = group("window", 1, position);
+    List<CancelMarker> inSecond = group("second", 1, position);
+    List<MarkerPack> inLog =
+        List.of(FixtureMarkers.logPack(oneSecond, 1), FixtureMarkers.logPack(twoSeconds, 2));
+    List<MarkerPack> copies =
+        List.of(FixtureMarkers.windowPack(inWindow), FixtureMarkers.secondPack(inSecond));
+
+    assertWrites(
+        "0.6.0/packs-by-target",
+        table -> {
+          var store = table.markerStore();
+          inLog.forEach(store::appendPack);
+          inLog.forEach(pack -> store.decidePack(pack, MarkerState.CANCELLED));
+          store.putPacks(copies, Duration.ofDays(14));
+        });
+
+    var status = new CancelStatusQuery(load("0.6.0/packs-by-target").markerStore(), Sleeper::real);
+    assertThat(List.of(oneSecond, twoSeconds, inWindow, inSecond))
+        .flatMap(markers -> markers)
+        .allMatch(marker -> status.isCancelled(marker.subject(), position), "is in effect");
+    assertThat(status.isCancelled(subject("other"), position)).isFalse();
+  }
+
+  /** Returns enough markers for a pack that names its target. They all have the same shard. */
+  private static List<CancelMarker> group(String id, int seconds, RecordPosition position) {
+    return IntStream.iterate(0, i -> i + 1)
+        .mapToObj(i -> new MessageId(id + "-" + i, DUE.plusSeconds(i % seconds)))
+        .map(message -> FixtureMarkers.cancelling(new CancelKey("orders", message), position))
+        .filter(marker -> marker.shard().shard() == 0)
+        .limit(MarkerPack.GROUP_MARKERS)
+        .toList();
+  }
+
   private static List<CancelMarker> markersOfEachForm(String id, RecordPosition position) {
     return List.of(
         FixtureMarkers.cancelling(subject(id), position),
@@ -508,15 +547,42 @@ class ReleasedItemsIT {
             new JournalEntry.Regrouped(DUE, Set.of("0123abcd".repeat(4), "fedc9876".repeat(4))),
             new JournalEntry.PurgesRestored(DUE));
 
-    assertWrites("0.5.0/journal", table -> entries.forEach(table.journal()::put));
+    assertJournalIsCompatible("0.5.0/journal", entries);
+  }
 
-    var released = load("0.5.0/journal").journal();
+  @Test
+  void journalOfQueuesAndRecoveriesIsCompatible() throws IOException {
+    var attributes = Map.of("KmsMasterKeyId", "alias/delay", "MaximumMessageSize", "1048576");
+
+    assertJournalIsCompatible(
+        "0.6.0/journal",
+        List.of(
+            new JournalEntry.QueueSettings(DUE, "delay", attributes),
+            new JournalEntry.CheckpointCreated(DUE),
+            new JournalEntry.QueueLost(DUE),
+            new JournalEntry.CopyAdopted(DUE, CREATED)));
+  }
+
+  private static void assertJournalIsCompatible(String fixture, List<JournalEntry> entries)
+      throws IOException {
+    assertWrites(fixture, table -> entries.forEach(table.journal()::put));
+
+    var released = load(fixture).journal();
     assertThat(
             entries.stream()
                 .map(JournalEntry::getClass)
                 .distinct()
                 .<JournalEntry>flatMap(kind -> released.read(kind, Instant.EPOCH).stream()))
         .containsExactlyElementsOf(entries);
+  }
+
+  @Test
+  void cancelCountsAreCompatible() throws IOException {
+    var counts = List.of(new BacklogMinute(SECOND - SECOND % 60, 9, 900, 1 << 3, 7));
+
+    assertWrites("0.6.0/backlog-cancels", table -> table.backlog().add(counts));
+
+    assertThat(load("0.6.0/backlog-cancels").backlog().read(0, Long.MAX_VALUE)).isEqualTo(counts);
   }
 
   private static IndexEntry definition(long offset, Map<String, String> schedule) {

@@ -31,6 +31,20 @@ class ReleasedHandlesTest {
     assertThat(Released.lines(FIXTURE)).map(MessageHandle::parse).isEqualTo(handles);
   }
 
+  @Test
+  void writesAndReadsVersion2() {
+    String fixture = "0.6.0/client/handles.txt";
+    List<MessageHandle<String>> handles =
+        List.of(
+            handle("customer-7", Schedule.at(DUE).withId("+49 30 1234")),
+            handle("100%", Schedule.at(DUE).withId("~20")),
+            handle("a/b +%2F*~\n", Schedule.at(DUE.plusMillis(250)).withId("größe 😀/@#")));
+
+    Released.assertIdentical(fixture, handles.stream().map(MessageHandle::toText).toList());
+
+    assertThat(Released.lines(fixture)).map(MessageHandle::parse).isEqualTo(handles);
+  }
+
   private static MessageHandle<String> handle(String key, Schedule schedule) {
     var record = new ProducerRecord<>("orders.eu", key, "value");
     return new DelayedRecordFactory("delay").schedule(record, schedule).handle();

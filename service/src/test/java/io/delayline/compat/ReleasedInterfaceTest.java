@@ -8,6 +8,7 @@ import io.delayline.app.ReplicaFixture;
 import io.delayline.config.Config;
 import io.delayline.config.RecordedSettings;
 import io.delayline.events.LifecycleEvent;
+import io.delayline.installation.QueueOwners;
 import io.delayline.model.RejectReason;
 import io.delayline.telemetry.DeclaredMeters;
 import java.io.IOException;
@@ -95,6 +96,12 @@ class ReleasedInterfaceTest {
             .map(row -> "DELAYLINE_" + row.getFirst())
             .filter(RecordedSettings::includes)
             .toList());
+  }
+
+  /** A replica finds a second installation by the tag that any release has put on a queue. */
+  @Test
+  void keepsTheQueueTag() {
+    Released.assertIdentical("0.6.0/sqs/queue-tag.txt", List.of(QueueOwners.TAG));
   }
 
   @Test

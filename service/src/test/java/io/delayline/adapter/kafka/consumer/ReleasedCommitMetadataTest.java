@@ -6,6 +6,7 @@ import io.delayline.compat.Released;
 import io.delayline.intake.SettledRanges;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -14,7 +15,7 @@ import java.util.zip.InflaterInputStream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.junit.jupiter.api.Test;
 
-/** A partition moves between 0.3.0 and this version without repeating what was settled. */
+/** A partition moves between a release and this version without repeating what was settled. */
 class ReleasedCommitMetadataTest {
   private static final String FIXTURE = "0.3.0/kafka/commit-metadata.txt";
   private static final long COMMITTED = 700;
@@ -35,6 +36,17 @@ class ReleasedCommitMetadataTest {
     assertThat(Released.lines(FIXTURE))
         .map(line -> ReadAheadMetadata.of(new OffsetAndMetadata(COMMITTED, line)).orElseThrow())
         .isEqualTo(forms);
+  }
+
+  @Test
+  void readsAndWritesTheTimeSinceWhichRecordsWereRegular() {
+    String fixture = "0.6.0/kafka/regular-since.txt";
+    Instant since = Instant.parse("2100-03-01T10:00:00.250Z");
+
+    Released.assertIdentical(fixture, List.of(RegularSinceMetadata.format(since, "cluster/topic")));
+
+    var committed = new OffsetAndMetadata(COMMITTED, Released.lines(fixture).getFirst());
+    assertThat(RegularSinceMetadata.of(committed)).contains(since);
   }
 
   /** Decompresses the ranges, because implementations of zlib differ. */
