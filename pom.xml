@@ -92,7 +92,7 @@
     <!-- Unit tests are too short to benefit from the optimizing compiler. -->
     <argLine>${jvm.memory} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
 
-    <!-- Integration tests by tag. "slow" tests take minutes. "drill" and "timing" tests need an idle machine.
+    <!-- Integration tests by tag. "slow" tests take minutes. "drill" and "timing" tests limit real time.
          "ground" trains the AOT cache, which only pays for the many replicas that those tests start. -->
     <it.groups/>
     <it.parallelism>4</it.parallelism>
@@ -100,6 +100,8 @@
     <it.reports>failsafe-reports</it.reports>
     <!-- Whether integration tests also assert what only holds on an idle machine, such as lateness. -->
     <timing.enforced>false</timing.enforced>
+    <!-- How long a test waits for a condition, unless it says otherwise. This only detects a hang, so it allows for a busy machine. -->
+    <await.timeout>PT2M</await.timeout>
   </properties>
 
   <dependencyManagement>
@@ -369,6 +371,7 @@
             <summaryFile>${project.build.directory}/${it.reports}/failsafe-summary.xml</summaryFile>
             <systemPropertyVariables>
               <timing.enforced>${timing.enforced}</timing.enforced>
+              <awaitility.defaultTimeout>${await.timeout}</awaitility.defaultTimeout>
             </systemPropertyVariables>
             <trimStackTrace>true</trimStackTrace>
             <printSummary>true</printSummary>
@@ -444,6 +447,9 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
+            <systemPropertyVariables>
+              <awaitility.defaultTimeout>${await.timeout}</awaitility.defaultTimeout>
+            </systemPropertyVariables>
             <trimStackTrace>true</trimStackTrace>
             <printSummary>true</printSummary>
           </configuration>

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class KafkaBrokerIT {
-  private static final long WAIT_SECONDS = 20;
+  private static final long WAIT_SECONDS = Timing.TIMEOUT.toSeconds();
 
   @TempDir private static Path directory;
   private static KafkaBroker broker;

@@ -10,7 +10,7 @@ import java.time.Duration;
  * that is tagged {@link #TAG} only if it is also tagged "contract", and without those assertions.
  */
 public final class Timing {
-  /** The tag of every test that calls {@link #assertInDrills}. */
+  /** The tag of every test that limits real time, with or without {@link #assertInDrills}. */
   public static final String TAG = "timing";
 
   /** How long to wait for something that must happen eventually. It only detects a hang. */

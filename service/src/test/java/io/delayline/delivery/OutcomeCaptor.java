@@ -8,7 +8,8 @@ import java.util.function.Consumer;
 
 /** Captures the outcomes passed to a send callback on any thread. */
 public final class OutcomeCaptor implements Consumer<SendOutcome> {
-  private static final long TIMEOUT_SECONDS = 30;
+  /** Only detects a hang, so it exceeds the delivery timeout of every test. */
+  private static final long TIMEOUT_SECONDS = 180;
 
   private final BlockingQueue<SendOutcome> outcomes = new LinkedBlockingQueue<>();
 

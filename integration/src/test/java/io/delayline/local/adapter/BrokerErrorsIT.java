@@ -8,6 +8,7 @@ import io.delayline.adapter.kafka.producer.KafkaEmitter;
 import io.delayline.adapter.kafka.producer.RecordSender;
 import io.delayline.delivery.EmitterContract;
 import io.delayline.delivery.OutcomeCaptor;
+import io.delayline.local.Timing;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryTarget;
 import io.delayline.model.MessageId;
@@ -22,6 +23,7 @@ import java.util.Map;
 import org.apache.kafka.common.protocol.Errors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -29,7 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tests the real producer against the error codes and delays of a scripted broker. */
 class BrokerErrorsIT {
   /** For sends that must get a final response. */
-  private static final Duration LONG_TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration LONG_TIMEOUT = Timing.TIMEOUT;
 
   /** For sends whose response is delayed. */
   private static final Duration MEDIUM_TIMEOUT = Duration.ofSeconds(4);
@@ -111,6 +113,7 @@ class BrokerErrorsIT {
 
   /** An aborted request could time out again and be resent, causing a duplicate. */
   @Test
+  @Tag(Timing.TAG)
   void waitsForAResponseThatTakesHalfTheDeliveryTimeout() {
     broker.delayResponses(MEDIUM_TIMEOUT.dividedBy(2));
     assertThat(send(sender(MEDIUM_TIMEOUT), "orders").await()).isEqualTo(SendOutcome.ACKNOWLEDGED);
@@ -118,6 +121,7 @@ class BrokerErrorsIT {
   }
 
   @Test
+  @Tag(Timing.TAG)
   void retriesATimedOutRequestOnce() {
     broker.delayResponses(LONG_TIMEOUT);
     OutcomeCaptor callback = send(sender(MEDIUM_TIMEOUT), "orders");
@@ -128,6 +132,7 @@ class BrokerErrorsIT {
   }
 
   @Test
+  @Tag(Timing.TAG)
   void leaderlessTopicBlocksNoOtherAndRecovers() {
     RecordSender sender = sender(SHORT_TIMEOUT.multipliedBy(5));
     broker.setLeaderless("leaderless");
@@ -145,9 +150,11 @@ class BrokerErrorsIT {
 
   private RecordSender sender(Duration deliveryTimeout) {
     Map<String, String> common = Map.of("bootstrap.servers", broker.bootstrap());
+    Map<String, String> producer =
+        Map.of("max.block.ms", Long.toString(deliveryTimeout.toMillis()));
     RecordSender sender =
         RecordSender.forTargets(
-            new KafkaSettings(common, Map.of(), Map.of(), Map.of()), deliveryTimeout, 0);
+            new KafkaSettings(common, Map.of(), producer, Map.of()), deliveryTimeout, 0);
     senders.add(sender);
     return sender;
   }

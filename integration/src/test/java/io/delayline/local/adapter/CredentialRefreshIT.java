@@ -75,7 +75,6 @@ class CredentialRefreshIT {
 
   private void awaitSignedWith(String key, AwsAdapterCalls calls) {
     Awaitility.await()
-        .atMost(Duration.ofSeconds(30))
         .untilAsserted(() -> {
           assertThat(calls.send().invocation().get()).isEqualTo(SendOutcome.ACKNOWLEDGED);
           assertThat(aws.signature()).contains("Credential=" + key + "/");

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.kafka.OperatorClients;
 import io.delayline.adapter.kafka.consumer.KafkaRecordReader;
+import io.delayline.local.Timing;
 import io.delayline.local.drill.KafkaClients;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.RejectReason;
 import io.delayline.model.Rejection;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +41,7 @@ class DecompressionLimitsIT {
     writeOneBatch(3_000_000, 3_000_000, 3_000_000, 9_000_000, 1, 1);
     try (var consumer = OperatorClients.consumer(KAFKA.settings())) {
       consumer.assign(List.of(new TopicPartition(topic, 0)));
-      assertThat(Stream.generate(() -> consumer.poll(Duration.ofSeconds(30)).count()).limit(4))
+      assertThat(Stream.generate(() -> consumer.poll(Timing.TIMEOUT).count()).limit(4))
           .containsExactly(2, 1, 1, 2);
     }
   }

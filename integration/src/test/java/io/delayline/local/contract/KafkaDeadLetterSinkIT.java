@@ -8,11 +8,11 @@ import io.delayline.delivery.DeadLetterSink;
 import io.delayline.delivery.DeadLetterSinkContract;
 import io.delayline.delivery.OutcomeCaptor;
 import io.delayline.delivery.WrittenRecord;
+import io.delayline.local.Timing;
 import io.delayline.model.DeadLetter;
 import io.delayline.model.RejectReason;
 import io.delayline.model.Rejection;
 import io.delayline.model.SendOutcome;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,15 +24,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class KafkaDeadLetterSinkIT extends DeadLetterSinkContract {
   @RegisterExtension static final SharedKafkaExtension KAFKA = new SharedKafkaExtension();
 
-  private static final Duration DELIVERY_TIMEOUT = Duration.ofSeconds(8);
-
   private final SequencedMap<String, String> topics = topics();
   private final RecordSender sender =
-      RecordSender.forDeadLetters(KAFKA.settings(), DELIVERY_TIMEOUT, 0);
+      RecordSender.forDeadLetters(KAFKA.settings(), Timing.TIMEOUT, 0);
 
   @AfterEach
   void close() {
-    sender.close(DELIVERY_TIMEOUT);
+    sender.close(Timing.TIMEOUT);
   }
 
   @Override
@@ -71,7 +69,7 @@ class KafkaDeadLetterSinkIT extends DeadLetterSinkContract {
     deadLetters().send(letter, refused);
     RecordSender raised =
         RecordSender.forDeadLetters(
-            KAFKA.settings(Map.of("max.request.size", "80000000")), DELIVERY_TIMEOUT, 0);
+            KAFKA.settings(Map.of("max.request.size", "80000000")), Timing.TIMEOUT, 0);
     new KafkaDeadLetterSink(raised, topics).send(letter, taken);
 
     assertThat(refused.await())
@@ -79,7 +77,7 @@ class KafkaDeadLetterSinkIT extends DeadLetterSinkContract {
             SendOutcome.PermanentFailure.class,
             never -> assertThat(never.rejection().detail()).contains("max.request.size"));
     assertThat(taken.await()).isEqualTo(SendOutcome.ACKNOWLEDGED);
-    raised.close(DELIVERY_TIMEOUT);
+    raised.close(Timing.TIMEOUT);
   }
 
   private static DeadLetter compressible(int bytes) {

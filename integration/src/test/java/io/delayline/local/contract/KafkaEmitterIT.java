@@ -8,6 +8,7 @@ import io.delayline.delivery.Emitter;
 import io.delayline.delivery.EmitterContract;
 import io.delayline.delivery.OutcomeCaptor;
 import io.delayline.delivery.WrittenRecord;
+import io.delayline.local.Timing;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryTarget;
 import io.delayline.model.MessageId;
@@ -32,7 +33,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class KafkaEmitterIT extends EmitterContract {
   @RegisterExtension static final SharedKafkaExtension KAFKA = new SharedKafkaExtension();
 
-  private static final Duration DELIVERY_TIMEOUT = Duration.ofSeconds(8);
   private static final long BUFFER_BYTES = 32 << 20;
 
   private static @Nullable RecordSender sender;
@@ -43,12 +43,12 @@ class KafkaEmitterIT extends EmitterContract {
 
   @BeforeAll
   static void open() {
-    sender = RecordSender.forTargets(KAFKA.settings(), DELIVERY_TIMEOUT, BUFFER_BYTES);
+    sender = RecordSender.forTargets(KAFKA.settings(), Timing.TIMEOUT, BUFFER_BYTES);
   }
 
   @AfterAll
   static void close() {
-    sender().close(DELIVERY_TIMEOUT);
+    sender().close(Timing.TIMEOUT);
   }
 
   @Override
@@ -87,14 +87,13 @@ class KafkaEmitterIT extends EmitterContract {
   @Test
   void reportsAMissingPartitionAsNotWritten() {
     RecordSender shortTimeout =
-        RecordSender.forTargets(
-            KAFKA.settings(Map.of("max.block.ms", "1000")), DELIVERY_TIMEOUT, 0);
+        RecordSender.forTargets(KAFKA.settings(Map.of("max.block.ms", "1000")), Timing.TIMEOUT, 0);
     OutcomeCaptor callback = new OutcomeCaptor();
     EmitterContract.emit(
         new KafkaEmitter(shortTimeout),
         message(new DeliveryTarget(target, 3), new byte[1]),
         callback);
-    shortTimeout.close(DELIVERY_TIMEOUT);
+    shortTimeout.close(Timing.TIMEOUT);
 
     assertThat(callback.await())
         .isInstanceOfSatisfying(
@@ -114,15 +113,14 @@ class KafkaEmitterIT extends EmitterContract {
 
   @Test
   void closeWaitsForUnfinishedSends() {
-    RecordSender closing =
-        RecordSender.forTargets(KAFKA.settings(), DELIVERY_TIMEOUT, BUFFER_BYTES);
+    RecordSender closing = RecordSender.forTargets(KAFKA.settings(), Timing.TIMEOUT, BUFFER_BYTES);
     OutcomeCaptor callback = new OutcomeCaptor();
     EmitterContract.emit(
         new KafkaEmitter(closing),
         message(new DeliveryTarget(target, null), new byte[1]),
         callback);
 
-    closing.close(DELIVERY_TIMEOUT);
+    closing.close(Timing.TIMEOUT);
     assertThat(callback.pendingCount()).isEqualTo(1);
     assertThat(callback.await()).isEqualTo(SendOutcome.ACKNOWLEDGED);
   }
@@ -130,7 +128,7 @@ class KafkaEmitterIT extends EmitterContract {
   @Test
   void waitsForMetadataOnAnotherThreadAndThenFailsAsRetriable() {
     RecordSender disconnected =
-        RecordSender.forTargets(SharedKafkaExtension.unreachable(), DELIVERY_TIMEOUT, BUFFER_BYTES);
+        RecordSender.forTargets(SharedKafkaExtension.unreachable(), Timing.TIMEOUT, BUFFER_BYTES);
     OutcomeCaptor callback = new OutcomeCaptor();
     AtomicReference<Thread> waited = new AtomicReference<>();
 

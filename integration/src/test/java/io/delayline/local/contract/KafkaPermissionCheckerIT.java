@@ -6,8 +6,8 @@ import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.adapter.kafka.admin.KafkaPermissionChecker;
 import io.delayline.local.BrokerOptions;
 import io.delayline.local.KafkaBroker;
+import io.delayline.local.Timing;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -72,7 +72,7 @@ class KafkaPermissionCheckerIT {
     var settings =
         new KafkaSettings(
             Map.of("bootstrap.servers", broker.bootstrap()), Map.of(), Map.of(), Map.of());
-    return CHECKER.missing(settings, Duration.ofSeconds(10));
+    return CHECKER.missing(settings, Timing.TIMEOUT);
   }
 
   /** Once a resource has an ACL, all other operations on it are denied. */

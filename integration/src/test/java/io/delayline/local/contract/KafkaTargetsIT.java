@@ -8,6 +8,7 @@ import io.delayline.adapter.kafka.producer.RecordSender;
 import io.delayline.delivery.EmitterContract;
 import io.delayline.delivery.OutcomeCaptor;
 import io.delayline.delivery.WrittenRecord;
+import io.delayline.local.Timing;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryTarget;
 import io.delayline.model.MessageId;
@@ -41,10 +42,9 @@ class KafkaTargetsIT {
   @RegisterExtension static final SharedKafkaExtension KAFKA = new SharedKafkaExtension();
 
   private static final Duration DELIVERY_TIMEOUT = Duration.ofSeconds(3);
-  private static final Duration LONG_TIMEOUT = Duration.ofSeconds(20);
   private static final Instant DUE = Instant.ofEpochMilli(1_770_000_000_000L);
 
-  private final RecordSender sender = RecordSender.forTargets(KAFKA.settings(), LONG_TIMEOUT, 0);
+  private final RecordSender sender = RecordSender.forTargets(KAFKA.settings(), Timing.TIMEOUT, 0);
   private final RecordSender shortTimeoutSender =
       RecordSender.forTargets(KAFKA.settings(Map.of("max.block.ms", "1000")), DELIVERY_TIMEOUT, 0);
 
@@ -60,7 +60,7 @@ class KafkaTargetsIT {
     String target =
         KAFKA.createTopic("small", 1, Map.of(TopicConfig.MAX_MESSAGE_BYTES_CONFIG, "10000"));
     Map<String, String> oneBatch = Map.of("linger.ms", "200", "batch.size", "200000");
-    RecordSender batching = RecordSender.forTargets(KAFKA.settings(oneBatch), LONG_TIMEOUT, 0);
+    RecordSender batching = RecordSender.forTargets(KAFKA.settings(oneBatch), Timing.TIMEOUT, 0);
     List<OutcomeCaptor> callbacks =
         IntStream.range(0, 10)
             .mapToObj(i -> send(batching, target, bytes("k" + i), random(i == 4 ? 50_000 : 100)))
@@ -84,7 +84,7 @@ class KafkaTargetsIT {
   void deliversAnOversizedFirstBatchThatHasAValidOneBehindIt() {
     String topic = KAFKA.createTopic("overtaken", 2, Map.of("max.message.bytes", "2000"));
     Map<String, String> twoPerBatch = Map.of("linger.ms", "0", "batch.size", "4000");
-    RecordSender batching = RecordSender.forTargets(KAFKA.settings(twoPerBatch), LONG_TIMEOUT, 0);
+    RecordSender batching = RecordSender.forTargets(KAFKA.settings(twoPerBatch), Timing.TIMEOUT, 0);
     var emitter = new KafkaEmitter(batching);
     List<OutcomeCaptor> callbacks = Stream.generate(OutcomeCaptor::new).limit(3).toList();
     DelayedMessage opener = message(new DeliveryTarget(topic, 0), null, new byte[1]);
@@ -200,7 +200,7 @@ class KafkaTargetsIT {
     String topic = KAFKA.createTopic("dead", 1, Map.of("max.message.bytes", "262144"));
     byte[] block = random(100_000); // larger than gzip's window
     byte[] value = ByteBuffer.allocate(300_000).put(block).put(block).put(block).array();
-    RecordSender deadLetters = RecordSender.forDeadLetters(KAFKA.settings(), LONG_TIMEOUT, 0);
+    RecordSender deadLetters = RecordSender.forDeadLetters(KAFKA.settings(), Timing.TIMEOUT, 0);
 
     assertThat(send(deadLetters, topic, null, value).await()).isEqualTo(SendOutcome.ACKNOWLEDGED);
     deadLetters.close(Duration.ZERO);
@@ -208,7 +208,7 @@ class KafkaTargetsIT {
 
   private static List<SendOutcome> sendOneBatch(String topic, IntFunction<byte @Nullable []> key) {
     RecordSender batching =
-        RecordSender.forTargets(KAFKA.settings(Map.of("linger.ms", "200")), LONG_TIMEOUT, 0);
+        RecordSender.forTargets(KAFKA.settings(Map.of("linger.ms", "200")), Timing.TIMEOUT, 0);
     List<OutcomeCaptor> callbacks =
         IntStream.range(0, 10)
             .mapToObj(i -> send(batching, topic, key.apply(i), new byte[1]))

@@ -7,6 +7,7 @@ import io.delayline.adapter.kafka.producer.KafkaTopicMetadata;
 import io.delayline.adapter.kafka.producer.RecordSender;
 import io.delayline.delivery.TopicMetadataContract;
 import io.delayline.delivery.TopicMetadataLookup;
+import io.delayline.local.Timing;
 import io.delayline.model.ServiceUnavailableException;
 import java.time.Duration;
 import java.util.List;
@@ -19,10 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class KafkaTopicMetadataIT extends TopicMetadataContract {
   @RegisterExtension static final SharedKafkaExtension KAFKA = new SharedKafkaExtension();
 
-  private static final Duration DELIVERY_TIMEOUT = Duration.ofSeconds(8);
-
-  private final RecordSender sender =
-      RecordSender.forTargets(KAFKA.settings(), DELIVERY_TIMEOUT, 0);
+  private final RecordSender sender = RecordSender.forTargets(KAFKA.settings(), Timing.TIMEOUT, 0);
   private final KafkaTopicMetadata topics = KafkaTopicMetadata.open(KAFKA.settings(), sender);
 
   @AfterEach
@@ -60,7 +58,7 @@ class KafkaTopicMetadataIT extends TopicMetadataContract {
   @Test
   void reportsAnUnreachableCluster() {
     RecordSender disconnected =
-        RecordSender.forTargets(SharedKafkaExtension.unreachable(), DELIVERY_TIMEOUT, 0);
+        RecordSender.forTargets(SharedKafkaExtension.unreachable(), Timing.TIMEOUT, 0);
     try (KafkaTopicMetadata unreachable =
         KafkaTopicMetadata.open(SharedKafkaExtension.unreachable(), disconnected)) {
       assertThat(unreachable.isReachable()).isFalse();

@@ -4,6 +4,7 @@ import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.delivery.WrittenRecord;
 import io.delayline.local.BrokerOptions;
 import io.delayline.local.KafkaBroker;
+import io.delayline.local.Timing;
 import io.delayline.model.Header;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -91,7 +92,8 @@ final class SharedKafkaExtension implements BeforeAllCallback {
   /** Returns the settings for this broker, with producer overrides. */
   KafkaSettings settings(Map<String, String> producer) {
     Map<String, String> overrides = new HashMap<>(producer);
-    overrides.putIfAbsent("max.block.ms", "20000"); // the first metadata is slow on a busy machine
+    // The first metadata is slow on a busy machine.
+    overrides.putIfAbsent("max.block.ms", Long.toString(Timing.TIMEOUT.toMillis()));
     return new KafkaSettings(
         Map.of("bootstrap.servers", bootstrap()), Map.of(), overrides, Map.of());
   }

@@ -7,6 +7,7 @@ import io.delayline.adapter.kafka.admin.TopicSetup;
 import io.delayline.adapter.kafka.admin.TopicSetupOptions;
 import io.delayline.adapter.kafka.admin.TopicValidationReport;
 import io.delayline.adapter.kafka.admin.TopicValidator;
+import io.delayline.local.Timing;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
@@ -28,8 +29,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TopicSetupIT {
   @RegisterExtension static final SharedKafkaExtension KAFKA = new SharedKafkaExtension();
-
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   @Test
   void createsMissingTopicsThatPassValidation() {
@@ -109,7 +108,7 @@ class TopicSetupIT {
   @Test
   void reportsAMissingEventTopic() {
     String events = KAFKA.createTopic("events", 1, Map.of());
-    try (TopicValidator check = TopicValidator.open(KAFKA.settings(), TIMEOUT)) {
+    try (TopicValidator check = TopicValidator.open(KAFKA.settings(), Timing.TIMEOUT)) {
       assertThat(check.checkExists(events)).isEmpty();
       assertThat(check.checkExists(SharedKafkaExtension.uniqueName("events")))
           .singleElement()
@@ -179,7 +178,7 @@ class TopicSetupIT {
     setup(delay, Map.of(), requested);
 
     assertThat(config(delay, "message.timestamp.type")).isEqualTo(type);
-    try (TopicValidator check = TopicValidator.open(KAFKA.settings(), TIMEOUT)) {
+    try (TopicValidator check = TopicValidator.open(KAFKA.settings(), Timing.TIMEOUT)) {
       assertThat(check.createTimeWarning(delay).isEmpty()).isEqualTo(requested);
     }
   }
@@ -229,13 +228,13 @@ class TopicSetupIT {
 
   private static TopicValidationReport check(
       SequencedMap<String, String> topics, Set<String> more) {
-    try (TopicValidator check = TopicValidator.open(KAFKA.settings(), TIMEOUT)) {
+    try (TopicValidator check = TopicValidator.open(KAFKA.settings(), Timing.TIMEOUT)) {
       return check.run(topics, more);
     }
   }
 
   private static List<String> setup(SequencedMap<String, String> topics) {
-    try (TopicSetup setup = TopicSetup.open(KAFKA.settings(), TIMEOUT)) {
+    try (TopicSetup setup = TopicSetup.open(KAFKA.settings(), Timing.TIMEOUT)) {
       return setup.run(topics, Set.of(), TopicSetupOptions.defaults());
     }
   }
@@ -245,7 +244,7 @@ class TopicSetupIT {
     var sizes =
         new TopicSetupOptions(
             1, 1, TopicSetupOptions.BROKER_DEFAULT, 1_000_000, configs, logAppendTime);
-    try (TopicSetup setup = TopicSetup.open(KAFKA.settings(), TIMEOUT)) {
+    try (TopicSetup setup = TopicSetup.open(KAFKA.settings(), Timing.TIMEOUT)) {
       return setup.run(pair(delay, SharedKafkaExtension.uniqueName("dead")), Set.of(), sizes);
     }
   }

@@ -2,6 +2,7 @@ package io.delayline.local.e2e;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.delayline.local.Timing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds a record for a delay topic. */
 final class TestRecordBuilder {
-  private static final long TIMEOUT_SECONDS = 20;
+  private static final long TIMEOUT_SECONDS = Timing.TIMEOUT.toSeconds();
 
   private final List<Header> headers = new ArrayList<>();
   private byte @Nullable [] key;
