@@ -34,7 +34,7 @@ record BlackHoleDrill(String name, String description) implements Drill {
     Instant restoredAt = Instant.now();
     context.awaitServing();
     if (Duration.between(restoredAt, Instant.now()).compareTo(MAX_RECOVERY_TIME) > 0) {
-      context.reportProblem("recovery took longer than " + MAX_RECOVERY_TIME);
+      context.reportTimingProblem("recovery took longer than " + MAX_RECOVERY_TIME);
     }
     return MAX_DUPLICATES_PER_RECORD;
   }

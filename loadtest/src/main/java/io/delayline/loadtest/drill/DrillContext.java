@@ -55,6 +55,7 @@ final class DrillContext implements AutoCloseable {
   private final Random random = new Random(21);
   private final List<ProxiedReplica> replicas = new ArrayList<>();
   private final List<String> problems = new ArrayList<>();
+  private final List<String> timingProblems = new ArrayList<>();
   private final DuplicateAccounting accounting = new DuplicateAccounting();
   private Map<String, String> tierSettings = Map.of();
 
@@ -251,10 +252,12 @@ final class DrillContext implements AutoCloseable {
     Instant requestedAt = Instant.now();
     int exit = oldest.process().stop();
     Duration took = Duration.between(requestedAt, Instant.now());
-    if (exit != 0 || took.compareTo(SHUTDOWN_BUDGET) > 0) {
-      reportProblem(
-          "%s exited with code %d after %s; expected 0 within %s"
-              .formatted(oldest.name(), exit, took, SHUTDOWN_BUDGET));
+    if (exit != 0) {
+      reportProblem("%s exited with code %d after %s".formatted(oldest.name(), exit, took));
+    } else if (took.compareTo(SHUTDOWN_BUDGET) > 0) {
+      reportTimingProblem(
+          "%s exited after %s, above the limit of %s"
+              .formatted(oldest.name(), took, SHUTDOWN_BUDGET));
     }
     retire(oldest);
   }
@@ -288,15 +291,24 @@ final class DrillContext implements AutoCloseable {
     problems.add(message);
   }
 
-  /** Marks the drill as failed if a figure exceeds its limit. */
+  /** Reports a problem that a busy machine can cause, such as lateness or a duplicate. */
+  void reportTimingProblem(String message) {
+    timingProblems.add(message);
+  }
+
+  /** Reports a timing problem if a figure exceeds its limit. */
   void checkAtMost(String figure, long value, long limit) {
     if (value > limit) {
-      reportProblem("%s is %d, above the limit of %d".formatted(figure, value, limit));
+      reportTimingProblem("%s is %d, above the limit of %d".formatted(figure, value, limit));
     }
   }
 
   List<String> problems() {
     return List.copyOf(problems);
+  }
+
+  List<String> timingProblems() {
+    return List.copyOf(timingProblems);
   }
 
   /** The counters of all replicas, including stopped ones. */

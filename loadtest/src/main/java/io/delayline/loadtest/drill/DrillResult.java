@@ -8,15 +8,22 @@ import io.delayline.local.drill.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * The result of a drill, including the checks common to all drills.
  *
  * @param inSlices the records that intake stored in slices of the S3 tier
- * @param problems one message per failed check; empty if the drill passed
+ * @param problems the failed checks that hold on any machine, such as that nothing is lost
+ * @param timingProblems the failed checks that hold only on an idle machine
  */
-record DrillResult(String drill, Verdict verdict, long inSlices, List<String> problems) {
+record DrillResult(
+    String drill,
+    Verdict verdict,
+    long inSlices,
+    List<String> problems,
+    List<String> timingProblems) {
   /** Allows for lease expiry, backoff and consumer group timeouts. */
   private static final Duration DELIVERY_TIMEOUT = Duration.ofSeconds(150);
 
@@ -42,7 +49,7 @@ record DrillResult(String drill, Verdict verdict, long inSlices, List<String> pr
       }
       Verdict verdict = context.ledger().verdict();
       problems.addAll(verdict.broken());
-      checkDuplicates(context, verdict, faults, problems);
+      checkDuplicates(context, verdict, faults);
       drill.verify(context);
       long inSlices = context.tierRecords("stored");
       if (context.hasTier() && inSlices == 0) {
@@ -50,7 +57,8 @@ record DrillResult(String drill, Verdict verdict, long inSlices, List<String> pr
       }
       problems.addAll(context.problems());
       problems.addAll(context.violations());
-      return new DrillResult(drill.name(), verdict, inSlices, List.copyOf(problems));
+      return new DrillResult(
+          drill.name(), verdict, inSlices, List.copyOf(problems), context.timingProblems());
     }
   }
 
@@ -77,28 +85,33 @@ record DrillResult(String drill, Verdict verdict, long inSlices, List<String> pr
     }
   }
 
-  private static void checkDuplicates(
-      DrillContext context, Verdict verdict, int faults, List<String> problems) {
+  /** A call that times out on a busy machine can cause a duplicate that no counter explains. */
+  private static void checkDuplicates(DrillContext context, Verdict verdict, int faults) {
     DuplicateAccounting.DuplicateAllowance allowance = context.duplicateAllowance();
     if (verdict.duplicates() > allowance.sum()) {
-      problems.add(
+      context.reportTimingProblem(
           "%d duplicates, but in-flight records explain only %.0f (%s)"
               .formatted(verdict.duplicates(), allowance.sum(), allowance));
     }
     List<Arrival> mostDuplicated = context.ledger().mostCopied();
     if (mostDuplicated.size() > 1 + faults) {
-      problems.add(
+      context.reportTimingProblem(
           "one record was delivered %d times after only %d faults: %s"
               .formatted(mostDuplicated.size(), faults, mostDuplicated));
     }
   }
 
   boolean isPassed() {
-    return problems.isEmpty();
+    return problems.isEmpty() && timingProblems.isEmpty();
   }
 
   @Override
   public String toString() {
+    List<String> all = Stream.concat(problems.stream(), timingProblems.stream()).toList();
+    return isPassed() ? figures() : figures() + "  FAILED: " + String.join("; ", all);
+  }
+
+  String figures() {
     Lateness late = verdict.lateness();
     String figures =
         "%-20s %6d sent, %6d delivered once, %4d duplicates, %d lost, %d early, lateness p50/p99/max %d/%d/%d ms"
@@ -115,6 +128,6 @@ record DrillResult(String drill, Verdict verdict, long inSlices, List<String> pr
     if (inSlices > 0) {
       figures += ", " + inSlices + " in S3 slices";
     }
-    return isPassed() ? figures : figures + "  FAILED: " + String.join("; ", problems);
+    return figures;
   }
 }

@@ -29,7 +29,7 @@ record KafkaLatencyDrill(String name, String description) implements Drill {
   public void verify(DrillContext context) {
     long median = context.ledger().lateness(promise -> true).quantile(0.5);
     if (median > MAX_MEDIAN_LATENESS.toMillis()) {
-      context.reportProblem(
+      context.reportTimingProblem(
           "median lateness exceeds "
               + MAX_MEDIAN_LATENESS
               + ": delivery stalled while Kafka was slow");

@@ -3,6 +3,7 @@ package io.delayline.loadtest.drill;
 import static software.amazon.awssdk.services.dynamodb.model.AttributeValue.fromS;
 
 import io.delayline.local.Tables;
+import io.delayline.local.drill.Arrival;
 import io.delayline.local.drill.Site;
 import io.delayline.model.HeaderNames;
 import java.time.Duration;
@@ -18,6 +19,7 @@ final class PurgedTraffic {
   private final DrillContext context;
   private final String target;
   private final AtomicLong ids = new AtomicLong();
+  private Instant inEffectSince = Instant.MIN;
 
   PurgedTraffic(DrillContext context) {
     this.context = context;
@@ -61,6 +63,7 @@ final class PurgedTraffic {
         () ->
             context.replicas().stream()
                 .allMatch(replica -> replica.counters().sum("delayline_purge_revision") > 0));
+    inEffectSince = Instant.now();
   }
 
   private static AttributeValue number(long value) {
@@ -74,9 +77,17 @@ final class PurgedTraffic {
         .run("delayline purge " + target + " --written-from 1h --written-to now --yes");
   }
 
-  /** Fails the drill if one of the records was delivered. */
+  /**
+   * Fails the drill if one of the records was delivered. That is only a timing problem if the
+   * record was due before the replicas had read the purge.
+   */
   void check() {
-    context.checkAtMost(
-        "the number of delivered purged records", context.arrivals(target).size(), 0);
+    List<Arrival> arrivals = context.arrivals(target);
+    if (arrivals.stream().map(RequestSender::dueOf).anyMatch(inEffectSince::isBefore)) {
+      context.reportProblem("purged records were delivered: " + arrivals);
+    } else {
+      context.checkAtMost(
+          "the number of records that arrived before the purge", arrivals.size(), 0);
+    }
   }
 }

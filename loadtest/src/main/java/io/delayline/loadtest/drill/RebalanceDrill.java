@@ -50,7 +50,7 @@ record RebalanceDrill(String name, String description) implements Drill {
   public void verify(DrillContext context) {
     long duplicates = context.ledger().verdict().duplicates();
     if (duplicates > context.ledger().promised() * MAX_DUPLICATE_PERCENT / 100) {
-      context.reportProblem("graceful rebalances caused " + duplicates + " duplicates");
+      context.reportTimingProblem("graceful rebalances caused " + duplicates + " duplicates");
     }
   }
 

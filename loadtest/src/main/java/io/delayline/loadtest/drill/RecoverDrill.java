@@ -73,10 +73,7 @@ record RecoverDrill(String name, String description) implements Drill {
     RecoveryManual manual = copyTable(context, settings, purged);
 
     send(context, "new", firstDue, Map.of());
-    send(context, "by-due", firstDue, Map.of(HeaderNames.CANCEL, "true"));
-    for (String id : List.of("by-id", "new")) {
-      context.requests().send(context.target(), id, Map.of(HeaderNames.CANCEL, "true"));
-    }
+    cancel(context, firstDue);
     sendLongOverdue(context);
     sendParked(context, firstDue);
     series.define("new");
@@ -89,7 +86,8 @@ record RecoverDrill(String name, String description) implements Drill {
 
     Instant damagedAt = Instant.now();
     if (damagedAt.isAfter(lastDue)) {
-      context.reportProblem("the records were due before the damage; rerun on a less busy machine");
+      context.reportTimingProblem(
+          "the records were due before the damage; rerun on a less busy machine");
     }
     context.replicas().forEach(context::allowDuplicates);
     destroyStorage(context);
@@ -101,6 +99,18 @@ record RecoverDrill(String name, String description) implements Drill {
     purged.check();
     checkOldRecords(context, damagedAt.minus(MARGIN));
     return 1;
+  }
+
+  /** Cancels one message by its due time and two by their ids. */
+  private static void cancel(DrillContext context, Instant due) {
+    var results = new CancelResults(context);
+    results.expect("by-due", due.toEpochMilli());
+    send(context, "by-due", due, Map.of(HeaderNames.CANCEL, "true"));
+    for (String id : List.of("by-id", "new")) {
+      results.expect(id, due.toEpochMilli());
+      context.requests().send(context.target(), id, Map.of(HeaderNames.CANCEL, "true"));
+    }
+    context.checkAtMost("the number of cancels that were too late", results.await().size(), 0);
   }
 
   private static RecoveryManual copyTable(
@@ -156,8 +166,7 @@ record RecoverDrill(String name, String description) implements Drill {
     Set<String> seen = new HashSet<>();
     for (Arrival arrival : context.arrivals(context.target())) {
       String id = arrival.delayedId();
-      long due = Long.parseLong(id.substring(id.lastIndexOf('@') + 1));
-      if (due < cutoff.toEpochMilli() && !seen.add(id)) {
+      if (RequestSender.dueOf(arrival).isBefore(cutoff) && !seen.add(id)) {
         context.reportProblem(id + " was repeated, although it was due before " + cutoff);
       }
     }

@@ -29,6 +29,12 @@ final class RequestSender implements AutoCloseable {
         id + "@" + due, due, Arrival.fingerprint(content, content), System.currentTimeMillis());
   }
 
+  /** Returns the due time that ends the id of a delivered record. */
+  static Instant dueOf(Arrival arrival) {
+    String id = arrival.delayedId();
+    return Instant.ofEpochMilli(Long.parseLong(id.substring(id.lastIndexOf('@') + 1)));
+  }
+
   void send(String target, String id, Map<String, String> headers) {
     send(target, id, headers, Instant.now());
   }

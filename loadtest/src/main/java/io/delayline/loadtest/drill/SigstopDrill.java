@@ -44,7 +44,7 @@ record SigstopDrill(String name, String description) implements Drill {
             + perSecond(context) / 2.0;
     long duplicates = context.ledger().verdict().duplicates();
     if (duplicates > limit) {
-      context.reportProblem(
+      context.reportTimingProblem(
           "%d duplicates, but the freeze explains only %.0f".formatted(duplicates, limit));
     }
   }

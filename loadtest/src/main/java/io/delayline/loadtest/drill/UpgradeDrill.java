@@ -251,7 +251,7 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
     addReplica.run();
     context.stopOldest();
     if (Instant.now().isAfter(afterDeployment)) {
-      context.reportProblem(
+      context.reportTimingProblem(
           "the deployment outlasted the records stored before it; rerun on a less busy machine");
     }
     return afterDeployment;
@@ -340,7 +340,7 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
     // Short drills share the machine with each other, so only the full drill limits lateness.
     long p99 = context.ledger().verdict().lateness().quantile(0.99);
     if (context.scale() == DrillScale.FULL && p99 > ON_TIME_MILLIS) {
-      context.reportProblem(
+      context.reportTimingProblem(
           "p99 lateness is %d ms, above the limit of %d ms".formatted(p99, ON_TIME_MILLIS));
     }
   }

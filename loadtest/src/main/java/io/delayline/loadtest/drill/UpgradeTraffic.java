@@ -1,15 +1,10 @@
 package io.delayline.loadtest.drill;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.delayline.local.drill.Sleep;
 import io.delayline.model.HeaderNames;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -39,7 +34,7 @@ final class UpgradeTraffic implements AutoCloseable {
   private final DrillContext context;
   private final boolean cancelsById;
   private final Runnable further;
-  private final Set<String> unanswered = ConcurrentHashMap.newKeySet();
+  private final CancelResults results;
   private final Random random = new Random(23);
   private final AtomicLong ids = new AtomicLong();
   private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor();
@@ -52,6 +47,7 @@ final class UpgradeTraffic implements AutoCloseable {
     this.cancelsById = cancelsById;
     this.context = context;
     this.further = further;
+    this.results = new CancelResults(context);
     this.sending =
         executor.scheduleWithFixedDelay(this::sendMix, 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
   }
@@ -80,7 +76,7 @@ final class UpgradeTraffic implements AutoCloseable {
   private void sendCancelledTogether(long lastDue) {
     String id = "together-" + ids.incrementAndGet();
     for (int i = 0; i < CANCELS_PER_PACK; i++) {
-      unanswered.add(id + "@" + (lastDue - i));
+      results.expect(id, lastDue - i);
       send(id, lastDue - i, Map.of());
     }
     for (int i = 0; i < CANCELS_PER_PACK; i++) {
@@ -99,47 +95,25 @@ final class UpgradeTraffic implements AutoCloseable {
     }
   }
 
-  /** The originals stay out of the ledger, so delivering one fails the drill. */
   private void sendCancelledAndReplaced(long due) {
     String cancelled = "cancelled-" + ids.incrementAndGet();
-    unanswered.add(cancelled + "@" + due);
+    results.expect(cancelled, due);
     send(cancelled, due, Map.of());
     send(cancelled, due, Map.of(HeaderNames.CANCEL, "true"));
 
     if (cancelsById) {
       String indexed = "indexed-" + ids.incrementAndGet();
-      unanswered.add(indexed + "@" + due);
+      results.expect(indexed, due);
       send(indexed, due, Map.of());
       send(indexed, Map.of(HeaderNames.CANCEL, "true"));
     }
 
     String replaced = "replaced-" + ids.incrementAndGet();
     long newDue = due + 1_000;
-    unanswered.add(replaced + "@" + due);
+    results.expect(replaced, due);
     send(replaced, due, Map.of());
-    expectDelivery(replaced, newDue);
+    context.ledger().promise(RequestSender.promise(replaced, newDue));
     send(replaced, newDue, Map.of(HeaderNames.REPLACES, Long.toString(due)));
-  }
-
-  private void expectDelivery(String id, long due) {
-    context.ledger().promise(RequestSender.promise(id, due));
-  }
-
-  /** A record whose cancel was answered with too-late, as on a busy machine, must be delivered. */
-  private void readCancelResults() {
-    Instant deadline = Instant.now().plusSeconds(60);
-    while (!unanswered.isEmpty() && Instant.now().isBefore(deadline)) {
-      Sleep.forDuration(Duration.ofMillis(PERIOD_MILLIS));
-      for (JsonNode event : context.events()) {
-        if (unanswered.remove(event.path("id").asText())
-            && event.path("event").asText().equals("too-late")) {
-          expectDelivery(event.path("delayId").asText(), event.path("due").asLong());
-        }
-      }
-    }
-    if (!unanswered.isEmpty()) {
-      context.reportProblem("cancels without a result event: " + unanswered);
-    }
   }
 
   private void send(String id, long due, Map<String, String> headers) {
@@ -158,6 +132,6 @@ final class UpgradeTraffic implements AutoCloseable {
     if (sending.state() == Future.State.FAILED) {
       context.reportProblem("the load stopped early: " + sending.exceptionNow());
     }
-    readCancelResults();
+    results.await();
   }
 }

@@ -34,6 +34,7 @@ class DrillIT {
 
   @Test
   @Order(2)
+  @Tag(DrillTestSupport.ESSENTIAL)
   void aReplicaKilledAtAnyPointLosesNothing() {
     DrillTestSupport.assertPasses(
         new SequentialKillsDrill("kill-after-park", "kill-after-accept", "kill-before-delete"),
@@ -42,6 +43,7 @@ class DrillIT {
 
   @Test
   @Order(1)
+  @Tag(DrillTestSupport.ESSENTIAL)
   void theManualRecoversFromADeletedTableAndAPurgedQueue() {
     DrillTestSupport.assertPasses("recover", testbed);
   }
@@ -52,6 +54,7 @@ class DrillIT {
   }
 
   @Test
+  @Tag(DrillTestSupport.ESSENTIAL)
   void survivesSqsOutageLongerThanMaxPollInterval() {
     DrillTestSupport.assertPasses("queue-down", testbed);
   }

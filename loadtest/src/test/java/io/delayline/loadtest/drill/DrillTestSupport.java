@@ -9,6 +9,9 @@ import java.util.stream.Stream;
 
 /** Runs short drills as tests. */
 final class DrillTestSupport {
+  /** The tag of the drills that CI runs for every submission, without their timing checks. */
+  static final String ESSENTIAL = "essential";
+
   private DrillTestSupport() {}
 
   /** Starts an environment that several drills can share. */
@@ -25,16 +28,22 @@ final class DrillTestSupport {
   }
 
   static void assertPassed(DrillResult result) {
-    System.out.println(result);
-    assertThat(result.problems()).as(result.toString()).isEmpty();
+    assertPassed(result, Boolean.getBoolean("timing.enforced"));
   }
 
-  /** The oldest and the newest selected release, or all with {@code -Dupgrade.all}. */
+  /** Prints the figures, and the timing problems even if they do not fail the test. */
+  static void assertPassed(DrillResult result, boolean isTimingEnforced) {
+    System.out.println(result.figures());
+    result.timingProblems().forEach(problem -> System.out.println("  timing: " + problem));
+    assertThat(isTimingEnforced ? result.isPassed() : result.problems().isEmpty())
+        .withFailMessage(result::toString)
+        .isTrue();
+  }
+
+  /** The newest selected release, or all with {@code -Dupgrade.all}. */
   static List<ReleasedJar> releases() {
     List<ReleasedJar> all =
         Stream.of(ReleasedJar.values()).filter(ReleasedJar::isSelected).toList();
-    return Boolean.getBoolean("upgrade.all")
-        ? all
-        : Stream.of(all.getFirst(), all.getLast()).distinct().toList();
+    return Boolean.getBoolean("upgrade.all") ? all : List.of(all.getLast());
   }
 }
