@@ -4,21 +4,27 @@
 readonly SKIPPED=77
 readonly LOCALSTACK_IMAGE=localstack/localstack:4.14.0
 
-# The lanes run side by side after "verify", because their checks mostly wait and assert no lateness. Only the checks of the
-# first lane may use the local environment's default ports, because two environments that start together could choose the same.
-readonly LANES=(
-  "clients tutorial archive shellcheck"
-  "console kubernetes example"
-)
-# These only compute and have no deadlines. They run beside all other checks, whenever a core is idle.
-readonly BACKGROUND_CHECKS=(simulation lint reproducible explore)
-# These run one at a time. They assert lateness, or their replicas and providers time out when they get little CPU time.
-readonly SERIAL_CHECKS=(terraform localstack image slow timing drills)
-# shellcheck disable=SC2034 # the scripts that source this file use it
-read -ra ALL_CHECKS <<<"verify ${LANES[*]} ${BACKGROUND_CHECKS[*]} ${SERIAL_CHECKS[*]} every-test"
+# `.ci/run` runs these for every submission. None of them may limit real time, and together they must take under 45 minutes.
+# shellcheck disable=SC2034 # .ci/run uses it
+readonly SUBMISSION_CHECKS=(verify lint shellcheck tutorial archive essential-drills essential-terraform)
+# These are parts of other checks, so `.ci/run release` leaves them out. It runs all the others.
+readonly PARTS=(browser simulation essential-drills essential-terraform)
 
-# shellcheck disable=SC2034 # the checks "verify" and "simulation" use it
-readonly SIMULATIONS='**/sim/*Test.java,**/IdCostModelTest.java'
+# The lanes run side by side after "verify", because their checks assert no lateness. Only the checks of the first lane may use
+# the local environment's default ports or install npm packages outside terraform/, because two such checks would collide.
+readonly LANES=(
+  "lint tutorial archive clients console"
+  "essential-drills kubernetes example reproducible explore kafka"
+  "essential-terraform terraform shellcheck"
+)
+# These run one at a time after the lanes. They assert lateness, or they fill the machine by themselves.
+readonly SERIAL_CHECKS=(browser simulation localstack image arm64 slow timing drills upgrade every-test)
+
+read -ra ALL_CHECKS <<<"verify ${LANES[*]} ${SERIAL_CHECKS[*]}"
+RELEASE_CHECKS=()
+for name in "${ALL_CHECKS[@]}"; do
+  [[ " ${PARTS[*]} " == *" $name "* ]] || RELEASE_CHECKS+=("$name")
+done
 
 # The directory of this run. It has each check's output in NAME.log, and its result in NAME.result.
 if [[ ! -v CI_WORK ]]; then
@@ -51,6 +57,14 @@ install_package() {
 # require PROGRAM: installs the Debian package of that name if needed, or skips the check.
 require() {
   command -v "$1" >/dev/null || install_package "$1" || skip "$1 cannot be installed"
+}
+
+# require_packages PACKAGE...: installs the Debian packages that are missing, or skips the check.
+require_packages() {
+  local package
+  for package in "$@"; do
+    dpkg --status "$package" >/dev/null 2>&1 || install_package "$package" || skip "$package cannot be installed"
+  done
 }
 
 # Fails instead of skipping: a run that cannot build anything must not pass.

@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @EnabledOnOs(value = OS.LINUX, disabledReason = ".ci/run needs GNU coreutils")
 class CiRunTest {
   private static final Path CI = Path.of("../.ci");
-  private static final List<String> PARTS = List.of("arm64", "browser", "upgrade");
+  private static final List<String> PARTS =
+      List.of("browser", "simulation", "essential-drills", "essential-terraform");
   private static final String MAVEN =
       """
       echo "$*" >>maven-calls
@@ -34,12 +35,21 @@ class CiRunTest {
       echo 'Tests run: 3, Failures: 0, Errors: 0, Skipped: 0, Time elapsed: 1 s -- in a.DrillIT'
       echo 'Tests run: 3, Failures: 0, Errors: 0, Skipped: 3, Time elapsed: 1 s -- in a.SkippedIT'
       echo 'Tests run: 3, Skipped: 0, Time elapsed: 1 s -- in io.delayline.sim.CombinedSimulationTest'
+      echo 'recover 9 sent, 0 lost, 0 early, lateness p50/p99/max 10/2400/2500 ms'
       """;
 
   private final Map<String, String> environment = new HashMap<>();
   @TempDir private Path root;
 
-  private record CiResult(int exitCode, String output) {}
+  private record CiResult(int exitCode, String output) {
+    List<String> passed() {
+      return output
+          .lines()
+          .filter(line -> line.matches("[\\w-]+: passed .*"))
+          .map(line -> line.substring(0, line.indexOf(':')))
+          .toList();
+    }
+  }
 
   @BeforeEach
   void createCheckout() throws IOException {
@@ -50,16 +60,29 @@ class CiRunTest {
     }
     for (String tool :
         List.of(
-            "apt-get", "chromium", "curl", "docker", "git", "npm", "shellcheck", "debootstrap")) {
+            "apt-get",
+            "chromium",
+            "curl",
+            "docker",
+            "git",
+            "npm",
+            "shellcheck",
+            "debootstrap",
+            "python")) {
       fake("bin/" + tool, "");
     }
-    for (String script : List.of("jdk25", "node20", "base-images", "check-containers")) {
+    for (String script :
+        List.of("jdk25", "node20", "base-images", "check-containers", "check-kafka", "launch")) {
       fake("localstack/" + script, "");
     }
     for (String script :
         List.of(".ci/docker-plugins", ".ci/prepare-images", "terraform/check-providers")) {
       fake(script, "");
     }
+    fake(".ci/arm64/install-jdk", "");
+    fake(".ci/arm64/image-files", "");
+    Files.createDirectories(root.resolve("examples/node"));
+    Files.createDirectories(root.resolve("kubernetes/tests"));
     fake("dist/check-archive", "");
     fake("dist/check-reproducible", "");
     fake("client/check", "");
@@ -71,19 +94,52 @@ class CiRunTest {
     writeExecutable("ops/src/test/java/a/DrillIT.java", "class DrillIT {}");
     fake("bin/mvn", MAVEN);
     environment.put("PATH", root.resolve("bin") + ":" + System.getenv("PATH"));
+    environment.put("PYTHON", "python");
     environment.put("LOCALSTACK_STANDIN", "absent");
   }
 
   @Test
-  void runsEveryCheckByDefault() throws Exception {
+  void runsTheChecksOfASubmissionByDefault() throws Exception {
     CiResult result = run();
-    assertThat(result.output())
-        .contains(
-            checks().stream()
-                .filter(name -> !PARTS.contains(name))
-                .map(name -> name + ": passed")
-                .toList());
+    assertThat(result.passed())
+        .containsExactlyInAnyOrder(
+            "verify",
+            "lint",
+            "shellcheck",
+            "tutorial",
+            "archive",
+            "essential-drills",
+            "essential-terraform");
     assertThat(result.exitCode()).isZero();
+  }
+
+  @Test
+  void runsEveryCheckForARelease() throws Exception {
+    CiResult result = run("release");
+    assertThat(result.passed())
+        .containsExactlyInAnyOrderElementsOf(
+            checks().stream().filter(name -> !PARTS.contains(name)).toList());
+    assertThat(result.exitCode()).isZero();
+  }
+
+  @Test
+  void limitsNoTimeInASubmission() throws Exception {
+    run();
+    assertThat(mavenCalls())
+        .filteredOn(call -> call.contains("-Pdrills"))
+        .isNotEmpty()
+        .allMatch(call -> call.contains("-Dtiming.enforced=false"));
+  }
+
+  @Test
+  void reportsTheTimingProblemsOfASubmission() throws Exception {
+    assertThat(run("essential-drills").output())
+        .contains("does not limit:\nrecover 9 sent", "essential-drills: passed (");
+
+    fake("bin/mvn", MAVEN + "echo '  timing: 2 duplicates'");
+    assertThat(run("essential-drills").output())
+        .contains("2500 ms\n  timing: 2 duplicates\n=== Results")
+        .contains("essential-drills: passed with timing problems");
   }
 
   @Test
@@ -103,30 +159,22 @@ class CiRunTest {
   }
 
   @Test
-  void leavesTheTimingTestsToTheirCheckOnlyIfThatRuns() throws Exception {
-    run("verify");
-    run("verify", "timing");
-    assertThat(builds()).extracting(call -> call.contains("timing")).containsExactly(false, true);
+  void leavesNothingOutOfTheReadmesTestCommand() throws Exception {
+    run("release");
+    assertThat(builds())
+        .singleElement()
+        .asString()
+        .startsWith("verify ")
+        .doesNotContain("skip", "-proc:none", "surefire");
   }
 
   @Test
-  void leavesTheStaticChecksToLintOnlyIfThatRuns() throws Exception {
-    run("verify");
+  void lintsJavaUnlessVerifyHasDoneSo() throws Exception {
     run("verify", "lint");
-    assertThat(builds())
-        .extracting(call -> call.contains("-proc:none"))
-        .containsExactly(false, true);
-  }
+    assertThat(mavenCalls()).hasSize(1);
 
-  @Test
-  void leavesTheSimulationsToTheirCheckOnlyIfThatRuns() throws Exception {
-    run("verify");
-    run("verify", "simulation");
-
-    assertThat(builds())
-        .extracting(call -> call.contains("excludes=**/sim/"))
-        .containsExactly(false, true);
-    assertThat(root.resolve("maven-calls")).content().containsOnlyOnce("includes=**/sim/");
+    run("lint");
+    assertThat(mavenCalls()).hasSize(3).last().asString().contains("spotless:check");
   }
 
   @ParameterizedTest
@@ -140,7 +188,8 @@ class CiRunTest {
     writeExecutable("ops/src/test/java/a/" + name + ".java", source);
     writeExecutable(
         "ops/src/test/java/a/StoreContract.java", "abstract class StoreContract { @Test }");
-    CiResult result = run();
+    fake(".ci/arm64/install-jdk", "exit 1");
+    CiResult result = run("release");
     assertThat(result.output())
         .contains("or delete them:\na." + name + "\n===", "every-test: FAILED");
     assertThat(result.exitCode()).isOne();
@@ -160,6 +209,12 @@ class CiRunTest {
     "simulation, bin/mvn",
     "explore, simulation/explore",
     "lint, bin/mvn",
+    "lint, bin/npm",
+    "lint, bin/python",
+    "essential-drills, bin/mvn",
+    "essential-terraform, terraform/check-providers",
+    "kafka, localstack/check-kafka",
+    "arm64, localstack/launch",
     "slow, bin/mvn",
     "timing, bin/mvn",
     "drills, bin/mvn",
@@ -178,7 +233,7 @@ class CiRunTest {
   @Test
   void failsWhenACheckFailsBesideTheOthers() throws Exception {
     fake("dist/check-reproducible", "echo the archives differ; exit 3");
-    CiResult result = run();
+    CiResult result = run("release");
     assertThat(result.output())
         .contains(
             "=== reproducible\nthe archives differ", "reproducible: FAILED", "console: passed")
@@ -233,10 +288,18 @@ class CiRunTest {
   void namesSkippedChecksAndPasses() throws Exception {
     fake("bin/docker", "exit 1");
     fake("terraform/check-providers", "exit 1");
-    CiResult result = run("--without-terraform");
+    CiResult result = run("--without-terraform", "release");
     assertThat(result.output())
         .contains("verify: passed", "terraform: SKIPPED", "localstack: SKIPPED", "image: SKIPPED")
         .contains("every-test: SKIPPED");
+    assertThat(result.exitCode()).isZero();
+  }
+
+  @Test
+  void leavesTerraformOutOfASubmissionOnRequest() throws Exception {
+    fake("terraform/check-providers", "exit 1");
+    CiResult result = run("--without-terraform");
+    assertThat(result.output()).contains("essential-terraform: SKIPPED (--without-terraform)");
     assertThat(result.exitCode()).isZero();
   }
 
@@ -259,9 +322,11 @@ class CiRunTest {
   }
 
   private List<String> builds() throws IOException {
-    return Files.readAllLines(root.resolve("maven-calls")).stream()
-        .filter(call -> !call.contains("-Pprebuilt"))
-        .toList();
+    return mavenCalls().stream().filter(call -> !call.contains("-Pprebuilt")).toList();
+  }
+
+  private List<String> mavenCalls() throws IOException {
+    return Files.readAllLines(root.resolve("maven-calls"));
   }
 
   private static List<String> checks() throws IOException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.local.Emulators;
 import io.delayline.local.RelayProcess;
+import io.delayline.local.Timing;
 import io.delayline.local.World;
 import io.delayline.local.drill.Counters;
 import io.delayline.local.drill.Ledger;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Kafka cannot be reached for a minute, while records are due. */
 @Order(0)
-@Tag("drill")
+@Tag(Timing.TAG)
 @ResourceLock(value = TestLocks.CPU, mode = ResourceAccessMode.READ) // It starts its own broker.
 class KafkaOutageIT {
   private static final Duration OUTAGE = Duration.ofSeconds(60);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Two replicas deliver up to 10,000 records over all three paths, with half of them parked. */
 @Order(1)
-@Tag("drill")
+@Tag(Timing.TAG)
 @ExtendWith(SharedWorldExtension.class)
 @ResourceLock(value = TestLocks.CPU, mode = ResourceAccessMode.READ_WRITE)
 class MixedDelayLoadIT {

@@ -57,7 +57,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Target, dead-letter and event topics that change or reject records under a running relay. */
 @Order(2)
-@Tag("drill")
+@Tag(Timing.TAG)
 class OutputTopicsIT {
   private static final long MAX_LATENESS_MS = 2_000;
   private static final int MAX_ATTEMPTS = 10;

@@ -2,6 +2,7 @@ package io.delayline.local.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.local.Timing;
 import io.delayline.local.World;
 import io.delayline.local.drill.AwsProxy;
 import io.delayline.local.drill.Counters;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Runs relay processes while a random 20 % of all their SQS and DynamoDB calls are throttled. */
 @Order(3)
-@Tag("drill")
+@Tag(Timing.TAG)
 @ExtendWith(SharedWorldExtension.class)
 @ResourceLock(TestLocks.CPU)
 class RandomFailuresIT {

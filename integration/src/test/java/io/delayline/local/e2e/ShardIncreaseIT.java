@@ -2,6 +2,7 @@ package io.delayline.local.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.local.Timing;
 import io.delayline.local.World;
 import io.delayline.local.drill.Counters;
 import io.delayline.local.drill.Ledger;
@@ -32,7 +33,7 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
 /** An operator raises the number of shards, while rows wait in the old ones. */
 @Order(5)
-@Tag("drill")
+@Tag(Timing.TAG)
 @ExtendWith(SharedWorldExtension.class)
 @ResourceLock(value = TestLocks.CPU, mode = ResourceAccessMode.READ)
 class ShardIncreaseIT {

@@ -3,6 +3,7 @@ package io.delayline.local.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.local.RelayProcess;
+import io.delayline.local.Timing;
 import io.delayline.local.World;
 import io.delayline.local.drill.Counters;
 import io.delayline.local.drill.InjectedBundles;
@@ -35,7 +36,7 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
 /** Handling of malformed ticks and of malformed, forbidden and newer-version rows. */
 @Order(6)
-@Tag("drill")
+@Tag(Timing.TAG)
 @ExtendWith(SharedWorldExtension.class)
 @ResourceLock(value = TestLocks.CPU, mode = ResourceAccessMode.READ)
 class UnexpectedRowsAndTicksIT {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Runs alone, because it limits lateness while three brokers share the machine. */
 @Isolated
-@Tag("drill")
+@Tag("timing")
 class BrokerRestartDrillIT {
   @Test
   void aBrokerRestartCausesNoDuplicates() {

@@ -16,7 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Builds and checks the released jars. They stay in the cache for {@link UpgradeDrillIT}. */
-@Tag("slow")
+@Tag("drill")
+@Tag("upgrade")
 @Execution(ExecutionMode.SAME_THREAD)
 @Isolated("A build would delay the replicas of the drills")
 class ReleasedJarIT {

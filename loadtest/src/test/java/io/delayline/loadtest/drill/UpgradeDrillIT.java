@@ -14,6 +14,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Needs the git history or {@code DELAYLINE_RELEASED_JAR}, unless the jars are in the cache. */
 @Tag("drill")
+@Tag("upgrade")
+@Tag(DrillTestSupport.ESSENTIAL)
 @Isolated("Several replicas run at once, and the jars may have to be built")
 class UpgradeDrillIT {
   /**
