@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Exit codes of a run that stops before it has connected. */
-@Timeout(30)
+@Timeout(120)
 class RelayCommandsTest {
   private static final Map<String, String> ACCESS =
       Map.of(

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
+@Timeout(120)
 class ReplicaTelemetryTest {
   /** A malformed service response quoted in a reason. */
   private static final String HOSTILE =

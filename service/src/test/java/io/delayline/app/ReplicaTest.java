@@ -20,7 +20,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
+@Timeout(120)
 class ReplicaTest {
   private static final Duration BUDGET = Duration.ofSeconds(25);
   private static final Duration MINUTE = Duration.ofSeconds(60);

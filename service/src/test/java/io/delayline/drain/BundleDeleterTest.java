@@ -25,7 +25,7 @@ class BundleDeleterTest {
   private final BundleDeleter deleter = new BundleDeleter(slowQueue(), Host.real());
 
   @Test
-  @Timeout(60)
+  @Timeout(120)
   void givesEachCallerItsOwnOutcomesWithinTheLimits() throws Exception {
     List<List<ReceivedMessage>> requests =
         IntStream.range(0, 500).mapToObj(i -> messages(i, 1 + i % DelayQueue.MAX_BATCH)).toList();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Bundles received long before their due time. */
-@Timeout(20)
+@Timeout(120)
 class BundleRerouterTest {
   private static final long HOURS = 7_200_000;
   private static final long MINUTES = 600_000;

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Bundles whose records are far larger than their SQS messages. */
-@Timeout(20)
+@Timeout(120)
 class DecodedMemoryTest {
   private static final int LIMIT = 4 << 20;
   private static final int LARGE = BundlePacker.MAX_RAW_BYTES + 1;

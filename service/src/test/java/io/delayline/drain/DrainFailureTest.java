@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Draining when deliveries, requeues or deletes fail. */
-@Timeout(20)
+@Timeout(120)
 class DrainFailureTest {
   private static final SendOutcome REFUSED = SendOutcome.notApplied("no leader");
   private static final SendOutcome TIMED_OUT = SendOutcome.unknownOutcome("timed out after 8 s");

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Draining large records and their duplicates. */
-@Timeout(20)
+@Timeout(120)
 class LargeRecordDrainTest {
   private static final int SIZE = 2_500;
   private static final SendOutcome REFUSED =

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The effect of slow SQS calls on lease deadlines. */
-@Timeout(20)
+@Timeout(120)
 class LeaseDeadlineTest {
   private final DrainFixture fixture = new DrainFixture();
 

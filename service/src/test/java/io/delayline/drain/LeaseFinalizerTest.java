@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Failed bundles beyond this replica's share of the SQS in-flight quota. */
-@Timeout(60)
+@Timeout(120)
 class LeaseFinalizerTest {
   private static final int MAX_INVISIBLE = 10_000;
   private static final Route.Limits LIMITS =

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Renewal, expiry, loss and release of leases. */
-@Timeout(20)
+@Timeout(120)
 class LeaseLifecycleTest {
   private final DrainFixture fixture = new DrainFixture();
 

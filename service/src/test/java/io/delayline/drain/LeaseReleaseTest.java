@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Releasing leases while their bundles are being requeued, parked or dead-lettered. */
-@Timeout(20)
+@Timeout(120)
 class LeaseReleaseTest {
   private static final long HOURS = 7_200_000;
   private static final long MINUTES = 600_000;

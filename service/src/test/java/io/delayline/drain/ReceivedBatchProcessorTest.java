@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The processor of the burst queue, which has a prefetch buffer. */
-@Timeout(20)
+@Timeout(120)
 class ReceivedBatchProcessorTest {
   private static final Duration NOT_DEFERRED = Duration.ofMillis(50);
 

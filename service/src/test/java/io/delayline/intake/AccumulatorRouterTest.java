@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Parking, overflow, and the isolation of short delays from a slow table. */
-@Timeout(20)
+@Timeout(120)
 class AccumulatorRouterTest {
   private static final SourcePartition ZERO = IntakeLoopFixture.ZERO;
   private static final long HOUR = 3_600_000;

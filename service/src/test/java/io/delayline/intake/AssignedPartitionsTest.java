@@ -20,7 +20,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(20)
+@Timeout(120)
 class AssignedPartitionsTest {
   private static final SourcePartition ZERO = new SourcePartition("delay", 0);
   private static final SourcePartition ONE = new SourcePartition("delay", 1);

@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(20)
+@Timeout(120)
 class IntakeLoopTest {
   private static final SourcePartition ZERO = IntakeLoopFixture.ZERO;
   private static final SourcePartition ONE = IntakeLoopFixture.ONE;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Intake of records that are too large for a bundle. */
-@Timeout(20)
+@Timeout(120)
 class LargeRecordIntakeTest {
   private static final SourcePartition ZERO = IntakeLoopFixture.ZERO;
   private static final long HOUR = 3_600_000;

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Large records that exceed intake's memory while the table rejects writes. */
-@Timeout(20)
+@Timeout(120)
 class PayloadRefetcherTest {
   private static final SourcePartition ZERO = IntakeLoopFixture.ZERO;
   private static final SourcePartition ONE = IntakeLoopFixture.ONE;

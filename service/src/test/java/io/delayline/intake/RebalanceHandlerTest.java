@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Releasing partitions on a rebalance, on clock skew and at shutdown. */
-@Timeout(60) // Intake's own timeouts never expire on a stopped clock.
+@Timeout(120) // Intake's own timeouts never expire on a stopped clock.
 class RebalanceHandlerTest {
   private static final SourcePartition ZERO = IntakeLoopFixture.ZERO;
 

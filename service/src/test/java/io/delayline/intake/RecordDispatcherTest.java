@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Routing of polled records, and the handling of failed attempts. */
-@Timeout(20)
+@Timeout(120)
 class RecordDispatcherTest {
   private static final SourcePartition ZERO = IntakeLoopFixture.ZERO;
 

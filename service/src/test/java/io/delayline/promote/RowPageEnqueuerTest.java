@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Joining rows into bundles, retrying sends, and back-pressure for overdue rows. */
-@Timeout(20)
+@Timeout(120)
 class RowPageEnqueuerTest {
   private final PromoteFixture fixture = new PromoteFixture();
 

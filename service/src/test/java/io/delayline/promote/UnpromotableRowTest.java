@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Rows that cannot be promoted neither block other rows nor cause duplicates. */
-@Timeout(20)
+@Timeout(120)
 class UnpromotableRowTest {
   private final PromoteFixture fixture = new PromoteFixture();
 

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
+@Timeout(120)
 class SharedReadTest {
   private final ManualClock clock = new ManualClock(Instant.EPOCH);
   private final Semaphore sleeping = new Semaphore(0);

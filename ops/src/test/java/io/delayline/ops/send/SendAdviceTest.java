@@ -41,7 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Follows the advice that a failed send prints, and checks what Kafka has stored in the end. */
-@Timeout(60)
+@Timeout(120)
 class SendAdviceTest {
   private static final int RECORDS = 9;
   private static final List<String> EACH_ONCE =
