@@ -95,6 +95,7 @@ class CiRunTest {
     fake("bin/mvn", MAVEN);
     environment.put("PATH", root.resolve("bin") + ":" + System.getenv("PATH"));
     environment.put("PYTHON", "python");
+    environment.put("XDG_CACHE_HOME", root.resolve("cache").toString());
     environment.put("LOCALSTACK_STANDIN", "absent");
   }
 

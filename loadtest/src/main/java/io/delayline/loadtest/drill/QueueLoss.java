@@ -63,7 +63,7 @@ record QueueLoss(DrillContext context, SeriesTraffic series) {
     long lostAt = System.currentTimeMillis();
     replicas.forEach(replica -> replica.sqs().fault(Fault.NONE));
     if (delivered() >= records) {
-      context.reportProblem("the queue did not hold the records when it was lost");
+      context.reportTimingProblem("the queue did not hold the records when it was lost");
     }
     manual.follow("Lost queue", damagedAt);
 
