@@ -27,14 +27,14 @@ final class DrillTestSupport {
     assertPassed(DrillResult.of(drill, testbed, DrillScale.SHORT, false));
   }
 
+  /** Prints the figures, and the timing problems even if they do not fail the test. */
   static void assertPassed(DrillResult result) {
+    System.out.println(result.figures());
+    result.timingProblems().forEach(problem -> System.out.println("  timing: " + problem));
     assertPassed(result, Boolean.getBoolean("timing.enforced"));
   }
 
-  /** Prints the figures, and the timing problems even if they do not fail the test. */
   static void assertPassed(DrillResult result, boolean isTimingEnforced) {
-    System.out.println(result.figures());
-    result.timingProblems().forEach(problem -> System.out.println("  timing: " + problem));
     assertThat(isTimingEnforced ? result.isPassed() : result.problems().isEmpty())
         .withFailMessage(result::toString)
         .isTrue();
