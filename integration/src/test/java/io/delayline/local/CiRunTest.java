@@ -305,6 +305,15 @@ class CiRunTest {
   }
 
   @Test
+  void saysThatAShallowCloneCannotCheckTheTerraformUpgrades() throws Exception {
+    fake("bin/git", "echo true");
+    assertThat(run("essential-terraform").output()).contains("; without the upgrades");
+
+    fake("bin/git", "echo false");
+    assertThat(run("essential-terraform").output()).contains("stand-ins for AWS (");
+  }
+
+  @Test
   void namesTheChecksThatPassedOnlyAgainstAStandIn() throws Exception {
     fake("bin/docker", "[ \"$1\" != pull ]");
     fake("standin", "");
