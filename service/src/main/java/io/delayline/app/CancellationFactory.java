@@ -7,6 +7,7 @@ import io.delayline.cancel.CancelLog;
 import io.delayline.cancel.CancelReporter;
 import io.delayline.cancel.CancellationCheck;
 import io.delayline.cancel.CancellationService;
+import io.delayline.cancel.WatermarkLimit;
 import io.delayline.codec.NewerBundleVersionException;
 import io.delayline.codec.UnreadableBundleException;
 import io.delayline.config.Config;
@@ -31,6 +32,7 @@ final class CancellationFactory {
    */
   record Cancellation(
       CancellationCheck check,
+      WatermarkLimit limit,
       CancelHandler handler,
       CancelLog log,
       IdIndexer indexer,
@@ -65,14 +67,23 @@ final class CancellationFactory {
             host.timer(Tuning.INDEX_LINGER),
             context.registry(),
             reporter);
+    WatermarkLimit limit =
+        config.cancellation().waitsForIntake()
+            ? new WatermarkLimit(context.wall(), config.cancellation().window())
+            : WatermarkLimit.none();
+    context
+        .registry()
+        .gauge(MeterNames.CANCEL_WAIT, limit, each -> (double) each.waited().toSeconds());
     CancellationService service =
-        wiring.newService(context.clock(), host.random(), context.ports().source()::allMembersPack);
+        wiring.newService(
+            context.clock(), host.random(), context.ports().source()::allMembersPack, limit);
     context.lifecycle().addProblemCheck(reporter::problem);
     context.lifecycle().addProblemCheck(service.log()::problem);
     return new Cancellation(
         config.cancellation().mode() == Config.CancelMode.OFF
             ? CancellationCheck.NONE
             : service.check(),
+        limit,
         service.handler(),
         service.log(),
         wiring.newIndexer(service.handler()),

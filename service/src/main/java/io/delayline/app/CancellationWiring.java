@@ -5,6 +5,7 @@ import io.delayline.cancel.CancelHandler;
 import io.delayline.cancel.CancelReporter;
 import io.delayline.cancel.CancellationService;
 import io.delayline.cancel.MarkerWriter;
+import io.delayline.cancel.WatermarkLimit;
 import io.delayline.config.Config;
 import io.delayline.index.IdIndexer;
 import io.delayline.marker.MarkerStore;
@@ -59,6 +60,15 @@ public record CancellationWiring(
    */
   public CancellationService newService(
       ClockSkewMonitor clock, RandomGenerator random, BooleanSupplier allReplicasPack) {
+    return newService(clock, random, allReplicasPack, WatermarkLimit.none());
+  }
+
+  /** Like the other {@code newService}, for a replica whose intake can lag. */
+  CancellationService newService(
+      ClockSkewMonitor clock,
+      RandomGenerator random,
+      BooleanSupplier allReplicasPack,
+      WatermarkLimit limit) {
     boolean packs = config.cancellation().mode() == Config.CancelMode.PACKED;
     return new CancellationService(
         markers,
@@ -68,6 +78,7 @@ public record CancellationWiring(
         random,
         registry,
         config.cancelPolicy(),
+        limit,
         () -> packs && allReplicasPack.getAsBoolean(),
         reporter);
   }

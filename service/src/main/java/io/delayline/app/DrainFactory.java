@@ -3,7 +3,6 @@ package io.delayline.app;
 import io.delayline.app.DeliveryFactory.Delivery;
 import io.delayline.app.StorageFactory.Parking;
 import io.delayline.app.StorageFactory.Storage;
-import io.delayline.cancel.CancellationCheck;
 import io.delayline.drain.BundleDeleter;
 import io.delayline.drain.BundleRerouter;
 import io.delayline.drain.DecodeQueue;
@@ -12,6 +11,7 @@ import io.delayline.drain.LeaseFinalizer;
 import io.delayline.drain.LeaseManager;
 import io.delayline.drain.LeaseTimes;
 import io.delayline.drain.LeasedRecordSender;
+import io.delayline.drain.PostponedBundles;
 import io.delayline.drain.PrefetchBuffer;
 import io.delayline.drain.QueueDrainer;
 import io.delayline.drain.ReceivedBatchProcessor;
@@ -45,6 +45,7 @@ final class DrainFactory {
       List<WorkerLoop> receivers,
       List<WorkerLoop> workers,
       LeaseManager leases,
+      PostponedBundles postponed,
       Optional<PrefetchBuffer> prefetch) {}
 
   /**
@@ -59,14 +60,19 @@ final class DrainFactory {
       return queues.stream().flatMap(queue -> queue.workers().stream()).toList();
     }
 
-    /** Stops starting work on slice references and prefetched bundles. */
+    /**
+     * Stops starting work on slice references and prefetched bundles, and releases postponed ones.
+     */
     void stopWaitingWork() {
       slices.ifPresent(SliceWorkQueue::stop);
+      queues.forEach(queue -> queue.postponed().stop());
       queues.forEach(queue -> queue.prefetch().ifPresent(PrefetchBuffer::stop));
     }
 
     int leaseCount() {
-      return queues.stream().mapToInt(queue -> queue.leases().size()).sum();
+      return queues.stream()
+          .mapToInt(queue -> queue.leases().size() + queue.postponed().size())
+          .sum();
     }
 
     void releaseLeases() {
@@ -76,7 +82,7 @@ final class DrainFactory {
 
   private final ReplicaContext context;
   private final Storage storage;
-  private final CancellationCheck cancellation;
+  private final CancellationFactory.Cancellation cancellation;
   private final Delivery delivery;
   private final OccurrenceHandler occurrences;
   private final DecodeQueue largeBundles;
@@ -84,7 +90,7 @@ final class DrainFactory {
   DrainFactory(
       ReplicaContext context,
       Storage storage,
-      CancellationCheck cancellation,
+      CancellationFactory.Cancellation cancellation,
       Delivery delivery,
       OccurrenceHandler occurrences) {
     this.context = context;
@@ -125,6 +131,7 @@ final class DrainFactory {
     var leases = new LeaseManager(queue, context.clock(), host, sleeper, times);
     List<WorkerLoop> workers = new ArrayList<>();
     workers.add(new WorkerLoop(loopPrefix + "leases", leases, sleeper, host));
+    PostponedBundles postponed = createPostponedBundles(queue, loopPrefix, workers);
     Sleeper prefetchSleeper = host.newSleeper();
     Optional<PrefetchBuffer> prefetch =
         isBurstQueue
@@ -137,7 +144,7 @@ final class DrainFactory {
         new QueueDrainer(
             queue,
             times.duration(),
-            createProcessor(queue, leases, budget, slices, prefetch, metrics),
+            createProcessor(queue, leases, postponed, budget, slices, prefetch, metrics),
             budget,
             host.nanos(),
             () ->
@@ -150,7 +157,19 @@ final class DrainFactory {
     IntStream.rangeClosed(1, Tuning.RECEIVERS)
         .forEach(i -> receivers.add(context.newLoop(loopPrefix + "receive-" + i, receiver)));
     receivers.addAll(standby.loops(loopPrefix + "receive", drainer::receiveBacklog));
-    return new QueueDrain(receivers, workers, leases, prefetch);
+    return new QueueDrain(receivers, workers, leases, postponed, prefetch);
+  }
+
+  private PostponedBundles createPostponedBundles(
+      DelayQueue queue, String loopPrefix, List<WorkerLoop> workers) {
+    Host host = context.host();
+    Sleeper sleeper = host.newSleeper();
+    var postponed =
+        new PostponedBundles(queue, cancellation.limit(), context.clock(), host, sleeper);
+    if (context.config().cancellation().waitsForIntake()) {
+      workers.add(new WorkerLoop(loopPrefix + "postponed", postponed, sleeper, host));
+    }
+    return postponed;
   }
 
   private DecodeQueue createDecodeQueue(InFlightBudget budget) {
@@ -166,6 +185,7 @@ final class DrainFactory {
   private ReceivedBatchProcessor createProcessor(
       DelayQueue queue,
       LeaseManager leases,
+      PostponedBundles postponed,
       InFlightBudget budget,
       Optional<SliceWorkQueue> slices,
       Optional<PrefetchBuffer> prefetch,
@@ -179,7 +199,7 @@ final class DrainFactory {
         new LeasedRecordSender(
             delivery.timer(),
             delivery.deliverer(),
-            cancellation,
+            cancellation.check(),
             occurrences,
             storage.payloads(),
             limits,
@@ -191,7 +211,13 @@ final class DrainFactory {
         new BundleRerouter(
             StorageFactory.CODEC, writer, overflowParker, sender, limits, host.wall(), metrics),
         new LeaseFinalizer(
-            queue, new BundleDeleter(queue, host), writer, storage.packer(), host.nanos(), metrics),
+            queue,
+            new BundleDeleter(queue, host),
+            writer,
+            storage.packer(),
+            postponed,
+            host.nanos(),
+            metrics),
         createDecodeQueue(budget),
         largeBundles,
         storage.queueLag(),

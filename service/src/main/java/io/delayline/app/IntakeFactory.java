@@ -6,8 +6,11 @@ import io.delayline.app.DeliveryFactory.Delivery;
 import io.delayline.app.StorageFactory.Parking;
 import io.delayline.app.StorageFactory.Storage;
 import io.delayline.cancel.TopicLogTracker;
+import io.delayline.cancel.WatermarkLimit;
+import io.delayline.config.Config;
 import io.delayline.intake.IntakeLoop;
 import io.delayline.intake.IntakeMemoryManager;
+import io.delayline.intake.IntakeProgressMonitor;
 import io.delayline.intake.RecordDispatcher;
 import io.delayline.intake.SendExecutors;
 import io.delayline.park.RowPacker;
@@ -15,8 +18,11 @@ import io.delayline.runtime.AdaptiveConcurrencyLimit;
 import io.delayline.runtime.BoundedExecutor;
 import io.delayline.runtime.Host;
 import io.delayline.runtime.InFlightBudget;
+import io.delayline.runtime.Sleeper;
 import io.delayline.runtime.Tuning;
+import io.delayline.runtime.WorkerLoop;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /** Builds intake, which polls the delay topics and routes each record by its due time. */
@@ -44,10 +50,36 @@ final class IntakeFactory {
         },
         createDispatcher(context, storage, cancellation, delivery, budget),
         cancellation.indexer(),
+        context.config().cancellation().mode() != Config.CancelMode.OFF,
         budget,
         context.host(),
         context.clock(),
         context.registry());
+  }
+
+  /**
+   * Returns the loop that raises the limit as intake advances, unless no message waits for that.
+   */
+  static Optional<WorkerLoop> createProgressMonitor(
+      ReplicaContext context, IntakeLoop intake, WatermarkLimit limit) {
+    Config config = context.config();
+    if (!config.cancellation().waitsForIntake()) {
+      return Optional.empty();
+    }
+    Sleeper sleeper = context.host().newSleeper();
+    var monitor =
+        new IntakeProgressMonitor(
+            context.ports().source(),
+            context.ports().markers(),
+            intake::isWorking,
+            limit,
+            config.cancelPolicy(),
+            config.cancellation().maxWait(),
+            context.clock(),
+            context.host(),
+            sleeper);
+    context.lifecycle().addProblemSource(monitor::problems);
+    return Optional.of(new WorkerLoop("intake-progress", monitor, sleeper, context.host()));
   }
 
   private static void watchLogs(ReplicaContext context, TopicLogTracker tracker) {

@@ -55,10 +55,9 @@ final class ReplicaFactory {
     var delivery = DeliveryFactory.create(context, lateness.andThen(forecast::delivered));
     var storage = StorageFactory.create(context, delivery.history(), backlog);
 
-    var series = SeriesFactory.create(context, storage, delivery);
+    var series = SeriesFactory.create(context, storage, delivery, cancellation.limit());
     var drain =
-        new DrainFactory(context, storage, cancellation.check(), delivery, series.occurrences())
-            .create();
+        new DrainFactory(context, storage, cancellation, delivery, series.occurrences()).create();
     return new DeliveryStages(cancellation, storage, delivery, series, drain);
   }
 
@@ -85,6 +84,8 @@ final class ReplicaFactory {
     sources.add(context.newLoop("intake", new StartupBarrier(intake, ready, context.nanos())));
     sources.addAll(drain.receivers());
     sources.addAll(promotion.sources());
+    IntakeFactory.createProgressMonitor(context, intake, stages.cancellation().limit())
+        .ifPresent(sources::add);
 
     List<WorkerLoop> workers = new ArrayList<>(storage.workers());
     workers.addAll(promotion.workers());

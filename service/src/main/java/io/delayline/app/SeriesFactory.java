@@ -2,6 +2,7 @@ package io.delayline.app;
 
 import io.delayline.app.DeliveryFactory.Delivery;
 import io.delayline.app.StorageFactory.Storage;
+import io.delayline.cancel.WatermarkLimit;
 import io.delayline.runtime.CallPurpose;
 import io.delayline.runtime.Host;
 import io.delayline.runtime.Tuning;
@@ -22,7 +23,8 @@ final class SeriesFactory {
 
   private SeriesFactory() {}
 
-  static Series create(ReplicaContext context, Storage storage, Delivery delivery) {
+  static Series create(
+      ReplicaContext context, Storage storage, Delivery delivery, WatermarkLimit limit) {
     var reporter =
         new SeriesReporter(
             context.registry(),
@@ -59,7 +61,8 @@ final class SeriesFactory {
             () ->
                 delivery.cluster().available()
                     && context.clock().isTrusted()
-                    && !storage.queueLag().hasBacklog(),
+                    && !storage.queueLag().hasBacklog()
+                    && limit.waited().compareTo(SeriesContinuer.OVERDUE_AFTER.dividedBy(2)) < 0,
             host);
     context.lifecycle().addProblemCheck(sweep::problem);
     return new Series(occurrences, sweep::start, sweep::stop);

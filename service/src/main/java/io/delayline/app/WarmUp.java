@@ -152,6 +152,8 @@ final class WarmUp {
                 Map.of(
                     "DELAYLINE_KAFKA_BOOTSTRAP_SERVERS",
                     target.bootstrapServers(),
+                    "DELAYLINE_CANCEL_MAX_WAIT",
+                    "0s",
                     "DELAYLINE_CANCEL",
                     cancels ? "on" : "off"));
     var ports =

@@ -72,9 +72,35 @@ public final class CancelDecider {
   }
 
   private Optional<Instant> cancelExactly(CancelKey subject, RecordPosition position) {
-    boolean effective = writer.tryWrite(CancelMarker.of(subject, position), position.timestamp());
+    CancelMarker marker = markerOf(subject, position);
+    boolean effective = writer.tryWrite(marker, position.timestamp());
     // An earlier cancel may have been in time.
-    return effective ? Optional.of(position.timestamp()) : writer.cancelsOf(subject).upTo();
+    return effective
+        ? Optional.of(marker.position().timestamp())
+        : writer.cancelsOf(subject).upTo();
+  }
+
+  /**
+   * Returns the marker of a cancel by due time. While its second is held open, even a cancel from
+   * after the deadline takes effect. It covers only the messages up to the deadline, because later
+   * ones are delivered without a check.
+   */
+  static CancelMarker markerOf(CancelKey subject, RecordPosition cancel) {
+    Instant deadline = deadlineOf(subject);
+    return CancelMarker.of(
+        subject,
+        cancel.timestamp().isAfter(deadline)
+            ? new RecordPosition(deadline, cancel.origin())
+            : cancel);
+  }
+
+  static Instant deadlineOf(CancelKey subject) {
+    return subject.due().minus(MIN_WINDOW);
+  }
+
+  /** See {@link MarkerWriter#isClosed}. */
+  public boolean isClosed(CancelKey subject) {
+    return writer.isClosed(subject);
   }
 
   /**
@@ -161,7 +187,7 @@ public final class CancelDecider {
   static boolean isPastDeadline(CancelMarker marker) {
     Instant written = marker.position().timestamp();
     Instant due = marker.subject().due();
-    return written.isAfter(due.minus(MIN_WINDOW))
+    return written.isAfter(deadlineOf(marker.subject()))
         && !(written.isAfter(due) && marker.isForSingleMessage());
   }
 }

@@ -1,6 +1,8 @@
 package io.delayline.cancel;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * The limits of cancellation.
@@ -17,6 +19,16 @@ public record CancelPolicy(
     Duration markerRetention,
     Duration tickPeriod,
     MarkerLimits limits) {
+  private static final Duration MIN_MARGIN = Duration.ofSeconds(30);
+
+  /** The time in which intake without lag applies a request, and all replicas learn of that. */
+  private static final Duration USUAL_INTAKE_TIME = Duration.ofSeconds(10);
+
+  /** A request that is in the delay topic this long before the due time always takes effect. */
+  public Duration guaranteedMargin() {
+    return Collections.max(List.of(MIN_MARGIN, window.plus(USUAL_INTAKE_TIME)));
+  }
+
   /**
    * Returns how far ahead of now the watermark may be raised without failing a cancel that arrives
    * before the window. Allows for a slow clock on the cancelling replica, a fast one on the raising

@@ -17,10 +17,16 @@ final class CancelWatermark {
   private final InstantSource wall;
   private final ClockSkewMonitor clock;
   private final CancelPolicy policy;
+  private final WatermarkLimit limit;
   private final AtomicLong known = new AtomicLong(Long.MIN_VALUE);
 
   CancelWatermark(
-      MarkerStore store, InstantSource wall, ClockSkewMonitor clock, CancelPolicy policy) {
+      MarkerStore store,
+      InstantSource wall,
+      ClockSkewMonitor clock,
+      CancelPolicy policy,
+      WatermarkLimit limit) {
+    this.limit = limit;
     this.store = store;
     this.wall = wall;
     this.clock = clock;
@@ -36,7 +42,7 @@ final class CancelWatermark {
     if (second >= known.get()) {
       checkClosable(second);
       long lookahead = wall.instant().getEpochSecond() + policy.watermarkLookahead().toSeconds();
-      long watermark = Math.max(second + 1, lookahead);
+      long watermark = Math.max(second + 1, Math.min(lookahead, limit.second()));
       store.raiseWatermark(watermark);
       known.accumulateAndGet(watermark, Math::max);
     }
@@ -55,14 +61,20 @@ final class CancelWatermark {
   long read() {
     long watermark = store.readWatermark();
     known.accumulateAndGet(watermark, Math::max);
+    limit.raiseTo(watermark);
     return watermark;
   }
 
+  /** Returns whether this replica knows that the epoch second is closed. */
+  boolean isClosed(long second) {
+    return second < known.get();
+  }
+
   /**
-   * Checks against the local clock that the second may be closed: the watermark is never lowered.
+   * Checks that the second may be closed: the watermark is never lowered.
    *
-   * @throws ServiceUnavailableException if the second's cancel window has not begun or the clock is
-   *     skewed
+   * @throws ServiceUnavailableException if the second's cancel window has not begun, the clock is
+   *     skewed, or intake has not passed the second
    */
   void checkClosable(long second) {
     if (!clock.isTrusted()) {
@@ -74,6 +86,10 @@ final class CancelWatermark {
           "messages due in epoch second "
               + second
               + " can still be cancelled; this normal wait ends when their cancel window begins");
+    }
+    if (second >= limit.second()) {
+      throw new ServiceUnavailableException(
+          "intake has not yet read all cancels for epoch second " + second);
     }
   }
 }

@@ -39,6 +39,11 @@ public interface CancellationCheck {
   /** Starts the reads of {@link #checkOccurrence}, so that they overlap with the claim. */
   default void prepare(DelayedMessage occurrence) {}
 
+  /** Returns whether an occurrence must not be claimed yet, because a timely stop may be unread. */
+  default boolean waitsForIntake(DelayedMessage occurrence) {
+    return false;
+  }
+
   sealed interface CancelVerdict {
     /** The message must be delivered, and can no longer be cancelled. */
     record NotCancelled() implements CancelVerdict {}
@@ -46,7 +51,7 @@ public interface CancellationCheck {
     /** The message must never be delivered. */
     record Cancelled() implements CancelVerdict {}
 
-    /** The markers could not be read, so delivery must wait. */
+    /** The markers could not be read, or may be incomplete, so delivery must wait. */
     record CheckFailed(String cause) implements CancelVerdict {}
 
     CancelVerdict NOT_CANCELLED = new NotCancelled();

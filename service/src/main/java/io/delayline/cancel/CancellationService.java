@@ -28,10 +28,11 @@ public final class CancellationService {
       RandomGenerator random,
       MeterRegistry registry,
       CancelPolicy policy,
+      WatermarkLimit limit,
       BooleanSupplier writesPacks,
       CancelReporter reporter) {
     this.log = new CancelLog(store, wall, executors.sleepers(), executors.moves(), policy);
-    var watermark = new CancelWatermark(store, wall, clock, policy);
+    var watermark = new CancelWatermark(store, wall, clock, policy, limit);
     var resolver = new CancelMarkerResolver(store);
     var source =
         new MarkerSource(
@@ -46,6 +47,7 @@ public final class CancellationService {
     var reads = new MarkerReadScheduler(shards, watermark, log, executors);
     this.check =
         new MarkerCheck(
+            limit,
             reads,
             resolver,
             new MissedCancelDetector(shards, reads, reporter),
@@ -56,9 +58,10 @@ public final class CancellationService {
             new CancelLogWriter(store, writes, executors.lingerTimer(), random, policy.limits()),
             new MarkerBatcher(store, writes, executors.lingerTimer(), wall, random, policy),
             writesPacks,
+            limit,
             wall,
             policy);
-    var writer = new ReplicaMarkerWriter(store, watermark, reads, wall, policy);
+    var writer = new ReplicaMarkerWriter(store, watermark, limit, reads, wall, policy);
     this.handler =
         new CancelHandler(
             new CancelDecider(store, writer, paths),

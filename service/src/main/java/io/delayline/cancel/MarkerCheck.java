@@ -15,6 +15,7 @@ import java.util.function.Consumer;
  * @param suppressed counts suppressed messages, including duplicates
  */
 record MarkerCheck(
+    WatermarkLimit limit,
     MarkerReadScheduler reads,
     CancelMarkerResolver resolver,
     MissedCancelDetector missed,
@@ -62,6 +63,11 @@ record MarkerCheck(
   @Override
   public void prepare(DelayedMessage occurrence) {
     reads.lookUp(CancelKey.of(occurrence), _ -> {}, _ -> {}); // only fills the cache
+  }
+
+  @Override
+  public boolean waitsForIntake(DelayedMessage occurrence) {
+    return limit.holdsBack(occurrence.dueSecond());
   }
 
   private void conclude(

@@ -17,4 +17,12 @@ public interface MarkerWriter {
 
   /** Returns the effective markers of a subject for which a marker did not take effect. */
   CancelledMessages cancelsOf(CancelKey subject);
+
+  /**
+   * Returns whether no further marker can take effect for a subject, as far as known without a
+   * call.
+   */
+  default boolean isClosed(CancelKey subject) {
+    return false;
+  }
 }

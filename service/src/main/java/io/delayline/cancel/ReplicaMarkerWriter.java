@@ -8,10 +8,15 @@ import io.delayline.model.ServiceUnavailableException;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/** Decides by the clock and the cancel watermark whether a cancel is in time. Thread-safe. */
+/**
+ * Decides by the clock and the cancel watermark whether a cancel is in time. For a second that the
+ * {@link WatermarkLimit} holds back, the watermark alone decides. A refusal would have to wait
+ * until that second is closed, and the closing waits for intake to finish this cancel. Thread-safe.
+ */
 record ReplicaMarkerWriter(
     MarkerStore store,
     CancelWatermark watermark,
+    WatermarkLimit limit,
     MarkerReadScheduler reads,
     InstantSource wall,
     CancelPolicy policy)
@@ -21,8 +26,10 @@ record ReplicaMarkerWriter(
   public boolean tryWrite(CancelMarker marker, Instant requested) {
     CancelKey subject = marker.subject();
     Instant now = wall.instant();
-    if (CancelDecider.isPastDeadline(marker)
-        || !now.isBefore(subject.due().minus(policy.window()))) {
+    boolean isLate =
+        !now.isBefore(subject.due().minus(policy.window()))
+            || (marker.isByDueTime() && requested.isAfter(CancelDecider.deadlineOf(subject)));
+    if (isLate && !limit.holdsBack(marker.shard().second())) {
       closeDueSecond(subject, now);
       return false;
     }
@@ -31,7 +38,14 @@ record ReplicaMarkerWriter(
 
   @Override
   public CancelledMessages cancelsOf(CancelKey subject) {
+    // The refused marker shows that a replica has closed the second, so this read need not wait.
+    limit.raiseTo(subject.due().getEpochSecond() + 1);
     return reads.cancelsOf(subject);
+  }
+
+  @Override
+  public boolean isClosed(CancelKey subject) {
+    return watermark.isClosed(subject.due().getEpochSecond());
   }
 
   /**

@@ -19,6 +19,7 @@ record WritePathChooser(
     CancelLogWriter packs,
     MarkerBatcher batches,
     BooleanSupplier writesPacks,
+    WatermarkLimit limit,
     InstantSource wall,
     CancelPolicy policy)
     implements SharedWrites {
@@ -40,9 +41,12 @@ record WritePathChooser(
     Instant windowStart = marker.subject().due().minus(policy.window());
     boolean cannotLinger =
         replacementDue.filter(now.plus(CancelDecider.MIN_WINDOW)::isAfter).isPresent();
-    if (cannotLinger || CancelDecider.isPastDeadline(marker) || !now.isBefore(windowStart)) {
+    boolean isHeldOpen = limit.holdsBack(marker.shard().second());
+    if (CancelDecider.isPastDeadline(marker)
+        || (!isHeldOpen && (cannotLinger || !now.isBefore(windowStart)))) {
       callback.accept(Result.WRITE_ALONE);
-    } else if (writesPacks.getAsBoolean() && hasTimeForPack(requestedAt, now, windowStart)) {
+    } else if (writesPacks.getAsBoolean()
+        && hasTimeForPack(requestedAt, isHeldOpen ? requestedAt : now, windowStart)) {
       packs.write(
           new CancelLogWriter.Write(
               marker,

@@ -283,15 +283,21 @@ public record Config(
    * Cancellation and event settings.
    *
    * @param window cancellation closes this long before a message is due
+   * @param maxWait the longest that a message waits for intake to read its cancel
    * @param eventsTopic receives cancel results and, with {@code history}, all lifecycle events
    * @param idIndex the targets whose messages are indexed by id
    */
   public record CancellationSettings(
       CancelMode mode,
       Duration window,
+      Duration maxWait,
       Optional<String> eventsTopic,
       boolean history,
-      TopicPatterns idIndex) {}
+      TopicPatterns idIndex) {
+    public boolean waitsForIntake() {
+      return mode != CancelMode.OFF && maxWait.isPositive();
+    }
+  }
 
   /** Whether records may cancel and replace others. */
   public enum CancelMode {

@@ -321,6 +321,14 @@ final class ConfigKeys {
           ConfigValueType.duration(CancelDecider.MIN_WINDOW, ofMinutes(15)),
           "Cancellation closes this long before a message is due. At least LEAD + 2 *"
               + " MAX_CLOCK_SKEW + 3s.");
+  static final ConfigKey<Duration> CANCEL_MAX_WAIT =
+      CANCELLATION.define(
+          "CANCEL_MAX_WAIT",
+          "6h",
+          ConfigValueType.duration(Duration.ZERO, Duration.ofDays(1)),
+          "The longest that a due message waits for the replicas to read the cancels that were"
+              + " written in time. After that, or with 0s, a cancel that is read late is too"
+              + " late.");
   static final ConfigKey<TopicPatterns> ID_INDEX =
       CANCELLATION.define(
           "ID_INDEX",

@@ -36,6 +36,7 @@ public final class RecordedSettings {
           ConfigKeys.MAX_CLOCK_SKEW,
           ConfigKeys.CANCEL,
           ConfigKeys.CANCEL_WINDOW,
+          ConfigKeys.CANCEL_MAX_WAIT,
           ConfigKeys.ID_INDEX,
           ConfigKeys.EVENTS_TOPIC,
           ConfigKeys.HISTORY);

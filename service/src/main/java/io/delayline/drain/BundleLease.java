@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -314,6 +315,18 @@ final class BundleLease {
       deferredRelease = Optional.of(visibility);
     }
     return !renewing;
+  }
+
+  /**
+   * Ends the lease so that the caller can keep the bundle invisible, and returns its deadline.
+   * Returns empty, and changes nothing, if the lease is being renewed or has less time left.
+   */
+  synchronized OptionalLong detach(Duration required) {
+    if (renewing || !covers(required)) {
+      return OptionalLong.empty();
+    }
+    state = LeaseState.LOST;
+    return OptionalLong.of(deadline);
   }
 
   synchronized void markLost() {

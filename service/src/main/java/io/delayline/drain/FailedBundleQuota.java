@@ -28,8 +28,11 @@ final class FailedBundleQuota {
     visibleAtNanos.add(nanos.getAsLong() + visibility.toNanos());
   }
 
-  boolean atLimit() {
-    return count() >= MAX_PER_REPLICA;
+  /**
+   * @param postponed the number of {@link PostponedBundles}, which are in flight too
+   */
+  boolean atLimit(int postponed) {
+    return count() + postponed >= MAX_PER_REPLICA;
   }
 
   /**

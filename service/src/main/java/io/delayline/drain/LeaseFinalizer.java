@@ -19,7 +19,8 @@ import java.util.function.LongSupplier;
 /**
  * Ends leases whose records all have an outcome. Deletes settled bundles, releases failed bundles
  * with exponential backoff, and requeues the remainder of partly settled bundles if the lease lasts
- * long enough. Caches the progress of every bundle whose deletion is unconfirmed. Thread-safe.
+ * long enough. Leaves the bundles that wait for intake to {@link PostponedBundles}. Caches the
+ * progress of every bundle whose deletion is unconfirmed. Thread-safe.
  */
 public final class LeaseFinalizer {
   /** The lease time needed to requeue a bundle and delete the original, unless a call times out. */
@@ -40,6 +41,7 @@ public final class LeaseFinalizer {
   private final BundlePacker packer;
   private final RedeliveryCache progress = new RedeliveryCache();
   private final FailedBundleQuota invisible;
+  private final PostponedBundles postponed;
   private final DrainMetrics metrics;
 
   public LeaseFinalizer(
@@ -47,12 +49,14 @@ public final class LeaseFinalizer {
       BundleDeleter deleter,
       QueueWriter writer,
       BundlePacker packer,
+      PostponedBundles postponed,
       LongSupplier nanos,
       DrainMetrics metrics) {
     this.queue = queue;
     this.deleter = deleter;
     this.writer = writer;
     this.packer = packer;
+    this.postponed = postponed;
     this.invisible = new FailedBundleQuota(nanos);
     this.metrics = metrics;
   }
@@ -74,7 +78,7 @@ public final class LeaseFinalizer {
   }
 
   private void requeueRemainder(BundleLease lease) {
-    boolean needsRequeue = !lease.noneSettled() || invisible.atLimit();
+    boolean needsRequeue = !lease.noneSettled() || invisible.atLimit(postponed.size());
     if (!(lease.contents() instanceof LeaseContents.Records)
         || !needsRequeue
         || lease.isPossiblyRequeued()
@@ -133,6 +137,9 @@ public final class LeaseFinalizer {
     for (BundleLease lease : leases) {
       progress.merge(lease.incoming().messageId(), lease.progress());
       metrics.released.increment();
+      if (!invisible.atLimit(postponed.size()) && postponed.tryAdd(lease)) {
+        continue;
+      }
       // A lease that is being renewed is released too, or the renewal would hide the bundle for a
       // whole lease.
       if (lease.covers(VISIBILITY_CHANGE_TIME) || lease.isRenewing()) {
@@ -152,7 +159,12 @@ public final class LeaseFinalizer {
    * second indefinitely.
    */
   private Duration requeueDelay(BundleLease lease) {
-    return lease.noneSettled() ? RETRY_BACKOFF.max() : backoff(lease);
+    if (!lease.noneSettled()) {
+      return backoff(lease);
+    }
+    return postponed.waitsForIntake(lease)
+        ? postponed.requeueDelay(RETRY_BACKOFF.max())
+        : RETRY_BACKOFF.max();
   }
 
   /** A bundle that is not due yet becomes visible in time, however often it has been received. */

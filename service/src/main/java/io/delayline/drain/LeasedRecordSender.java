@@ -50,6 +50,10 @@ public record LeasedRecordSender(
             cancellation.check(
                 message, onVerdict(() -> timerTask(lease, index, message), ifUnsent));
     if (Occurrence.is(message)) {
+      if (cancellation.waitsForIntake(message)) {
+        ifUnsent.accept(SendOutcome.notApplied("intake may not have read the stop of the series"));
+        return;
+      }
       cancellation.prepare(new Occurrence(message).asSingleMessage());
       occurrences.handle(
           message,

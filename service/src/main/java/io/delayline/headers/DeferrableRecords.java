@@ -7,7 +7,9 @@ import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.SourceRecord;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -50,12 +52,24 @@ public final class DeferrableRecords {
 
   /**
    * Returns whether the record looks like a cancel or a replacement by id. Its message may be due
-   * soon, so the read-ahead passes it on even if it is deferrable.
+   * soon, so the read-ahead applies it even if it is deferrable.
    */
   public static boolean isRequestById(SourceRecord record) {
     List<Header> headers = HeaderNormalizer.normalize(record.headers());
     return headers.stream().anyMatch(DeferrableRecords::replacesAny)
         || headers.stream().noneMatch(header -> HeaderNames.TIMES.contains(header.name()));
+  }
+
+  /** Returns the earliest time that a record names, without the cost of decoding it. */
+  public static Optional<Instant> earliestTime(SourceRecord record) {
+    return HeaderNormalizer.normalize(record.headers()).stream()
+        .filter(header -> TIME_HEADERS.contains(header.name()) && !replacesAny(header))
+        .map(DeferrableRecords::withoutUpTo)
+        .flatMap(header ->
+            header.name().equals(HeaderNames.FOR)
+                ? DurationFormat.parse(header.text()).map(record.timestamp()::plus).stream()
+                : InstantParser.parse(header.text()).stream())
+        .min(Comparator.naturalOrder());
   }
 
   /**

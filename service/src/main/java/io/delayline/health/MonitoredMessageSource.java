@@ -2,6 +2,7 @@ package io.delayline.health;
 
 import io.delayline.intake.MessageSource;
 import io.delayline.intake.MessageSource.BackgroundCall;
+import io.delayline.intake.MessageSource.PartitionProgress;
 import io.delayline.intake.MessageSource.RebalanceListener;
 import io.delayline.intake.PartitionOffsets;
 import io.delayline.intake.SourcePartition;
@@ -132,6 +133,12 @@ public record MonitoredMessageSource(MessageSource delegate, MonitoredResource t
   @Override
   public Map<BackgroundCall, String> failures() {
     return delegate.failures();
+  }
+
+  /** Not monitored, because the measurement of the lag reports the failures of the same calls. */
+  @Override
+  public Map<SourcePartition, PartitionProgress> readGroupProgress() {
+    return delegate.readGroupProgress();
   }
 
   @Override

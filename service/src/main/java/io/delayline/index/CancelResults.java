@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class CancelResults {
   private final IndexEntry entry;
   private final CancelHandler cancels;
+  private final UnansweredRequests unanswered;
   private final Runnable onEventsDone;
 
   /** Counts the events in flight, plus one for the operation. */
@@ -23,6 +24,7 @@ final class CancelResults {
 
   private int expected;
   private int reported;
+  private volatile boolean withholdsNotFound;
 
   /**
    * The latest of the request's own results. It is held back until it is known whether it is the
@@ -30,10 +32,19 @@ final class CancelResults {
    */
   private @Nullable LifecycleEvent heldBack;
 
-  CancelResults(IndexEntry entry, CancelHandler cancels, Runnable onEventsDone) {
+  CancelResults(
+      IndexEntry entry,
+      CancelHandler cancels,
+      UnansweredRequests unanswered,
+      Runnable onEventsDone) {
+    this.unanswered = unanswered;
     this.entry = entry;
     this.cancels = cancels;
     this.onEventsDone = onEventsDone;
+  }
+
+  void withholdNotFound() {
+    withholdsNotFound = true;
   }
 
   synchronized void expect(List<Decision> decisions) {
@@ -44,8 +55,11 @@ final class CancelResults {
    * @param allRead whether no further decision can be found
    */
   synchronized void report(Decision decision, LifecycleEvent result, boolean allRead) {
+    boolean isFirstAnswer = decision.answers().filter(unanswered::remove).isPresent();
     if (!isOwn(decision)) {
-      decision.answers().ifPresent(_ -> publish(result));
+      decision
+          .answers()
+          .ifPresent(_ -> publish(isFirstAnswer ? result.with(LifecycleEvent.RESULTS, 1) : result));
       return;
     }
     Optional.ofNullable(heldBack).ifPresent(this::publish);
@@ -64,7 +78,7 @@ final class CancelResults {
    * this method after every decision has been reported.
    */
   synchronized void publishLast(Instant now) {
-    if (entry.kind() == EntryKind.REQUEST && expected == 0) {
+    if (entry.kind() == EntryKind.REQUEST && expected == 0 && !withholdsNotFound) {
       publish(CancelResultEvents.notFound(entry, now));
     } else if (heldBack != null) {
       publish(heldBack.with(LifecycleEvent.RESULTS, expected));

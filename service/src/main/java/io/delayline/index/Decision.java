@@ -18,5 +18,10 @@ public record Decision(Optional<IndexEntry> answers, Action action) {
      * blocking work and returns the result.
      */
     void start(Consumer<Supplier<Optional<LifecycleEvent>>> callback);
+
+    /** Returns false if the work is known to be too late. */
+    default boolean mayTakeEffect() {
+      return true;
+    }
   }
 }

@@ -1,7 +1,6 @@
 package io.delayline.index;
 
 import io.delayline.cancel.CancelHandler;
-import io.delayline.model.RecordOrigin;
 import io.delayline.model.SendOutcome;
 import io.delayline.queue.DeadlineBatcher;
 import io.delayline.queue.LingeringBatcher.BatchEntry;
@@ -30,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs {@link IndexOperation}s asynchronously. Thread-safe.
  *
- * <p>The protocol is correct in any order, apart from the one in {@link UnwrittenRequests}. Records
+ * <p>The protocol is correct in any order, apart from those in {@link UnwrittenEntries}. Records
  * that share an id and a partition nevertheless run in consecutive {@link IndexOperationBatch}es,
  * so that a cancel finds the message just before it and each result is published once. A batch
  * never spans partitions: a message may leave its cancel to a request in the batch, and the
@@ -44,15 +43,20 @@ public final class IdIndexer {
   /** Enough to keep all calls busy between two polls, and few enough to finish in a handover. */
   private static final int FULL_BACKLOG = 1_000;
 
-  private static final int BUSY_REQUESTS = 100;
+  /** Requests, and messages that are due within this time, go ahead of a backfill. */
+  private static final Duration SOON = Duration.ofMinutes(15);
+
+  /** They share this deadline, so under overload neither kind takes the calls of the other. */
+  private static final Duration USUAL_WAIT = Duration.ofSeconds(20);
+
+  private static final Duration SHORTEST_WAIT = Duration.ofSeconds(1);
+  private static final Instant NO_DEADLINE = Instant.MAX;
 
   /**
    * A started batch blocks its id, so its calls go ahead of bulk work and are never paused. Many
-   * start at once, so they stay behind an occasional request.
+   * start at once, so they stay behind requests.
    */
   private static final Duration STARTED_WAIT = Duration.ofSeconds(60);
-
-  private record QueueKey(IndexKey id, String delayTopic, int partition) {}
 
   private static final class AttemptQueue {
     final List<IndexAttempt> waiting = new ArrayList<>();
@@ -63,7 +67,7 @@ public final class IdIndexer {
     boolean running;
   }
 
-  private record ScheduledBatch(QueueKey key, Instant deadline) {}
+  private record ScheduledBatch(IdInPartition key, Instant deadline) {}
 
   /** Starts batches in groups. Until then, their records can be handed over at once. */
   private final class BatchStarter extends DeadlineBatcher<ScheduledBatch> {
@@ -105,21 +109,19 @@ public final class IdIndexer {
   private final BatchStarter starter;
   private final SharedIndexReads sharedReads;
   private final Counter indexed;
-  private final IndexDeadlines deadlines;
-  private final EarlyRequests early;
-  private final UnwrittenRequests unwritten = new UnwrittenRequests();
+  private final UnansweredRequests unanswered;
+  private final UnwrittenEntries unwritten = new UnwrittenEntries();
   private final AtomicInteger backlog = new AtomicInteger();
-  private final AtomicInteger requestBacklog = new AtomicInteger();
 
   /** A key is present while one of its batches is scheduled or running. */
-  private final Map<QueueKey, AttemptQueue> queues = new HashMap<>();
+  private final Map<IdInPartition, AttemptQueue> queues = new HashMap<>();
 
   /**
    * Creates an idle indexer.
    *
    * @param seriesRules creates the rules for a record whose id has a series
    * @param retention how long an entry is kept after it is written and its message is due
-   * @param executor runs the table calls by their {@link IndexDeadlines}
+   * @param executor runs the table calls by their deadlines
    * @param lingerTimer ends the wait of entries for a shared write
    */
   public IdIndexer(
@@ -140,12 +142,13 @@ public final class IdIndexer {
     this.starter = new BatchStarter(lingerTimer);
     this.sharedReads = new SharedIndexReads(store);
     this.indexed = registry.counter(MeterNames.INDEXED);
-    this.deadlines = new IndexDeadlines(wall);
-    this.early = new EarlyRequests(this, deadlines, wall);
+    this.unanswered =
+        new UnansweredRequests(request ->
+            cancels.publishResult(CancelResultEvents.notFound(request, wall.instant()), () -> {}));
   }
 
-  public EarlyRequests earlyRequests() {
-    return early;
+  public UnansweredRequests unanswered() {
+    return unanswered;
   }
 
   /** Returns whether further records would only wait here. */
@@ -158,19 +161,25 @@ public final class IdIndexer {
     executor.pauseDistantTasks(paused);
   }
 
-  boolean isBusyWithRequests() {
-    return requestBacklog.get() >= BUSY_REQUESTS;
-  }
-
   /**
    * Creates the operation for a record without starting it.
    *
    * @param onEventsDone runs once it is complete and its result events are published or dropped
    */
   public IndexOperation newOperation(IndexEntry entry, Runnable onEventsDone) {
-    unwritten.add(entry);
-    return new IndexOperation(
-        entry, store, unwritten, cancels, seriesRules.apply(entry), wall, retention, onEventsDone);
+    var results = new CancelResults(entry, cancels, unanswered, onEventsDone);
+    var operation =
+        new IndexOperation(
+            entry,
+            store,
+            unwritten,
+            cancels.decider(),
+            seriesRules.apply(entry),
+            wall,
+            retention,
+            results);
+    unwritten.add(operation);
+    return operation;
   }
 
   /**
@@ -182,53 +191,45 @@ public final class IdIndexer {
    */
   public void submit(
       IndexOperation operation, BooleanSupplier mayStart, Consumer<SendOutcome> onResult) {
-    early.claim(
-        operation.entry(),
-        applied -> {
-          if (applied && mayStart.getAsBoolean()) {
-            operation.skip();
-            onResult.accept(SendOutcome.ACKNOWLEDGED);
-          } else {
-            run(operation, mayStart, onResult);
-          }
+    backlog.incrementAndGet();
+    submitReadAt(
+        wall.instant(),
+        operation,
+        mayStart,
+        outcome -> {
+          backlog.decrementAndGet();
+          onResult.accept(outcome);
         });
   }
 
-  private void run(
-      IndexOperation operation, BooleanSupplier mayStart, Consumer<SendOutcome> onResult) {
-    int requests = operation.entry().kind() == IndexEntry.EntryKind.REQUEST ? 1 : 0;
-    backlog.incrementAndGet();
-    requestBacklog.addAndGet(requests);
-    enqueue(
-        new IndexAttempt(
-            operation,
-            deadlines.register(operation.entry()),
-            mayStart,
-            outcome -> {
-              backlog.decrementAndGet();
-              requestBacklog.addAndGet(-requests);
-              onResult.accept(outcome);
-            }));
+  /**
+   * Like {@link #submit}, for a record that has waited elsewhere. It keeps its place in the order
+   * of reading, and does not count towards {@link #isFull}.
+   */
+  public void submitReadAt(
+      Instant readAt,
+      IndexOperation operation,
+      BooleanSupplier mayStart,
+      Consumer<SendOutcome> onResult) {
+    enqueue(new IndexAttempt(operation, deadline(operation.entry(), readAt), mayStart, onResult));
   }
 
-  void runEarly(IndexOperation operation, Instant deadline, Runnable onFailure) {
-    enqueue(
-        new IndexAttempt(
-            operation,
-            deadline,
-            () -> true,
-            outcome -> {
-              if (!(outcome instanceof SendOutcome.Acknowledged)) {
-                onFailure.run();
-              }
-            }));
+  /** Goes by a message's delay instead of its remaining time, so that lag changes no order. */
+  private static Instant deadline(IndexEntry entry, Instant readAt) {
+    if (entry.scheduled().isEmpty()) {
+      return readAt.plus(USUAL_WAIT);
+    }
+    if (entry.kind() == IndexEntry.EntryKind.MESSAGE && entry.due().isAfter(readAt.plus(SOON))) {
+      return NO_DEADLINE;
+    }
+    long delay = entry.due().toEpochMilli() - entry.position().timestamp().toEpochMilli();
+    return readAt.plusMillis(Math.clamp(delay, SHORTEST_WAIT.toMillis(), USUAL_WAIT.toMillis()));
   }
 
   /** An attempt that is more urgent than those before it schedules their batch again, sooner. */
   private void enqueue(IndexAttempt attempt) {
     IndexEntry entry = attempt.operation().entry();
-    RecordOrigin origin = entry.position().origin();
-    var key = new QueueKey(entry.key(), origin.topic(), origin.partition());
+    var key = IdInPartition.of(entry);
     synchronized (this) {
       AttemptQueue queue = queues.computeIfAbsent(key, _ -> new AttemptQueue());
       queue.waiting.add(attempt);
@@ -241,12 +242,12 @@ public final class IdIndexer {
     starter.add(new ScheduledBatch(key, attempt.deadline()));
   }
 
-  private synchronized int waitingAttempts(QueueKey key) {
+  private synchronized int waitingAttempts(IdInPartition key) {
     AttemptQueue queue = queues.get(key);
     return queue == null ? 0 : queue.waiting.size();
   }
 
-  private void failWaiting(QueueKey key, String cause) {
+  private void failWaiting(IdInPartition key, String cause) {
     take(key, Integer.MAX_VALUE)
         .ifPresent(all -> {
           all.forEach(attempt -> attempt.fail(cause));
@@ -275,10 +276,10 @@ public final class IdIndexer {
    * groups that have not started, and so would an urgent request for its id.
    */
   private Optional<IndexOperationBatch> takeBatch(ScheduledBatch scheduled, Instant groupDeadline) {
-    Instant deadline =
-        scheduled.deadline().equals(IndexDeadlines.NONE) ? IndexDeadlines.NONE : groupDeadline;
+    Instant deadline = scheduled.deadline().equals(NO_DEADLINE) ? NO_DEADLINE : groupDeadline;
     Instant now = wall.instant();
-    Executor calls = executor.dueAt(IndexDeadlines.earlier(deadline, now.plus(STARTED_WAIT)), now);
+    Executor calls =
+        executor.dueAt(Collections.min(List.of(deadline, now.plus(STARTED_WAIT))), now);
     return take(scheduled.key(), MAX_BATCH_SIZE)
         .map(batch ->
             new IndexOperationBatch(
@@ -291,7 +292,7 @@ public final class IdIndexer {
   }
 
   /** Returns empty if a task with an earlier deadline has taken the batch. */
-  private synchronized Optional<List<IndexAttempt>> take(QueueKey key, int limit) {
+  private synchronized Optional<List<IndexAttempt>> take(IdInPartition key, int limit) {
     AttemptQueue queue = queues.get(key);
     if (queue == null || queue.running) {
       return Optional.empty();
@@ -303,7 +304,7 @@ public final class IdIndexer {
     return Optional.of(batch);
   }
 
-  private void endBatch(QueueKey key, List<IndexAttempt> batch) {
+  private void endBatch(IdInPartition key, List<IndexAttempt> batch) {
     for (IndexAttempt attempt : batch) {
       if (attempt.hasFailed()) {
         attempt.reportOutcome();
@@ -323,7 +324,7 @@ public final class IdIndexer {
   }
 
   /** Ends the running batch. Removes the key and returns empty if no attempt is waiting. */
-  private synchronized Optional<Instant> nextDeadline(QueueKey key) {
+  private synchronized Optional<Instant> nextDeadline(IdInPartition key) {
     AttemptQueue queue = Objects.requireNonNull(queues.get(key));
     Optional<Instant> deadline =
         queue.waiting.stream().map(IndexAttempt::deadline).min(Comparator.naturalOrder());

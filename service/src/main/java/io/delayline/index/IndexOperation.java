@@ -1,6 +1,6 @@
 package io.delayline.index;
 
-import io.delayline.cancel.CancelHandler;
+import io.delayline.cancel.CancelDecider;
 import io.delayline.events.LifecycleEvent;
 import io.delayline.index.CancelRules.Lookup;
 import io.delayline.index.CancelRules.MessageScan;
@@ -34,14 +34,18 @@ public final class IndexOperation {
 
   private final IndexEntry entry;
   private final IdIndexStore store;
-  private final UnwrittenRequests unwritten;
+  private final UnwrittenEntries unwritten;
   private final CancelRules plainRules;
   private final CancelRules seriesRules;
   private final CancelResults results;
   private final InstantSource wall;
   private final Duration retention;
   private final List<Decision> undecided = new ArrayList<>();
-  private Progress progress = Progress.NEW;
+  private volatile Progress progress = Progress.NEW;
+
+  /** The message that must be stored before this request looks for it, until it is. */
+  private @Nullable IndexOperation precedingMessage;
+
   private @Nullable MessageScan unread;
 
   /** The lookup that produced {@link #unread}, whose bounds are in that lookup's order. */
@@ -50,20 +54,22 @@ public final class IndexOperation {
   IndexOperation(
       IndexEntry entry,
       IdIndexStore store,
-      UnwrittenRequests unwritten,
-      CancelHandler cancels,
+      UnwrittenEntries unwritten,
+      CancelDecider decider,
       CancelRules seriesRules,
       InstantSource wall,
       Duration retention,
-      Runnable onEventsDone) {
+      CancelResults results) {
     this.entry = entry;
     this.store = store;
     this.unwritten = unwritten;
-    this.plainRules = new CancelById(entry, cancels.decider(), wall);
+    this.plainRules = new CancelById(entry, decider, wall);
     this.seriesRules = seriesRules;
-    this.results = new CancelResults(entry, cancels, onEventsDone);
+    this.results = results;
     this.wall = wall;
     this.retention = retention;
+    this.precedingMessage =
+        entry.kind() == EntryKind.REQUEST ? unwritten.messageBefore(entry).orElse(null) : null;
   }
 
   IndexEntry entry() {
@@ -72,11 +78,19 @@ public final class IndexOperation {
 
   /** Stores the record's entries, which is the first step. */
   public void write() {
-    if (!isWritten()) {
-      unwritten.originalOf(entry).ifPresent(this::put);
-      put(entry);
+    if (precedingMessage != null && precedingMessage.progress == Progress.NEW) {
+      precedingMessage.putEntries();
+    }
+    precedingMessage = null;
+    if (progress == Progress.NEW) {
+      putEntries();
       markWritten();
     }
+  }
+
+  private void putEntries() {
+    unwritten.originalOf(entry).ifPresent(this::put);
+    put(entry);
   }
 
   private void put(IndexEntry record) {
@@ -88,21 +102,26 @@ public final class IndexOperation {
    * write is done, needs a condition, or must follow the write of another request.
    */
   List<IdIndexStore.ExpiringEntry> batchableWrites() {
-    return isWritten() || entry.isSeries() || unwritten.originalOf(entry).isPresent()
+    return progress != Progress.NEW || entry.isSeries() || unwritten.originalOf(entry).isPresent()
         ? List.of()
         : entry.stored().stream()
             .map(stored -> new IdIndexStore.ExpiringEntry(stored, expiry()))
             .toList();
   }
 
-  /** Notes that all {@link #batchableWrites} are stored. */
-  void markWritten() {
+  /** Notes that the record's entries are stored. */
+  public void markWritten() {
     progress = Progress.WRITTEN;
-    unwritten.remove(entry);
+    unwritten.remove(this);
   }
 
   boolean isWritten() {
-    return progress != Progress.NEW;
+    return progress != Progress.NEW
+        && (precedingMessage == null || precedingMessage.progress != Progress.NEW);
+  }
+
+  void withholdNotFound() {
+    results.withholdNotFound();
   }
 
   private Instant expiry() {
@@ -117,6 +136,7 @@ public final class IndexOperation {
   /** Finds further decisions. */
   void lookUp(Lookup lookup) {
     if (isBeforeLookup()) {
+      precedingMessage = null; // A chain of replacements would otherwise stay in memory.
       readAdjacentRequests(lookup);
       scanLookup = lookup;
       progress = Progress.REQUESTS_READ;
@@ -199,6 +219,13 @@ public final class IndexOperation {
     return !isBeforeLookup() && unread == null && undecided.isEmpty();
   }
 
+  /** Returns false if the remaining work can only report results. Call it between attempts. */
+  public boolean mayStillCancel() {
+    return isBeforeLookup()
+        || unread != null
+        || undecided.stream().anyMatch(decision -> decision.action().mayTakeEffect());
+  }
+
   /** Ends a complete operation. Call it once. */
   void finish() {
     results.publishLast(wall.instant());
@@ -206,13 +233,13 @@ public final class IndexOperation {
   }
 
   /** Ends an operation that has not started, because another has done its work. */
-  void skip() {
+  public void skip() {
     abandon();
     results.release();
   }
 
   /** Ends an operation that this replica will not submit again. */
   public void abandon() {
-    unwritten.remove(entry);
+    unwritten.remove(this);
   }
 }

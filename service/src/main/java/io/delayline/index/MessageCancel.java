@@ -21,6 +21,11 @@ public record MessageCancel(
         rest -> callback.accept(() -> Optional.of(result(message, rest.getAsBoolean()))));
   }
 
+  @Override
+  public boolean mayTakeEffect() {
+    return !decider.isClosed(target.message().orElseThrow().subject());
+  }
+
   private LifecycleEvent result(IndexedMessage message, boolean cancelled) {
     return CancelResultEvents.decided(request, message, cancelled, wall.instant());
   }

@@ -3,6 +3,8 @@ package io.delayline.intake;
 import io.delayline.model.RecordOrigin;
 import io.micrometer.core.instrument.Counter;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -80,9 +82,14 @@ final class AssignedPartitions {
 
   /** Tracks a record that was read ahead in an owned partition, and returns its assignment. */
   synchronized PartitionState trackReadAhead(RecordOrigin origin) {
-    PartitionState assignment = Objects.requireNonNull(owned.get(SourcePartition.of(origin)));
+    PartitionState assignment = assignmentOf(origin);
     assignment.tracker.markReadAhead(origin.offset());
     return assignment;
+  }
+
+  /** Returns the assignment of a record in an owned partition. */
+  synchronized PartitionState assignmentOf(RecordOrigin origin) {
+    return Objects.requireNonNull(owned.get(SourcePartition.of(origin)));
   }
 
   /** Records the consumer's positions. All records below them must have been {@link #track}. */
@@ -91,6 +98,10 @@ final class AssignedPartitions {
       PartitionState assignment = owned.get(partition);
       if (assignment != null) {
         assignment.tracker.advance(position);
+        position
+            .requests()
+            .ifPresent(inherited ->
+                assignment.requests.defer(inherited.appliedBelow() - 1, inherited.earliestDue()));
       }
     });
   }
@@ -151,7 +162,11 @@ final class AssignedPartitions {
         assignment
             .tracker
             .committable()
-            .filter(offsets -> includeSent || offsets.exceeds(assignment.lastCommitSent))
+            .map(assignment.reporter::addTo)
+            .filter(offsets ->
+                includeSent
+                    || offsets.exceeds(assignment.lastCommitSent)
+                    || !offsets.requests().equals(assignment.lastCommitSent.requests()))
             .ifPresent(offsets -> next.put(partition, offsets)));
     return next;
   }
@@ -160,26 +175,47 @@ final class AssignedPartitions {
    * Returns the offsets for the last commit of these partitions, which also names the settled
    * records behind unsettled ones. A record that only waits for its result events counts as
    * settled, because repeating it would duplicate its message.
-   *
-   * @param rescan records that the next owner's read-ahead must pass again
    */
   synchronized Map<SourcePartition, PartitionOffsets> handOver(
-      Collection<SourcePartition> partitions, List<RecordOrigin> rescan) {
+      Collection<SourcePartition> partitions) {
     Map<SourcePartition, PartitionOffsets> last = new HashMap<>();
     for (SourcePartition partition : partitions) {
       PartitionState assignment = owned.get(partition);
       if (assignment != null) {
         assignment.reporting.forEach(assignment.tracker::markSettled);
-        long rescanFrom =
-            rescan.stream()
-                .filter(at -> partition.equals(SourcePartition.of(at)))
-                .mapToLong(RecordOrigin::offset)
-                .min()
-                .orElse(Long.MAX_VALUE);
-        assignment.tracker.handOver(rescanFrom).ifPresent(offsets -> last.put(partition, offsets));
+        assignment
+            .tracker
+            .handOver()
+            .map(assignment.reporter::addTo)
+            .ifPresent(offsets -> last.put(partition, offsets));
       }
     }
     return last;
+  }
+
+  /**
+   * Updates what the next commits say about requests.
+   *
+   * @param full the partitions that back-pressure keeps intake from reading
+   * @return the first unsettled position of each partition
+   */
+  synchronized List<RecordOrigin> updateRequestProgress(Set<SourcePartition> full, Instant now) {
+    List<RecordOrigin> unsettled = new ArrayList<>();
+    owned.forEach((partition, assignment) ->
+        assignment
+            .tracker
+            .committable()
+            .ifPresent(offsets -> {
+              assignment.reporter.update(
+                  offsets.next(),
+                  assignment.tracker.positions(),
+                  full.contains(partition),
+                  now,
+                  nanos.getAsLong());
+              unsettled.add(
+                  new RecordOrigin(partition.topic(), partition.partition(), offsets.next()));
+            }));
+    return unsettled;
   }
 
   synchronized void onCommitSent(Map<SourcePartition, PartitionOffsets> next) {
@@ -239,6 +275,8 @@ final class AssignedPartitions {
 
   /** Offsets and fencing for one assignment of a partition, guarded by the enclosing lock. */
   final class PartitionState {
+    final PendingRequests requests = new PendingRequests();
+    final RequestProgressReporter reporter = new RequestProgressReporter(requests);
     private final PartitionOffsetsTracker tracker = new PartitionOffsetsTracker();
     private final Set<Long> reporting = new HashSet<>();
 

@@ -2,10 +2,14 @@ package io.delayline.intake;
 
 import io.delayline.cancel.CancelHandler;
 import io.delayline.cancel.CancelRequest;
+import io.delayline.headers.DecodedRecord;
 import io.delayline.index.IdIndexer;
 import io.delayline.index.IndexEntry;
+import io.delayline.index.IndexOperation;
 import io.delayline.model.SendOutcome;
 import io.delayline.series.DefinitionWriter;
+import java.util.Collection;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -18,6 +22,7 @@ import java.util.function.Consumer;
 record CancelSteps(
     CancelHandler handler,
     IdIndexer indexer,
+    EarlyRequests early,
     DefinitionWriter definitions,
     IntakeMemoryManager memory,
     RecordOutcomes outcomes,
@@ -27,11 +32,16 @@ record CancelSteps(
     handler.handle(
         request,
         () -> record.tryEnter(RecordState.INDEXING_OR_CANCELLING),
-        outcome -> onCancelResult(record, outcome),
+        outcome -> onCancelResult(record, request, outcome),
         record.deferSettlement()::open);
   }
 
-  private void onCancelResult(InFlightRecord record, SendOutcome outcome) {
+  private void onCancelResult(InFlightRecord record, CancelRequest request, SendOutcome outcome) {
+    // A cancel for a closed second only reads its result, which can take minutes.
+    if (outcome instanceof SendOutcome.Acknowledged
+        || handler.decider().isClosed(request.subject())) {
+      record.markApplied();
+    }
     if (outcome instanceof SendOutcome.Retriable) {
       memory.onTableFailure(record);
     }
@@ -43,10 +53,39 @@ record CancelSteps(
   }
 
   void index(InFlightRecord record, IndexEntry entry) {
-    indexer.submit(
-        record.indexOperation(indexer, entry),
-        () -> record.tryEnter(RecordState.INDEXING_OR_CANCELLING),
-        outcome -> onIndexResult(record, outcome));
+    IndexOperation operation = record.indexOperation(indexer, entry);
+    BooleanSupplier mayStart = () -> record.tryEnter(RecordState.INDEXING_OR_CANCELLING);
+    Consumer<SendOutcome> onResult =
+        outcome -> {
+          if (!operation.mayStillCancel() && !hasFurtherRequest(record)) {
+            record.markApplied();
+          }
+          onIndexResult(record, outcome);
+        };
+    early.claim(
+        record,
+        wasApplied -> {
+          if (wasApplied && !indexer.unanswered().remove(entry) && mayStart.getAsBoolean()) {
+            operation.skip();
+            record.markApplied();
+            onIndexResult(record, SendOutcome.ACKNOWLEDGED);
+            return;
+          }
+          if (wasApplied) {
+            operation.markWritten(); // It has found nothing so far, and looks once more.
+          }
+          indexer.submit(operation, mayStart, onResult);
+        });
+  }
+
+  private static boolean hasFurtherRequest(InFlightRecord record) {
+    return record.decoded() instanceof DecodedRecord.Indexed(_, var next)
+        && next.filter(step -> !(step instanceof DecodedRecord.Accepted)).isPresent();
+  }
+
+  void dropUnowned(Collection<SourcePartition> released) {
+    early.dropUnowned();
+    released.forEach(each -> indexer.unanswered().forget(each.topic(), each.partition()));
   }
 
   /** Evicts only after a failure: in a mere burst, back-pressure is cheaper than refetching. */

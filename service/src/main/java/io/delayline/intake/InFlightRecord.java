@@ -86,6 +86,15 @@ final class InFlightRecord {
     return SourcePartition.of(source.origin());
   }
 
+  AssignedPartitions.PartitionState assignment() {
+    return assignment;
+  }
+
+  /** Notes that the record can cancel no further message. */
+  void markApplied() {
+    assignment.requests.remove(source.origin().offset());
+  }
+
   DecodedRecord decoded() {
     return decoded;
   }

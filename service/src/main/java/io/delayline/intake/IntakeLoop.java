@@ -6,9 +6,7 @@ import io.delayline.headers.DecodedRecord;
 import io.delayline.headers.DeferrableRecords;
 import io.delayline.headers.RecordDecoder;
 import io.delayline.index.IdIndexer;
-import io.delayline.index.IndexEntry;
 import io.delayline.model.DelayedMessage;
-import io.delayline.model.RecordOrigin;
 import io.delayline.model.RejectReason;
 import io.delayline.model.Rejection;
 import io.delayline.model.ServiceUnavailableException;
@@ -25,11 +23,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,6 +55,8 @@ public final class IntakeLoop implements LoopStep {
    */
   private static final Duration MAX_BULK_PAUSE = Duration.ofSeconds(10);
 
+  private static final Duration LONGEST_ITERATION = Duration.ofSeconds(5);
+
   private final MessageSource source;
   private final RecordDecoder decoder;
   private final BundlePacker packer;
@@ -70,6 +70,7 @@ public final class IntakeLoop implements LoopStep {
   private final AssignedPartitions partitions;
   private final IntakeBackPressure backPressure;
   private final OffsetCommitter committer;
+  private final Optional<RequestTracker> requests;
   private final RebalanceHandler rebalanceHandler;
   private final Counter accepted;
   private final Counter skipped;
@@ -79,7 +80,8 @@ public final class IntakeLoop implements LoopStep {
   private boolean leaving;
   private long lastReadAheadNanos;
   private long caughtUpNanos;
-  private List<RecordOrigin> unfinishedRequests = List.of();
+  private boolean isBulkPaused;
+  private volatile long workingUntilNanos;
 
   /**
    * Creates the loop, which joins the consumer group in its first iteration.
@@ -88,6 +90,7 @@ public final class IntakeLoop implements LoopStep {
    *     last poll can exceed it
    * @param sendTimeout the longest that a send to the delay queue can take
    * @param onRead receives the timestamp of every record
+   * @param tracksRequests whether commits report the {@link RequestProgress}
    */
   public IntakeLoop(
       MessageSource source,
@@ -99,6 +102,7 @@ public final class IntakeLoop implements LoopStep {
       Consumer<DelayedMessage> onAccepted,
       RecordDispatcher dispatcher,
       IdIndexer indexer,
+      boolean tracksRequests,
       InFlightBudget budget,
       Host host,
       ClockSkewMonitor clock,
@@ -121,13 +125,19 @@ public final class IntakeLoop implements LoopStep {
             budget,
             maxUncommitted,
             dispatcher::isParkingFull,
-            indexer::isFull,
+            () -> indexer.isFull() || pausesRequests(),
             dispatcher::isStalledByTable,
             nanos);
     this.lastReadAheadNanos = nanos.getAsLong();
     this.caughtUpNanos = lastReadAheadNanos;
-    this.committer =
-        new OffsetCommitter(source, partitions, indexer.earlyRequests()::unfinished, nanos);
+    this.committer = new OffsetCommitter(source, partitions, nanos);
+    this.workingUntilNanos = lastReadAheadNanos;
+    this.requests =
+        tracksRequests
+            ? Optional.of(
+                new RequestTracker(
+                    partitions, dispatcher.earlyRequests(), indexer, this::decodeSilently, wall))
+            : Optional.empty();
     this.rebalanceHandler =
         new RebalanceHandler(source, dispatcher, partitions, committer, clock, host, sendTimeout);
     this.accepted = registry.counter(MeterNames.ACCEPTED);
@@ -157,17 +167,24 @@ public final class IntakeLoop implements LoopStep {
       return leave();
     }
     partitions.markAlive(startNanos);
-    process(
-        records,
-        record -> partitions.track(record.origin(), DeferrableRecords.isDeferrable(record)));
+    processPolled(records);
     if (!records.isEmpty()) {
       backPressure.onPolled(Duration.between(records.getLast().timestamp(), wall.instant()));
     }
     if (!readAhead()) {
       return leave();
     }
-    committer.maybeCommitAsync(!toPause.isEmpty(), unfinishedRequests);
+    requests.ifPresent(tracker -> tracker.updateProgress(backPressure.full()));
+    committer.maybeCommitAsync(!toPause.isEmpty());
+    if (!committer.hasFailedRecently()) {
+      workingUntilNanos = startNanos + LONGEST_ITERATION.toNanos();
+    }
     return true;
+  }
+
+  /** Returns whether this replica is polling and committing without errors. Thread-safe. */
+  public boolean isWorking() {
+    return workingUntilNanos - nanos.getAsLong() > 0;
   }
 
   /** Gives the read-ahead its turn. Returns false if it discarded records after a clock jump. */
@@ -184,8 +201,7 @@ public final class IntakeLoop implements LoopStep {
         if (!clock.isTrusted()) {
           return false;
         }
-        process(batch.records(), record -> partitions.trackReadAhead(record.origin()));
-        batch.deferredRequests().forEach(this::applyEarly);
+        processReadAhead(batch);
         if (batch.caughtUp()) {
           backPressure.onCaughtUp(lagging);
           lagging.clear();
@@ -196,27 +212,19 @@ public final class IntakeLoop implements LoopStep {
       log.debug("Reading ahead failed; polling continues", e);
     }
     caughtUpNanos = lagging.isEmpty() ? startNanos : caughtUpNanos;
-    indexer.pauseBulkWork(
-        !lagging.isEmpty() && startNanos - caughtUpNanos < MAX_BULK_PAUSE.toNanos());
+    isBulkPaused = !lagging.isEmpty() && startNanos - caughtUpNanos < MAX_BULK_PAUSE.toNanos();
+    indexer.pauseBulkWork(isBulkPaused);
     partitions.advance(source.changedPositions());
-    unfinishedRequests = indexer.earlyRequests().advance(!backPressure.lagging().isEmpty());
+    if (!pausesRequests()) {
+      dispatcher.earlyRequests().startNext();
+    }
     lastReadAheadNanos = nanos.getAsLong();
     return true;
   }
 
-  /**
-   * A request that is invalid cancels nothing, and is rejected when polling reaches it. A
-   * definition waits too, or the series that it replaces would end long before the new one starts.
-   */
-  private void applyEarly(SourceRecord request) {
-    try {
-      DecodedRecord decoded = decoder.decode(request, wall.instant()).checkSize(packer);
-      if (decoded instanceof DecodedRecord.Indexed(IndexEntry entry, _) && !entry.isSeries()) {
-        indexer.earlyRequests().offer(entry);
-      }
-    } catch (RuntimeException e) {
-      log.debug("Failed to decode record {} ahead of its turn", request.origin(), e);
-    }
+  /** A bulk of requests by id yields to the read-ahead, as any other backfill does. */
+  private boolean pausesRequests() {
+    return isBulkPaused && dispatcher.earlyRequests().hasBacklog();
   }
 
   /**
@@ -246,15 +254,38 @@ public final class IntakeLoop implements LoopStep {
     return false;
   }
 
-  private void process(
-      List<SourceRecord> records, Function<SourceRecord, AssignedPartitions.PartitionState> track) {
+  private void processPolled(List<SourceRecord> records) {
     List<InFlightRecord> inFlight = new ArrayList<>(records.size());
+    var deferrable = new BitSet();
     for (SourceRecord record : records) {
-      onRead.accept(record.timestamp());
-      inFlight.add(new InFlightRecord(record, track.apply(record), decodeOrReject(record)));
-      backPressure.admit(inFlight.getLast());
+      boolean isDeferrable = DeferrableRecords.isDeferrable(record);
+      deferrable.set(inFlight.size(), isDeferrable);
+      inFlight.add(admit(record, partitions.track(record.origin(), isDeferrable)));
     }
+    // The first positions of an assignment say which requests the previous owner has applied.
+    partitions.advance(source.changedPositions());
+    requests.ifPresent(tracker -> {
+      for (int i = 0; i < inFlight.size(); i++) {
+        tracker.onRead(inFlight.get(i), deferrable.get(i));
+      }
+    });
     dispatcher.dispatch(inFlight);
+  }
+
+  private void processReadAhead(MessageSource.ReadAheadBatch batch) {
+    List<InFlightRecord> inFlight = new ArrayList<>(batch.records().size());
+    batch
+        .records()
+        .forEach(record -> inFlight.add(admit(record, partitions.trackReadAhead(record.origin()))));
+    requests.ifPresent(tracker -> tracker.onReadAhead(inFlight, batch.deferred()));
+    dispatcher.dispatch(inFlight);
+  }
+
+  private InFlightRecord admit(SourceRecord record, AssignedPartitions.PartitionState assignment) {
+    onRead.accept(record.timestamp());
+    var inFlight = new InFlightRecord(record, assignment, decodeOrReject(record));
+    backPressure.admit(inFlight);
+    return inFlight;
   }
 
   private DecodedRecord decodeOrReject(SourceRecord record) {
@@ -280,8 +311,12 @@ public final class IntakeLoop implements LoopStep {
     }
   }
 
+  private DecodedRecord decodeSilently(SourceRecord record) {
+    return decoder.decode(record, wall.instant()).checkSize(packer);
+  }
+
   private DecodedRecord decode(SourceRecord record) {
-    DecodedRecord decoded = decoder.decode(record, wall.instant()).checkSize(packer);
+    DecodedRecord decoded = decodeSilently(record);
     Optional<DelayedMessage> message = decoded.messageToDeliver();
     if (message.isPresent()) {
       accepted.increment();

@@ -9,6 +9,7 @@ import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -75,20 +76,17 @@ public interface MessageSource extends AutoCloseable {
    * The result of reading ahead.
    *
    * @param records the records that are not deferrable
-   * @param deferredRequests the deferrable requests by id, which {@link #poll} returns again
+   * @param deferred the deferrable records, which {@link #poll} returns again
    * @param caughtUp whether the known end of every partition was reached
    */
-  record ReadAheadBatch(
-      List<SourceRecord> records, List<SourceRecord> deferredRequests, boolean caughtUp) {
+  record ReadAheadBatch(List<SourceRecord> records, List<SourceRecord> deferred, boolean caughtUp) {
     /** Selects from all the records that were fetched. */
     public static ReadAheadBatch of(List<SourceRecord> fetched, boolean caughtUp) {
       var deferrable =
           fetched.stream().collect(Collectors.partitioningBy(DeferrableRecords::isDeferrable));
       return new ReadAheadBatch(
           deferrable.getOrDefault(false, List.of()),
-          deferrable.getOrDefault(true, List.of()).stream()
-              .filter(DeferrableRecords::isRequestById)
-              .toList(),
+          deferrable.getOrDefault(true, List.of()),
           caughtUp);
     }
   }
@@ -114,6 +112,22 @@ public interface MessageSource extends AutoCloseable {
    * without a visible record: transaction markers, and aborted, compacted or deleted records.
    */
   Map<SourcePartition, PartitionOffsets> changedPositions();
+
+  /**
+   * How far the group has come in one partition, whichever member owns it.
+   *
+   * @param end the high watermark, which unlike the last stable offset includes the records behind
+   *     an open transaction; empty if the partition is offline
+   */
+  record PartitionProgress(OptionalLong end, PartitionOffsets committed) {}
+
+  /**
+   * Asks the brokers about every partition of the delay topics that exist. Thread-safe.
+   *
+   * @throws io.delayline.model.ServiceUnavailableException if the partitions or the commits are
+   *     unknown
+   */
+  Map<SourcePartition, PartitionProgress> readGroupProgress();
 
   /** Calls whose failures {@link #poll} and {@link #commit} do not throw. */
   enum BackgroundCall {

@@ -1,13 +1,11 @@
 package io.delayline.intake;
 
-import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,22 +27,16 @@ final class OffsetCommitter {
 
   private final MessageSource source;
   private final AssignedPartitions partitions;
-  private final Supplier<List<RecordOrigin>> urgentRequests;
+
   private final LongSupplier nanos;
   private String failureCause = "";
   private boolean failed;
+  private OptionalLong failedAtNanos = OptionalLong.empty();
   private long lastCommitNanos;
   private long lastResendNanos;
 
-  /**
-   * @param urgentRequests deferrable records that the next owner's read-ahead must find again
-   */
-  OffsetCommitter(
-      MessageSource source,
-      AssignedPartitions partitions,
-      Supplier<List<RecordOrigin>> urgentRequests,
-      LongSupplier nanos) {
-    this.urgentRequests = urgentRequests;
+  OffsetCommitter(MessageSource source, AssignedPartitions partitions, LongSupplier nanos) {
+
     this.source = source;
     this.partitions = partitions;
     this.nanos = nanos;
@@ -53,15 +45,14 @@ final class OffsetCommitter {
     this.lastResendNanos = lastCommitNanos;
   }
 
-  /**
-   * Applies the results of earlier commits, and sends the next if the interval has elapsed.
-   *
-   * @param unfinished deferrable records that the read-ahead offset must not pass yet
-   */
-  void maybeCommitAsync(boolean paused, List<RecordOrigin> unfinished) {
+  /** Applies the results of earlier commits, and sends the next if the interval has elapsed. */
+  void maybeCommitAsync(boolean paused) {
     partitions.advance(source.changedPositions());
     partitions.onCommitAcknowledged(source.acknowledged());
-    failed |= source.commitHasFailed();
+    if (source.commitHasFailed()) {
+      failed = true;
+      failedAtNanos = OptionalLong.of(nanos.getAsLong());
+    }
     long now = nanos.getAsLong();
     Duration interval = paused ? PAUSED_COMMIT_INTERVAL : COMMIT_INTERVAL;
     if (now - lastCommitNanos < interval.toNanos()) {
@@ -75,19 +66,16 @@ final class OffsetCommitter {
       failed = false;
     }
     Map<SourcePartition, PartitionOffsets> next = partitions.committable(resendAll);
-    for (RecordOrigin origin : unfinished) {
-      next.computeIfPresent(
-          SourcePartition.of(origin),
-          (_, offsets) ->
-              new PartitionOffsets(
-                  offsets.next(),
-                  Math.min(offsets.readAhead(), origin.offset()),
-                  offsets.settled()));
-    }
+
     if (!next.isEmpty()) {
       source.commit(next, false);
       partitions.onCommitSent(next);
     }
+  }
+
+  boolean hasFailedRecently() {
+    return failedAtNanos.isPresent()
+        && nanos.getAsLong() - failedAtNanos.getAsLong() < RESEND_INTERVAL.toNanos();
   }
 
   /** Commits all settled offsets and waits for the response. Returns false if the commit fails. */
@@ -99,7 +87,7 @@ final class OffsetCommitter {
    * Makes the last commit of these partitions. Any later commit would erase what only it states.
    */
   boolean commitHandover(Collection<SourcePartition> revoked) {
-    return commitSync(partitions.handOver(revoked, urgentRequests.get()));
+    return commitSync(partitions.handOver(revoked));
   }
 
   private boolean commitSync(Map<SourcePartition, PartitionOffsets> next) {

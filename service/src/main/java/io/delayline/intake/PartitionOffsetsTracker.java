@@ -56,12 +56,8 @@ final class PartitionOffsetsTracker {
         : Optional.of(new PartitionOffsets(next, readAhead, settled));
   }
 
-  /**
-   * Like {@link #committable}, with the settled records beyond those offsets.
-   *
-   * @param rescanFrom the highest read-ahead offset to commit; a range covers the rest
-   */
-  Optional<PartitionOffsets> handOver(long rescanFrom) {
+  /** Like {@link #committable}, with the settled records beyond those offsets. */
+  Optional<PartitionOffsets> handOver() {
     long position = deferrable.position();
     var polled = new TreeMap<>(deferrable.polled());
     others
@@ -70,12 +66,8 @@ final class PartitionOffsetsTracker {
         .forEach((offset, settled) -> polled.merge(offset, settled, Boolean::logicalAnd));
     var own = new SettledRanges(ranges(polled), ranges(others.polled().tailMap(position)));
     return committable()
-        .map(full -> {
-          var to = new PartitionOffsets(full.next(), Math.min(full.readAhead(), rescanFrom));
-          var rescanned = new SettledRanges(List.of(), List.of(to.readAhead(), full.readAhead()));
-          SettledRanges settled = own.union(inherited, to).union(rescanned, to);
-          return new PartitionOffsets(to.next(), to.readAhead(), settled.fitted());
-        });
+        .map(to ->
+            new PartitionOffsets(to.next(), to.readAhead(), own.union(inherited, to).fitted()));
   }
 
   /** Joins consecutive settled records. An offset between them has no record left to handle. */
@@ -99,6 +91,11 @@ final class PartitionOffsetsTracker {
     others.markCommitted(offsets.settled().readAhead());
     deferrable.markCommitted(offsets.next());
     others.markCommitted(offsets.readAhead());
+  }
+
+  /** Returns the next offsets to read. */
+  PartitionOffsets positions() {
+    return new PartitionOffsets(deferrable.position(), others.position());
   }
 
   /** Returns whether the group's consumer has yet to reach the read-ahead position. */

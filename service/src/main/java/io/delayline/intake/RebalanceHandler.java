@@ -82,14 +82,14 @@ final class RebalanceHandler implements MessageSource.RebalanceListener {
       Thread.currentThread().interrupt();
     } finally {
       committer.onPartitionsReleased(revoked);
-      dispatcher.dropUnowned();
+      dispatcher.dropUnowned(revoked);
     }
   }
 
   @Override
   public void lost(Collection<SourcePartition> lost) {
     committer.onPartitionsLost(lost);
-    dispatcher.dropUnowned();
+    dispatcher.dropUnowned(lost);
   }
 
   /**

@@ -105,7 +105,14 @@ public final class RecordDispatcher {
             record -> dispatch(List.of(record)),
             outcomes);
     this.cancelSteps =
-        new CancelSteps(cancelHandler, indexer, definitions, memory, outcomes, this::nextStep);
+        new CancelSteps(
+            cancelHandler,
+            indexer,
+            new EarlyRequests(indexer, nanos),
+            definitions,
+            memory,
+            outcomes,
+            this::nextStep);
     this.largePayloads =
         new LargePayloadSteps(
             payloads, executors.payloadWrites(), wall, memory, refetcher, outcomes, this::nextStep);
@@ -154,9 +161,14 @@ public final class RecordDispatcher {
     refetcher.readNext();
   }
 
-  /** Stops refetching payloads from partitions that this replica no longer owns. */
-  void dropUnowned() {
+  /** Stops the waiting work for partitions that this replica no longer owns. */
+  void dropUnowned(Collection<SourcePartition> released) {
     refetcher.dropUnowned();
+    cancelSteps.dropUnowned(released);
+  }
+
+  EarlyRequests earlyRequests() {
+    return cancelSteps.early();
   }
 
   /** Returns whether further long delays would overflow to the queue. */

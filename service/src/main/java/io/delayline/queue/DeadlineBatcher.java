@@ -48,7 +48,10 @@ public abstract class DeadlineBatcher<T> extends LingeringBatcher<T, T> {
     boolean wasQuiet = now.isAfter(lastAdded.plus(QUIET));
     lastAdded = now;
     add(List.of(item), 0);
-    if (wasQuiet || deadline(item).isBefore(now.plus(URGENT))) {
+    Instant deadline = deadline(item);
+    // Missed deadlines show a backlog, which smaller calls would only lengthen.
+    boolean isUrgent = deadline.isBefore(now.plus(URGENT)) && !deadline.isBefore(now);
+    if (wasQuiet || isUrgent) {
       flushNow();
     }
   }

@@ -274,6 +274,12 @@ public final class MeterNames {
           "Messages that were delivered because their cancel named another millisecond of their due"
               + " second.");
 
+  public static final String CANCEL_WAIT =
+      define(
+          "delayline.cancels.wait",
+          "Seconds for which messages that can be cancelled have been waiting for intake to read"
+              + " their cancels.");
+
   public static final String SERIES_CLAIMS =
       define(
           "delayline.series.claims",

@@ -73,6 +73,7 @@ public final class StatusEndpoint {
     }
     json.put("held", gauge(MeterNames.HELD));
     json.put("uncommitted", gauge(MeterNames.UNCOMMITTED));
+    json.put("cancelWaitSeconds", gauge(MeterNames.CANCEL_WAIT));
     json.putObject("partitions")
         .put("assigned", gauge(MeterNames.ASSIGNED))
         .put("paused", gauge(MeterNames.PAUSED));

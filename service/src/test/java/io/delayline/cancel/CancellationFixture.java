@@ -41,6 +41,9 @@ public final class CancellationFixture {
   /** Applies to the replicas that are created later. */
   MarkerLimits limits = MarkerLimits.withCache(48 << 20);
 
+  /** Likewise. */
+  WatermarkLimit limit = WatermarkLimit.none();
+
   final List<String> warnings = new ArrayList<>();
   final List<Instant> cancelledDueTimes = new ArrayList<>();
 
@@ -92,6 +95,7 @@ public final class CancellationFixture {
         registry,
         new CancelPolicy(
             WINDOW, Duration.ofSeconds(2), Duration.ofDays(22), Duration.ofMinutes(1), limits),
+        limit,
         () -> writesPacks,
         reporters.getLast());
   }

@@ -35,7 +35,9 @@ class ShardCacheTest {
             Sleeper::real,
             new Random(1));
     var skew = new ClockSkewMonitor(clock, clock::nanos, policy.maxClockSkew());
-    var cache = new ShardCache(source, new CancelWatermark(store, clock, skew, policy));
+    var cache =
+        new ShardCache(
+            source, new CancelWatermark(store, clock, skew, policy, WatermarkLimit.none()));
     var first = cache.get(new MarkerShard(0, 0));
     assertThat(cache.get(new MarkerShard(0, 0))).isSameAs(first);
 

@@ -31,6 +31,7 @@ class ConfigCancelTest {
             new Config.CancellationSettings(
                 Config.CancelMode.OFF,
                 Duration.ofSeconds(10),
+                Duration.ofHours(6),
                 Optional.empty(),
                 false,
                 TopicPatterns.NONE));

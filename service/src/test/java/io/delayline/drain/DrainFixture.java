@@ -3,6 +3,7 @@ package io.delayline.drain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.cancel.CancellationFixture;
+import io.delayline.cancel.WatermarkLimit;
 import io.delayline.codec.BundleBase64;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
@@ -101,6 +102,9 @@ final class DrainFixture {
           new FakeHost(clock),
           new FakeSleeper(new ManualClock(SampleMessages.NOON)),
           LEASE_TIMES);
+  final PostponedBundles postponed =
+      new PostponedBundles(
+          queue, WatermarkLimit.none(), skewMonitor, new FakeHost(clock), new FakeSleeper(clock));
   final QueueDrainer drainer;
   final List<String> warnings = new ArrayList<>();
   final DrainMetrics metrics =
@@ -141,7 +145,8 @@ final class DrainFixture {
             leases,
             sender,
             new BundleRerouter(codec, writer, parking, sender, limits, clock, metrics),
-            new LeaseFinalizer(queue, deleter(queue), writer, packer, clock::nanos, metrics),
+            new LeaseFinalizer(
+                queue, deleter(queue), writer, packer, postponed, clock::nanos, metrics),
             new DecodeQueue(budget, queueBudget, Runnable::run),
             new DecodeQueue(budget, budget.newChild(Tuning.PAYLOAD_BUDGET_DIVISOR), Runnable::run),
             new QueueLagTracker(clock, clock::nanos, limits.lead()),

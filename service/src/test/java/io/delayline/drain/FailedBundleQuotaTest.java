@@ -16,12 +16,12 @@ class FailedBundleQuotaTest {
     for (int i = 0; i < 9_999; i++) {
       hidden.add(Duration.ofSeconds(i % 2 == 0 ? 2 : 60));
     }
-    assertThat(hidden.atLimit()).isFalse();
+    assertThat(hidden.atLimit(0)).isFalse();
     hidden.add(Duration.ofSeconds(2));
-    assertThat(hidden.atLimit()).isTrue();
+    assertThat(hidden.atLimit(0)).isTrue();
 
     clock.advance(Duration.ofSeconds(2));
-    assertThat(hidden.atLimit()).isFalse();
+    assertThat(hidden.atLimit(0)).isFalse();
   }
 
   @Test

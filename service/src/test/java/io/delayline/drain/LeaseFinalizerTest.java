@@ -2,6 +2,7 @@ package io.delayline.drain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.cancel.WatermarkLimit;
 import io.delayline.codec.BundleBase64;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
@@ -14,6 +15,8 @@ import io.delayline.queue.FakeDelayQueue;
 import io.delayline.queue.FakeDelayQueue.QueueCall;
 import io.delayline.queue.QueueWriter;
 import io.delayline.runtime.ClockSkewMonitor;
+import io.delayline.runtime.FakeHost;
+import io.delayline.runtime.FakeSleeper;
 import io.delayline.runtime.ManualClock;
 import io.delayline.runtime.RateLimitedLogger;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -38,12 +41,16 @@ class LeaseFinalizerTest {
   private final FakeDelayQueue queue = new FakeDelayQueue(clock);
   private final QueueWriter writer =
       new QueueWriter(queue, Optional.empty(), clock, skewMonitor, LIMITS, new Random(1));
+  private final WatermarkLimit limit = new WatermarkLimit(clock, Duration.ofSeconds(10));
+  private final PostponedBundles postponed =
+      new PostponedBundles(queue, limit, skewMonitor, new FakeHost(clock), new FakeSleeper(clock));
   private final LeaseFinalizer finalizer =
       new LeaseFinalizer(
           queue,
           DrainFixture.deleter(queue),
           writer,
           new BundlePacker(new BundleCodec(), 61_440),
+          postponed,
           clock::nanos,
           new DrainMetrics(
               new SimpleMeterRegistry(),

@@ -146,7 +146,7 @@ class AssignedPartitionsTest {
     polled(ZERO, 7).tryTransition(7, STORING, RecordState.REPORTING);
     settle(partitions.trackReadAhead(new RecordOrigin("delay", 0, 20)), 20);
 
-    var last = partitions.handOver(List.of(ZERO), List.of());
+    var last = partitions.handOver(List.of(ZERO));
 
     var ranges = new SettledRanges(List.of(1L, 6L, 7L, 8L), List.of(20L, 21L));
     assertThat(last).isEqualTo(Map.of(ZERO, new PartitionOffsets(0, 0, ranges)));
@@ -163,7 +163,7 @@ class AssignedPartitionsTest {
     partitions.advance(Map.of(ZERO, new PartitionOffsets(7, 7, inherited)));
 
     var ranges = new SettledRanges(List.of(4L, 7L, 9L, 12L), List.of(20L, 21L));
-    assertThat(partitions.handOver(List.of(ZERO), List.of()))
+    assertThat(partitions.handOver(List.of(ZERO)))
         .isEqualTo(Map.of(ZERO, new PartitionOffsets(3, 3, ranges)));
   }
 

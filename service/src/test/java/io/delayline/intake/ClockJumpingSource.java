@@ -1,5 +1,6 @@
 package io.delayline.intake;
 
+import io.delayline.intake.MessageSource.PartitionProgress;
 import io.delayline.intake.MessageSource.RebalanceListener;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
@@ -74,6 +75,11 @@ final class ClockJumpingSource implements MessageSource {
   @Override
   public boolean commitHasFailed() {
     return fixture.source.commitHasFailed();
+  }
+
+  @Override
+  public Map<SourcePartition, PartitionProgress> readGroupProgress() {
+    return fixture.source.readGroupProgress();
   }
 
   @Override

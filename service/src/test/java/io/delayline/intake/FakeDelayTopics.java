@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,8 @@ public final class FakeDelayTopics {
   private final Map<SourcePartition, FakeMessageSource> owners = new HashMap<>();
   private final Map<SourcePartition, Instant> regularSince = new HashMap<>();
   private final Set<SourcePartition> withheld = new HashSet<>();
+  private final Map<SourcePartition, Long> blockedAt = new HashMap<>();
+  private final Set<SourcePartition> offline = new HashSet<>();
   private final List<FakeMessageSource> members = new ArrayList<>();
   private Optional<SourceLog> reportedLog = Optional.empty();
 
@@ -119,6 +122,38 @@ public final class FakeDelayTopics {
   /** Ends {@link #withhold}: the next member that polls below its share gets the partition. */
   public synchronized void offer(SourcePartition partition) {
     withheld.remove(partition);
+  }
+
+  /** Hides all further records of the partition from consumers until {@link #unblock}. */
+  public synchronized void openTransaction(SourcePartition partition) {
+    blockedAt.putIfAbsent(partition, end(partition));
+    addOffsetGap(partition);
+  }
+
+  /** Like {@link #openTransaction}, and also hides the end offset. */
+  public synchronized void takeOffline(SourcePartition partition) {
+    blockedAt.putIfAbsent(partition, end(partition));
+    offline.add(partition);
+  }
+
+  public synchronized void unblock(SourcePartition partition) {
+    blockedAt.remove(partition);
+    offline.remove(partition);
+  }
+
+  synchronized long readableEnd(SourcePartition partition) {
+    return blockedAt.getOrDefault(partition, end(partition));
+  }
+
+  synchronized Map<SourcePartition, MessageSource.PartitionProgress> progress() {
+    Map<SourcePartition, MessageSource.PartitionProgress> progress = new LinkedHashMap<>();
+    for (SourcePartition partition : logs.keySet()) {
+      OptionalLong end =
+          offline.contains(partition) ? OptionalLong.empty() : OptionalLong.of(end(partition));
+      progress.put(
+          partition, new MessageSource.PartitionProgress(end, committedOffsets(partition)));
+    }
+    return progress;
   }
 
   /** Expires the member's session. Its next poll reports all its partitions as lost. */

@@ -1,5 +1,6 @@
 package io.delayline.intake;
 
+import io.delayline.intake.MessageSource.PartitionProgress;
 import io.delayline.intake.MessageSource.RebalanceListener;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
@@ -160,6 +161,11 @@ public final class FakeMessageSource implements MessageSource {
   }
 
   @Override
+  public Map<SourcePartition, PartitionProgress> readGroupProgress() {
+    return topics.progress();
+  }
+
+  @Override
   public void close() {
     leave();
   }
@@ -190,9 +196,11 @@ public final class FakeMessageSource implements MessageSource {
       taken.forEach(partition ->
           inheritedRegularSince.put(
               partition, topics.regularSince(partition).orElseGet(wall::instant)));
-      taken.forEach(partition -> positions.put(partition, topics.committedOffsets(partition)));
+      taken.forEach(
+          partition -> positions.put(partition, topics.committedOffsets(partition).forNextOwner()));
       taken.stream()
-          .filter(partition -> topics.committedOffsets(partition).settled().end() > 0)
+          .filter(partition ->
+              !PartitionOffsets.at(topics.committed(partition)).equals(positions.get(partition)))
           .forEach(moved::add);
       currentListener.assigned(taken);
     }
@@ -211,7 +219,10 @@ public final class FakeMessageSource implements MessageSource {
     positions.forEach((partition, position) -> {
       if (!paused.contains(partition)) {
         long next = fetch(partition, position.next(), all);
-        move(partition, new PartitionOffsets(next, position.readAhead(), position.settled()));
+        move(
+            partition,
+            new PartitionOffsets(
+                next, position.readAhead(), position.settled(), position.requests()));
         all.removeIf(record ->
             RecordingGroupMember.partition(record).equals(partition)
                 && (PartitionOffsets.wasReadAhead(record, position.readAhead())
@@ -229,7 +240,10 @@ public final class FakeMessageSource implements MessageSource {
         move(
             partition,
             new PartitionOffsets(
-                position.next(), fetch(partition, position.readAhead(), all), position.settled()));
+                position.next(),
+                fetch(partition, position.readAhead(), all),
+                position.settled(),
+                position.requests()));
       }
     });
     boolean caughtUp = all.size() < maxPoll;
@@ -242,8 +256,9 @@ public final class FakeMessageSource implements MessageSource {
 
   /** Adds records until the poll is full, and returns the offset to continue at. */
   private long fetch(SourcePartition partition, long from, List<SourceRecord> poll) {
-    long end = topics.end(partition);
+    long end = topics.readableEnd(partition);
     List<SourceRecord> records = topics.read(partition, from, maxPoll - poll.size());
+    records.removeIf(record -> record.origin().offset() >= end);
     poll.addAll(records);
     long next = records.isEmpty() ? from : records.getLast().origin().offset() + 1;
     return poll.size() < maxPoll ? Math.max(next, end) : next;

@@ -241,6 +241,7 @@ final class IntakeLoopFixture {
         accepted::add,
         dispatcher,
         indexer,
+        false,
         budget,
         new FakeHost(clock, Sleeper::real),
         skewMonitor,

@@ -3,7 +3,6 @@ package io.delayline.sim;
 import io.delayline.events.LifecycleEvent;
 import io.delayline.events.LifecycleEvent.EventType;
 import io.delayline.model.MessageId;
-import io.delayline.model.RecordOrigin;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
 import java.time.Instant;
@@ -73,9 +72,7 @@ final class CancelResultChecker {
   }
 
   private static RecordPosition position(SimLedger.TrackedRecord record) {
-    RecordOrigin origin =
-        new RecordOrigin(record.partition.topic(), record.partition.partition(), record.offset);
-    return new RecordPosition(record.created, origin);
+    return new RecordPosition(record.created, record.origin());
   }
 
   /** Whether the message was written after all its cancel records created up to the given time. */

@@ -39,6 +39,7 @@ record CombinedOracle(
     violations.addAll(env.purges().violations());
     violations.addAll(new SeriesOracle(env, clockError()).violations());
     violations.addAll(late());
+    violations.addAll(new TimelyRequestOracle(env, workload.cancelRequests()).violations());
     if (settings.has(Feature.ID_INDEX)) {
       var results = env.cancelResults().resultsById();
       violations.addAll(new IdIndexOracle(workload.idRecords(), results, Instant.MIN).violations());

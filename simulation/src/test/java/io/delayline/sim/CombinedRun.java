@@ -47,6 +47,7 @@ final class CombinedRun {
             : scenario.between(0.5, settings.has(Feature.REAL_PERIODS) ? 125 : 50);
     faults.injectFrom(start);
     workload.continueBeyond(faults.end());
+    workload.writeTimeouts(start, faults.end());
     drawPurges();
     if (settings.has(Feature.EXPIRING_ITEMS)) {
       boolean sweeps = faults.kinds().contains(RandomFaultInjector.FaultKind.LOST_SUCCESSORS);

@@ -132,6 +132,40 @@ final class CombinedWorkload {
     }
   }
 
+  /**
+   * Adds timeouts whose requests are written during the faults, and only just in time. A fault can
+   * outlast these delays.
+   */
+  void writeTimeouts(double from, double to) {
+    for (int i = 0; settings.has(Feature.CANCELLATION) && i < 12; i++) {
+      double asked = Math.max(TRAFFIC_START, scenario.between(from, i % 2 == 0 ? from + 10 : to));
+      Placement first = anywhere(Math.max(1, asked - scenario.between(0.01, 20)));
+      Placement request = random.nextBoolean() ? on(first.partition(), asked) : anywhere(asked);
+      double due = asked + Guarantees.TIMELY_REQUEST + pick(random, 0.01, 1.0, 10.0);
+      writeTimeout(first, request, due - first.created());
+      end = Math.max(end, due + 10);
+    }
+  }
+
+  private void writeTimeout(Placement first, Placement request, double delay) {
+    String id = "id" + env.ledger().entries().size();
+    switch (settings.has(Feature.ID_INDEX) ? random.nextInt(4) : 0) {
+      case 0 -> {
+        TrackedRecord message = env.produce(first.created(), delay, target());
+        var partition = new SourcePartition(SimEnvironment.DELAY_TOPIC, request.partition());
+        var intent = new CancelIntent(message, false);
+        cancelRequests.put(
+            message, CancelGenerator.write(env, partition, request.created(), message.due, intent));
+      }
+      case 1 -> cancelRequests.put(ids.message(id, first, delay), ids.cancel(id, request));
+      case 2 -> cancelRequests.put(ids.message(id, first, delay), ids.replace(id, request, 20));
+      default -> {
+        env.series().define(id, "t0", first, Timetable.every(60, first.created() + delay));
+        env.series().stop(id, "t0", request);
+      }
+    }
+  }
+
   /** Adds requests that arrive together and early enough to share a pack. */
   private void writeCancelGroups(boolean byId, double maxGap) {
     double ahead = 2 * settings.scale().tickPeriod() + CancelGenerator.WINDOW;

@@ -38,6 +38,20 @@ final class Guarantees {
   /** A message with a shorter delay does not wait for DynamoDB. */
   static final double UNCANCELLABLE_DELAY = 5;
 
+  /** A request that is in the delay topic this long before the due time always takes effect. */
+  static final double TIMELY_REQUEST = 30;
+
+  /**
+   * The lateness of a message that can be cancelled, until the replicas give up a stuck partition.
+   */
+  static final double STUCK_PARTITION = 60;
+
+  /** The same while intake works through long delays. */
+  static final double BESIDE_A_BACKFILL = 20;
+
+  /** The longest that SQS hides a message which waited for intake, after its replica has failed. */
+  static final double ABANDONED_WAIT = 300;
+
   /** The share of throttled calls that causes neither lateness nor duplicates. */
   static final double HARMLESS_THROTTLING = 0.2;
 

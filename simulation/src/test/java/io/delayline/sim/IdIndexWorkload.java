@@ -4,7 +4,6 @@ import io.delayline.headers.UpToParameter;
 import io.delayline.intake.SourcePartition;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
-import io.delayline.model.RecordOrigin;
 import io.delayline.order.RecordPosition;
 import io.delayline.sim.SimLedger.TrackedRecord;
 import java.time.Instant;
@@ -20,9 +19,7 @@ final class IdIndexWorkload {
    */
   record IdRecord(String id, boolean isRequest, TrackedRecord tracked) {
     String origin() {
-      return new RecordOrigin(
-              tracked.partition.topic(), tracked.partition.partition(), tracked.offset)
-          .toString();
+      return tracked.origin().toString();
     }
   }
 

@@ -111,6 +111,9 @@ final class RandomFaultInjector {
     if (draw < 12) {
       return draw == 0 && !hasIncident ? 3_700 : scenario.between(320, 1_000);
     }
+    if (draw >= 270 && !hasIncident && settings.has(CombinedSettings.Feature.CANCELLATION)) {
+      return scenario.between(45, 150); // longer than the delays of the cancelled timeouts
+    }
     return draw < 70 ? scenario.between(20, 90) : scenario.between(1, 20);
   }
 

@@ -46,6 +46,7 @@ enum RemoteOperation {
   COMMIT(RemoteService.KAFKA, 3),
   REREAD_RECORD(RemoteService.KAFKA, 5),
   DESCRIBE_TOPIC(RemoteService.KAFKA, 3),
+  READ_GROUP_PROGRESS(RemoteService.KAFKA, 3),
   PROBE_CLUSTER(RemoteService.KAFKA, 3);
 
   /** A remote service and its usual latency in milliseconds. */

@@ -34,6 +34,8 @@ enum Safeguard {
   DURABLE_WRITES,
   /** The cancel watermark closes seconds to cancellation. Disabled: it reads as zero. */
   CANCEL_WATERMARK,
+  /** A second is closed after intake has passed it. Disabled: replicas see no partition. */
+  WAIT_FOR_INTAKE,
   /** A cancel marker is decided once. Disabled: the last decision wins. */
   CONDITIONAL_DECISION,
   /** A marker that is written without a condition has a new key. Disabled: the same key. */

@@ -178,7 +178,8 @@ final class SimKafkaProducer implements Emitter, DeadLetterSink, TopicMetadataLo
 
   @Override
   public void send(DeadLetter letter, Consumer<SendOutcome> callback) {
-    boolean down = env.targetFaults().clusterDown();
+    boolean down =
+        env.targetFaults().clusterDown() || env.targetFaults().hasFaults(topicOf(letter));
     Runnable effect = down ? () -> {} : () -> env.appendDeadLetter(letter, process);
     long latency = env.faults().latency(RemoteOperation.RemoteService.KAFKA);
     send(

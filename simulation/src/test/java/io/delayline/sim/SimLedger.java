@@ -5,6 +5,7 @@ import io.delayline.model.Bundle;
 import io.delayline.model.DeadLetter;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.HeaderNames;
+import io.delayline.model.RecordOrigin;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -67,6 +68,10 @@ final class SimLedger {
 
     Instant due() {
       return due;
+    }
+
+    RecordOrigin origin() {
+      return new RecordOrigin(partition.topic(), partition.partition(), offset);
     }
 
     boolean delivered() {

@@ -2,6 +2,7 @@ package io.delayline.sim;
 
 import io.delayline.intake.FakeMessageSource;
 import io.delayline.intake.MessageSource;
+import io.delayline.intake.MessageSource.PartitionProgress;
 import io.delayline.intake.MessageSource.RebalanceListener;
 import io.delayline.intake.PartitionOffsets;
 import io.delayline.intake.SourcePartition;
@@ -192,8 +193,12 @@ final class SimMessageSource implements MessageSource {
   }
 
   private void sleep(Duration time) {
+    sleep(arrival, time);
+  }
+
+  private static void sleep(SimSleeper sleeper, Duration time) {
     try {
-      arrival.sleep(time);
+      sleeper.sleep(time);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -244,6 +249,19 @@ final class SimMessageSource implements MessageSource {
     if (env.topics().committedOffsets(partition).equals(offsets)) {
       inFlight.committed(partition, offsets);
     }
+  }
+
+  @Override
+  public Map<SourcePartition, PartitionProgress> readGroupProgress() {
+    CallPlan plan = env.faults().draw(RemoteOperation.READ_GROUP_PROGRESS);
+    Duration timeout = RemoteOperation.READ_GROUP_PROGRESS.timeout();
+    boolean responds = plan.responds() && plan.nanos() < timeout.toNanos();
+    Map<SourcePartition, PartitionProgress> progress = group.readGroupProgress();
+    sleep(new SimSleeper(env.scheduler()), responds ? Duration.ofNanos(plan.nanos()) : timeout);
+    if (!responds || !plan.takesEffect() || plan.failsFast()) {
+      throw new ServiceUnavailableException("Reading the progress of the consumer group failed");
+    }
+    return env.isDisabled(Safeguard.WAIT_FOR_INTAKE) ? Map.of() : progress;
   }
 
   @Override

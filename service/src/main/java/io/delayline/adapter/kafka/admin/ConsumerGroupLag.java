@@ -114,8 +114,7 @@ public final class ConsumerGroupLag {
     try (ClusterAdmin admin = new KafkaClientFactory(settings).admin(timeout)) {
       OffsetAndMetadata commit =
           admin.committedOffsets(group).getOrDefault(partition, new OffsetAndMetadata(0));
-      return new PartitionOffsets(
-          commit.offset(), ReadAheadMetadata.of(commit).map(ReadAheadMetadata::offset).orElse(0L));
+      return ReadAheadMetadata.offsetsOf(commit);
     } catch (KafkaException e) {
       throw unavailable(settings, group, e);
     }

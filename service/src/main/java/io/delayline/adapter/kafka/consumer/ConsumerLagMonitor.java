@@ -1,8 +1,6 @@
 package io.delayline.adapter.kafka.consumer;
 
-import io.delayline.adapter.kafka.KafkaClientFactory;
 import io.delayline.adapter.kafka.KafkaErrorClassifier;
-import io.delayline.adapter.kafka.KafkaSettings;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -40,7 +38,6 @@ import org.slf4j.LoggerFactory;
 final class ConsumerLagMonitor implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ConsumerLagMonitor.class);
   private static final Duration INTERVAL = Duration.ofSeconds(2);
-  private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private final String group;
   private final List<String> topics;
@@ -65,13 +62,7 @@ final class ConsumerLagMonitor implements AutoCloseable {
     this.topics = List.copyOf(topics);
   }
 
-  /** Starts measuring. The consumer's credentials have all the permissions that this needs. */
-  void start(KafkaSettings settings) {
-    start(
-        new KafkaClientFactory(settings).consumerAdmin(TIMEOUT),
-        PackingMembers.isAdvertised(settings));
-  }
-
+  /** Starts measuring, and closes the client at the end. */
   void start(Admin admin, boolean packs) {
     memberCheckAdmin = packs ? admin : null;
     thread = Thread.ofPlatform().name("kafka-lag").daemon().start(() -> run(admin));

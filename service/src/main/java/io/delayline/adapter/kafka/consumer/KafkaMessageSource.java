@@ -7,6 +7,7 @@ import io.delayline.adapter.kafka.internals.ClassicConsumerInternals;
 import io.delayline.adapter.kafka.internals.ConsumerInternals;
 import io.delayline.intake.MessageSource;
 import io.delayline.intake.MessageSource.BackgroundCall;
+import io.delayline.intake.MessageSource.PartitionProgress;
 import io.delayline.intake.MessageSource.RebalanceListener;
 import io.delayline.intake.PartitionOffsets;
 import io.delayline.intake.SourcePartition;
@@ -31,6 +32,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
@@ -47,6 +49,7 @@ import org.slf4j.LoggerFactory;
 public final class KafkaMessageSource implements MessageSource {
   private static final Logger LOG = LoggerFactory.getLogger(KafkaMessageSource.class);
   private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration ADMIN_TIMEOUT = Duration.ofSeconds(3);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
   private static final Duration COMMIT_RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
@@ -62,6 +65,7 @@ public final class KafkaMessageSource implements MessageSource {
   private final FetchFailureDetector fetchFailures;
   private final Supplier<ReadAheadConsumer> openReadAhead;
   private final ConsumerLagMonitor lag;
+  private final Supplier<Map<SourcePartition, PartitionProgress>> groupProgress;
   private final PollPacer pacer;
   private final List<String> topics;
   private final Duration session;
@@ -82,6 +86,7 @@ public final class KafkaMessageSource implements MessageSource {
       ConsumerInternals internals,
       Supplier<ReadAheadConsumer> openReadAhead,
       ConsumerLagMonitor lag,
+      Supplier<Map<SourcePartition, PartitionProgress>> groupProgress,
       Collection<String> topics,
       Duration session,
       LongSupplier nanos) {
@@ -92,6 +97,7 @@ public final class KafkaMessageSource implements MessageSource {
         new FetchFailureDetector(positions::position, lag::lastStableOffset, nanos);
     this.openReadAhead = openReadAhead;
     this.lag = lag;
+    this.groupProgress = groupProgress;
     this.pacer = new PollPacer(nanos);
     this.topics = List.copyOf(topics);
     this.session = session;
@@ -109,12 +115,15 @@ public final class KafkaMessageSource implements MessageSource {
     Consumer<byte[], byte[]> consumer = new KafkaClientFactory(settings).consumer(groupId);
     var internals = ClassicConsumerInternals.install(consumer, settings.maxRecordBytes());
     ConsumerLagMonitor lag = new ConsumerLagMonitor(groupId, topics);
-    lag.start(settings);
+    // The consumer's credentials have all the permissions that these readings need.
+    Admin admin = new KafkaClientFactory(settings).consumerAdmin(ADMIN_TIMEOUT);
+    lag.start(admin, PackingMembers.isAdvertised(settings));
     return new KafkaMessageSource(
         consumer,
         internals,
         () -> ReadAheadConsumer.open(settings),
         lag,
+        new GroupProgressReader(admin, groupId, topics)::read,
         topics,
         settings.maxSafeStall(),
         System::nanoTime);
@@ -128,6 +137,11 @@ public final class KafkaMessageSource implements MessageSource {
   @Override
   public boolean allMembersPack() {
     return lag.allMembersPack();
+  }
+
+  @Override
+  public Map<SourcePartition, PartitionProgress> readGroupProgress() {
+    return groupProgress.get();
   }
 
   @Override
@@ -333,7 +347,8 @@ public final class KafkaMessageSource implements MessageSource {
               + " setting offset.metadata.max.bytes to its default of 4096.",
           offsets.keySet());
       Map<SourcePartition, PartitionOffsets> plain = new HashMap<>(next);
-      plain.replaceAll((_, full) -> new PartitionOffsets(full.next(), full.readAhead()));
+      plain.replaceAll(
+          (_, full) -> new PartitionOffsets(full.next(), full.readAhead()).with(full.requests()));
       consumer.commitSync(positions.committable(plain), COMMIT_TIMEOUT);
     }
   }

@@ -4,6 +4,7 @@ import io.delayline.adapter.kafka.KafkaErrorClassifier;
 import io.delayline.adapter.kafka.internals.ConsumerInternals;
 import io.delayline.headers.DeferrableRecords;
 import io.delayline.intake.PartitionOffsets;
+import io.delayline.intake.RequestProgress;
 import io.delayline.intake.SettledRanges;
 import io.delayline.intake.SourcePartition;
 import io.delayline.model.SourceLog;
@@ -56,6 +57,7 @@ final class PartitionPositions {
     long position;
     long readAhead;
     SettledRanges settled = SettledRanges.NONE;
+    Optional<RequestProgress> inheritedRequests = Optional.empty();
     long version1ReadAhead;
     Instant regularSince = Instant.EPOCH;
 
@@ -234,8 +236,10 @@ final class PartitionPositions {
     state.readAhead = 0;
     state.settled = SettledRanges.NONE;
     state.version1ReadAhead = 0;
+    state.inheritedRequests = Optional.empty();
     state.leaderEpoch = Optional.empty();
-    if (committed == null || isOfDeletedTopic(committed, cluster, state.topicId)) {
+    if (committed == null
+        || isOfDeletedTopic(committed, cluster.clusterResource().clusterId(), state.topicId)) {
       state.position = 0;
       consumer.seekToBeginning(List.of(partition));
     } else {
@@ -245,10 +249,13 @@ final class PartitionPositions {
           .filter(stored ->
               state.truncatedTo == Long.MAX_VALUE
                   && stored.logId().equals(logId(cluster, state.topicId)))
+          .filter(stored -> Math.max(stored.offset(), stored.settled().end()) > state.position)
           .map(ReadAheadMetadata::forOwnZoneRules)
           .ifPresent(stored -> {
-            state.readAhead = stored.offset();
-            state.settled = stored.settled();
+            PartitionOffsets resumed = stored.offsets(state.position).forNextOwner();
+            state.readAhead = resumed.readAhead();
+            state.settled = resumed.settled();
+            state.inheritedRequests = resumed.requests();
             state.version1ReadAhead = stored.version1Offset();
             state.leaderEpoch = Optional.of(stored.leaderEpoch());
           });
@@ -258,12 +265,11 @@ final class PartitionPositions {
   }
 
   /** Offsets without metadata, or mirrored from another cluster, are trusted. */
-  private static boolean isOfDeletedTopic(
-      OffsetAndMetadata committed, Cluster cluster, Uuid topicId) {
+  static boolean isOfDeletedTopic(OffsetAndMetadata committed, String clusterId, Uuid topicId) {
     String logId = committed.metadata().substring(committed.metadata().lastIndexOf(' ') + 1);
     return !topicId.equals(Uuid.ZERO_UUID)
-        && logId.startsWith(cluster.clusterResource().clusterId() + "/")
-        && !logId.equals(logId(cluster, topicId));
+        && logId.startsWith(clusterId + "/")
+        && !logId.equals(clusterId + "/" + topicId);
   }
 
   /** Omits a read-ahead offset that the next owner could not check against the log. */
@@ -281,8 +287,10 @@ final class PartitionPositions {
                     state.version1ReadAhead,
                     ReadAheadMetadata.ZONE_RULES,
                     offsets.settled(),
-                    logId)
+                    logId,
+                    offsets.requests())
                 .format(offsets.next()))
+        .or(() -> offsets.requests().map(_ -> ReadAheadMetadata.formatRequestsOnly(offsets, logId)))
         .or(() ->
             lastIrregular.map(last ->
                 RegularSinceMetadata.format(
@@ -370,7 +378,9 @@ final class PartitionPositions {
   Map<SourcePartition, PartitionOffsets> takeChanged() {
     Map<SourcePartition, PartitionOffsets> changed = new HashMap<>();
     states.forEach((partition, state) -> {
-      var current = new PartitionOffsets(state.position, state.readAhead, state.settled);
+      var current =
+          new PartitionOffsets(
+              state.position, state.readAhead, state.settled, state.inheritedRequests);
       if (state.valid && !current.equals(state.reported)) {
         state.reported = current;
         changed.put(new SourcePartition(partition.topic(), partition.partition()), current);

@@ -1,5 +1,7 @@
 package io.delayline.adapter.kafka.consumer;
 
+import io.delayline.intake.PartitionOffsets;
+import io.delayline.intake.RequestProgress;
 import io.delayline.intake.SettledRanges;
 import io.delayline.model.TimeZoneRules;
 import java.util.List;
@@ -30,7 +32,8 @@ public record ReadAheadMetadata(
     long version1Offset,
     String zoneRules,
     SettledRanges settled,
-    String logId) {
+    String logId,
+    Optional<RequestProgress> requests) {
   static final String ZONE_RULES = TimeZoneRules.VERSION;
 
   private static final Pattern VERSION_1 =
@@ -38,6 +41,27 @@ public record ReadAheadMetadata(
   private static final Pattern VERSION_2 =
       Pattern.compile(
           "ahead-v2:(\\d{1,18}):(\\d{1,18}):(\\d{1,9}):(\\d{1,18}):(\\w+)(?::([\\w-]+))? (\\S+)");
+
+  ReadAheadMetadata(
+      long offset,
+      int leaderEpoch,
+      long version1Offset,
+      String zoneRules,
+      SettledRanges settled,
+      String logId) {
+    this(offset, leaderEpoch, version1Offset, zoneRules, settled, logId, Optional.empty());
+  }
+
+  /** Returns everything that a commit states. */
+  public static PartitionOffsets offsetsOf(OffsetAndMetadata committed) {
+    return of(committed)
+        .map(stored -> stored.offsets(committed.offset()))
+        .orElseGet(() -> PartitionOffsets.at(committed.offset()));
+  }
+
+  PartitionOffsets offsets(long committed) {
+    return new PartitionOffsets(committed, offset, settled, requests);
+  }
 
   /**
    * Empty for any other metadata, including later versions, and for metadata that was committed
@@ -65,7 +89,8 @@ public record ReadAheadMetadata(
                 Long.parseLong(v2.group(4)),
                 v2.group(5),
                 SettledRanges.decode(Objects.requireNonNullElse(v2.group(6), "")),
-                v2.group(7)))
+                v2.group(7),
+                Optional.ofNullable(v2.group(6)).flatMap(RequestProgressMetadata::parse)))
         : Optional.empty();
   }
 
@@ -80,7 +105,9 @@ public record ReadAheadMetadata(
   /** Returns the metadata for a commit of this offset. Releases find the log id after the space. */
   String format(long committed) {
     long version1 = version1Offset > committed ? version1Offset : 0;
-    String ranges = settled.end() > 0 ? ":" + settled.encode() : "";
+    String ranges = settled.end() > 0 ? settled.encode() : "";
+    String field =
+        requests.map(progress -> RequestProgressMetadata.append(ranges, progress)).orElse(ranges);
     return String.format(
         Locale.ROOT,
         "ahead-v2:%d:%d:%d:%d:%s%s %s",
@@ -89,7 +116,22 @@ public record ReadAheadMetadata(
         leaderEpoch,
         version1,
         zoneRules,
-        ranges,
+        field.isEmpty() ? "" : ":" + field,
         logId);
+  }
+
+  /**
+   * Returns metadata that lets the next owner skip nothing, and so needs no leader epoch or log id.
+   */
+  static String formatRequestsOnly(PartitionOffsets offsets, String logId) {
+    return new ReadAheadMetadata(
+            offsets.next(),
+            0,
+            0,
+            ZONE_RULES,
+            SettledRanges.NONE,
+            logId.isEmpty() ? "-" : logId,
+            offsets.requests())
+        .format(offsets.next());
   }
 }

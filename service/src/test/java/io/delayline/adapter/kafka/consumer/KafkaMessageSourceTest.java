@@ -80,6 +80,7 @@ class KafkaMessageSourceTest {
           internals,
           () -> new ReadAheadConsumer(ahead, internals, () -> nanos),
           new ConsumerLagMonitor("group", List.of("delay")),
+          Map::of,
           List.of("delay"),
           Duration.ofSeconds(10),
           () -> nanos);

@@ -1,0 +1,130 @@
+package io.delayline.adapter.kafka.consumer;
+
+import io.delayline.adapter.kafka.KafkaErrorClassifier;
+import io.delayline.intake.MessageSource.PartitionProgress;
+import io.delayline.intake.PartitionOffsets;
+import io.delayline.intake.SourcePartition;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListOffsetsResult;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the end offsets and the group's commits for all partitions of the delay topics.
+ * Thread-safe.
+ */
+final class GroupProgressReader {
+  private final Admin admin;
+  private final String group;
+  private final List<String> topics;
+  private volatile @Nullable String clusterId;
+
+  GroupProgressReader(Admin admin, String group, Collection<String> topics) {
+    this.admin = admin;
+    this.group = group;
+    this.topics = List.copyOf(topics);
+  }
+
+  /** See {@link io.delayline.intake.MessageSource#readGroupProgress}. */
+  Map<SourcePartition, PartitionProgress> read() {
+    try {
+      Map<TopicPartition, Uuid> topicIds = new HashMap<>();
+      Map<TopicPartition, OffsetSpec> online = new HashMap<>();
+      for (TopicDescription topic : describeTopics()) {
+        topic
+            .partitions()
+            .forEach(info -> {
+              var partition = new TopicPartition(topic.name(), info.partition());
+              topicIds.put(partition, topic.topicId());
+              if (info.leader() != null
+                  && !info.leader().isEmpty()) { // Others would only time out.
+                online.put(partition, OffsetSpec.latest());
+              }
+            });
+      }
+      return read(topicIds, ends(online));
+    } catch (KafkaException e) {
+      throw KafkaErrorClassifier.failed("Reading the progress of consumer group " + group, e);
+    }
+  }
+
+  private Map<SourcePartition, PartitionProgress> read(
+      Map<TopicPartition, Uuid> topicIds, Map<TopicPartition, Long> ends) {
+    var commits = await(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata());
+    Map<SourcePartition, PartitionProgress> progress = new HashMap<>();
+    topicIds.forEach((partition, topicId) -> {
+      OffsetAndMetadata commit = commits.get(partition);
+      Long end = ends.get(partition);
+      progress.put(
+          new SourcePartition(partition.topic(), partition.partition()),
+          new PartitionProgress(
+              end == null ? OptionalLong.empty() : OptionalLong.of(end),
+              commit == null || PartitionPositions.isOfDeletedTopic(commit, clusterId(), topicId)
+                  ? PartitionOffsets.at(0)
+                  : ReadAheadMetadata.offsetsOf(commit)));
+    });
+    return progress;
+  }
+
+  private List<TopicDescription> describeTopics() {
+    List<TopicDescription> existing = new ArrayList<>();
+    for (KafkaFuture<TopicDescription> topic :
+        admin.describeTopics(topics).topicNameValues().values()) {
+      try {
+        existing.add(await(topic));
+      } catch (UnknownTopicOrPartitionException e) {
+        // A deleted topic has no requests left to wait for.
+      }
+    }
+    return existing;
+  }
+
+  /** The default isolation level of this call returns the high watermarks. */
+  private Map<TopicPartition, Long> ends(Map<TopicPartition, OffsetSpec> partitions) {
+    ListOffsetsResult result = admin.listOffsets(partitions);
+    Map<TopicPartition, Long> ends = new HashMap<>();
+    for (TopicPartition partition : partitions.keySet()) {
+      try {
+        ends.put(partition, await(result.partitionResult(partition)).offset());
+      } catch (KafkaException e) {
+        // The partition counts as offline, and its owner reports the cause.
+      }
+    }
+    return ends;
+  }
+
+  private String clusterId() {
+    String id = clusterId;
+    if (id == null) {
+      id = String.valueOf(await(admin.describeCluster().clusterId()));
+      clusterId = id;
+    }
+    return id;
+  }
+
+  /** The client's own timeout ends the wait. */
+  private static <T> T await(KafkaFuture<T> result) {
+    try {
+      return result.get();
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof KafkaException cause ? cause : new KafkaException(e.getCause());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new KafkaException("interrupted", e);
+    }
+  }
+}
