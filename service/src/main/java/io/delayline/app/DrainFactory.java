@@ -144,7 +144,13 @@ final class DrainFactory {
         new QueueDrainer(
             queue,
             times.duration(),
-            createProcessor(queue, leases, postponed, budget, slices, prefetch, metrics),
+            createProcessor(
+                createFinalizer(queue, postponed, metrics),
+                leases,
+                budget,
+                slices,
+                prefetch,
+                metrics),
             budget,
             host.nanos(),
             () ->
@@ -183,9 +189,8 @@ final class DrainFactory {
   }
 
   private ReceivedBatchProcessor createProcessor(
-      DelayQueue queue,
+      LeaseFinalizer finalizer,
       LeaseManager leases,
-      PostponedBundles postponed,
       InFlightBudget budget,
       Optional<SliceWorkQueue> slices,
       Optional<PrefetchBuffer> prefetch,
@@ -210,14 +215,7 @@ final class DrainFactory {
         sender,
         new BundleRerouter(
             StorageFactory.CODEC, writer, overflowParker, sender, limits, host.wall(), metrics),
-        new LeaseFinalizer(
-            queue,
-            new BundleDeleter(queue, host),
-            writer,
-            storage.packer(),
-            postponed,
-            host.nanos(),
-            metrics),
+        finalizer,
         createDecodeQueue(budget),
         largeBundles,
         storage.queueLag(),
@@ -229,6 +227,18 @@ final class DrainFactory {
         metrics,
         slices,
         prefetch);
+  }
+
+  private LeaseFinalizer createFinalizer(
+      DelayQueue queue, PostponedBundles postponed, DrainMetrics metrics) {
+    return new LeaseFinalizer(
+        queue,
+        new BundleDeleter(queue, context.host()),
+        storage.queue().withPurpose(CallPurpose.DRAIN),
+        storage.packer(),
+        postponed,
+        context.nanos(),
+        metrics);
   }
 
   private Duration sendTimeout() {

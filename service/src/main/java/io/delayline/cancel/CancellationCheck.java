@@ -39,8 +39,8 @@ public interface CancellationCheck {
   /** Starts the reads of {@link #checkOccurrence}, so that they overlap with the claim. */
   default void prepare(DelayedMessage occurrence) {}
 
-  /** Returns whether an occurrence must not be claimed yet, because a timely stop may be unread. */
-  default boolean waitsForIntake(DelayedMessage occurrence) {
+  /** Returns whether a timely request for this due epoch second may still be unread. */
+  default boolean holdsBack(long second) {
     return false;
   }
 

@@ -66,8 +66,8 @@ record MarkerCheck(
   }
 
   @Override
-  public boolean waitsForIntake(DelayedMessage occurrence) {
-    return limit.holdsBack(occurrence.dueSecond());
+  public boolean holdsBack(long second) {
+    return limit.holdsBack(second);
   }
 
   private void conclude(

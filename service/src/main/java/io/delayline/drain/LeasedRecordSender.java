@@ -50,7 +50,8 @@ public record LeasedRecordSender(
             cancellation.check(
                 message, onVerdict(() -> timerTask(lease, index, message), ifUnsent));
     if (Occurrence.is(message)) {
-      if (cancellation.waitsForIntake(message)) {
+      if (cancellation.holdsBack(message.dueSecond())) { // A claim cannot be taken back.
+
         ifUnsent.accept(SendOutcome.notApplied("intake may not have read the stop of the series"));
         return;
       }

@@ -17,8 +17,10 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -52,6 +54,9 @@ public final class IdIndexer {
   private static final Duration SHORTEST_WAIT = Duration.ofSeconds(1);
   private static final Instant NO_DEADLINE = Instant.MAX;
 
+  /** A group takes along the batches whose deadlines are at most this much later. */
+  private static final Duration GROUP_SPAN = Duration.ofSeconds(2);
+
   /**
    * A started batch blocks its id, so its calls go ahead of bulk work and are never paused. Many
    * start at once, so they stay behind requests.
@@ -61,13 +66,16 @@ public final class IdIndexer {
   private static final class AttemptQueue {
     final List<IndexAttempt> waiting = new ArrayList<>();
 
-    /** The earliest deadline with which the next batch is scheduled; null if it is not. */
-    @Nullable Instant scheduled;
+    /** The next batch, with the earliest deadline that it has got; null if none is scheduled. */
+    @Nullable ScheduledBatch scheduled;
 
     boolean running;
   }
 
-  private record ScheduledBatch(IdInPartition key, Instant deadline) {}
+  private record ScheduledBatch(IdInPartition key, Instant deadline, long sequence) {}
+
+  private static final Comparator<ScheduledBatch> BY_DEADLINE =
+      Comparator.comparing(ScheduledBatch::deadline).thenComparingLong(ScheduledBatch::sequence);
 
   /** Starts batches in groups. Until then, their records can be handed over at once. */
   private final class BatchStarter extends DeadlineBatcher<ScheduledBatch> {
@@ -88,7 +96,7 @@ public final class IdIndexer {
     @Override
     protected List<SendOutcome> call(List<BatchEntry<ScheduledBatch, ScheduledBatch>> batch) {
       List<ScheduledBatch> group = contents(batch);
-      start(group);
+      start(fill(group));
       return Collections.nCopies(group.size(), SendOutcome.ACKNOWLEDGED);
     }
 
@@ -115,6 +123,9 @@ public final class IdIndexer {
 
   /** A key is present while one of its batches is scheduled or running. */
   private final Map<IdInPartition, AttemptQueue> queues = new HashMap<>();
+
+  private final NavigableSet<ScheduledBatch> unstarted = new TreeSet<>(BY_DEADLINE);
+  private long sequence;
 
   /**
    * Creates an idle indexer.
@@ -230,16 +241,54 @@ public final class IdIndexer {
   private void enqueue(IndexAttempt attempt) {
     IndexEntry entry = attempt.operation().entry();
     var key = IdInPartition.of(entry);
+    ScheduledBatch batch;
     synchronized (this) {
       AttemptQueue queue = queues.computeIfAbsent(key, _ -> new AttemptQueue());
       queue.waiting.add(attempt);
       if (queue.running
-          || (queue.scheduled != null && !attempt.deadline().isBefore(queue.scheduled))) {
+          || (queue.scheduled != null
+              && !attempt.deadline().isBefore(queue.scheduled.deadline()))) {
         return;
       }
-      queue.scheduled = attempt.deadline();
+      batch = schedule(key, queue, attempt.deadline());
     }
-    starter.add(new ScheduledBatch(key, attempt.deadline()));
+    starter.add(batch);
+  }
+
+  private ScheduledBatch schedule(IdInPartition key, AttemptQueue queue, Instant deadline) {
+    unschedule(queue);
+    var batch = new ScheduledBatch(key, deadline, sequence++);
+    queue.scheduled = batch;
+    unstarted.add(batch);
+    return batch;
+  }
+
+  private void unschedule(AttemptQueue queue) {
+    if (queue.scheduled != null) {
+      unstarted.remove(queue.scheduled);
+      queue.scheduled = null;
+    }
+  }
+
+  /**
+   * Fills a group whose turn has come with the next batches. Under overload, records are admitted a
+   * few at a time, and their small groups would lower the rate when it matters most.
+   */
+  private synchronized List<ScheduledBatch> fill(List<ScheduledBatch> group) {
+    List<ScheduledBatch> filled = new ArrayList<>(group);
+    filled.removeIf(batch -> !unstarted.remove(batch));
+    int writes = filled.stream().mapToInt(batch -> waitingAttempts(batch.key())).sum();
+    while (!filled.isEmpty() && !unstarted.isEmpty()) {
+      ScheduledBatch next = unstarted.first();
+      writes += waitingAttempts(next.key());
+      if (writes > DeadlineBatcher.MAX_WRITES
+          || next.deadline().minus(GROUP_SPAN).isAfter(filled.getFirst().deadline())) {
+        break;
+      }
+      filled.add(unstarted.removeFirst());
+    }
+    filled.sort(BY_DEADLINE);
+    return filled;
   }
 
   private synchronized int waitingAttempts(IdInPartition key) {
@@ -256,9 +305,12 @@ public final class IdIndexer {
   }
 
   private void start(List<ScheduledBatch> group) {
-    Instant first = group.getFirst().deadline();
+
     List<IndexOperationBatch> batches =
-        group.stream().map(each -> takeBatch(each, first)).flatMap(Optional::stream).toList();
+        group.stream()
+            .map(each -> takeBatch(each, group.getFirst().deadline()))
+            .flatMap(Optional::stream)
+            .toList();
     try {
       new SharedIndexWrites(store)
           .write(
@@ -298,6 +350,7 @@ public final class IdIndexer {
       return Optional.empty();
     }
     queue.running = true;
+    unschedule(queue);
     List<IndexAttempt> head = queue.waiting.subList(0, Math.min(limit, queue.waiting.size()));
     List<IndexAttempt> batch = List.copyOf(head);
     head.clear();
@@ -316,23 +369,23 @@ public final class IdIndexer {
         enqueue(attempt); // The request has another page of messages.
       }
     }
-    nextDeadline(key)
-        .ifPresent(deadline -> {
-          starter.add(new ScheduledBatch(key, deadline));
+    scheduleNext(key)
+        .ifPresent(next -> {
+          starter.add(next);
           starter.flushNow(); // These records have already waited for the previous batch.
         });
   }
 
   /** Ends the running batch. Removes the key and returns empty if no attempt is waiting. */
-  private synchronized Optional<Instant> nextDeadline(IdInPartition key) {
+  private synchronized Optional<ScheduledBatch> scheduleNext(IdInPartition key) {
     AttemptQueue queue = Objects.requireNonNull(queues.get(key));
     Optional<Instant> deadline =
         queue.waiting.stream().map(IndexAttempt::deadline).min(Comparator.naturalOrder());
     queue.running = false;
-    queue.scheduled = deadline.orElse(null);
+
     if (deadline.isEmpty()) {
       queues.remove(key);
     }
-    return deadline;
+    return deadline.map(earliest -> schedule(key, queue, earliest));
   }
 }

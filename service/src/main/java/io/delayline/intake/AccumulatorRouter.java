@@ -1,5 +1,6 @@
 package io.delayline.intake;
 
+import io.delayline.model.DelayedMessage;
 import io.delayline.model.SendOutcome;
 import io.delayline.park.ParkedRow;
 import io.delayline.queue.LingeringBatcher.BatchEntry;
@@ -8,8 +9,10 @@ import io.delayline.runtime.InFlightBudget;
 import io.delayline.runtime.Tuning;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /**
  * Selects the accumulator for a record: urgent or ordinary short delay, parking, or overflow. Each
@@ -77,9 +80,18 @@ final class AccumulatorRouter {
     return true;
   }
 
-  void addForQueue(List<InFlightRecord> records, Instant now) {
-    urgent.add(records.stream().filter(inFlight -> isUrgent(inFlight, now)).toList());
-    shortDelay.add(records.stream().filter(inFlight -> !isUrgent(inFlight, now)).toList());
+  /**
+   * @param waitsAnyway selects the records that gain nothing from the short linger time
+   */
+  void addForQueue(
+      List<InFlightRecord> records, Instant now, Predicate<DelayedMessage> waitsAnyway) {
+    List<InFlightRecord> soon = new ArrayList<>();
+    List<InFlightRecord> later = new ArrayList<>();
+    for (InFlightRecord record : records) {
+      (isUrgent(record, now) && !waitsAnyway.test(record.message()) ? soon : later).add(record);
+    }
+    urgent.add(soon);
+    shortDelay.add(later);
   }
 
   private boolean isUrgent(InFlightRecord inFlight, Instant now) {

@@ -35,6 +35,9 @@ final class EarlyRequests {
   /** Keeps the indexer busy until the next {@link #startNext}. */
   private static final int MAX_RUNNING = 1_000;
 
+  /** A backlog starts in steps of this size, so that its requests share their calls. */
+  private static final int MIN_STARTED = 200;
+
   private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
   private record Key(AssignedPartitions.PartitionState assignment, long offset) {}
@@ -89,7 +92,9 @@ final class EarlyRequests {
 
   /** Starts waiting requests. Call it from the polling thread, a few times per second. */
   void startNext() {
-    takeNext().forEach(this::start);
+    if (attempts.get() <= MAX_RUNNING - MIN_STARTED) {
+      takeNext().forEach(this::start);
+    }
   }
 
   private synchronized List<Request> takeNext() {

@@ -262,7 +262,16 @@ public final class RecordDispatcher {
   }
 
   private void enqueue(List<InFlightRecord> records) {
-    batchRouter.addForQueue(beginBatching(records), wall.instant());
+    batchRouter.addForQueue(beginBatching(records), wall.instant(), this::waitsForIntake);
+  }
+
+  /**
+   * Under overload, small sends for these messages would take the calls that their cancels need.
+   */
+  private boolean waitsForIntake(DelayedMessage message) {
+    return cancellationCheck.holdsBack(message.dueSecond())
+        && CancellationCheck.canBeCancelled(message)
+        && message.due().isBefore(wall.instant());
   }
 
   /** Returns the records that can be batched now. Large records store their payload first. */

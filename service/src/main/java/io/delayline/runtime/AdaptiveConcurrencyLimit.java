@@ -18,6 +18,9 @@ public final class AdaptiveConcurrencyLimit {
   /** A third of the shortest call timeout. */
   private static final Duration SLOW_CALL = Duration.ofSeconds(1);
 
+  /** No call to AWS is this fast. */
+  private static final Duration NO_CALL = Duration.ofNanos(200_000);
+
   private final int min;
   private final int max;
   private final LongSupplier nanos;
@@ -43,6 +46,21 @@ public final class AdaptiveConcurrencyLimit {
       return call.get();
     } finally {
       end(nanos.getAsLong() - start, limitInUse);
+    }
+  }
+
+  /**
+   * Like {@link #measure}, for a task that may need no call. Many such tasks would raise the limit
+   * until the calls of the others time out.
+   */
+  void measureTask(Runnable task) {
+    boolean limitInUse = begin();
+    long start = nanos.getAsLong();
+    try {
+      task.run();
+    } finally {
+      long latency = nanos.getAsLong() - start;
+      end(latency, limitInUse && latency > NO_CALL.toNanos());
     }
   }
 

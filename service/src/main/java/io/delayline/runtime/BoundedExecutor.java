@@ -69,11 +69,7 @@ public final class BoundedExecutor implements Executor {
         executor,
         () -> Math.min(limit.get(), ceiling.getAsInt()),
         Long.MAX_VALUE,
-        task ->
-            limit.measure(() -> {
-              task.run();
-              return task;
-            }));
+        limit::measureTask);
   }
 
   @Override
