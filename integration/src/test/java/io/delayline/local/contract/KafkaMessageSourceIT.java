@@ -1,20 +1,28 @@
 package io.delayline.local.contract;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
 import io.delayline.adapter.kafka.consumer.KafkaMessageSource;
 import io.delayline.intake.MessageSource;
 import io.delayline.intake.MessageSourceContract;
+import io.delayline.intake.PartitionOffsets;
 import io.delayline.intake.SourcePartition;
 import io.delayline.model.Header;
+import io.delayline.model.ServiceUnavailableException;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Order(1) // waits for most of its time
@@ -29,6 +37,42 @@ class KafkaMessageSourceIT extends MessageSourceContract {
   @AfterEach
   void closeProducer() {
     producer.close();
+  }
+
+  @Test
+  void theEndOfAPartitionIncludesAnOpenTransaction() {
+    try (MessageSource source = open();
+        var open = producer(Map.of("transactional.id", SharedKafkaExtension.uniqueName("open")))) {
+      open.initTransactions();
+      open.beginTransaction();
+      SharedKafkaExtension.await(
+          open.send(new ProducerRecord<>(topic(0), 0, new byte[1], new byte[1]))::get);
+
+      await()
+          .ignoreException(ServiceUnavailableException.class)
+          .untilAsserted(() ->
+              assertThat(source.readGroupProgress())
+                  .containsEntry(
+                      new SourcePartition(topic(0), 0),
+                      new MessageSource.PartitionProgress(
+                          OptionalLong.of(1), PartitionOffsets.at(0))));
+    }
+  }
+
+  /** A broker with outdated metadata gives the same answer as for a deleted topic. */
+  @Test
+  void leavesOutAnUnknownTopicOnlyAfterSomeTime() {
+    try (MessageSource source =
+        KafkaMessageSource.open(
+            KAFKA.settings(),
+            group,
+            List.of(topic(0), SharedKafkaExtension.uniqueName("deleted")))) {
+      assertThatThrownBy(source::readGroupProgress).isInstanceOf(ServiceUnavailableException.class);
+
+      await()
+          .ignoreException(ServiceUnavailableException.class)
+          .untilAsserted(() -> assertThat(source.readGroupProgress()).hasSize(2));
+    }
   }
 
   @Override

@@ -4,13 +4,16 @@ import io.delayline.adapter.kafka.KafkaErrorClassifier;
 import io.delayline.intake.MessageSource.PartitionProgress;
 import io.delayline.intake.PartitionOffsets;
 import io.delayline.intake.SourcePartition;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.function.LongSupplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -28,12 +31,18 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 final class GroupProgressReader {
+  /** A broker with outdated metadata also reports an unknown topic, but not for this long. */
+  private static final Duration DELETED_AFTER = Duration.ofSeconds(15);
+
   private final Admin admin;
   private final String group;
   private final List<String> topics;
+  private final LongSupplier nanos;
+  private final Map<String, Long> unknownSinceNanos = new ConcurrentHashMap<>();
   private volatile @Nullable String clusterId;
 
-  GroupProgressReader(Admin admin, String group, Collection<String> topics) {
+  GroupProgressReader(Admin admin, String group, Collection<String> topics, LongSupplier nanos) {
+    this.nanos = nanos;
     this.admin = admin;
     this.group = group;
     this.topics = List.copyOf(topics);
@@ -80,14 +89,19 @@ final class GroupProgressReader {
     return progress;
   }
 
+  /** Omits deleted topics, which have no requests left to wait for. */
   private List<TopicDescription> describeTopics() {
     List<TopicDescription> existing = new ArrayList<>();
-    for (KafkaFuture<TopicDescription> topic :
-        admin.describeTopics(topics).topicNameValues().values()) {
+    for (var topic : admin.describeTopics(topics).topicNameValues().entrySet()) {
       try {
-        existing.add(await(topic));
+        existing.add(await(topic.getValue()));
+        unknownSinceNanos.remove(topic.getKey());
       } catch (UnknownTopicOrPartitionException e) {
-        // A deleted topic has no requests left to wait for.
+        long now = nanos.getAsLong();
+        if (now - unknownSinceNanos.computeIfAbsent(topic.getKey(), _ -> now)
+            < DELETED_AFTER.toNanos()) {
+          throw e;
+        }
       }
     }
     return existing;

@@ -123,7 +123,7 @@ public final class KafkaMessageSource implements MessageSource {
         internals,
         () -> ReadAheadConsumer.open(settings),
         lag,
-        new GroupProgressReader(admin, groupId, topics)::read,
+        new GroupProgressReader(admin, groupId, topics, System::nanoTime)::read,
         topics,
         settings.maxSafeStall(),
         System::nanoTime);
