@@ -8,6 +8,7 @@ import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
 import io.delayline.codec.SampleMessages;
 import io.delayline.model.DelayedMessage;
+import io.delayline.model.MessageId;
 import io.delayline.model.Route;
 import io.delayline.model.SendOutcome;
 import io.delayline.queue.DelayQueue.ReceivedMessage;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -132,5 +134,24 @@ class LeaseFinalizerTest {
     assertThat(queue.visible())
         .as("visible at the start of the lead time")
         .isEqualTo(MAX_INVISIBLE + 1);
+  }
+
+  @Test
+  void requeuesABundleThatWaitsForIntakeBeyondTheQuotaShareForAsLongAsTheWaitHasLasted()
+      throws Exception {
+    DelayedMessage plain = DrainFixture.dueAfter(1, 60_000);
+    var withId =
+        new DelayedMessage(plain.source(), plain.target(), new MessageId("a", plain.due()));
+    String body = BundleBase64.of(SampleMessages.bundle(withId));
+    IntStream.rangeClosed(0, MAX_INVISIBLE).forEach(_ -> queue.put(body, Duration.ZERO));
+    clock.advance(Duration.ofSeconds(600));
+
+    receiveAndFail();
+
+    assertThat(postponed.size()).isEqualTo(MAX_INVISIBLE);
+    clock.advance(Duration.ofSeconds(599));
+    assertThat(queue.visible()).as("the bundles that nothing has renewed").isEqualTo(MAX_INVISIBLE);
+    clock.advance(Duration.ofSeconds(1));
+    assertThat(queue.visible()).isEqualTo(MAX_INVISIBLE + 1);
   }
 }

@@ -26,13 +26,14 @@ class IndexLingerTest {
   }
 
   @Test
-  void aCancelCloseToItsWindowDoesNotLinger() {
+  void theMarkerOfACancelCloseToItsWindowDoesNotLinger() {
     fixture.message("far", 1_800);
     fixture.cancel("far");
     fixture.endLingers();
 
     fixture.message("soon", 11);
     fixture.cancel("soon");
+    fixture.timers.remove().run(); // the linger of the two index entries
 
     assertThat(fixture.completed).endsWith("message soon", "cancel soon");
   }

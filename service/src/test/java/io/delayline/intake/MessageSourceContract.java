@@ -14,6 +14,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -152,6 +154,30 @@ public abstract class MessageSourceContract extends MessageSourceFixture {
 
     assertThat(readAll(first, 2)).as("no record is skipped").hasSize(2);
     assertThat(readAll(second, 2)).hasSize(2);
+  }
+
+  @Test
+  void showsTheProgressOfAllPartitionsToAMemberThatOwnsNone() {
+    writeToAllPartitions("x");
+    RecordingGroupMember member = joinedAndOwning(4);
+    readAll(member, 4);
+    var busy = PartitionOffsets.at(0).with(Optional.of(new RequestProgress(1, 1_800_000_000, 7)));
+    member.source.commit(
+        Map.of(partition(0, 0), PartitionOffsets.at(1), partition(1, 0), busy), true);
+    member.source.leave();
+
+    var progress = member.source.readGroupProgress();
+
+    assertThat(progress)
+        .hasSize(4)
+        .containsEntry(
+            partition(0, 0),
+            new MessageSource.PartitionProgress(OptionalLong.of(1), PartitionOffsets.at(1)))
+        .containsEntry(
+            partition(0, 1),
+            new MessageSource.PartitionProgress(OptionalLong.of(1), PartitionOffsets.at(0)))
+        .containsEntry(
+            partition(1, 0), new MessageSource.PartitionProgress(OptionalLong.of(1), busy));
   }
 
   @Test

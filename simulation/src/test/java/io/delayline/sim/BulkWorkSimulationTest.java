@@ -61,11 +61,14 @@ class BulkWorkSimulationTest {
     bulk(s, load, kind, records);
     List<TrackedRecord> soon = new ArrayList<>();
     List<TrackedRecord> cancelled = new ArrayList<>();
+    List<TrackedRecord> byId = new ArrayList<>();
+    // Requests by id do not overtake each other, so these need the guaranteed margin.
+    boolean keepsOrder = kind == BulkKind.CANCELS_BY_ID || kind == BulkKind.REPLACEMENTS_BY_ID;
     for (int i = 0; i < 6; i++) { // The first are written in the middle of the bulk.
       double at = START + 0.1 + i * 0.3;
       soon.add(s.env().produce(at, 6, "t1"));
       soon.add(s.env().produce(at, 1, "t1"));
-      cancelled.add(load.message("urgent" + i, on(i % 2, at), 14));
+      byId.add(load.message("urgent" + i, on(i % 2, at), keepsOrder ? 30.1 : 14));
       var _ =
           i % 2 == 0
               ? load.cancel("urgent" + i, on(0, at + 0.01))
@@ -81,37 +84,33 @@ class BulkWorkSimulationTest {
     assertThat(s.env().topics().committed(partition(0))).isLessThan(records / 2);
     assertThat(Scenario.maxLateness(soon)).isLessThan(Guarantees.ON_TIME);
     assertThat(cancelled).allMatch(s.env().cancelResults()::isCancelled);
+    if (keepsOrder) {
+      run(s, START + 60);
+    }
+    assertThat(byId).allMatch(s.env().cancelResults()::isCancelled);
   }
 
-  /** The replica has not read these messages: as if they were parked long ago and are due now. */
+  /** The bulk exceeds what the read-ahead applies early, so these requests wait for polling. */
   @Test
-  void occasionalRequestsOvertakeWhenTheirMessagesAreUnknown() {
+  void messagesWaitForTheirRequestsBehindABulkOfRequests() {
     Scenario s = scenario(INDEXED);
     var load = new IdIndexWorkload(s.env());
     List<TrackedRecord> messages =
-        List.of(load.message("a", on(0, 1), 22), load.message("b", on(1, 1), 22));
-    s.at(2.5, () -> s.env().fleet().stop("a", 0.1));
-    bulk(s, load, BulkKind.CANCELS_BY_ID, BULK);
+        List.of(load.message("a", on(0, 1), 37), load.message("b", on(1, 1), 37));
+    s.at(20, () -> s.env().fleet().stop("a", 0.1));
+    bulk(s, load, BulkKind.CANCELS_BY_ID, 6 * BULK);
     load.cancel("a", on(0, 8));
     load.replace("b", on(1, 8), DAY);
+    TrackedRecord withoutId = load.messageWithoutId(on(0, 35), 6);
 
-    run(s, 12.5);
+    run(s, 45);
+    assertThat(messages).noneMatch(s.env().cancelResults()::isCancelled);
+    run(s, 150);
 
-    assertThat(s.env().topics().committed(partition(0))).isLessThan(BULK / 2);
-    assertThat(messages).allMatch(s.env().cancelResults()::isCancelled);
-  }
-
-  @Test
-  void aRequestInTheBulkOvertakesOnceItsMessageArrives() {
-    Scenario s = scenario(INDEXED);
-    var load = new IdIndexWorkload(s.env());
-    bulk(s, load, BulkKind.CANCELS_BY_ID, BULK);
-    TrackedRecord message = load.message("a", new Placement(0, START + 0.4, 1.5), 16);
-    load.cancel("a", on(1, START + 0.45));
-
-    run(s, START + 6.5);
-
-    assertThat(s.env().cancelResults().isCancelled(message)).isTrue();
+    assertThat(messages)
+        .allMatch(s.env().cancelResults()::isCancelled)
+        .noneMatch(TrackedRecord::delivered);
+    assertThat(Scenario.maxLateness(List.of(withoutId))).isLessThan(Guarantees.ON_TIME);
   }
 
   @Test
@@ -138,7 +137,8 @@ class BulkWorkSimulationTest {
     Scenario s = scenario(INDEXED);
     var load = new IdIndexWorkload(s.env());
     bulk(s, load, BulkKind.MESSAGES_WITH_IDS, BULK);
-    IntStream.range(0, 200).forEach(i -> load.cancel("unknown" + i, on(0, START + 1)));
+    IntStream.range(0, 200).forEach(i -> load.message("earlier" + i, on(0, 1), DAY));
+    IntStream.range(0, 200).forEach(i -> load.cancel("earlier" + i, on(0, START + 1)));
 
     run(s, START + 7);
 

@@ -235,4 +235,12 @@ class SafeguardMutationTest {
         new IdIndexSimulationTest()::toleratesAPauseBeforeTheMarkerWrite,
         "wrongly reported");
   }
+
+  @Test
+  void detectsSecondsThatAreClosedBeforeIntakeHasPassedThem() {
+    ScenarioAssertions.assertDetected(
+        Safeguard.WAIT_FOR_INTAKE,
+        new CancelOutageSimulationTest()::lateCancelsGetTrueResultsAndBlockNothing,
+        "timely request failed");
+  }
 }
