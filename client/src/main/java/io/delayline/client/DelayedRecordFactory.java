@@ -184,8 +184,12 @@ public final class DelayedRecordFactory {
 
   /**
    * Returns a record that cancels all pending messages with this target and id, including their
-   * retries. The relay needs cancellation and the id index enabled. A message that is due within
-   * the relay's cancel window, by default 10 seconds, is still delivered.
+   * retries. The relay needs cancellation and the id index enabled.
+   *
+   * <p>With the relay's default settings, a cancel, a replacement or a stop takes effect if it is
+   * in the delay topic 30 seconds before the due time. If the relay lags, the message waits for it,
+   * for up to six hours and unless the request's partition is stuck. Without lag, 10 seconds are
+   * enough.
    *
    * @param topic the target topic of the messages
    * @param key their key, which orders the cancel after a message sent in the same millisecond
