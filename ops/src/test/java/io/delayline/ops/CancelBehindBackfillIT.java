@@ -44,6 +44,9 @@ class CancelBehindBackfillIT {
 
       assertThat(cli.run(command.formatted("reschedule --for 4d")).output()).contains("MOVED");
       assertThat(cli.run(command.formatted("cancel")).output()).contains("CANCELLED");
+      assertThat(cli.run(1, "cancel --timeout 10s --id unread " + target))
+          .as("the message may be in the backfill")
+          .contains("TIMED OUT");
 
       try (var admin = site.kafka().admin()) {
         assertThat(

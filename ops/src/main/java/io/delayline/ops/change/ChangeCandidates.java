@@ -148,7 +148,8 @@ record ChangeCandidates(
             ChangeOutcome.NOT_FOUND,
             null,
             "No such message was found, so nothing was changed. Check the topic, the id and the due"
-                + " time.")
+                + " time. A message that no replica has read yet is not found either; 'delayline"
+                + " backlog' shows the consumer lag.")
         : cancelledEarlier(null);
   }
 

@@ -57,9 +57,7 @@ record ChangeRequestSender(DeploymentClient client, Duration timeout) {
     try {
       RecordPosition request = produce(record, timestamp);
       var sent = new SourceRecord(request.origin(), request.timestamp(), null, null, headers);
-      boolean overtakes =
-          !DeferrableRecords.isDeferrable(sent) || DeferrableRecords.isRequestById(sent);
-      return await(request, overtakes, readResult);
+      return await(sent, readResult);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("Interrupted; the request may still take effect.", e);
@@ -78,14 +76,11 @@ record ChangeRequestSender(DeploymentClient client, Duration timeout) {
     return client.produce(List.of(stamped));
   }
 
-  /**
-   * @param overtakes whether replicas apply the request ahead of a backfill
-   */
+  /** A deferred request by id can be applied ahead of a backfill, long before it is committed. */
   private ChangeResult await(
-      RecordPosition request,
-      boolean overtakes,
-      Function<RecordPosition, Optional<ChangeResult>> readResult)
+      SourceRecord sent, Function<RecordPosition, Optional<ChangeResult>> readResult)
       throws InterruptedException {
+    RecordPosition request = RecordPosition.of(sent);
     Deadline deadline = Deadline.after(timeout);
     String cause = "Check that replicas run and have no consumer lag.";
     do {
@@ -95,9 +90,15 @@ record ChangeRequestSender(DeploymentClient client, Duration timeout) {
         long offset = request.origin().offset();
         cause =
             committed.next() <= offset && committed.readAhead() > offset ? BEHIND_BACKFILL : cause;
+        boolean isSettled =
+            committed.next() > offset || PartitionOffsets.wasReadAhead(sent, committed.readAhead());
+        boolean mayBeApplied =
+            committed.readAhead() > offset && DeferrableRecords.isRequestById(sent);
         Optional<ChangeResult> result =
-            (overtakes ? committed.readAhead() : committed.next()) > offset
-                ? rejection(request).or(() -> readResult.apply(request))
+            isSettled || mayBeApplied
+                ? rejection(request)
+                    .or(() -> readResult.apply(request))
+                    .filter(read -> isSettled || read.holdsDespiteUnreadRecords(request))
                 : Optional.empty();
         if (result.isPresent()) {
           return result.get();
@@ -109,8 +110,18 @@ record ChangeRequestSender(DeploymentClient client, Duration timeout) {
     return ChangeResult.of(
         ChangeOutcome.TIMED_OUT,
         request.origin(),
-        "The request %s had no result within %s, but can still take effect. %s"
-            .formatted(request.origin(), DurationFormat.of(timeout), cause));
+        "The request %s had no result within %s, but can still take effect. %s%s"
+            .formatted(request.origin(), DurationFormat.of(timeout), guarantee(), cause));
+  }
+
+  private String guarantee() {
+    Duration maxWait = client.config().cancellation().maxWait();
+    return maxWait.isZero()
+        ? ""
+        : "A message that is due at least %s after the request waits up to %s for it, unless the request's partition is stuck or a replica runs 0.6.0 or older. "
+            .formatted(
+                DurationFormat.of(client.config().cancelPolicy().guaranteedMargin()),
+                DurationFormat.of(maxWait));
   }
 
   private PartitionOffsets committed(RecordOrigin request) {

@@ -28,7 +28,12 @@ public record ChangeResult(
           + " Correct the producer's timestamps.";
 
   /** One message that the request applied to, with its original due time. */
-  public record AffectedMessage(String id, Instant due, ChangeOutcome outcome) {}
+  public record AffectedMessage(String id, Instant due, ChangeOutcome outcome) {
+    /** Whether it was still to come. Under lag, an overdue message waits and can be cancelled. */
+    boolean wasPendingAt(RecordPosition request) {
+      return outcome.isSuccess() || due.isAfter(request.timestamp());
+    }
+  }
 
   static ChangeResult of(ChangeOutcome outcome, @Nullable RecordOrigin request, String detail) {
     return new ChangeResult(outcome, request, List.of(), null, null, detail);
@@ -52,7 +57,7 @@ public record ChangeResult(
     }
     ChangeOutcome outcome =
         messages.stream()
-            .filter(message -> message.due().isAfter(request.timestamp()))
+            .filter(message -> message.wasPendingAt(request))
             .map(AffectedMessage::outcome)
             .reduce((one, other) -> one.isSuccess() ? other : one)
             .orElse(ChangeOutcome.TOO_LATE);
@@ -122,6 +127,18 @@ public record ChangeResult(
     return "A message was not cancelled. It was or will be delivered at its original time, unless"
         + " it expires or is rejected."
         + (movedTo == null ? "" : " Its replacement is also scheduled, for " + movedTo + ".");
+  }
+
+  /**
+   * Whether the result holds even if earlier records of the request's partition are unread. One
+   * that has found nothing pending does not, because the message may be among those records.
+   */
+  boolean holdsDespiteUnreadRecords(RecordPosition sent) {
+    return switch (outcome) {
+      case NOT_FOUND -> false;
+      case TOO_LATE -> messages.stream().anyMatch(message -> message.wasPendingAt(sent));
+      default -> true;
+    };
   }
 
   ChangeResult withNote(String note) {

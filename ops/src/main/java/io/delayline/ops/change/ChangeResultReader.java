@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
  */
 record ChangeResultReader(ChangeCandidates before) {
 
-  /** Returns empty while a message that the request overtook is undecided. */
+  /**
+   * Returns empty while a message is undecided. The relay closes a second before it refuses a
+   * cancel, so that holds for any message in an open second, even an overdue one.
+   */
   Optional<ChangeResult> read(
       RecordPosition request, RecordPosition upTo, @Nullable Instant movedTo) {
     DeploymentClient client = before.client();
@@ -43,17 +46,14 @@ record ChangeResultReader(ChangeCandidates before) {
     for (IndexedMessage message : covered) {
       ChangeOutcome outcome = cancelled.next() ? success : ChangeOutcome.TOO_LATE;
       Instant due = message.due();
-      if (outcome != success
-          && message.canBeCancelled()
-          && due.getEpochSecond() >= closedBefore
-          && due.isAfter(request.timestamp())) {
+      if (outcome != success && message.canBeCancelled() && due.getEpochSecond() >= closedBefore) {
         return Optional.empty();
       }
       affected.add(new AffectedMessage(message.subject().id().delayId(), due, outcome));
     }
     if (movedTo == null
         && before.latestIsCancelled()
-        && affected.stream().noneMatch(message -> message.due().isAfter(request.timestamp()))) {
+        && affected.stream().noneMatch(message -> message.wasPendingAt(request))) {
       return Optional.of(before.cancelledEarlier(request.origin()));
     }
     ChangeResult result = ChangeResult.decided(request, affected, movedTo);

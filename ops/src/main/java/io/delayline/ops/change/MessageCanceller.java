@@ -80,7 +80,12 @@ record MessageCanceller(DeploymentClient client, Duration timeout) {
 
   private ChangeResult unconfirmed(CancelKey subject, RecordPosition request) {
     Instant due = subject.id().due();
-    return client.cancels().isCancelled(subject, request)
+    // The marker of a late request has an earlier timestamp, so it does not cover the request.
+    boolean isInEffect =
+        client.cancels().isCancelled(subject, request)
+            || client.cancels().markersOf(subject, Optional.empty()).stream()
+                .anyMatch(marker -> marker.position().origin().equals(request.origin()));
+    return isInEffect
         ? ChangeResult.of(
             ChangeOutcome.UNCONFIRMED,
             request.origin(),

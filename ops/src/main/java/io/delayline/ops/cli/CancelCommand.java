@@ -15,7 +15,9 @@ import picocli.CommandLine.Mixin;
         """
 
         It needs DELAYLINE_CANCEL=on or packed, and permission to describe the group.
-        A cancel is TOO LATE within DELAYLINE_CANCEL_WINDOW (10 s) of the due time.
+        By default, a cancel that is sent 30 s before the due time is in time even if
+        the replicas lag and this command times out. Without lag, it is in time until
+        DELAYLINE_CANCEL_WINDOW (10 s) before the due time.
 
         Examples:
           delayline cancel orders --id reminder-7

@@ -5,6 +5,7 @@ import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexKey;
 import io.delayline.marker.CancelKey;
 import io.delayline.marker.CancelMarker;
+import io.delayline.model.RecordOrigin;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.order.RecordPosition;
 import java.time.Duration;
@@ -41,10 +42,11 @@ record CancelCauseLookup(DeploymentClient client, Duration scanTime) {
             .map(marker -> marker.position().timestamp())
             .min(Comparator.naturalOrder())
             .orElseThrow();
-    Set<RecordPosition> byDueTime =
+    // The marker of a late request has its origin, but an earlier timestamp.
+    Set<RecordOrigin> byDueTime =
         markers.stream()
             .filter(CancelMarker::isByDueTime)
-            .map(CancelMarker::position)
+            .map(marker -> marker.position().origin())
             .collect(Collectors.toSet());
     List<IndexEntry> entries = indexEntries(subject);
     Optional<CancelCause> byId =
@@ -115,7 +117,7 @@ record CancelCauseLookup(DeploymentClient client, Duration scanTime) {
 
   /** Reads until it has found a replacement, or all the requests. */
   private Optional<CancelCause> inDelayTopics(
-      CancelKey subject, Set<RecordPosition> requests, Instant since) {
+      CancelKey subject, Set<RecordOrigin> requests, Instant since) {
     Map<RecordPosition, CancelCause> found = new LinkedHashMap<>();
     var key = new IndexKey(subject.topic(), subject.id().delayId());
     new IdRecordScan(client, key, scanTime)
@@ -128,7 +130,7 @@ record CancelCauseLookup(DeploymentClient client, Duration scanTime) {
                       : record;
               if (request instanceof DecodedRecord.Cancellation(var cancel, var replacement)
                   && cancel.subject().equals(subject)
-                  && requests.contains(cancel.position())) {
+                  && requests.contains(cancel.position().origin())) {
                 found.put(
                     cancel.position(),
                     replacement

@@ -48,7 +48,7 @@ public record SeriesQuery(
     InstantSource wall) {
   public static final String NOT_FOUND =
       "The id index has no series with this id. Check the topic and the id. If the definition was"
-          + " just sent, check 'delayline dead-letters list'.";
+          + " just sent, check 'delayline dead-letters list', and 'delayline backlog' for lag.";
 
   /** Bounds the read of one id, which has an entry for each time that it was defined. */
   private static final int MAX_REQUESTS = 50;

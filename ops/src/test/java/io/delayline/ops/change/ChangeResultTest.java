@@ -36,4 +36,24 @@ class ChangeResultTest {
     assertThat(ChangeResult.decided(REQUEST, List.of(IMMINENT), NOON.plusSeconds(60)).detail())
         .endsWith("Its replacement is also scheduled, for 2026-06-01T12:01:00Z.");
   }
+
+  @Test
+  void succeedsForAnOverdueMessageThatWasStillWaiting() {
+    var waiting = new AffectedMessage("a", NOON.minusSeconds(20), ChangeOutcome.CANCELLED);
+    assertThat(outcome(waiting, DELIVERED)).isEqualTo(ChangeOutcome.CANCELLED);
+    assertThat(outcome(waiting, IMMINENT)).isEqualTo(ChangeOutcome.TOO_LATE);
+  }
+
+  @Test
+  void doesNotConcludeThatNothingIsPendingWhileRecordsAreUnread() {
+    assertThat(holds()).isFalse();
+    assertThat(holds(DELIVERED)).isFalse();
+    assertThat(holds(IMMINENT)).isTrue();
+    assertThat(holds(CANCELLED)).isTrue();
+  }
+
+  private static boolean holds(AffectedMessage... messages) {
+    return ChangeResult.decided(REQUEST, List.of(messages), null)
+        .holdsDespiteUnreadRecords(REQUEST);
+  }
 }
