@@ -563,6 +563,9 @@ components:
         slice: { type: [string, 'null'], description: The object and byte range in the S3 tier. }
         inferredFrom: { type: string }
         overdue: { type: boolean }
+        waitsForCancels:
+          type: boolean
+          description: The message is overdue, and waits until the replicas have read the cancels that were written in time.
         replica: { type: string }
         deliveries: { type: array, items: { $ref: '#/components/schemas/Delivery' } }
         origin: { type: string }

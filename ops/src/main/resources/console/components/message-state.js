@@ -2,6 +2,8 @@ import { duration, MINUTE, SECOND, sentenceCase } from '../lib/format.js';
 import { url } from '../lib/router.js';
 import { badge, hint, link, time, userText } from './elements.js';
 
+const CANCEL_WAIT = 'The message waits until the replicas have read the cancels that were written in time.';
+
 /** @type {Record<Api['MessageStatus']['state'], {tone: Tone, label: string, meaning: string}>} */
 export const STATES = {
   PLANNED: {
@@ -60,6 +62,7 @@ export function evidenceFacts({ evidence }) {
     ['Replica', replica],
     ['Purge', evidence.purge && userText(evidence.purge)],
     ['Waiting', missingTopic && userText(`Topic ${missingTopic} does not exist`)],
+    ['Overdue', evidence.waitsForCancels && [CANCEL_WAIT, ' ', link('/manual/ops/runbooks/late.md', 'Runbook: late')]],
     ['Rejected after', rejectedAfter && time(rejectedAfter)],
     ['Error', code && link(url('/dead-letters', position ? { position } : { code }), code)],
     ['Cause and fix', detail && userText(detail)],

@@ -33,9 +33,9 @@ import picocli.CommandLine.Parameters;
         """
 
         It reads the table, S3 and Kafka, and reports any source that it cannot check.
-        It cannot search SQS. For a message that is due within seconds, it needs
-        permission to describe the consumer group, and access to the replicas' HTTP
-        port. If they set client.id, give that port as DELAYLINE_HTTP_PORT.
+        It cannot search SQS. For a message that is overdue or due within seconds, it
+        needs permission to describe the consumer group, and access to the replicas'
+        HTTP port. If they set client.id, give that port as DELAYLINE_HTTP_PORT.
 
         Without the id index and --due, it searches the delay topics and the events
         for the id, each for at most a minute.

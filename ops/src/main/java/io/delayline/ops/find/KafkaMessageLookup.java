@@ -43,11 +43,16 @@ record KafkaMessageLookup(
 
   @Override
   public ReplicaQueryResult queryReplicas() {
-    var config = client.config();
-    ConsumerGroupMembers members =
-        ConsumerGroupMembers.of(
-            client.kafka(), client.groupId(), config.service().httpPort(), TIMEOUT);
-    return ReplicaQueryResult.query(members, target, id);
+    return ReplicaQueryResult.query(members(), target, id);
+  }
+
+  boolean replicasWaitForCancels() {
+    return CancelWaitQuery.anyWaits(members().addresses());
+  }
+
+  private ConsumerGroupMembers members() {
+    return ConsumerGroupMembers.of(
+        client.kafka(), client.groupId(), client.config().service().httpPort(), TIMEOUT);
   }
 
   /** Scans the target topic from the due time to its end, to find duplicates too. */

@@ -2,6 +2,7 @@ package io.delayline.ops.find;
 
 import io.delayline.adapter.kafka.OperatorClients;
 import io.delayline.client.MessageHandle;
+import io.delayline.config.Config;
 import io.delayline.headers.DecodedRecord;
 import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexKey;
@@ -359,20 +360,33 @@ public record MessageFinder(DeploymentClient client, FindOptions options) {
 
   private FindResult search(
       String topic, MessageId id, Optional<RecordPosition> record, boolean indexed) {
-    FindResult result = locate(topic, id, record.map(RecordPosition::origin), indexed);
+    FindResult result = locate(topic, id, record, indexed);
     return new PurgeLookup(client, options.scanTime())
         .apply(result, topic, id, record.map(RecordPosition::timestamp));
   }
 
   private FindResult locate(
-      String topic, MessageId id, Optional<RecordOrigin> origin, boolean indexed) {
-    return new MessageSearch(
-            ParkedMessageLookup.of(
-                client, origin, Collections.max(List.of(options.scanTime(), MIN_SLICE_TIME))),
-            new KafkaMessageLookup(client, topic, id, origin, options.scanTime()),
-            client.config().shortDelay(),
+      String topic, MessageId id, Optional<RecordPosition> record, boolean indexed) {
+    Optional<RecordOrigin> origin = record.map(RecordPosition::origin);
+    var lookup = new KafkaMessageLookup(client, topic, id, origin, options.scanTime());
+    FindResult result =
+        new MessageSearch(
+                ParkedMessageLookup.of(
+                    client, origin, Collections.max(List.of(options.scanTime(), MIN_SLICE_TIME))),
+                lookup,
+                client.config().shortDelay(),
+                Instant.now())
+            .run(topic, id, indexed, options.payload());
+    if (client.config().cancellation().mode() == Config.CancelMode.OFF) {
+      return result;
+    }
+    return new CancelWaitCheck(
+            client.table().markerStore()::readWatermark,
+            lookup::replicasWaitForCancels,
+            client.config().topics().delayTopics(),
+            new IndexedMessageLookup(client).isIndexed(topic),
             Instant.now())
-        .run(topic, id, indexed, options.payload());
+        .apply(result, id, record);
   }
 
   private FindResult withContent(FindResult result, DelayedMessage record) {

@@ -25,8 +25,18 @@ public sealed interface MessageSearchEvidence {
   /** The message is an occurrence that its series stores after delivering the one before. */
   record LaterOccurrence(RecordOrigin origin) implements MessageSearchEvidence {}
 
-  /** The message was found nowhere else. SQS cannot be searched, so this is inferred. */
-  record InQueue(QueueInference inferredFrom, boolean overdue) implements MessageSearchEvidence {}
+  /**
+   * The message was found nowhere else. SQS cannot be searched, so this is inferred.
+   *
+   * @param waitsForCancels whether it is overdue because the replicas have yet to read the cancels
+   *     that were written in time
+   */
+  record InQueue(QueueInference inferredFrom, boolean overdue, boolean waitsForCancels)
+      implements MessageSearchEvidence {
+    InQueue(QueueInference inferredFrom, boolean overdue) {
+      this(inferredFrom, overdue, false);
+    }
+  }
 
   /** Why a message is taken to be in the delay queue. */
   enum QueueInference {

@@ -49,6 +49,14 @@ public record MessageStatus(
         : this;
   }
 
+  /** Whether more than the due time that the user gave shows that the message exists. */
+  boolean isSeen() {
+    boolean isAssumed =
+        evidence instanceof MessageSearchEvidence.InQueue queued
+            && queued.inferredFrom() == MessageSearchEvidence.QueueInference.DUE_TIME;
+    return message != null || (state != MessageState.NOT_FOUND && !isAssumed);
+  }
+
   Optional<Instant> written() {
     return evidence instanceof MessageSearchEvidence.InTarget(var deliveries)
         ? Optional.of(deliveries.getFirst().written())

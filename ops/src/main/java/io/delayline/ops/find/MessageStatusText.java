@@ -21,7 +21,8 @@ public final class MessageStatusText {
               "PLANNED by the series at "
                   + origin
                   + ": stored once the occurrence before it is delivered");
-      case MessageSearchEvidence.InQueue queued -> queued(queued);
+      case MessageSearchEvidence.InQueue queued ->
+          queued.waitsForCancels() ? waiting(status) : queued(queued);
       case MessageSearchEvidence.TargetMissing(var topic, var rejectedAfter, boolean confirmed) ->
           List.of(
               "Waiting: topic " + topic + " does not exist",
@@ -102,6 +103,14 @@ public final class MessageStatusText {
         : List.of(
             state + ": the message is dropped when it is due",
             "To restore the purge's messages: delayline purge undo " + purged.purge());
+  }
+
+  private static List<String> waiting(MessageStatus status) {
+    return List.of(
+        "WAITING%s until the replicas have read the cancels that were written in time"
+            .formatted(status.isSeen() ? "" : ", if it was sent,"),
+        "The message is overdue, and is delivered then unless one of them cancels it. 'delayline"
+            + " backlog --partitions' shows the consumer lag.");
   }
 
   private static List<String> queued(MessageSearchEvidence.InQueue queued) {

@@ -48,12 +48,12 @@ record MissingTargetCheck(
     MessageStatus first = result.messages().getFirst();
     // Neither the table nor the id index knows a message with a very short delay.
     FindResult known =
-        isSeen(first) ? result : recentlyWritten(first, now).map(search).orElse(result);
+        first.isSeen() ? result : recentlyWritten(first, now).map(search).orElse(result);
     boolean indexed = client.config().cancellation().idIndex().matches(topic);
     Duration grace = client.config().rules().targetGrace();
     List<MessageStatus> messages =
         known.messages().stream()
-            .map(status -> isSeen(status) || !indexed ? asWaiting(status, grace, now) : status)
+            .map(status -> status.isSeen() || !indexed ? asWaiting(status, grace, now) : status)
             .toList();
     boolean waiting = !messages.equals(known.messages());
     return FindResult.of(messages, known.warnings())
@@ -73,7 +73,7 @@ record MissingTargetCheck(
     }
     return status.with(
         new MessageSearchEvidence.TargetMissing(
-            Objects.requireNonNull(status.topic()), rejectedAfter, isSeen(status)));
+            Objects.requireNonNull(status.topic()), rejectedAfter, status.isSeen()));
   }
 
   private static boolean isUnexplained(MessageStatus status, Instant now) {
@@ -81,10 +81,6 @@ record MissingTargetCheck(
     return List.of(MessageState.QUEUED, MessageState.HELD, MessageState.NOT_FOUND)
             .contains(status.state())
         && (due == null || !due.isAfter(now));
-  }
-
-  private static boolean isSeen(MessageStatus status) {
-    return status.state() != MessageState.NOT_FOUND || status.message() != null;
   }
 
   /** Scans the delay topics for the latest message with this id that can still be waiting. */

@@ -84,7 +84,9 @@ record OccurrenceLookup(DeploymentClient client, FindOptions options, Search sea
     }
     // The first unclaimed occurrence is stored, unless an outage has skipped it for a later one.
     boolean isCurrent =
-        due.equals(series.state().claimed()) || series.unclaimed().filter(due::equals).isPresent();
+        due.equals(series.state().claimed())
+            || series.unclaimed().filter(due::equals).isPresent()
+            || series.overdue(now).filter(due::equals).isPresent();
     FindResult result = search.run(subject.topic(), subject.id(), isCurrent);
     if (!isCurrent && due.isAfter(now) && result.messages().getFirst().message() == null) {
       return planned;

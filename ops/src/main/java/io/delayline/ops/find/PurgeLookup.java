@@ -57,6 +57,8 @@ record PurgeLookup(DeploymentClient client, Duration scanTime) {
   /** A message that was due long before the purge is delivered, even if its topic has lost it. */
   private boolean mayHaveWaited(MessageStatus status, MessageId id, PurgeRule rule) {
     return status.state() == MessageState.PARKED
+        || (status.evidence() instanceof MessageSearchEvidence.InQueue queued
+            && queued.waitsForCancels())
         || id.due().plus(client.config().rules().targetGrace()).isAfter(rule.createdAt());
   }
 

@@ -73,6 +73,11 @@ public record StoredSeries(SeriesState state, Optional<Recurrence> recurrence) {
     return after(state.passedUpTo(now)).filter(state.endsAt()::isAfter);
   }
 
+  /** Returns the occurrence that is due, but neither claimed nor skipped. */
+  public Optional<Instant> overdue(Instant now) {
+    return awaited(now).filter(due -> !due.isAfter(now));
+  }
+
   /** Returns the first future occurrence that is not yet claimed. */
   public Optional<Instant> upcoming(Instant now) {
     return dueAfter(now).findFirst();
@@ -102,11 +107,15 @@ public record StoredSeries(SeriesState state, Optional<Recurrence> recurrence) {
         new CancelKey(key.topic(), new MessageId(key.delayId(), due)), position(), true);
   }
 
-  /** Returns the occurrence after the claimed one, even if it was stopped, and the claimed one. */
+  /** Returns the next occurrence, even if it was stopped, an overdue one, and the claimed one. */
   public List<IndexedMessage> currentOccurrences(Instant now) {
     Optional<Instant> next = upcoming(now).or(() -> after(state.lastClaimed()));
     List<IndexedMessage> current =
-        Stream.concat(next.stream(), claimed().stream()).map(this::occurrence).toList();
+        Stream.of(next, overdue(now), claimed())
+            .flatMap(Optional::stream)
+            .distinct()
+            .map(this::occurrence)
+            .toList();
     return current.isEmpty() ? List.of(occurrence(firstDue())) : current;
   }
 
@@ -184,7 +193,8 @@ public record StoredSeries(SeriesState state, Optional<Recurrence> recurrence) {
                   state.continuation().definitionStored()
                       ? "If it was lost, the relay sends it again within two minutes. If the series"
                           + " stays overdue, check that the target accepts records, and check"
-                          + " 'delayline backlog' for lag."
+                          + " 'delayline backlog' for lag, during which occurrences wait for"
+                          + " unread cancels."
                       : "The relay cannot continue the series, because its definition is not"
                           + " stored. Check 'delayline backlog' for lag. If there is none, send"
                           + " the definition again.");

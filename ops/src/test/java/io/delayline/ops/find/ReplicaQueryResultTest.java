@@ -2,6 +2,7 @@ package io.delayline.ops.find;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.delayline.adapter.kafka.admin.ConsumerGroupMembers;
@@ -21,10 +22,14 @@ class ReplicaQueryResultTest {
   private final List<String> queries = new ArrayList<>();
 
   private String replica(int code, String body) throws IOException {
+    return replica("/api/held", code, body);
+  }
+
+  private String replica(String path, int code, String body) throws IOException {
     InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     HttpServer server = HttpServer.create(any, 0);
     server.createContext(
-        "/api/held",
+        path,
         exchange -> {
           synchronized (queries) {
             queries.add(exchange.getRequestURI().getRawQuery());
@@ -74,5 +79,17 @@ class ReplicaQueryResultTest {
         .singleElement()
         .asString()
         .startsWith("No replica is running");
+  }
+
+  @Test
+  void findsAWaitForCancelsOnAnyReplica() throws IOException {
+    String older = replica("/api/status", 200, "{}");
+    String current = replica("/api/status", 200, "{\"cancelWaitSeconds\": 0}");
+    String waiting = replica("/api/status", 200, "{\"cancelWaitSeconds\": 0.5}");
+    String failing = replica("/api/status", 500, "{}");
+    assertThat(CancelWaitQuery.anyWaits(List.of(older, current))).isFalse();
+    assertThat(CancelWaitQuery.anyWaits(List.of(failing, current, waiting))).isTrue();
+    assertThatThrownBy(() -> CancelWaitQuery.anyWaits(List.of(current, failing)))
+        .hasMessageContaining(failing);
   }
 }

@@ -162,4 +162,13 @@ class SeriesQueryTest {
   private SeriesView show(String id) {
     return fixture.query.show("reports", id, 3).orElseThrow();
   }
+
+  @Test
+  void countsAnOverdueOccurrenceAsCurrent() {
+    fixture.everyMinute("a", 0);
+    StoredSeries series = fixture.query.definitions("reports", "a").getFirst();
+    assertThat(series.currentOccurrences(START.plusSeconds(200)))
+        .containsExactly(
+            series.occurrence(START.plusSeconds(240)), series.occurrence(START.plusSeconds(60)));
+  }
 }
