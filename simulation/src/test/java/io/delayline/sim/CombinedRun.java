@@ -46,6 +46,9 @@ final class CombinedRun {
             ? workload.bulk().start() + scenario.between(-2, 3)
             : scenario.between(0.5, settings.has(Feature.REAL_PERIODS) ? 125 : 50);
     faults.injectFrom(start);
+    if (random.nextInt(8) == 0) {
+      faults.injectOpenTransaction(start);
+    }
     workload.continueBeyond(faults.end());
     workload.writeTimeouts(start, faults.end());
     drawPurges();

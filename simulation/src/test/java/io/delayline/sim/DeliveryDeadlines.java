@@ -73,9 +73,13 @@ final class DeliveryDeadlines {
    *     polling
    */
   double appliedBy(TrackedRecord request, boolean heavy) {
+    // A request waits behind a burst in the topic, even if the time that it names is far ahead.
+    var dueAtOnce =
+        new TrackedRecord(
+            request.number, request.partition, request.written, request.written, request.target);
     return failures.deadline(
         seconds(request.written),
-        overload.applyAsDouble(request),
+        Math.max(overload.applyAsDouble(request), overload.applyAsDouble(dueAtOnce)),
         disruption ->
             hasTinyLimits()
                 || switch (disruption.cause()) {

@@ -46,7 +46,10 @@ final class Guarantees {
    */
   static final double STUCK_PARTITION = 60;
 
-  /** The same while intake works through long delays. */
+  /** The cancels of a partition that is stuck for this long may fail. */
+  static final double STUCK_AFTER = 50;
+
+  /** The lateness of a message that can be cancelled while intake works through long delays. */
   static final double BESIDE_A_BACKFILL = 20;
 
   /** The longest that SQS hides a message which waited for intake, after its replica has failed. */

@@ -75,6 +75,25 @@ final class RandomFaultInjector {
     injectDuring(start, start + duration());
   }
 
+  /** Keeps a transaction open in one partition, during or just after the other faults. */
+  void injectOpenTransaction(double earliest) {
+    double from = scenario.between(earliest, end + 2);
+    double to = from + scenario.between(5, 120);
+    var partition =
+        new SourcePartition(
+            SimEnvironment.DELAY_TOPIC, random.nextInt(settings.config().partitions()));
+    descriptions.add("open transaction in %s".formatted(partition));
+    during(
+        from,
+        to,
+        () -> env.topics().openTransaction(partition),
+        () -> env.topics().unblock(partition));
+    disrupt(Cause.BROKER_OUTAGE, from, to);
+    if (to - from + Guarantees.FAILOVER >= Guarantees.STUCK_AFTER) {
+      env.stuckPartitions().add(partition);
+    }
+  }
+
   /** Like {@link #injectFrom}, with a given end of the first fault. */
   void injectDuring(double start, double firstEnd) {
     end = start;

@@ -62,6 +62,7 @@ final class SimEnvironment {
   private final DeadLetterOracle deadLetters = new DeadLetterOracle(this);
   private final WrittenRequests requests = new WrittenRequests();
   private final List<Disruption> disruptions = new ArrayList<>();
+  private final Set<SourcePartition> stuckPartitions = new HashSet<>();
   private final SimFleet fleet;
   private final int partitions;
   private final Map<RecordOrigin, Integer> numbers = new HashMap<>();
@@ -205,6 +206,11 @@ final class SimEnvironment {
   /** The changes of the fleet, and the faults that a {@link RandomFaultInjector} has drawn. */
   List<Disruption> disruptions() {
     return disruptions;
+  }
+
+  /** The partitions that a fault has blocked for so long that their cancels may fail. */
+  Set<SourcePartition> stuckPartitions() {
+    return stuckPartitions;
   }
 
   boolean isDisrupted(Disruption.Cause cause, double from, double to) {

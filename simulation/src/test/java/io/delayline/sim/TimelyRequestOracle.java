@@ -26,7 +26,7 @@ record TimelyRequestOracle(SimEnvironment env, Map<TrackedRecord, TrackedRecord>
             .map(event -> event.properties().get(LifecycleEvent.REQUEST))
             .collect(Collectors.toSet());
     requests.forEach((message, request) -> {
-      if (message.delivered() && isTimely(request, message.due)) {
+      if (message.delivered() && isTimely(request, message, message.due)) {
         violations.add("timely request failed: %s for %s".formatted(request, message));
       }
       if (follows(request, message) && notFound.contains(request.origin().toString())) {
@@ -44,14 +44,16 @@ record TimelyRequestOracle(SimEnvironment env, Map<TrackedRecord, TrackedRecord>
           && later.tracked.target.equals(definition.tracked.target)
           && later.tracked.created.isAfter(definition.tracked.created)
           && definition.outputs.stream()
-              .anyMatch(output -> isTimely(later.tracked, output.due()))) {
+              .anyMatch(output -> isTimely(later.tracked, definition.tracked, output.due()))) {
         violations.add("timely stop failed: %s for %s".formatted(later, definition));
       }
     }
   }
 
-  private static boolean isTimely(TrackedRecord request, Instant due) {
-    return seconds(request.written) <= seconds(due) - Guarantees.TIMELY_REQUEST;
+  private boolean isTimely(TrackedRecord request, TrackedRecord message, Instant due) {
+    return seconds(request.written) <= seconds(due) - Guarantees.TIMELY_REQUEST
+        && !env.stuckPartitions().contains(request.partition)
+        && !env.stuckPartitions().contains(message.partition);
   }
 
   private static boolean follows(TrackedRecord request, TrackedRecord message) {
