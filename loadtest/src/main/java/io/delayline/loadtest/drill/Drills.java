@@ -76,6 +76,8 @@ final class Drills {
           BrokerRestartDrill.ROLLING,
           BrokerRestartDrill.KILL,
           new DynamoDbOutageDrill("table-down", "DynamoDB is unavailable across two ticks."),
+          TimelyCancelDrill.FROZEN,
+          TimelyCancelDrill.TABLE_DOWN,
           new SqsOutageDrill("queue-down", "SQS is unavailable for 3 minutes under load."),
           new S3OutageDrill(
               "s3-down", "S3 is unavailable for 3 minutes while its records are due."),

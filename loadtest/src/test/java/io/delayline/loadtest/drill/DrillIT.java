@@ -49,6 +49,18 @@ class DrillIT {
   }
 
   @Test
+  @Order(3)
+  void timelyCancelsTakeEffectAfterAFreeze() {
+    DrillTestSupport.assertPasses("cancel-sigstop", testbed);
+  }
+
+  @Test
+  @Order(4)
+  void timelyCancelsTakeEffectAfterADynamoDbOutage() {
+    DrillTestSupport.assertPasses("cancel-table-down", testbed);
+  }
+
+  @Test
   void freezeBeyondLeaseExpiryCausesFewDuplicates() {
     DrillTestSupport.assertPasses("sigstop", testbed);
   }

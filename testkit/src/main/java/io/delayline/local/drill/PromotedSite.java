@@ -18,12 +18,17 @@ public final class PromotedSite {
 
   public static Site in(World world, String name) {
     Site site = Site.in(world, name);
+    writeCheckpoint(site);
+    return site;
+  }
+
+  /** For a site on which no replica has run. */
+  public static void writeCheckpoint(Site site) {
     long second = Instant.now().getEpochSecond() + SECONDS_AHEAD;
     for (int shard = 0; shard < SHARDS; shard++) {
       site.rows().cursor(shard, second);
     }
     site.rows().control("frontier", "second", AttributeValue.fromN(String.valueOf(second)));
     site.rows().control("frontier", "shards", AttributeValue.fromN(String.valueOf(SHARDS)));
-    return site;
   }
 }
