@@ -15,6 +15,7 @@ interface ComparedSystem extends AutoCloseable {
     LATEST,
     V0_4_0,
     V0_5_0,
+    V0_6_0,
     PRODUCER,
     ARTEMIS;
 
@@ -23,6 +24,7 @@ interface ComparedSystem extends AutoCloseable {
       return switch (this) {
         case V0_4_0 -> "0.4.0";
         case V0_5_0 -> "0.5.0";
+        case V0_6_0 -> "0.6.0";
         default -> name().toLowerCase(Locale.ROOT);
       };
     }

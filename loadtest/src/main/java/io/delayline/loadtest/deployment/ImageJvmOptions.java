@@ -28,7 +28,8 @@ public final class ImageJvmOptions {
   }
 
   /**
-   * Returns the options of the JIT compilers for {@code _JAVA_OPTIONS}. Earlier images had none.
+   * Returns the options of the JIT compilers for {@code _JAVA_OPTIONS}. Images before 0.6.0 had
+   * none.
    */
   public static String forCompilers() {
     return read("compiler.options")

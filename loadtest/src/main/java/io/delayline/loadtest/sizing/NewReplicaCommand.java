@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
             + " to three minutes for each run.%n",
     footer = {
       "",
-      "Example: loadtest/new-replica ids --with-release",
+      "Example: loadtest/new-replica ids --with 0.6.0",
       "Exit codes: 0 measured, 1 with this build, a message was missing, early or delivered"
           + " although cancelled, or a cancel failed, 2 invalid usage."
     })
@@ -54,7 +54,14 @@ public final class NewReplicaCommand implements Callable<Integer> {
   @Option(names = "--repeat", paramLabel = "N", description = "Runs per version. Default: 3.")
   private int repetitions = 3;
 
-  @Option(names = "--with-release", description = "Alternates this build with 0.5.0.")
+  @Option(
+      names = "--with",
+      split = ",",
+      paramLabel = "RELEASE",
+      description = "Alternates this build with 0.5.0, 0.6.0 or both.")
+  private List<String> releases = new ArrayList<>();
+
+  @Option(names = "--with-release", description = "The same as --with 0.5.0.")
   private boolean withRelease;
 
   @Option(
@@ -73,9 +80,16 @@ public final class NewReplicaCommand implements Callable<Integer> {
     if (perSecond < 1 || repetitions < 1) {
       throw new IllegalArgumentException("--rate and --repeat must be positive.");
     }
+    if (!List.of("0.5.0", "0.6.0").containsAll(releases)) {
+      throw new IllegalArgumentException("--with accepts only 0.5.0 and 0.6.0.");
+    }
     SequencedMap<String, NewReplicaRun.Build> builds = new LinkedHashMap<>();
     builds.put("this build", withImageOptions(RelayJar.find(), ImageJvmOptions.forCompilers()));
-    if (withRelease) {
+    if (releases.contains("0.6.0")) {
+      builds.put(
+          "0.6.0", withImageOptions(ReleasedJar.V0_6_0.find(), ImageJvmOptions.forCompilers()));
+    }
+    if (withRelease || releases.contains("0.5.0")) {
       builds.put("0.5.0", withImageOptions(ReleasedJar.V0_5_0.find(), ""));
     }
     SequencedMap<String, List<NewReplicaRun.Result>> results = new LinkedHashMap<>();

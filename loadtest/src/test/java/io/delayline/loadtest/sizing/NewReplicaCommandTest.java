@@ -1,0 +1,17 @@
+package io.delayline.loadtest.sizing;
+
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+class NewReplicaCommandTest {
+  @Test
+  void refusesAReleaseThatItCannotRun() {
+    var command = CommandLine.populateCommand(new NewReplicaCommand(), "IDS", "--with=0.6.0,0.4.0");
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(command::call)
+        .withMessage("--with accepts only 0.5.0 and 0.6.0.");
+  }
+}
