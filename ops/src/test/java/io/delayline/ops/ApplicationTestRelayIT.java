@@ -252,6 +252,54 @@ class ApplicationTestRelayIT {
         .containsExactly("1 minutes before", "0 minutes before");
   }
 
+  @Test
+  void replaysATimelyCancelOfAMessageThatIsOverdueByThen() throws Exception {
+    Instant due = Instant.now().minusSeconds(3_600);
+    String until = "delay-until=" + due.toEpochMilli();
+    Instant end = Instant.now().minus(DAY.multipliedBy(2));
+    long written = end.minusSeconds(7_200).toEpochMilli();
+    for (var record :
+        List.of(
+            record("delay", "cancelled", "delay-id=a", until),
+            record("delay", "kept", "delay-id=b", until),
+            record("delay", "", "delay-id=a", "delay-cancel=true", until))) {
+      producer
+          .send(new ProducerRecord<>("delay", 0, written, null, record.value(), record.headers()))
+          .get();
+    }
+    relay.advance(Duration.ZERO);
+    int beforeReplay = values(target).size();
+
+    new TestRelayClient(relay.uri()).resetAndReplay(Instant.ofEpochMilli(written), end);
+    relay.advance(Duration.ZERO);
+
+    assertThat(values(target).stream().skip(beforeReplay)).containsExactly("kept");
+  }
+
+  @Test
+  void waitsInRealTimeForACancelBehindAnOpenTransaction() throws Exception {
+    try (var transactional =
+        kafka.producer(Map.of("transactional.id", target, "transaction.timeout.ms", "300000"))) {
+      transactional.initTransactions();
+      String until = "delay-until=" + relay.clock().instant().plusSeconds(35).toEpochMilli();
+      send("cancelled", "delay-id=a", until);
+      send("kept", "delay-id=b", until);
+      send("no id", until);
+      transactional.beginTransaction();
+      transactional.send(record("delay", "aborted", "delay-for=1h")).get();
+      send("", "delay-id=a", "delay-cancel=true", until);
+
+      Awaitility.await()
+          .atMost(TIMEOUT.multipliedBy(2))
+          .pollInterval(Duration.ofSeconds(1))
+          .until(() -> values(target).contains("no id"));
+      transactional.abortTransaction();
+    }
+
+    Awaitility.await().atMost(TIMEOUT).until(() -> values(target).contains("kept"));
+    assertThat(values(target)).containsExactly("no id", "kept");
+  }
+
   /** Two cached Spring contexts take turns on one broker. */
   @Test
   @SuppressWarnings("NullAway") // the extension does not use its context

@@ -1,5 +1,6 @@
 package io.delayline.ops.testrelay;
 
+import io.delayline.cancel.CancellationCheck;
 import io.delayline.cancel.CancellationCheck.CancelVerdict;
 import io.delayline.config.Config;
 import io.delayline.delivery.MessageDeliverer;
@@ -9,6 +10,7 @@ import io.delayline.index.IndexOperation;
 import io.delayline.model.DeadLetter;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryPath;
+import io.delayline.model.MessageId;
 import io.delayline.model.PrintableText;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.SourceRecord;
@@ -26,17 +28,22 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
  * Holds the unsettled records and processes them in the order of time. Each record has one next
- * step, which runs at its own time even if the clock has jumped far past it. Not thread-safe.
+ * step, which runs at its own time even if the clock has jumped far past it.
+ *
+ * <p>While the delay topics have unread records, time stops at the {@link #horizon} for requests
+ * and for the messages that they can cancel. Not thread-safe.
  */
 final class MessageScheduler {
   /** The sends between two waits for Kafka stay well below the producers' limits. */
@@ -94,6 +101,15 @@ final class MessageScheduler {
   /** Ends a series when this record, its last occurrence, is settled. */
   private final IdentityHashMap<HeldRecord, Runnable> finishing = new IdentityHashMap<>();
 
+  /** The steps that wait for the horizon, by the due time of their messages. */
+  private final NavigableMap<Instant, List<Step>> beyondHorizon = new TreeMap<>();
+
+  /** All records that were written before this time have been added. */
+  private Instant readUpTo = MessageId.LATEST_DUE;
+
+  /** At this time, no unread request that must take effect has reached its cancel window. */
+  private Instant horizon = MessageId.LATEST_DUE;
+
   private TopicSnapshot snapshot;
   private MessageDeliverer deliverer;
   private String failureCause = "";
@@ -103,7 +119,13 @@ final class MessageScheduler {
   MessageScheduler(Config config, OutputPorts ports, RateLimitedLogger warnings) {
     this.config = config;
     this.topics = ports.topics();
-    this.replica = new ReplicaComponents(config, sends.track(ports), sends, warnings);
+    this.replica =
+        new ReplicaComponents(
+            config,
+            sends.track(ports),
+            sends,
+            () -> Collections.min(List.of(sends.instant(), horizon)),
+            warnings);
     this.snapshot = new TopicSnapshot(topics);
     this.deliverer = replica.newDeliverer(snapshot);
   }
@@ -115,8 +137,26 @@ final class MessageScheduler {
     steps.add(new Step(now, record, () -> dispatch(record, replica.accept(source))));
   }
 
+  /** Notes that {@link #runUntil} has seen all records that were written before this time. */
+  void setReadUpTo(Instant time) {
+    readUpTo = time;
+  }
+
+  private void moveHorizon(Instant now) {
+    var cancellation = config.cancellation();
+    if (cancellation.mode() != Config.CancelMode.OFF) {
+      Duration slack =
+          config.cancelPolicy().guaranteedMargin().minus(cancellation.window()).minusSeconds(1);
+      horizon = Collections.max(List.of(readUpTo.plus(slack), now.minus(cancellation.maxWait())));
+      Map<Instant, List<Step>> released = beyondHorizon.headMap(horizon, true);
+      released.values().forEach(steps::addAll);
+      released.clear();
+    }
+  }
+
   /** Runs all steps up to and including this time, and waits for Kafka's answers. */
   void runUntil(Instant limit) {
+    moveHorizon(limit);
     if (!hasStepUntil(limit)) {
       return;
     }
@@ -200,9 +240,9 @@ final class MessageScheduler {
       case DecodedRecord.Accepted(var first) when Occurrence.is(first) ->
           scheduleOccurrence(record, replica.newSeries(first));
       case DecodedRecord.Accepted accepted ->
-          schedule(
+          scheduleDelivery(
               record,
-              accepted.message().due(),
+              accepted.message(),
               () -> check(record, accepted.message(), replica.cancellation().check()::check));
       case DecodedRecord.Cancellation request ->
           decide(
@@ -237,7 +277,7 @@ final class MessageScheduler {
 
   private void scheduleOccurrence(HeldRecord record, RunningSeries running) {
     series.add(running);
-    schedule(record, running.next().message().due(), () -> runOccurrence(record, running));
+    scheduleDelivery(record, running.next().message(), () -> runOccurrence(record, running));
   }
 
   /**
@@ -330,6 +370,23 @@ final class MessageScheduler {
     } else {
       settle(record);
     }
+  }
+
+  /** Schedules a step for the due time. It also waits for the requests that could prevent it. */
+  private void scheduleDelivery(HeldRecord record, DelayedMessage message, Runnable action) {
+    schedule(
+        record,
+        message.due(),
+        () -> {
+          if (message.due().isAfter(horizon)
+              && (Occurrence.is(message) || CancellationCheck.canBeCancelled(message))) {
+            beyondHorizon
+                .computeIfAbsent(message.due(), _ -> new ArrayList<>())
+                .add(new Step(sends.instant(), record, action));
+          } else {
+            action.run();
+          }
+        });
   }
 
   private void retryShortly(HeldRecord record, Runnable action) {

@@ -75,8 +75,15 @@ final class ReplicaComponents {
   private final SeriesReporter seriesReporter;
   private final InMemoryPurgeStore purges;
 
+  /**
+   * @param cancelClock decides whether a request is too late
+   */
   ReplicaComponents(
-      Config config, OutputPorts ports, InstantSource clock, RateLimitedLogger warnings) {
+      Config config,
+      OutputPorts ports,
+      InstantSource clock,
+      InstantSource cancelClock,
+      RateLimitedLogger warnings) {
     this.config = config;
     this.ports = ports;
     this.clock = clock;
@@ -100,7 +107,9 @@ final class ReplicaComponents {
     var trustedClock =
         new ClockSkewMonitor(
             InstantSource.fixed(Instant.EPOCH), () -> 0, config.cancelPolicy().maxClockSkew());
-    cancellation = wiring.newService(trustedClock, new Random(), () -> false);
+    cancellation =
+        CancellationWiring.onCallingThread(config, markers, index, cancelClock, registry, reporter)
+            .newService(trustedClock, new Random(), () -> false);
     indexer = wiring.newIndexer(cancellation.handler());
     seriesReporter = new SeriesReporter(registry, events, warnings, clock);
   }

@@ -34,7 +34,11 @@ final class TestRelay {
 
   private static final String FULL =
       "The waiting messages and cancels have reached the limit of %d bytes, so the test relay reads"
-          + " no further records. Reset it, or raise DELAYLINE_MAX_IN_FLIGHT_BYTES and the heap.";
+          + " no further records, and holds back the messages that those could cancel."
+          + " Reset it, or raise DELAYLINE_MAX_IN_FLIGHT_BYTES and the heap.";
+
+  /** The records that were written before the time lie below these offsets. */
+  private record EndOffsets(Instant time, Map<TopicPartition, Long> offsets) {}
 
   private final Config config;
   private final TestCluster cluster;
@@ -44,6 +48,7 @@ final class TestRelay {
   private final RateLimitedLogger warnings;
   private final ReentrantLock lock = new ReentrantLock(true);
   private MessageScheduler scheduler;
+  private Optional<EndOffsets> unreached = Optional.empty();
   private Deadline nextRetry = Deadline.after(RETRY_INTERVAL);
 
   /** Starts at the end of the delay topics, so that a restart repeats no earlier test's records. */
@@ -60,6 +65,7 @@ final class TestRelay {
     this.clock = reader.clock();
     this.warnings = warnings;
     this.scheduler = new MessageScheduler(config, ports, warnings);
+    scheduler.setReadUpTo(clock.now());
     reader.seek(cluster.endOffsets());
   }
 
@@ -78,17 +84,35 @@ final class TestRelay {
       } else {
         poll(Optional::of);
       }
+      unreached
+          .filter(ends -> reader.firstBehind(ends.offsets()).isEmpty())
+          .ifPresent(ends -> setReadUpTo(ends.time()));
       if (nextRetry.hasPassed()) {
         retry(clock.now());
         nextRetry = Deadline.after(RETRY_INTERVAL);
+        sampleEndOffsets();
       }
       scheduler.failure().ifPresent(cause -> warnings.log("send", cause + ". Retrying."));
-    } catch (KafkaException e) {
+    } catch (KafkaException | ServiceUnavailableException e) {
       warnings.log("read", "Reading the delay topics failed and is retried: " + e.getMessage());
       Thread.sleep(POLL_TIMEOUT);
     } finally {
       lock.unlock();
     }
+  }
+
+  private void sampleEndOffsets() {
+    if (config.cancellation().mode() != Config.CancelMode.OFF) {
+      unreached = Optional.empty();
+      var ends = new EndOffsets(clock.now(), cluster.endOffsets());
+      reader.followChanges(ends.offsets());
+      unreached = Optional.of(ends);
+    }
+  }
+
+  private void setReadUpTo(Instant time) {
+    scheduler.setReadUpTo(time);
+    unreached = Optional.empty();
   }
 
   /**
@@ -112,6 +136,7 @@ final class TestRelay {
       scheduler.checkOccurrences(clock.now().plus(distance.get()));
       clock.advance(distance.get());
       Thread.sleep(1); // A record that is sent from now on has a later timestamp than the advance.
+      setReadUpTo(clock.now());
       deliverUntil(clock.now());
       return scheduler.awaitedTargets();
     } finally {
@@ -153,6 +178,7 @@ final class TestRelay {
       reader.seek(ends);
       scheduler = new MessageScheduler(config, ports, warnings);
       clock.reset();
+      setReadUpTo(clock.now());
       return ends;
     } finally {
       lock.unlock();
@@ -175,6 +201,8 @@ final class TestRelay {
 
   private void replay(Map<TopicPartition, Long> ends, Instant from, Instant to) {
     long shiftMillis = Math.max(0, Duration.between(to, clock.now()).toMillis());
+    Instant resetAt = clock.now();
+    setReadUpTo(from.plusMillis(shiftMillis));
     try {
       reader.rewind(from);
       readUntil(
@@ -187,11 +215,13 @@ final class TestRelay {
           });
     } finally {
       reader.seek(ends);
+      setReadUpTo(resetAt);
     }
   }
 
   private void readUntil(
       Map<TopicPartition, Long> ends, Function<SourceRecord, Optional<SourceRecord>> selector) {
+    unreached = Optional.empty(); // Its partitions may no longer exist.
     reader.followChanges(ends);
     Deadline stalled = Deadline.after(MAX_WAIT);
     for (Optional<TopicPartition> behind = reader.firstBehind(ends);

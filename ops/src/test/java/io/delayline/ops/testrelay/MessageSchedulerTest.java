@@ -40,6 +40,7 @@ class MessageSchedulerTest {
           "DELAYLINE_MAX_IN_FLIGHT_BYTES", "8000000");
 
   private Instant now = START;
+  private int partition;
   private long offset;
   private final FakeEmitter emitter = new FakeEmitter(() -> now);
   private final FakeDeadLetterSink deadLetters = new FakeDeadLetterSink();
@@ -129,6 +130,73 @@ class MessageSchedulerTest {
 
     assertThat(delivered()).containsExactly("c", "d");
     assertThat(results()).containsExactly("a cancelled", "b cancelled", "c too-late", "d too-late");
+  }
+
+  @Test
+  void appliesTimelyRequestsThatAreReadAfterTheDueTime() {
+    Instant due = START.plusSeconds(30);
+    Stream.of("a", "b", "c", "kept").forEach(id -> send(id, "topic=orders", "id=" + id, "for=30s"));
+    send("series", "topic=orders", "id=s", "every=30s");
+    send("no id", "topic=orders", "for=40s");
+    scheduler.setReadUpTo(START);
+
+    runUntil(START.plusSeconds(600));
+    assertThat(delivered()).containsExactly("no id");
+
+    send(START, "", "topic=orders", "id=a", "cancel=true");
+    send(START, "", "topic=orders", "id=b", "cancel=true", "until=" + due);
+    send(START, "c2", "topic=orders", "id=c", "for=1m", "replaces=any");
+    send(START, "", "topic=orders", "id=s", "cancel=true");
+    scheduler.setReadUpTo(now);
+    runUntil(now);
+
+    assertThat(delivered()).containsExactly("no id", "kept", "c2");
+    assertThat(results()).endsWith("a cancelled", "b cancelled", "c moved", "s stopped");
+  }
+
+  @Test
+  void deliversOnlyTheLastVersionOfATimeoutInABacklog() {
+    scheduler.setReadUpTo(START);
+    runUntil(START.plusSeconds(600));
+
+    send(START, "0", "topic=orders", "id=a", "for=1m");
+    for (int i = 1; i <= 5; i++) {
+      send(START.plusSeconds(20L * i), "" + i, "topic=orders", "id=a", "for=1m", "replaces=any");
+    }
+    scheduler.setReadUpTo(now);
+    runUntil(now);
+
+    assertThat(delivered()).containsExactly("5");
+    assertThat(results()).hasSize(5).containsOnly("a moved");
+  }
+
+  @Test
+  void cancelsAnOverdueMessageThatIsReadAfterItsRequestInAnotherPartition() {
+    scheduler.setReadUpTo(START);
+    runUntil(START.plusSeconds(600));
+
+    send(START.plusSeconds(1), "", "topic=orders", "id=a", "cancel=true");
+    partition = 1;
+    send(START, "a", "topic=orders", "id=a", "for=1m");
+    scheduler.setReadUpTo(now);
+    runUntil(now);
+
+    assertThat(delivered()).isEmpty();
+    assertThat(results()).endsWith("a cancelled");
+  }
+
+  @Test
+  void waitsForUnreadRequestsNoLongerThanTheLongestWait() {
+    send("a", "topic=orders", "id=a", "for=3d");
+    scheduler.setReadUpTo(START);
+
+    runUntil(DUE.plus(Duration.ofHours(6)).minusMillis(1));
+    assertThat(delivered()).isEmpty();
+    runUntil(now.plusMillis(1));
+    send(START, "", "topic=orders", "id=a", "cancel=true");
+
+    assertThat(delivered()).containsExactly("a");
+    assertThat(results()).containsExactly("a too-late");
   }
 
   @Test
@@ -359,7 +427,7 @@ class MessageSchedulerTest {
             .map(header -> header.split("=", 2))
             .map(parts -> Header.of("delay-" + parts[0], parts[1]))
             .toList();
-    var origin = new RecordOrigin("delay", 0, offset++);
+    var origin = new RecordOrigin("delay", partition, offset++);
     scheduler.add(new SourceRecord(origin, timestamp, null, value.getBytes(UTF_8), parsed), now);
     scheduler.runUntil(now);
   }
