@@ -1,6 +1,7 @@
 package io.delayline.ops.deadletter;
 
 import io.delayline.adapter.kafka.OperatorClients;
+import io.delayline.adapter.kafka.admin.ConsumerGroupLag;
 import io.delayline.adapter.kafka.consumer.KafkaRecordReader;
 import io.delayline.config.Config;
 import io.delayline.index.IndexEntry;
@@ -19,6 +20,7 @@ import io.delayline.ops.send.RejectionForecast;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
 import io.delayline.runtime.ConfigurationException;
+import io.delayline.runtime.Sleeper;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -46,17 +48,29 @@ record ResendOperation(ReplicaRules rules, RecordReader reader, HeaderOverrides 
    */
   private static final Duration TIMESTAMP_LOOKUP = Duration.ofSeconds(30);
 
+  private static final Duration OFFSETS_TIMEOUT = Duration.ofSeconds(15);
+
   private DeploymentClient client() {
     return rules.client();
   }
 
   ResendRecordBuilder builder() {
     boolean cancellation = client().config().cancellation().mode() != Config.CancelMode.OFF;
+    var intake =
+        new IntakeBarrier(
+            () ->
+                ConsumerGroupLag.of(
+                    client().kafka(),
+                    client().groupId(),
+                    client().config().topics().delayTopics(),
+                    OFFSETS_TIMEOUT),
+            Sleeper.real());
     return new ResendRecordBuilder(
         client().config().topics().inOrder(),
         overrides,
         rules.decoder(),
-        () -> cancellation ? client().cancels()::isCancelled : _ -> false);
+        () -> cancellation ? client().cancels()::isCancelled : _ -> false,
+        cancellation ? intake::laggingPartition : Optional::empty);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.delayline.ops.deadletter;
 
+import io.delayline.cancel.CancellationCheck;
 import io.delayline.codec.BundleBase64;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.NewerBundleVersionException;
@@ -39,12 +40,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param topics the dead-letter topic of each delay topic
  * @param cancels returns, for each bundle, a test for the messages that are cancelled by now
+ * @param laggingPartition returns a partition whose requests that test may not know yet
  */
 public record ResendRecordBuilder(
     Map<String, String> topics,
     HeaderOverrides overrides,
     RecordDecoder decoder,
-    Supplier<Predicate<DelayedMessage>> cancels) {
+    Supplier<Predicate<DelayedMessage>> cancels,
+    Supplier<Optional<String>> laggingPartition) {
   private static final String TABLE_ORIGIN_PREFIX = "table-";
 
   /** A dead letter cannot be resent. The message is shown to the operator. */
@@ -182,6 +185,7 @@ public record ResendRecordBuilder(
     }
     List<SourceRecord> records = new ArrayList<>();
     List<DelayedMessage> messages = decodeBundle(origin, letter.value());
+    requireAppliedRequests(messages);
     Predicate<DelayedMessage> isCancelled = cancels.get();
     for (DelayedMessage message : messages) {
       String topic = message.source().origin().topic();
@@ -205,6 +209,18 @@ public record ResendRecordBuilder(
       }
     }
     return records;
+  }
+
+  private void requireAppliedRequests(List<DelayedMessage> messages) throws NotResendableException {
+    Optional<String> lagging =
+        messages.stream().anyMatch(CancellationCheck::canBeCancelled)
+            ? laggingPartition.get()
+            : Optional.empty();
+    if (lagging.isPresent()) {
+      throw new NotResendableException(
+          "The replicas have not read partition %s to its end, and it may have cancels for the messages of this bundle. Resend it when they have caught up."
+              .formatted(lagging.get()));
+    }
   }
 
   private static List<DelayedMessage> decodeBundle(String origin, byte @Nullable [] stored)

@@ -54,7 +54,8 @@ class DeadLetterResenderTest {
             Map.of("delay", "delay.dlt"),
             new HeaderOverrides(Map.of(), Set.of()),
             OpsFixtures.decoder(),
-            () -> _ -> false));
+            () -> _ -> false,
+            Optional::empty));
   }
 
   private static List<PlannedResend> letters(int... offsets) {

@@ -103,7 +103,8 @@ class ResendCheckTest {
                 Map.of("delay", "delay.dlt"),
                 overrides(changes),
                 client.config().recordDecoder(),
-                () -> _ -> false),
+                () -> _ -> false,
+                Optional::empty),
             new RejectionForecast(
                 OpsFixtures.rulesOf(client),
                 name -> topics.getOrDefault(name, new TopicFacts(false, 2, Map.of()))),

@@ -80,7 +80,8 @@ class ResendPlannerTest {
             Map.of("delay", "delay.dlt"),
             new HeaderOverrides(overrides, Set.of()),
             DECODER,
-            () -> _ -> false);
+            () -> _ -> false,
+            Optional::empty);
     var positions = new PositionLookup(origin -> Optional.ofNullable(delayTopic.get(origin)));
     var planner =
         new ResendPlanner(

@@ -13,6 +13,7 @@ import io.delayline.model.Bundle;
 import io.delayline.model.DeadLetter;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryTarget;
+import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
@@ -31,7 +32,9 @@ class ResendRecordBuilderTest {
   private static final Map<String, String> TOPICS = Map.of("delay", "delay.dlt");
   private static final RecordOrigin POSITION = new RecordOrigin("delay.dlt", 0, 5);
 
-  private static List<SourceRecord> build(SourceRecord letter, Map<String, String> overrides)
+  private Optional<String> laggingPartition = Optional.empty();
+
+  private List<SourceRecord> build(SourceRecord letter, Map<String, String> overrides)
       throws ResendRecordBuilder.NotResendableException {
     var plan =
         new PlannedResend(OpsFixtures.metadata(letter), Optional.empty(), Optional.empty(), false);
@@ -39,7 +42,8 @@ class ResendRecordBuilderTest {
             TOPICS,
             new HeaderOverrides(overrides, Set.of()),
             OpsFixtures.decoder(),
-            () -> message -> message.id().delayId().equals("cancelled"))
+            () -> message -> message.id().delayId().equals("cancelled"),
+            () -> laggingPartition)
         .build(letter, plan, OpsFixtures.NOON);
   }
 
@@ -184,7 +188,8 @@ class ResendRecordBuilderTest {
             Map.of("other", "delay.dlt", "delay", "delay.dlt"),
             new HeaderOverrides(Map.of(), Set.of()),
             OpsFixtures.decoder(),
-            () -> _ -> false);
+            () -> _ -> false,
+            Optional::empty);
 
     var plan =
         new PlannedResend(OpsFixtures.metadata(letter), Optional.empty(), Optional.empty(), false);
@@ -222,6 +227,37 @@ class ResendRecordBuilderTest {
             "Delay-Every=mine",
             "delay-until=" + OpsFixtures.NOON.toEpochMilli(),
             "delay-id=a");
+  }
+
+  @Test
+  void refusesABundleWhoseCancelsMayBeUnread() throws Exception {
+    SourceRecord withId = bundleWith("delay-topic", "orders", "delay-id", "a");
+    assertThat(build(withId, Map.of())).hasSize(1);
+
+    laggingPartition = Optional.of("delay-2");
+
+    assertThatExceptionOfType(ResendRecordBuilder.NotResendableException.class)
+        .isThrownBy(() -> build(withId, Map.of()))
+        .withMessageContaining("partition delay-2");
+    assertThat(build(bundleWith("delay-topic", "orders"), Map.of())).hasSize(1);
+  }
+
+  private static SourceRecord bundleWith(String... headers) {
+    var source =
+        new SourceRecord(
+            new RecordOrigin("delay", 3, 17),
+            OpsFixtures.NOON,
+            null,
+            null,
+            OpsFixtures.headers(headers));
+    var id =
+        new MessageId(
+            Header.lastText(source.headers(), "delay-id").orElse("delay-3-17"),
+            OpsFixtures.NOON.plusSeconds(60));
+    var message = new DelayedMessage(source, new DeliveryTarget("orders", null), id);
+    Bundle bundle =
+        new BundlePacker(new BundleCodec(), 61_440).pack(List.of(message)).getFirst().bundle();
+    return stored("delay-queue", BundleBase64.of(bundle).getBytes(UTF_8));
   }
 
   @Test
