@@ -160,6 +160,30 @@ final class Incident {
     lagEndsAt = to;
   }
 
+  /** Keeps all partitions from the replicas, so that messages that can be cancelled wait. */
+  void stallIntake(double from, double to) {
+    scenario.at(from, () -> env.topics().partitions().forEach(env.topics()::withhold));
+    scenario.at(to, () -> env.topics().partitions().forEach(env.topics()::offer));
+    faultsEndAt = Math.max(faultsEndAt, to);
+    // A partition without new records would count as being read.
+    var ids = new IdIndexWorkload(env);
+    env.topics()
+        .partitions()
+        .forEach(each ->
+            ids.messageWithoutId(IdIndexWorkload.Placement.on(each.partition(), from + 1), 1));
+  }
+
+  /**
+   * Whether the replicas may have stopped waiting for this record, because its partition is stuck.
+   */
+  boolean isStuck(SimLedger.TrackedRecord record) {
+    double written = SeriesWorkload.seconds(record.written);
+    return record.partition.equals(LAGGING)
+        && written > Math.min(lagBeginsAt, punctualAt) - Guarantees.TIMELY_REQUEST
+        && lagEndsAt > 0
+        && written < Math.max(lagEndsAt, faultsEndAt);
+  }
+
   boolean damagesTable() {
     return damages.contains(Damage.TABLE_DELETED)
         || damages.contains(Damage.TABLE_EMPTIED)

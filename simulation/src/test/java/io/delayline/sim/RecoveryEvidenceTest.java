@@ -27,6 +27,9 @@ class RecoveryEvidenceTest extends IncidentTestBase {
   private static final SourcePartition PARTITION =
       new SourcePartition(SimEnvironment.DELAY_TOPIC, 1);
 
+  /** Only replicas that do not wait for intake can answer a timely cancel with too-late. */
+  private static final ScenarioConfig NO_WAIT = NEW_TABLE.with("CANCEL_MAX_WAIT", "0s");
+
   private void throttle(RemoteOperation operation, double from, double to) {
     s.failCalls(from, to, operation, CallFault.THROTTLE, 1);
     incident.faultsEndAt = to;
@@ -227,7 +230,7 @@ class RecoveryEvidenceTest extends IncidentTestBase {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void reportsNoSuccessForAnUnreadCancelWhoseMessageHasArrived(boolean byId) {
-    prepare(NEW_TABLE, 100, Damage.QUEUES_PURGED);
+    prepare(NO_WAIT, 100, Damage.QUEUES_PURGED);
     TrackedRecord message = workload.message(10, 80);
     s.at(20, () -> s.env().topics().partitions().forEach(s.env().topics()::withhold));
     s.at(250, () -> s.env().topics().partitions().forEach(s.env().topics()::offer));
@@ -264,7 +267,7 @@ class RecoveryEvidenceTest extends IncidentTestBase {
 
   @Test
   void keepsAMessageCancelledAlthoughARepeatOfItsCancelWasTooLate() {
-    prepare(NEW_TABLE, 50, Damage.TABLE_EMPTIED);
+    prepare(NO_WAIT, 50, Damage.TABLE_EMPTIED);
     incident.stoppedAt = 200;
     incident.recoveredAt = 300;
     incident.restartedAt = 310;

@@ -40,12 +40,16 @@ class RecoveryPackedCancelTest extends IncidentTestBase {
     return messages;
   }
 
-  /** Records the calls for markers and index entries, and leaves out those for rows. */
+  /**
+   * Records the calls for markers and index entries, and leaves out those for rows and the
+   * watermark.
+   */
   private List<String> recordCalls() {
     List<String> calls = new ArrayList<>();
     incident.onCall =
         call -> {
-          if (call.contains(" markers ") || call.contains(" index ")) {
+          if ((call.contains(" markers ") || call.contains(" index "))
+              && !call.endsWith("Watermark")) {
             calls.add(call);
           }
         };

@@ -221,6 +221,10 @@ class RecoverySimulationTest {
         faults.injectFailingCalls(incident.punctualAt, until);
       }
       incident.faultsEndAt = faults.end();
+    } else if (s.random().nextBoolean()) {
+      incident.punctualAt = incident.damagedAt - s.between(0, 400);
+      incident.stallIntake(
+          incident.punctualAt, s.between(incident.punctualAt, incident.restartedAt));
     }
     return faults;
   }

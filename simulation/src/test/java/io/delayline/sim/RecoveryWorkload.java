@@ -323,16 +323,18 @@ final class RecoveryWorkload {
     if (!record.delivered()) {
       return mayBeCancelled || mayBeMissing(record) ? Optional.empty() : Optional.of("lost");
     }
+    // Only its marker and its event show that a late request has succeeded during a wait.
+    boolean isForgotten = !writtenInTime && !knowsResults && incident.damagesTable();
     return record.appends.stream()
         .map(SimLedger.TargetAppend::at)
         .filter(at -> !isTableDamagedAt(seconds(at)))
-        // Until the recovery, a cancel takes effect only if a replica has read it in time.
+        // Until the recovery, a later cancel takes effect only if a replica has read it in time.
         .flatMap(at ->
             deliveryViolation(
                 record,
                 at,
                 seconds(at) > incident.recoveredAt
-                    ? cancelled
+                    ? cancelled && !isForgotten
                     : reportedInTime.orElse(false) && isResultReliable(record))
                 .stream())
         .findFirst();
@@ -384,11 +386,27 @@ final class RecoveryWorkload {
     if (cancelled) {
       return Optional.of("delivered although cancelled");
     }
+    TrackedRecord request = requests.get(record);
+    if (request != null
+        && mustWin(request, seconds(record.due), seconds(record.firstDeliveredAt()))) {
+      return Optional.of("delivered although its request was timely");
+    }
     if (env.purges().forbids(record, at)) {
       return Optional.of("delivered although purged");
     }
     return timingViolation(
         List.of(record), seconds(record.due), seconds(record.firstDeliveredAt()), seconds(at));
+  }
+
+  /**
+   * With the default wait, a timely request can fail only in a stuck partition or on a damaged
+   * table.
+   */
+  private boolean mustWin(TrackedRecord request, double due, double deliveredAt) {
+    return seconds(request.written) <= due - Guarantees.TIMELY_REQUEST
+        && !incident.shell.containsKey("CANCEL_MAX_WAIT")
+        && !incident.isStuck(request)
+        && !isTableDamagedAt(deliveredAt);
   }
 
   /**
@@ -444,6 +462,10 @@ final class RecoveryWorkload {
                 .computeIfAbsent(seconds(output.due()), _ -> new ArrayList<>())
                 .add(seconds(output.at())));
     for (var each : deliveries.entrySet()) {
+      if (last.timetable == null
+          && mustWin(last.tracked, each.getKey(), Collections.min(each.getValue()))) {
+        return Optional.of("ignored a timely stop for the occurrence of " + each.getKey());
+      }
       boolean deliveredAfter = Collections.min(each.getValue()) > incident.recoveredAt;
       if (deliveredAfter
           && last.timetable == null

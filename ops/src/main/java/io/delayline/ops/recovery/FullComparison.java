@@ -254,6 +254,7 @@ public final class FullComparison implements Recovery {
     // The copy's markers come first, because they hold the results that replicas have reported.
     readCopy("Restoring requests and chunks", replay::restore);
     replay.restoreFromTopicsAndReplay(reader);
+    replay.restoreWatermark();
 
     var rows = new RowWriter(context, table, inventory);
     // If the delay topics are incomplete, these rows may be the only sign of a loss.

@@ -69,7 +69,7 @@ final class MessageEvidence {
     return forms.stream().anyMatch(results::isUnverifiable) ? Verdict.UNVERIFIED : Verdict.MISSING;
   }
 
-  private boolean isCancelled(DelayedMessage message) {
+  boolean isCancelled(DelayedMessage message) {
     return cancels.stream().anyMatch(table -> table.contains(message));
   }
 }

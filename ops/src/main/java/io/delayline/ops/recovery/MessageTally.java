@@ -49,7 +49,7 @@ final class MessageTally {
       return false;
     }
     RecordPosition position = RecordPosition.of(message.source());
-    boolean isPurged = purges.find(message).isPresent();
+    boolean isPurged = isPurged(message);
     if (verdict == MessageEvidence.Verdict.WITHOUT_CONTENT) {
       if (!isPurged && withoutContent.size() < MAX_WITHOUT_CONTENT) {
         withoutContent.put(position, message);
@@ -65,6 +65,10 @@ final class MessageTally {
       notArriving.add(position);
     }
     return true;
+  }
+
+  boolean isPurged(DelayedMessage message) {
+    return purges.find(message).isPresent();
   }
 
   /** A scan can reach the row that holds a message, or its marker, after the message. */

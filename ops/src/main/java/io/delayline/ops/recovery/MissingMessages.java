@@ -36,6 +36,7 @@ final class MissingMessages {
   private final RowContents contents;
   private final MessageEvidence evidence;
   private final SettingsCheck settings;
+  private final OverdueMessageCheck overdue;
   private final Consumer<DelayedMessage> onSeen;
   private final Set<RowPartitionKey> tablePartitions = ConcurrentHashMap.newKeySet();
   private volatile boolean copyHasMessages;
@@ -63,6 +64,7 @@ final class MissingMessages {
     this.inventory = new TableInventory(scope, contents, onSeen.andThen(coverage::onStored));
     this.evidence = new MessageEvidence(context, table, scope, contents, results);
     this.settings = new SettingsCheck(context, inventory, results);
+    this.overdue = new OverdueMessageCheck(context);
   }
 
   /** Returns the messages of a row that promotion has passed. */
@@ -71,6 +73,23 @@ final class MissingMessages {
     return item instanceof ScannedItem.Row row && !scope.holds(row.key())
         ? onRow(row, () -> tablePartitions.add(row.key().key()))
         : List.of();
+  }
+
+  /** Like {@link #onTableItem}, if an earlier search has read the rows after the cutoff. */
+  void onTableItemAgain(ScannedItem item) {
+    inventory.add(item);
+    if (item instanceof ScannedItem.Row row && !row.bundle().isReference()) {
+      RowPartitionKey key = row.key().key();
+      if (key.start().isBefore(context.cutoff()) && key.start().isAfter(context.waitingFrom())) {
+        messagesOf(row).forEach(this::sampleIfOverdue);
+      }
+    }
+  }
+
+  private void sampleIfOverdue(DelayedMessage message) {
+    if (overdue.mayHaveWaited(message) && !tally.isPurged(message)) {
+      overdue.add(message);
+    }
   }
 
   void endTable() {
@@ -91,6 +110,7 @@ final class MissingMessages {
     for (DelayedMessage message : messages) {
       onSeen.accept(message);
       coverage.onStored(message);
+      sampleIfOverdue(message);
       if (isMissing(message, List.of())) {
         onMissing.run();
       }
@@ -102,8 +122,11 @@ final class MissingMessages {
     Optional<DelayedMessage> message = record.decoded().messageToDeliver();
     message.ifPresent(onSeen);
     coverage.onRecord(record.source());
+    overdue.onRecord(record);
     if (scope.holds(record)) {
       tally.markUnread(RecordPosition.of(record.source()));
+    } else if (hasKnownDueTime(record)) {
+      message.ifPresent(this::sampleIfOverdue);
     }
     boolean isMissing =
         !scope.holds(record)
@@ -114,6 +137,18 @@ final class MissingMessages {
                 .filter(each -> isMissing(each, record.earlier()))
                 .isPresent();
     settings.onRecord(record, isMissing);
+  }
+
+  private boolean hasKnownDueTime(SourceReader.TopicRecord record) {
+    return record.earlier().isEmpty()
+        && (context.settings().areKnownAt(record.source().timestamp())
+            || !SourceReader.takesDelayFromSettings(record.source()));
+  }
+
+  private boolean isStoredOrFinished(DelayedMessage message) {
+    return inventory.messages.contains(RecordPosition.of(message.source()))
+        || results.hasDeadLetterAt(message.source().origin())
+        || evidence.isCancelled(message);
   }
 
   private boolean isMissing(DelayedMessage message, List<DelayedMessage> earlier) {
@@ -154,7 +189,8 @@ final class MissingMessages {
         contents.lostSlices(),
         results.unreadTopics(),
         results.incompleteTargets(),
-        settings.describe());
+        settings.describe(),
+        overdue.firstMissing(this::isStoredOrFinished));
   }
 
   void requireChoice() {

@@ -53,7 +53,7 @@ final class PastCancelResults {
    */
   static PastCancelResults read(RecoveryContext context, PastResults topics) {
     var results = new PastCancelResults(context.config().cancellation().window());
-    Optional<Instant> since = Optional.of(context.cutoff().minus(results.window));
+    Optional<Instant> since = Optional.of(context.waitingFrom().minus(results.window));
     Optional<String> events = context.config().cancellation().eventsTopic();
     events.ifPresent(topic -> topics.read(topic, since, parsing(results::onFirstReading)));
     // The second pass reads the whole topic, because a success can precede its repeat by any time.

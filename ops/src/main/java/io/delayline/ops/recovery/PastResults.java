@@ -63,7 +63,8 @@ final class PastResults {
    * @param readFrom the timestamp from which the deliveries are known
    * @param completeSince the target may have deleted the records that it received earlier
    */
-  private record Target(PositionSet delivered, Instant readFrom, Instant completeSince) {}
+  private record Target(
+      PositionSet delivered, PositionSet beforeCutoff, Instant readFrom, Instant completeSince) {}
 
   private final RecoveryContext context;
   private final Map<String, Target> targets = new ConcurrentHashMap<>();
@@ -102,6 +103,11 @@ final class PastResults {
                   results.unreadTopics.contains(topic) ? Instant.MAX : Instant.MIN));
     }
     return results;
+  }
+
+  /** Returns results that know no dead letters. */
+  static PastResults ofTargets(RecoveryContext context) {
+    return new PastResults(context);
   }
 
   /** Returns false if the topic cannot be read, which the plan then reports. */
@@ -188,6 +194,22 @@ final class PastResults {
         && target(message).delivered().contains(RecordPosition.of(message.source()));
   }
 
+  /** Whether a message that was due before the cutoff had also arrived by then. */
+  boolean wasDeliveredBeforeCutoff(DelayedMessage message) {
+    return target(message.target().topic(), message.due())
+        .beforeCutoff()
+        .contains(RecordPosition.of(message.source()));
+  }
+
+  /** Whether the target proves that it has not received a message due before the cutoff. */
+  boolean wasNeverDelivered(DelayedMessage message) {
+    String topic = message.target().topic();
+    Target target = target(topic, message.due().minus(context.config().service().maxClockSkew()));
+    return !target.delivered().contains(RecordPosition.of(message.source()))
+        && message.due().isAfter(target.completeSince())
+        && !unreadTopics.contains(topic);
+  }
+
   /** Whether compaction or retention may have removed the message from its target. */
   boolean isUnverifiable(DelayedMessage message) {
     Instant sent = Collections.max(List.of(message.due(), message.source().timestamp()));
@@ -207,10 +229,13 @@ final class PastResults {
             && written.isBefore(context.cutoff())
             && (message.due().isBefore(context.cutoff())
                 || !context.settings().areKnownAt(written));
-    Instant from = mayBeEarlier ? written : context.cutoff();
+    return target(message.target().topic(), mayBeEarlier ? written : context.cutoff());
+  }
+
+  private Target target(String topic, Instant from) {
     return targets.compute(
-        message.target().topic(),
-        (topic, known) ->
+        topic,
+        (_, known) ->
             known != null && !known.readFrom().isAfter(from) ? known : readTarget(topic, from));
   }
 
@@ -223,13 +248,24 @@ final class PastResults {
         Collections.max(
             List.of(Instant.EPOCH, needed.minus(Duration.between(needed, context.cutoff()))));
     var delivered = new PositionSet();
-    read(topic, Optional.of(from), record -> position(record).ifPresent(delivered::add));
-    return new Target(delivered, from, completeSince(topic));
+    var beforeCutoff = new PositionSet();
+    read(
+        topic,
+        Optional.of(from),
+        record -> {
+          Optional<RecordPosition> position = position(record);
+          position.ifPresent(delivered::add);
+          if (record.timestamp().isBefore(context.cutoff())) {
+            position.ifPresent(beforeCutoff::add);
+          }
+        });
+    return new Target(delivered, beforeCutoff, from, completeSince(topic));
   }
 
   /** Makes the next lookup for each target read that topic again. */
   void forgetTargets() {
-    targets.replaceAll((_, old) -> new Target(old.delivered(), Instant.MAX, old.completeSince()));
+    targets.replaceAll((_, old) ->
+        new Target(old.delivered(), old.beforeCutoff(), Instant.MAX, old.completeSince()));
   }
 
   /** The targets that may have deleted deliveries since the cutoff. */

@@ -88,7 +88,7 @@ public final class QueueRecovery implements Recovery {
           newSearch(
               new SearchScope.Running(loss, Instant.MAX, Optional.empty()),
               PastResults.read(context, Optional.empty()));
-      context.reader().scan("Listing the messages", table, search.inventory::add);
+      context.reader().scan("Listing the messages", table, search::onTableItemAgain);
       searchTopics(search, Optional.empty());
     }
   }

@@ -60,6 +60,17 @@ public record RecoveryContext(
     return damagedAt().minus(MARGIN);
   }
 
+  /**
+   * Messages that were due from this time on may still be in the queue, where they wait for intake.
+   * They need their markers, although they count as delivered.
+   */
+  Instant waitingFrom() {
+    Config.CancelMode mode = config().cancellation().mode();
+    return mode == Config.CancelMode.OFF
+        ? cutoff()
+        : cutoff().minus(config().cancellation().maxWait());
+  }
+
   ClockSkewMonitor clock() {
     return new ClockSkewMonitor(host.wall(), host.nanos(), config().service().maxClockSkew());
   }

@@ -3,6 +3,7 @@ package io.delayline.ops.recovery;
 import io.delayline.purge.PurgeRule;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -82,8 +83,15 @@ final class RecoveryPlanner {
   private void checkTimes() {
     Instant cutoff = damagedAt.minus(RecoveryContext.MARGIN);
     warnings.add(
-        "Messages that were due before %s (five minutes before --damaged-at) count as delivered. If deliveries or promotion were already late then, pass the time when that began as --damaged-at."
+        "Messages that were due before %s (five minutes before --damaged-at) count as delivered. If deliveries or promotion were already late then, pass the time when that began as --damaged-at. Consumer lag can make only the messages with ids late; the metric delayline.cancels.wait shows that."
             .formatted(cutoff));
+    survey
+        .messages()
+        .overdueFrom()
+        .ifPresent(due ->
+            gaps.add(
+                "Some messages with ids that were due from %1$s on have not arrived, and this run does not restore them. They may have been waiting for the replicas to read the cancels. Unless you have purged them, run the command again with --damaged-at %1$s or an earlier time."
+                    .formatted(due.truncatedTo(ChronoUnit.SECONDS))));
     if (survey.start().lowestCursor().isBefore(cutoff)) {
       warnings.add(
           "Promotion has only reached %s, so the rows from there on will be delivered. If the table is itself a restored copy, pass its name as --restored-table, or those rows are duplicates."

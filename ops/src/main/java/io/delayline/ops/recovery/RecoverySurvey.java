@@ -29,6 +29,7 @@ record RecoverySurvey(
    * @param vanished those that their sources have deleted before they could be restored
    * @param withoutContent the large ones of which the sources have only a reference
    * @param incompleteTargets the targets that may have deleted the unverified ones
+   * @param overdueFrom the earliest due time before the cutoff whose message has not arrived
    */
   record Messages(
       long arriving,
@@ -38,7 +39,8 @@ record RecoverySurvey(
       int lostSlices,
       List<String> unreadTopics,
       List<String> incompleteTargets,
-      List<String> doubtsAboutSettings) {
+      List<String> doubtsAboutSettings,
+      Optional<Instant> overdueFrom) {
     /**
      * Combines these findings with those of a later search, whose message counts already include
      * the earlier ones.
@@ -52,7 +54,8 @@ record RecoverySurvey(
           Math.max(lostSlices, later.lostSlices),
           union(unreadTopics, later.unreadTopics),
           union(incompleteTargets, later.incompleteTargets),
-          union(doubtsAboutSettings, later.doubtsAboutSettings));
+          union(doubtsAboutSettings, later.doubtsAboutSettings),
+          later.overdueFrom.or(() -> overdueFrom));
     }
 
     private static List<String> union(List<String> first, List<String> second) {

@@ -118,6 +118,20 @@ final class RequestReplay {
     reader.forEach(task, requests.collected(), this::replay);
   }
 
+  /**
+   * Closes the seconds that replicas may have closed before the table lost its watermark. A replica
+   * that is catching up would otherwise report a delivered message as cancelled. Call it after the
+   * replay, which has applied all requests that were written in time for these seconds.
+   */
+  void restoreWatermark() {
+    var cancellation = context.config().cancellation();
+    MarkerStore store = table.stores().markerStore();
+    if (cancellation.mode() != Config.CancelMode.OFF
+        && (context.tableIsCopy() || store.readWatermark() == 0)) {
+      store.raiseWatermark(context.startedAt().plus(cancellation.window()).getEpochSecond());
+    }
+  }
+
   /** Stores an item of the copy that the table may lack. */
   void restore(ScannedItem item) {
     switch (item) {

@@ -8,6 +8,8 @@ import io.delayline.index.IndexEntry;
 import io.delayline.index.IndexKey;
 import io.delayline.marker.CancelKey;
 import io.delayline.order.RecordPosition;
+import io.delayline.series.Occurrence;
+import io.delayline.series.SeriesState;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -61,7 +63,7 @@ final class RequestSurvey {
     this.inventory = inventory;
     this.cancellable =
         new CancellableIds(
-            inventory, Collections.min(List.of(context.cutoff(), start.lowestCursor())));
+            inventory, Collections.min(List.of(context.waitingFrom(), start.lowestCursor())));
     // A recreated topic reports no deletions, although it lacks all records of its predecessor.
     this.deletedBefore = context.kafka().completeSince().orElse(Instant.MAX);
   }
@@ -70,7 +72,17 @@ final class RequestSurvey {
   void onTableItem(ScannedItem item) {
     if (item instanceof ScannedItem.Marker(var marker, var state)) {
       tableMarkers.add(marker, state);
+    } else if (item instanceof ScannedItem.Entry(_, var series) && !context.tableIsCopy()) {
+      // An entry that an interrupted recovery has written lacks its claims and its definition.
+      series.filter(state -> state.continuation().definitionStored()).ifPresent(this::noteOverdue);
     }
+  }
+
+  private void noteOverdue(SeriesState state) {
+    Occurrence.recurrenceOf(state.definition())
+        .flatMap(times -> times.after(state.passedUpTo(context.startedAt())))
+        .filter(due -> due.isBefore(context.cutoff()) && !due.isBefore(context.waitingFrom()))
+        .ifPresent(due -> inventory.overdueOccurrences.put(state.definition().position(), due));
   }
 
   void onItem(ScannedItem item) {

@@ -76,15 +76,16 @@ final class SeriesProgress {
   }
 
   /**
-   * The occurrences before the cutoff count as delivered, unless one still waits in the table or
-   * the series has yet to start.
+   * The occurrences before the cutoff count as delivered, unless one still waits in the table, the
+   * table shows that one is unclaimed, or the series has yet to start.
    */
   private Instant presumedDelivered(IndexEntry definition) {
     if (unsettledDefinitions.contains(definition.position()) && !hasPredecessor(definition)) {
       return Instant.EPOCH;
     }
     Instant waiting = inventory.occurrences.getOrDefault(definition.position(), Instant.MAX);
-    return Collections.min(List.of(context.cutoff(), waiting)).minusMillis(1);
+    Instant overdue = inventory.overdueOccurrences.getOrDefault(definition.position(), Instant.MAX);
+    return Collections.min(List.of(context.cutoff(), waiting, overdue)).minusMillis(1);
   }
 
   private boolean hasPredecessor(IndexEntry definition) {

@@ -25,7 +25,8 @@ record SeriesRestorer(
   /**
    * Stores the last occurrence before the damage, which may have been late, and the first one after
    * it that the series has not passed. The delay queue may have a copy of either, but only one copy
-   * gets the claim. Call it after the {@link RequestReplay}.
+   * gets the claim. If an earlier occurrence is known to be unclaimed, it stores that one instead.
+   * Call it after the {@link RequestReplay}.
    *
    * @param any an occurrence of the series
    */
@@ -57,7 +58,10 @@ record SeriesRestorer(
     if (waiting.isBefore(context.cutoff())) {
       return; // A later copy could take the claim from that one.
     }
-    aroundDamage(times.get(), state.passedUpTo(context.startedAt()))
+    Optional.ofNullable(inventory.overdueOccurrences.get(definition.position()))
+        .filter(state.lastClaimed()::isBefore)
+        .map(Stream::of)
+        .orElseGet(() -> aroundDamage(times.get(), state.passedUpTo(context.startedAt())))
         .filter(due -> due.isAfter(state.lastClaimed()) && due.isBefore(state.endsAt()))
         .filter(due -> waiting.equals(Instant.MAX) || due.isAfter(waiting))
         .forEach(due -> rows.add(occurrence.newCopy(due, context.host().random())));

@@ -39,7 +39,7 @@ final class SeriesSurvey {
       if (series.get().hasEnded()) {
         ended.add(entry.position());
       }
-      if (series.get().endsAt().isAfter(context.cutoff())
+      if (series.get().endsAt().isAfter(context.waitingFrom())
           && !occurrences.containsKey(entry.position())) {
         table.stores().idIndex().definition(entry).ifPresent(this::onMessage);
       }

@@ -2,9 +2,12 @@ package io.delayline.ops.recovery;
 
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
 import io.delayline.adapter.aws.dynamodb.TableMaintenance;
+import io.delayline.cancel.CancelRequest;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
 import io.delayline.headers.DecodedRecord;
+import io.delayline.index.IndexEntry;
+import io.delayline.index.IndexKey;
 import io.delayline.model.Bundle;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.HeaderNames;
@@ -16,6 +19,7 @@ import io.delayline.ops.terminal.ProgressReporter;
 import io.delayline.park.ParkedStore;
 import io.delayline.park.RowKey;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -42,7 +46,24 @@ final class SourceReader {
    * @param earlier the message with each earlier due time that a replica may have computed
    */
   record TopicRecord(
-      SourceRecord source, DecodedRecord decoded, boolean settled, List<DelayedMessage> earlier) {}
+      SourceRecord source, DecodedRecord decoded, boolean settled, List<DelayedMessage> earlier) {
+
+    /** Returns the ids that the record cancels or replaces. */
+    List<IndexKey> requestedIds() {
+      List<IndexKey> ids = new ArrayList<>();
+      DecodedRecord rest = decoded;
+      while (rest instanceof DecodedRecord.Indexed(IndexEntry entry, var next)) {
+        if (entry.kind() == IndexEntry.EntryKind.REQUEST) {
+          ids.add(entry.key());
+        }
+        rest = next.orElse(null);
+      }
+      if (rest instanceof DecodedRecord.Cancellation(CancelRequest cancel, _)) {
+        ids.add(new IndexKey(cancel.subject().topic(), cancel.subject().id().delayId()));
+      }
+      return ids;
+    }
+  }
 
   private static final int CONCURRENCY = TableMaintenance.SEGMENTS;
 

@@ -32,6 +32,9 @@ final class TableInventory {
   /** For each definition, the latest occurrence that promotion will deliver. */
   final Map<RecordPosition, Instant> occurrences = new ConcurrentHashMap<>();
 
+  /** For each definition, the unclaimed occurrence that may have been waiting at the cutoff. */
+  final Map<RecordPosition, Instant> overdueOccurrences = new ConcurrentHashMap<>();
+
   final PositionSet indexEntries = new PositionSet();
 
   /** The positions up to which a decided marker cancels. */

@@ -1,8 +1,5 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.cancel.CancelRequest;
-import io.delayline.headers.DecodedRecord;
-import io.delayline.index.IndexEntry;
 import io.delayline.marker.CancelKey;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
@@ -39,16 +36,10 @@ final class UnreadRequests {
   }
 
   void onRecord(SourceReader.TopicRecord record) {
-    DecodedRecord decoded = record.settled() ? null : record.decoded();
-    Instant written = record.source().timestamp();
-    while (decoded instanceof DecodedRecord.Indexed(IndexEntry entry, var next)) {
-      if (entry.kind() == IndexEntry.EntryKind.REQUEST) {
-        add(entry.key().topic(), entry.key().delayId(), written);
-      }
-      decoded = next.orElse(null);
-    }
-    if (decoded instanceof DecodedRecord.Cancellation(CancelRequest cancel, _)) {
-      add(cancel.subject().topic(), cancel.subject().id().delayId(), written);
+    if (!record.settled()) {
+      record
+          .requestedIds()
+          .forEach(id -> add(id.topic(), id.delayId(), record.source().timestamp()));
     }
   }
 
@@ -80,7 +71,8 @@ final class UnreadRequests {
     return delivered;
   }
 
-  private static int hash(String delayedId) {
+  /** Hashes an id without its attempt and its due time. */
+  static int hash(String delayedId) {
     return Math.floorMod(ATTEMPT_AND_DUE.matcher(delayedId).replaceFirst("").hashCode(), BITS);
   }
 }
