@@ -250,8 +250,8 @@ final class RecoveryWorkload {
     for (TrackedRecord record : env.ledger().entries()) {
       if (!CancelIntent.cancels(record)) {
         Optional<Boolean> reported =
-            Optional.ofNullable(
-                reportedInTime.get(new MessageId(record.id, record.due).toString()));
+            Optional.ofNullable(reportedInTime.get(new MessageId(record.id, record.due).toString()))
+                .map(inTime -> inTime && !isExcludedByResults(record));
         violation(record, reported, knowsResults)
             .ifPresent(text ->
                 violations.add(
@@ -368,6 +368,14 @@ final class RecoveryWorkload {
             .anyMatch(result ->
                 result.kind() != LifecycleEvent.EventType.TOO_LATE
                     && seconds(result.time("at").orElseThrow()) < incident.recoveredAt);
+  }
+
+  /** The success of a late request leaves out a message whose delay is too short for a cancel. */
+  private boolean isExcludedByResults(TrackedRecord record) {
+    return seconds(record.due) - seconds(record.created) < Guarantees.UNCANCELLABLE_DELAY
+        && resultsOf(record).stream()
+            .flatMap(result -> result.time(LifecycleEvent.CREATED_UP_TO).stream())
+            .allMatch(record.created::isAfter);
   }
 
   private List<LifecycleEvent> resultsOf(TrackedRecord record) {
