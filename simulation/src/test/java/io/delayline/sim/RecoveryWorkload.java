@@ -323,8 +323,7 @@ final class RecoveryWorkload {
     if (!record.delivered()) {
       return mayBeCancelled || mayBeMissing(record) ? Optional.empty() : Optional.of("lost");
     }
-    // Only its marker and its event show that a late request has succeeded during a wait.
-    boolean isForgotten = !writtenInTime && !knowsResults && incident.damagesTable();
+
     return record.appends.stream()
         .map(SimLedger.TargetAppend::at)
         .filter(at -> !isTableDamagedAt(seconds(at)))
@@ -334,10 +333,15 @@ final class RecoveryWorkload {
                 record,
                 at,
                 seconds(at) > incident.recoveredAt
-                    ? cancelled && !isForgotten
+                    ? staysCancelled(cancelled, writtenInTime, knowsResults)
                     : reportedInTime.orElse(false) && isResultReliable(record))
                 .stream())
         .findFirst();
+  }
+
+  /** Only its marker and its event show that a late request has succeeded during a wait. */
+  private boolean staysCancelled(boolean cancelled, boolean writtenInTime, boolean knowsResults) {
+    return cancelled && (writtenInTime || knowsResults || !incident.damagesTable());
   }
 
   private boolean mayBeMissing(TrackedRecord record) {
@@ -395,7 +399,9 @@ final class RecoveryWorkload {
       return Optional.of("delivered although cancelled");
     }
     TrackedRecord request = requests.get(record);
+    // A request by id takes effect only when its message has been read too.
     if (request != null
+        && (request.cancelIntent != null || !incident.isStuck(record))
         && mustWin(request, seconds(record.due), seconds(record.firstDeliveredAt()))) {
       return Optional.of("delivered although its request was timely");
     }
