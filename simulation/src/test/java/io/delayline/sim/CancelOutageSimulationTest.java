@@ -111,6 +111,22 @@ class CancelOutageSimulationTest {
     run.assertNoViolations(s.violationsOfTheManual());
   }
 
+  /** Reading the markers of a crowded second can take minutes. */
+  @ScenarioTest
+  void lateCancelsThatWaitForTheirResultsMakeNoMessageWait(ScenarioRun run) {
+    Scenario s = run.scenario(ShopLoad.CONFIG.replicas(1));
+    var shop = new ShopLoad(s);
+    shop.ids.message("a", on(0, 5), 25);
+    shop.ids.cancel("a", on(0, 24));
+    shop.ids.cancelByDueTime("b", on(1, 24), 30);
+    s.failCalls(24, 200, RemoteOperation.READ_MARKERS, CallFault.THROTTLE, 1);
+
+    s.run(100);
+
+    assertThat(s.env().cancelResults().allResults()).isEmpty();
+    assertThat(shop.problems()).noneMatch(problem -> problem.contains("cancels may"));
+  }
+
   /** The outage itself does not count towards the longest wait. */
   @ParameterizedTest
   @CsvSource({"0s, true", "1m, false"})

@@ -62,7 +62,11 @@ final class DeliveryDeadlines {
             + env.ledger().delayBySlowSend(record)
             + slowestClock();
     return failures.deadline(
-            due, extra, disruption -> affects(disruption, record), isParked(record))
+            due,
+            extra,
+            disruption -> affects(disruption, record),
+            isParked(record),
+            config.cancellation().waitsForIntake() && needsTableAtDelivery(record))
         - due;
   }
 

@@ -17,10 +17,23 @@ record FailureTable(List<Disruption> disruptions) {
 
   /** A failure counts only if it begins while the record may still be pending. */
   double deadline(double due, double extra, Predicate<Disruption> affects, boolean parked) {
+    return deadline(due, extra, affects, parked, false);
+  }
+
+  /**
+   * @param cancellable whether the record waits while requests are unread
+   */
+  double deadline(
+      double due,
+      double extra,
+      Predicate<Disruption> affects,
+      boolean parked,
+      boolean cancellable) {
     double deadline = due + Guarantees.ON_TIME;
     for (Disruption disruption : disruptions) {
       if (disruption.from() <= deadline + extra && affects.test(disruption)) {
         deadline = Math.max(deadline, deadlineAfter(disruption, due, parked));
+        deadline = cancellable ? Math.max(deadline, endOfAbandonedWait(disruption, due)) : deadline;
       }
     }
     return deadline + extra;
@@ -44,6 +57,32 @@ record FailureTable(List<Disruption> disruptions) {
           disruption.to() + Guarantees.AFTER_OUTAGE + promotion;
       case BUCKET_OUTAGE, BROKER_OUTAGE, TARGET_OUTAGE -> disruption.to() + Guarantees.AFTER_OUTAGE;
     };
+  }
+
+  /**
+   * SQS hides a waiting record for as long as the wait has lasted, unless its replica releases it.
+   */
+  private double endOfAbandonedWait(Disruption failure, double due) {
+    if (!EnumSet.of(Cause.CRASH, Cause.QUEUE_OUTAGE).contains(failure.cause())
+        || due > failure.to() + SimTimeScale.LEAD + Guarantees.CLOCK_SKEW) {
+      return due;
+    }
+    double waited =
+        disruptions.stream()
+            .filter(outage ->
+                !outage.equals(failure)
+                    && outage.overlaps(failure.from() - Guarantees.AFTER_OUTAGE, failure.to()))
+            .filter(outage ->
+                EnumSet.of(
+                        Cause.TABLE_OUTAGE,
+                        Cause.QUEUE_OUTAGE,
+                        Cause.BROKER_OUTAGE,
+                        Cause.NO_REPLICA)
+                    .contains(outage.cause()))
+            .mapToDouble(outage -> failure.to() - outage.from())
+            .max()
+            .orElse(0);
+    return failure.to() + Math.min(waited, Guarantees.ABANDONED_WAIT);
   }
 
   /** Records that become due within the bound after an event may be late by that bound. */

@@ -100,9 +100,11 @@ record IdIndexOracle(
             .filter(Objects::nonNull)
             .distinct()
             .count();
-    if (events.stream()
-        .noneMatch(event ->
-            event.properties().get(LifecycleEvent.RESULTS) instanceof Integer n && n <= messages)) {
+    if (!request.tracked().mayLoseNotFound
+        && events.stream()
+            .noneMatch(event ->
+                event.properties().get(LifecycleEvent.RESULTS) instanceof Integer n
+                    && n <= messages)) {
       violations.add("incomplete results for " + request.tracked());
     }
   }

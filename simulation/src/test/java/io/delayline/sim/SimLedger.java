@@ -52,6 +52,10 @@ final class SimLedger {
     boolean wasInTheBucket;
     boolean wasPromotedAgain;
     boolean cancelsById;
+
+    /** It was read ahead, and its partition changed its owner before polling had passed it. */
+    boolean mayLoseNotFound;
+
     String id;
     @Nullable CancelIntent cancelIntent;
 

@@ -6,6 +6,8 @@ import io.delayline.intake.MessageSource.PartitionProgress;
 import io.delayline.intake.MessageSource.RebalanceListener;
 import io.delayline.intake.PartitionOffsets;
 import io.delayline.intake.SourcePartition;
+import io.delayline.model.Header;
+import io.delayline.model.HeaderNames;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceLog;
@@ -15,6 +17,7 @@ import io.delayline.sim.CallFaultSchedule.CallPlan;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +43,7 @@ final class SimMessageSource implements MessageSource {
   private final FakeMessageSource group;
   private final SimSleeper arrival;
   private final Map<String, SourcePartition> owned = new TreeMap<>();
+  private final List<SourceRecord> overtakingRequests = new ArrayList<>();
   private boolean commitHasFailed;
   private boolean lastCommitFailed;
   private Set<Integer> throttledAtLastCommit = Set.of();
@@ -139,6 +143,9 @@ final class SimMessageSource implements MessageSource {
     group.limitPolls(env.behavior().pollSize(FakeMessageSource.MAX_POLL));
     ReadAheadBatch batch = group.readAhead(partitions, wait);
     observe(batch.records());
+    batch.records().stream()
+        .filter(record -> Header.lastText(record.headers(), HeaderNames.REPLACES).isPresent())
+        .forEach(overtakingRequests::add);
     return batch;
   }
 
@@ -269,7 +276,19 @@ final class SimMessageSource implements MessageSource {
     leave();
   }
 
+  private void allowLostResults(SourcePartition partition) {
+    for (SourceRecord request : overtakingRequests) {
+      RecordOrigin origin = request.origin();
+      if (partition.equals(SourcePartition.of(origin))
+          && origin.offset() >= env.topics().committed(partition)
+          && !env.ledger().fuzzLedger().isActive()) {
+        env.ledger().entries().get(env.number(request)).mayLoseNotFound = true;
+      }
+    }
+  }
+
   private void allowDuplicate(SourcePartition partition, String reason) {
+    allowLostResults(partition);
     env.ledger().allowDuplicate(inFlight.lost(partition), reason);
   }
 
@@ -289,6 +308,7 @@ final class SimMessageSource implements MessageSource {
 
     @Override
     public void revoked(Collection<SourcePartition> partitions) {
+      partitions.forEach(SimMessageSource.this::allowLostResults);
       ownership.revoked(partitions);
       for (SourcePartition partition : partitions) {
         owned.remove(partition.toString());
