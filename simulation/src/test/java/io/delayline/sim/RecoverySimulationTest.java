@@ -120,6 +120,7 @@ class RecoverySimulationTest {
     boolean lacksEvidence =
         !incident.kafka.showsAllRecordsOf("t0") && incident.kafka.completeSince().isPresent();
     return incident.plans.getLast().gaps().stream()
+        .filter(gap -> !workload.namesPurgedMessage(gap))
         .filter(gap -> !(lacksEvidence && gap.contains("deleted from their sources")))
         .filter(gap ->
             !(gap.contains(RecoveryWorkload.ENDED_SERIES) && workload.hasEndedWithoutProof()));

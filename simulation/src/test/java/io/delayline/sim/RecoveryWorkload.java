@@ -344,6 +344,16 @@ final class RecoveryWorkload {
     return cancelled && (writtenInTime || knowsResults || !incident.damagesTable());
   }
 
+  /**
+   * After an undo, a recovery cannot tell that a purge has dropped the message that a gap names.
+   */
+  boolean namesPurgedMessage(String gap) {
+    return env.ledger().entries().stream()
+        .filter(record -> !record.delivered() && env.purges().mayDrop(record))
+        .map(record -> Instant.ofEpochSecond(record.due.getEpochSecond()))
+        .anyMatch(due -> gap.contains("--damaged-at " + due));
+  }
+
   private boolean mayBeMissing(TrackedRecord record) {
     return env.purges().mayDrop(record) || wasOverdueAtTheGivenTime(record);
   }
