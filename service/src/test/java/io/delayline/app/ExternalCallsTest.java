@@ -152,6 +152,7 @@ class ExternalCallsTest {
           "source.session",
           "source.join",
           "source.allMembersPack",
+          "source.readGroupProgress", // IntakeProgressMonitor reports its failure
           "source.watchLogs",
           "source.reportIrregularRecords",
           "source.changedPositions",

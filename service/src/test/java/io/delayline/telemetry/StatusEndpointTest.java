@@ -31,6 +31,7 @@ class StatusEndpointTest {
         },
         "held": 3,
         "uncommitted": 0,
+        "cancelWaitSeconds": 0,
         "partitions": {"assigned": 0, "paused": 0},
         "latenessMillis": {"p50": null, "p99": null, "max": null},
         "records": {"accepted": 0, "delivered": 8, "rejected": 0, "redelivered": 0},

@@ -89,10 +89,11 @@ final class RandomFaultInjector {
         () -> env.topics().openTransaction(partition),
         () -> env.topics().unblock(partition));
     disrupt(Cause.BROKER_OUTAGE, from, to);
-    noteIfStuck(partition, to - from); }
+    noteIfStuck(partition, to - from);
+  }
 
-private void noteIfStuck(SourcePartition partition, double seconds) {
-if (seconds + Guarantees.FAILOVER >= Guarantees.STUCK_AFTER) {
+  private void noteIfStuck(SourcePartition partition, double seconds) {
+    if (seconds + Guarantees.FAILOVER >= Guarantees.STUCK_AFTER) {
       env.stuckPartitions().add(partition);
     }
   }
@@ -238,10 +239,11 @@ if (seconds + Guarantees.FAILOVER >= Guarantees.STUCK_AFTER) {
     RemoteService service = operations.iterator().next().service();
     describe("%s of %.1f of %s", mode, share, operations.size() == 1 ? operations : service);
     env.faults().add(from, to, operations, mode, share);
-if (operations.equals(Set.of(RemoteOperation.POLL)) && mode != CallFault.THROTTLE) {
- // Polls that return nothing leave the partitions with new records stuck, beside the idle ones.
- env.topics().partitions().forEach(partition -> noteIfStuck(partition, to - from));
-}
+    if (operations.equals(Set.of(RemoteOperation.POLL)) && mode != CallFault.THROTTLE) {
+      // Polls that return nothing leave the partitions with new records stuck, beside the idle
+      // ones.
+      env.topics().partitions().forEach(partition -> noteIfStuck(partition, to - from));
+    }
     disrupt(Cause.outageOf(service), from, to);
   }
 
