@@ -71,7 +71,7 @@ final class IntakeFactory {
         new IntakeProgressMonitor(
             context.ports().source(),
             context.ports().markers(),
-            intake::isWorking,
+            intake::hasJustCommitted,
             limit,
             config.cancelPolicy(),
             config.cancellation().maxWait(),

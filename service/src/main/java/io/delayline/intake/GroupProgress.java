@@ -17,6 +17,9 @@ final class GroupProgress {
   /** A partition that is being read, or whose owner is busy, changes its commit more often. */
   private static final Duration STALLED_AFTER = Duration.ofSeconds(10);
 
+  /** After an outage of the whole group, each partition gets this long to follow the first one. */
+  private static final Duration RESTART_TIME = Duration.ofSeconds(20);
+
   private final class Partition {
     final EndOffsetHistory forCommit = new EndOffsetHistory();
     final EndOffsetHistory forRequests = new EndOffsetHistory();
@@ -26,6 +29,11 @@ final class GroupProgress {
     long activeAtNanos;
     boolean wasActive;
     boolean isStuck;
+    boolean isBlocked;
+    boolean hasChanged;
+
+    /** Since when it is known that the cause of the stall is not a failure of the whole group. */
+    OptionalLong aloneSinceNanos = OptionalLong.empty();
 
     void update(MessageSource.PartitionProgress reading, Instant time, long nanos) {
       long committed = reading.committed().next();
@@ -50,17 +58,35 @@ final class GroupProgress {
       closableBefore = Math.max(closableBefore, Math.max(byCommit, byRequests));
       updateActivity(
           requests.awaitedOffset(committed, time), requests.busyAt(), reading.end(), nanos);
+      isBlocked = reading.isBlockedAt(awaitedOffset);
     }
 
     private void updateActivity(long awaited, long busy, OptionalLong end, long nanos) {
       boolean isFirst = awaitedOffset < 0;
-      boolean hasChanged = !isFirst && (awaited != awaitedOffset || busy != busyAt);
+      hasChanged = !isFirst && (awaited != awaitedOffset || busy != busyAt);
       boolean isActive = hasChanged || awaited >= end.orElse(Long.MAX_VALUE);
       activeAtNanos = isFirst || isActive ? nanos : activeAtNanos;
       wasActive |= isActive;
       isStuck &= !isActive;
       awaitedOffset = awaited;
       busyAt = busy;
+    }
+
+    /**
+     * An idle partition looks the same whether it is read or not, so only a commit shows that the
+     * group works. A commit from the start of the stall does not, because a rebalance may follow
+     * it.
+     */
+    void updateStuck(boolean hasGroupCommitted, long nanos) {
+      long stalledFor = Math.min(nanos - healthySinceNanos, nanos - activeAtNanos);
+      if (stalledFor < stuckAfter.minus(RESTART_TIME).minus(STALLED_AFTER).toNanos()) {
+        aloneSinceNanos = OptionalLong.empty();
+      } else if (isBlocked || hasGroupCommitted) {
+        aloneSinceNanos = OptionalLong.of(aloneSinceNanos.orElse(nanos));
+      }
+      isStuck |=
+          stalledFor >= stuckAfter.toNanos()
+              && nanos - aloneSinceNanos.orElse(nanos) >= RESTART_TIME.toNanos();
     }
 
     boolean isStalled(long nanos) {
@@ -91,27 +117,27 @@ final class GroupProgress {
    * Takes a reading, and returns the epoch second before which all seconds may be closed.
    *
    * @param time no later than the start of the reading
-   * @param isOwnIntakeWorking false if this replica cannot poll or commit, which is likely to be so
-   *     for the others too
+   * @param hasJustCommitted whether this replica has, which it does regularly even for idle
+   *     partitions
    */
   long update(
       Map<SourcePartition, MessageSource.PartitionProgress> readings,
       Instant time,
       long nanos,
-      boolean isOwnIntakeWorking) {
+      boolean hasJustCommitted) {
     partitions.keySet().retainAll(readings.keySet());
     readings.forEach((key, reading) ->
         partitions.computeIfAbsent(key, _ -> new Partition()).update(reading, time, nanos));
     boolean followsAGap = nanos - updatedAtNanos >= STALLED_AFTER.toNanos();
     updatedAtNanos = nanos;
-    if (followsAGap || !isOwnIntakeWorking || !areOthersRead(time, nanos)) {
+    if (followsAGap || !areOthersRead(time, nanos)) {
       healthySinceNanos = nanos;
     }
+    boolean hasGroupCommitted =
+        hasJustCommitted || partitions.values().stream().anyMatch(each -> each.hasChanged);
     long closableBefore = time.getEpochSecond() + marginSeconds;
     for (Partition partition : partitions.values()) {
-      partition.isStuck |=
-          Math.min(nanos - healthySinceNanos, nanos - partition.activeAtNanos)
-              >= stuckAfter.toNanos();
+      partition.updateStuck(hasGroupCommitted, nanos);
       if (!partition.isStuck) {
         closableBefore = Math.min(closableBefore, partition.closableBefore);
       }

@@ -55,8 +55,6 @@ public final class IntakeLoop implements LoopStep {
    */
   private static final Duration MAX_BULK_PAUSE = Duration.ofSeconds(10);
 
-  private static final Duration LONGEST_ITERATION = Duration.ofSeconds(5);
-
   private final MessageSource source;
   private final RecordDecoder decoder;
   private final BundlePacker packer;
@@ -81,7 +79,6 @@ public final class IntakeLoop implements LoopStep {
   private long lastReadAheadNanos;
   private long caughtUpNanos;
   private boolean isBulkPaused;
-  private volatile long workingUntilNanos;
 
   /**
    * Creates the loop, which joins the consumer group in its first iteration.
@@ -131,7 +128,7 @@ public final class IntakeLoop implements LoopStep {
     this.lastReadAheadNanos = nanos.getAsLong();
     this.caughtUpNanos = lastReadAheadNanos;
     this.committer = new OffsetCommitter(source, partitions, nanos);
-    this.workingUntilNanos = lastReadAheadNanos;
+
     this.requests =
         tracksRequests
             ? Optional.of(
@@ -176,15 +173,12 @@ public final class IntakeLoop implements LoopStep {
     }
     requests.ifPresent(tracker -> tracker.updateProgress(backPressure.full()));
     committer.maybeCommitAsync(!toPause.isEmpty());
-    if (!committer.hasFailedRecently()) {
-      workingUntilNanos = startNanos + LONGEST_ITERATION.toNanos();
-    }
     return true;
   }
 
-  /** Returns whether this replica is polling and committing without errors. Thread-safe. */
-  public boolean isWorking() {
-    return workingUntilNanos - nanos.getAsLong() > 0;
+  /** Returns whether Kafka has acknowledged a commit in the last few seconds. Thread-safe. */
+  public boolean hasJustCommitted() {
+    return committer.hasJustCommitted();
   }
 
   /** Gives the read-ahead its turn. Returns false if it discarded records after a clock jump. */

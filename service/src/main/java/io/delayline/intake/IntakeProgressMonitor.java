@@ -44,7 +44,7 @@ public final class IntakeProgressMonitor implements LoopStep {
 
   private final MessageSource source;
   private final MarkerStore markers;
-  private final BooleanSupplier isIntakeWorking;
+  private final BooleanSupplier hasJustCommitted;
   private final WatermarkLimit limit;
   private final Duration maxClockSkew;
   private final Duration maxWait;
@@ -66,7 +66,7 @@ public final class IntakeProgressMonitor implements LoopStep {
   public IntakeProgressMonitor(
       MessageSource source,
       MarkerStore markers,
-      BooleanSupplier isIntakeWorking,
+      BooleanSupplier hasJustCommitted,
       WatermarkLimit limit,
       CancelPolicy policy,
       Duration maxWait,
@@ -75,7 +75,7 @@ public final class IntakeProgressMonitor implements LoopStep {
       Sleeper sleeper) {
     this.source = source;
     this.markers = markers;
-    this.isIntakeWorking = isIntakeWorking;
+    this.hasJustCommitted = hasJustCommitted;
     this.limit = limit;
     this.maxClockSkew = policy.maxClockSkew();
     this.maxWait = maxWait;
@@ -118,7 +118,7 @@ public final class IntakeProgressMonitor implements LoopStep {
     try {
       var readings = source.readGroupProgress();
       limit.raiseTo(
-          group.update(readings, start, host.nanos().getAsLong(), isIntakeWorking.getAsBoolean()));
+          group.update(readings, start, host.nanos().getAsLong(), hasJustCommitted.getAsBoolean()));
       return group
           .slowest()
           .map(partition -> "Intake is furthest behind in " + name(partition))

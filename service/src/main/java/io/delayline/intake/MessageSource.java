@@ -118,8 +118,16 @@ public interface MessageSource extends AutoCloseable {
    *
    * @param end the high watermark, which unlike the last stable offset includes the records behind
    *     an open transaction; empty if the partition is offline
+   * @param stableEnd the last stable offset, or {@link Long#MAX_VALUE} if it is unknown
    */
-  record PartitionProgress(OptionalLong end, PartitionOffsets committed) {}
+  record PartitionProgress(OptionalLong end, long stableEnd, PartitionOffsets committed) {
+    /**
+     * Returns whether the brokers return no record from this offset on, although there may be some.
+     */
+    boolean isBlockedAt(long offset) {
+      return end.isEmpty() || (stableEnd <= offset && offset < end.getAsLong());
+    }
+  }
 
   /**
    * Asks the brokers about every partition of the delay topics that exist. Thread-safe.

@@ -4,7 +4,6 @@ import io.delayline.model.ServiceUnavailableException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +30,7 @@ final class OffsetCommitter {
   private final LongSupplier nanos;
   private String failureCause = "";
   private boolean failed;
-  private OptionalLong failedAtNanos = OptionalLong.empty();
+  private volatile long acknowledgedAtNanos;
   private long lastCommitNanos;
   private long lastResendNanos;
 
@@ -43,16 +42,18 @@ final class OffsetCommitter {
     this.lastCommitNanos =
         nanos.getAsLong(); // nanoTime has an arbitrary origin: 0 may be in the future.
     this.lastResendNanos = lastCommitNanos;
+    this.acknowledgedAtNanos = lastCommitNanos - RESEND_INTERVAL.toNanos();
   }
 
   /** Applies the results of earlier commits, and sends the next if the interval has elapsed. */
   void maybeCommitAsync(boolean paused) {
     partitions.advance(source.changedPositions());
-    partitions.onCommitAcknowledged(source.acknowledged());
-    if (source.commitHasFailed()) {
-      failed = true;
-      failedAtNanos = OptionalLong.of(nanos.getAsLong());
+    Map<SourcePartition, PartitionOffsets> acknowledged = source.acknowledged();
+    partitions.onCommitAcknowledged(acknowledged);
+    if (!acknowledged.isEmpty()) {
+      acknowledgedAtNanos = nanos.getAsLong();
     }
+    failed |= source.commitHasFailed();
     long now = nanos.getAsLong();
     Duration interval = paused ? PAUSED_COMMIT_INTERVAL : COMMIT_INTERVAL;
     if (now - lastCommitNanos < interval.toNanos()) {
@@ -73,9 +74,9 @@ final class OffsetCommitter {
     }
   }
 
-  boolean hasFailedRecently() {
-    return failedAtNanos.isPresent()
-        && nanos.getAsLong() - failedAtNanos.getAsLong() < RESEND_INTERVAL.toNanos();
+  /** Thread-safe. */
+  boolean hasJustCommitted() {
+    return nanos.getAsLong() - acknowledgedAtNanos < RESEND_INTERVAL.toNanos() / 2;
   }
 
   /** Commits all settled offsets and waits for the response. Returns false if the commit fails. */

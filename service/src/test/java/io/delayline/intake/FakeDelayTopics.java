@@ -151,7 +151,9 @@ public final class FakeDelayTopics {
       OptionalLong end =
           offline.contains(partition) ? OptionalLong.empty() : OptionalLong.of(end(partition));
       progress.put(
-          partition, new MessageSource.PartitionProgress(end, committedOffsets(partition)));
+          partition,
+          new MessageSource.PartitionProgress(
+              end, readableEnd(partition), committedOffsets(partition)));
     }
     return progress;
   }

@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each partition gets one record a second, so an offset is also the second of its record. */
 class GroupProgressTest {
@@ -21,7 +23,6 @@ class GroupProgressTest {
   private final GroupProgress group =
       new GroupProgress(Duration.ofSeconds(30), Duration.ofSeconds(50), nanos(START));
   private long now = START;
-  private boolean isOwnIntakeWorking = true;
 
   @Test
   void followsTheSlowestPartition() {
@@ -91,10 +92,22 @@ class GroupProgressTest {
     assertWaits(time -> List.of(at(START + (time - START) / 4), STILL));
   }
 
-  @Test
-  void waitsWhileThisReplicaCannotPollOrCommit() {
-    isOwnIntakeWorking = false;
-    assertWaits(time -> List.of(at(time), STILL));
+  @ParameterizedTest
+  @CsvSource({"9, false, 0", "9, true, 1", "5, false, 1"})
+  void besideIdlePartitionsOnlyACommitOrAnOpenTransactionShowsThatOneIsStuck(
+      long stableEnd, boolean commits, int stuck) {
+    var readings =
+        Map.of(
+            new SourcePartition("delay", 0),
+            new PartitionProgress(OptionalLong.of(0), 0, at(0)),
+            new SourcePartition("delay", 1),
+            new PartitionProgress(OptionalLong.of(9), stableEnd, at(5)));
+    for (; now < 1_200; now++) {
+      group.update(readings, Instant.ofEpochSecond(now), nanos(now), commits);
+    }
+    group.update(readings, Instant.ofEpochSecond(now), nanos(now), true); // An outage ends.
+
+    assertThat(group.stuck()).hasSize(stuck);
   }
 
   @Test
@@ -116,10 +129,9 @@ class GroupProgressTest {
       for (PartitionOffsets commit : commits.apply(now)) {
         readings.put(
             new SourcePartition("delay", readings.size()),
-            new PartitionProgress(OptionalLong.of(now), commit));
+            new PartitionProgress(OptionalLong.of(now), now, commit));
       }
-      closableBefore =
-          group.update(readings, Instant.ofEpochSecond(now), nanos(now), isOwnIntakeWorking);
+      closableBefore = group.update(readings, Instant.ofEpochSecond(now), nanos(now), false);
     }
     return closableBefore;
   }

@@ -172,12 +172,12 @@ public abstract class MessageSourceContract extends MessageSourceFixture {
         .hasSize(4)
         .containsEntry(
             partition(0, 0),
-            new MessageSource.PartitionProgress(OptionalLong.of(1), PartitionOffsets.at(1)))
+            new MessageSource.PartitionProgress(OptionalLong.of(1), 1, PartitionOffsets.at(1)))
         .containsEntry(
             partition(0, 1),
-            new MessageSource.PartitionProgress(OptionalLong.of(1), PartitionOffsets.at(0)))
+            new MessageSource.PartitionProgress(OptionalLong.of(1), 1, PartitionOffsets.at(0)))
         .containsEntry(
-            partition(1, 0), new MessageSource.PartitionProgress(OptionalLong.of(1), busy));
+            partition(1, 0), new MessageSource.PartitionProgress(OptionalLong.of(1), 1, busy));
   }
 
   @Test

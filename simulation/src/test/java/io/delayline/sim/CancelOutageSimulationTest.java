@@ -4,6 +4,7 @@ import static io.delayline.sim.IdIndexWorkload.Placement.on;
 import static io.delayline.sim.ShopLoad.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.intake.FakeDelayTopics;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import io.delayline.sim.SeriesWorkload.Timetable;
 import io.delayline.sim.SimLedger.TrackedRecord;
@@ -31,7 +32,8 @@ class CancelOutageSimulationTest {
     MARKER_WRITES,
     QUEUE,
     BROKER,
-    COMMITS
+    COMMITS,
+    ASSIGNMENTS
   }
 
   @BeforeAll
@@ -155,6 +157,11 @@ class CancelOutageSimulationTest {
           s.failCalls(START, end, RemoteOperation.PUT_MARKER, CallFault.THROTTLE, 1);
       case QUEUE -> s.failCalls(START, end, RemoteOperation.SEND, CallFault.THROTTLE, 1);
       case BROKER -> HangingService.BROKER.hang(s, START, end, "t0");
+      case ASSIGNMENTS -> {
+        FakeDelayTopics topics = s.env().topics();
+        s.at(START, () -> topics.partitions().forEach(topics::withhold));
+        s.at(end, () -> topics.partitions().forEach(topics::offer));
+      }
       case COMMITS -> s.failCalls(START, end, RemoteOperation.COMMIT, CallFault.THROTTLE, 1);
     }
   }

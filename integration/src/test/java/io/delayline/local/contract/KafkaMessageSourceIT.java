@@ -55,7 +55,7 @@ class KafkaMessageSourceIT extends MessageSourceContract {
                   .containsEntry(
                       new SourcePartition(topic(0), 0),
                       new MessageSource.PartitionProgress(
-                          OptionalLong.of(1), PartitionOffsets.at(0))));
+                          OptionalLong.of(1), 0, PartitionOffsets.at(0))));
     }
   }
 

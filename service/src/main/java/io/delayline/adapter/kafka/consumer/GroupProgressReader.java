@@ -11,14 +11,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.LongSupplier;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
@@ -65,14 +68,20 @@ final class GroupProgressReader {
               }
             });
       }
-      return read(topicIds, ends(online));
+      ListOffsetsResult highWatermarks =
+          admin.listOffsets(online, new ListOffsetsOptions(IsolationLevel.READ_UNCOMMITTED));
+      ListOffsetsResult stable =
+          admin.listOffsets(online, new ListOffsetsOptions(IsolationLevel.READ_COMMITTED));
+      return read(topicIds, ends(online.keySet(), highWatermarks), ends(online.keySet(), stable));
     } catch (KafkaException e) {
       throw KafkaErrorClassifier.failed("Reading the progress of consumer group " + group, e);
     }
   }
 
   private Map<SourcePartition, PartitionProgress> read(
-      Map<TopicPartition, Uuid> topicIds, Map<TopicPartition, Long> ends) {
+      Map<TopicPartition, Uuid> topicIds,
+      Map<TopicPartition, Long> ends,
+      Map<TopicPartition, Long> stableEnds) {
     var commits = await(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata());
     Map<SourcePartition, PartitionProgress> progress = new HashMap<>();
     topicIds.forEach((partition, topicId) -> {
@@ -82,6 +91,7 @@ final class GroupProgressReader {
           new SourcePartition(partition.topic(), partition.partition()),
           new PartitionProgress(
               end == null ? OptionalLong.empty() : OptionalLong.of(end),
+              stableEnds.getOrDefault(partition, Long.MAX_VALUE),
               commit == null || PartitionPositions.isOfDeletedTopic(commit, clusterId(), topicId)
                   ? PartitionOffsets.at(0)
                   : ReadAheadMetadata.offsetsOf(commit)));
@@ -107,11 +117,10 @@ final class GroupProgressReader {
     return existing;
   }
 
-  /** The default isolation level of this call returns the high watermarks. */
-  private Map<TopicPartition, Long> ends(Map<TopicPartition, OffsetSpec> partitions) {
-    ListOffsetsResult result = admin.listOffsets(partitions);
+  private static Map<TopicPartition, Long> ends(
+      Set<TopicPartition> partitions, ListOffsetsResult result) {
     Map<TopicPartition, Long> ends = new HashMap<>();
-    for (TopicPartition partition : partitions.keySet()) {
+    for (TopicPartition partition : partitions) {
       try {
         ends.put(partition, await(result.partitionResult(partition)).offset());
       } catch (KafkaException e) {
