@@ -10,6 +10,7 @@ import io.delayline.marker.FakeMarkerStore;
 import io.delayline.marker.FixtureMarkers;
 import io.delayline.marker.MarkerPack;
 import io.delayline.marker.MarkerPlace;
+import io.delayline.marker.MarkerShard;
 import io.delayline.model.SourceLog;
 import io.delayline.sim.SimLedger.TrackedRecord;
 import java.time.Duration;
@@ -177,7 +178,11 @@ class CancelLoadSimulationTest {
 
   private static void gatherInOneWindow(FakeMarkerStore store) {
     List<MarkerPack> packs = store.packs();
-    assertThat(packs).allMatch(pack -> pack.place() instanceof MarkerPlace.Window);
+    // The last window can get too few markers for a pack, and those go straight to their seconds.
+    assertThat(packs)
+        .filteredOn(pack -> !(pack.place() instanceof MarkerPlace.Window))
+        .allMatch(pack -> pack.place() instanceof MarkerShard)
+        .hasSizeLessThan(MarkerPack.MIN_MARKERS);
     store.deletePacks(packs);
     Instant start = SimEnvironment.instant(WINDOW_START);
     for (MarkerPack pack : packs) {
