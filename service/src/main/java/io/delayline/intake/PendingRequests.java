@@ -38,7 +38,7 @@ final class PendingRequests {
     unpolled.removeBelow(offset);
     if (offset >= deferredBelow) {
       add(offset);
-    } else { // The read-ahead has either applied the request, or deferred it with ANY_TIME.
+    } else { // The read-ahead has either applied the request, or deferred it with a past time.
       add(offset, unpolled.earliest());
     }
   }

@@ -32,6 +32,11 @@ record RequestTracker(
     InstantSource wall) {
   private static final Logger log = LoggerFactory.getLogger(RequestTracker.class);
 
+  /**
+   * An epoch second that holds back all messages. Unlike {@code ANY_TIME}, it lets requests pass.
+   */
+  private static final long LONG_AGO = 3_600;
+
   /** Takes a record before it is dispatched. */
   void onRead(InFlightRecord record, boolean isDeferrable) {
     PendingRequests pending = record.assignment().requests;
@@ -73,25 +78,29 @@ record RequestTracker(
     AssignedPartitions.PartitionState assignment = partitions.assignmentOf(record.origin());
     boolean isRequestById =
         DeferrableRecords.isRequestById(record) || SeriesHeaderParser.isSeries(record.headers());
-    assignment.requests.defer(
-        record.origin().offset(),
-        isRequestById && !tryApplyEarly(record, assignment)
-            ? RequestProgress.ANY_TIME
-            : DeferrableRecords.earliestTime(record)
-                .map(Instant::getEpochSecond)
-                .orElse(RequestProgress.NEVER));
+    long offset = record.origin().offset();
+    PendingRequests pending = assignment.requests;
+    if (isRequestById && (pending.hasDeferredRequestById() || !early.hasRoom())) {
+      // Once a request has found no room, the later ones wait too, which keeps them in order.
+      pending.defer(offset, RequestProgress.ANY_TIME);
+    } else if (isRequestById && !tryApplyEarly(record, assignment)) {
+      pending.defer(offset, LONG_AGO);
+    } else {
+      pending.defer(
+          offset,
+          DeferrableRecords.earliestTime(record)
+              .map(Instant::getEpochSecond)
+              .orElse(RequestProgress.NEVER));
+    }
   }
 
   /**
-   * Returns false if the request must wait for polling. It does so behind another one that waits,
-   * which keeps the requests in order. A definition waits, or the series that it replaces would end
-   * long before the new one starts. A quoted id waits because it needs two operations.
+   * Returns false if the request must wait for polling. A definition waits, or the series that it
+   * replaces would end long before the new one starts. A quoted id waits because it needs two
+   * operations.
    */
   private boolean tryApplyEarly(
       SourceRecord request, AssignedPartitions.PartitionState assignment) {
-    if (assignment.requests.hasDeferredRequestById() || !early.hasRoom()) {
-      return false;
-    }
     try {
       if (decoder.apply(request) instanceof DecodedRecord.Indexed(IndexEntry entry, var next)) {
         if (!isRequest(entry)

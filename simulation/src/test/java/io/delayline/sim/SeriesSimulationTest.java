@@ -649,7 +649,7 @@ class SeriesSimulationTest {
     s.env().faults().awsCapacity(200); // Indexing the backfill takes 30 s.
     s.stream("t1", 6_000, 3, 0, () -> 1_000);
     Request stopped = load.define("stopped", "t0", on(0, 5), TENS);
-    load.stop("stopped", "t0", on(0, 12));
+    load.stop("stopped", "t0", on(0, 12.01)); // behind the definition that waits
     Request old = load.define("replaced", "t0", on(0, 5), TENS);
     load.define(
         "replaced", "t0", on(0, 12), every(10, 1_000), Header.of(HeaderNames.REPLACES, "any"));
