@@ -136,6 +136,7 @@ class RecoveryScenarioTest extends IncidentTestBase {
     var lagging = new SourcePartition(SimEnvironment.DELAY_TOPIC, 0);
     CancelGenerator.write(s.env(), lagging, 500, message.due, new CancelIntent(message, false));
     s.at(400, () -> s.env().topics().withhold(lagging));
+    s.produce(1, 530, 1); // The partition counts as stuck only if another one is seen to be read.
     s.at(640, () -> s.env().topics().offer(lagging));
 
     recoverAndCheck(1_000);

@@ -334,7 +334,9 @@ final class RecoveryWorkload {
                 at,
                 seconds(at) > incident.recoveredAt
                     ? staysCancelled(cancelled, writtenInTime, knowsResults)
-                    : reportedInTime.orElse(false) && isResultReliable(record))
+                    : reportedInTime.orElse(false)
+                        && isResultReliable(record)
+                        && !wasDecidedWithoutTheWatermark(record))
                 .stream())
         .findFirst();
   }
@@ -382,6 +384,16 @@ final class RecoveryWorkload {
             .anyMatch(result ->
                 result.kind() != LifecycleEvent.EventType.TOO_LATE
                     && seconds(result.time("at").orElseThrow()) < incident.recoveredAt);
+  }
+
+  /** On a damaged table, a new replica cannot know that the second of a delivery is closed. */
+  private boolean wasDecidedWithoutTheWatermark(TrackedRecord record) {
+    return resultsOf(record).stream()
+        .filter(result -> result.kind() != LifecycleEvent.EventType.TOO_LATE)
+        .map(result -> seconds(result.time("at").orElseThrow()))
+        .min(Double::compare)
+        .filter(this::isTableDamagedAt)
+        .isPresent();
   }
 
   /** The success of a late request leaves out a message whose delay is too short for a cancel. */
