@@ -334,9 +334,7 @@ final class RecoveryWorkload {
                 at,
                 seconds(at) > incident.recoveredAt
                     ? staysCancelled(cancelled, writtenInTime, knowsResults)
-                    : reportedInTime.orElse(false)
-                        && isResultReliable(record)
-                        && !wasDecidedWithoutTheWatermark(record))
+                    : reportedInTime.orElse(false) && isResultReliable(record))
                 .stream())
         .findFirst();
   }
@@ -378,6 +376,9 @@ final class RecoveryWorkload {
 
   /** A recovery cannot tell that a cancel has come too late if the target hides the delivery. */
   private boolean isResultReliable(TrackedRecord record) {
+    if (wasDecidedWithoutTheWatermark(record)) {
+      return false;
+    }
     return incident.kafka.showsAllRecordsOf(record.target)
         || incident.plans.stream().allMatch(RecoveryPlan::queueOnly)
         || resultsOf(record).stream()
