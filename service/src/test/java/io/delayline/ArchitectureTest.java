@@ -139,7 +139,7 @@ class ArchitectureTest {
     assertThat(unreachedFromMain())
         .containsExactlyInAnyOrder(
             // The test relay's stores, which the fakes of this module's tests extend.
-            "series/InMemoryIdIndexStore",
+            "feature/requests/series/InMemoryIdIndexStore",
             // Both ops and localstack use these, and neither depends on the other.
             "cli/PrometheusSamples",
             "cli/RelayHttpClient",
@@ -290,7 +290,7 @@ class ArchitectureTest {
 
   /** Returns the index in {@link #LAYERS}, or -1 for an unlisted package. */
   private static int layerOf(JavaClass type) {
-    String packageName = type.getPackageName();
+    String packageName = type.getPackageName().replaceAll("\\.(relay|feature|requests)\\b", "");
     String name = packageName.equals(ROOT) ? "Main" : packageName.split("\\.", -1)[2];
     return IntStream.range(0, LAYERS.size())
         .filter(i -> LAYERS.get(i).contains(name))

@@ -25,7 +25,7 @@ class LogFormatTest {
   private static final int MAX_LINE_LENGTH = 8_200;
 
   private final LoggerContext context = new LoggerContext();
-  private final Logger logger = context.getLogger("io.delayline.intake.IntakeLoop");
+  private final Logger logger = context.getLogger("io.delayline.relay.intake.IntakeLoop");
 
   @BeforeEach
   void configure() throws Exception {

@@ -3,9 +3,9 @@ package io.delayline.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.aws.dynamodb.DynamoStores;
-import io.delayline.backlog.BacklogMinute;
-import io.delayline.backlog.BacklogStore;
-import io.delayline.backlog.BacklogStoreContract;
+import io.delayline.feature.backlog.BacklogMinute;
+import io.delayline.feature.backlog.BacklogStore;
+import io.delayline.feature.backlog.BacklogStoreContract;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

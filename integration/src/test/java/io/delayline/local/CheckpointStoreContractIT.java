@@ -1,7 +1,7 @@
 package io.delayline.local;
 
-import io.delayline.checkpoint.CheckpointStore;
-import io.delayline.checkpoint.CheckpointStoreContract;
+import io.delayline.relay.checkpoint.CheckpointStore;
+import io.delayline.relay.checkpoint.CheckpointStoreContract;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -1,7 +1,7 @@
 package io.delayline.local;
 
-import io.delayline.payload.ChunkStore;
-import io.delayline.payload.ChunkStoreContract;
+import io.delayline.relay.payload.ChunkStore;
+import io.delayline.relay.payload.ChunkStoreContract;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

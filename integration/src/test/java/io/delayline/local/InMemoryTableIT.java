@@ -3,9 +3,9 @@ package io.delayline.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.delayline.feature.requests.marker.MarkerStore;
+import io.delayline.feature.requests.marker.MarkerStoreContract;
 import io.delayline.local.drill.InMemoryTable;
-import io.delayline.marker.MarkerStore;
-import io.delayline.marker.MarkerStoreContract;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -3,9 +3,9 @@ package io.delayline.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.aws.dynamodb.DynamoStores;
-import io.delayline.journal.JournalEntry;
-import io.delayline.journal.JournalStore;
-import io.delayline.journal.JournalStoreContract;
+import io.delayline.feature.journal.JournalEntry;
+import io.delayline.feature.journal.JournalStore;
+import io.delayline.feature.journal.JournalStoreContract;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

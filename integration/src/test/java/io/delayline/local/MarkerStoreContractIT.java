@@ -1,7 +1,7 @@
 package io.delayline.local;
 
-import io.delayline.marker.MarkerStore;
-import io.delayline.marker.MarkerStoreContract;
+import io.delayline.feature.requests.marker.MarkerStore;
+import io.delayline.feature.requests.marker.MarkerStoreContract;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

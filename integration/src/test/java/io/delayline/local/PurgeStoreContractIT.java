@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.delayline.adapter.aws.dynamodb.DynamoStores;
-import io.delayline.purge.InvalidPurgeRulesException;
-import io.delayline.purge.PurgeStore;
-import io.delayline.purge.PurgeStoreContract;
+import io.delayline.feature.purge.InvalidPurgeRulesException;
+import io.delayline.feature.purge.PurgeStore;
+import io.delayline.feature.purge.PurgeStoreContract;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

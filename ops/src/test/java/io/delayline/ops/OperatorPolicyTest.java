@@ -105,7 +105,7 @@ class OperatorPolicyTest {
   }
 
   private static boolean changesPurges(CallGraph.Method method) {
-    return method.owner().equals("io/delayline/purge/PurgeStore")
+    return method.owner().equals("io/delayline/feature/purge/PurgeStore")
         && method.name().equals("replace");
   }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.delayline.client.DelayedHeaders;
 import io.delayline.client.DelayedRecordFactory;
 import io.delayline.client.Schedule;
-import io.delayline.index.IndexedMessage;
+import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.local.RelayProcess;
 import io.delayline.local.drill.PromotedSite;
 import io.delayline.local.drill.Site;

@@ -7,9 +7,9 @@ import io.delayline.adapter.aws.sqs.SqsClients;
 import io.delayline.adapter.aws.sqs.SqsDelayQueue;
 import io.delayline.adapter.aws.sqs.SqsTickQueue;
 import io.delayline.config.Config;
+import io.delayline.feature.tier.ObjectStore;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.Tuning;
-import io.delayline.tier.ObjectStore;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Optional;
 

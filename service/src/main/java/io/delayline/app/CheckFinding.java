@@ -1,6 +1,6 @@
 package io.delayline.app;
 
-import io.delayline.installation.Findings;
+import io.delayline.feature.installation.Findings;
 import io.delayline.model.PrintableText;
 import java.util.List;
 

@@ -4,10 +4,10 @@ import static java.util.stream.Collectors.groupingBy;
 
 import io.delayline.adapter.kafka.admin.ConsumerGroupLag;
 import io.delayline.adapter.kafka.admin.ConsumerGroupLag.PartitionLag;
-import io.delayline.checkpoint.CheckpointStore;
 import io.delayline.config.Config;
 import io.delayline.model.PrintableText;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.relay.checkpoint.CheckpointStore;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

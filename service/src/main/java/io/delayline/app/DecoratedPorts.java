@@ -1,7 +1,7 @@
 package io.delayline.app;
 
 import io.delayline.config.Config;
-import io.delayline.events.EventSink;
+import io.delayline.feature.events.EventSink;
 import io.delayline.health.CallFailureMonitor;
 import io.delayline.health.ExternalCall;
 import io.delayline.health.MonitoredDeadLetterSink;

@@ -1,13 +1,13 @@
 package io.delayline.app;
 
-import io.delayline.delivery.ClusterHealthProbe;
-import io.delayline.delivery.DeadLetterPublisher;
-import io.delayline.delivery.DeliveryMetrics;
-import io.delayline.delivery.DeliveryTimer;
-import io.delayline.delivery.MessageDeliverer;
-import io.delayline.delivery.TargetStatusCache;
-import io.delayline.events.LifecycleEventRecorder;
-import io.delayline.purge.PurgeMonitor;
+import io.delayline.feature.events.LifecycleEventRecorder;
+import io.delayline.feature.purge.PurgeMonitor;
+import io.delayline.relay.delivery.ClusterHealthProbe;
+import io.delayline.relay.delivery.DeadLetterPublisher;
+import io.delayline.relay.delivery.DeliveryMetrics;
+import io.delayline.relay.delivery.DeliveryTimer;
+import io.delayline.relay.delivery.MessageDeliverer;
+import io.delayline.relay.delivery.TargetStatusCache;
 import io.delayline.runtime.Host;
 import io.delayline.runtime.MeterNames;
 import io.delayline.runtime.Sleeper;

@@ -10,7 +10,7 @@ import io.delayline.adapter.kafka.producer.KafkaEventSink;
 import io.delayline.adapter.kafka.producer.KafkaTopicMetadata;
 import io.delayline.adapter.kafka.producer.RecordSender;
 import io.delayline.config.Config;
-import io.delayline.events.EventSink;
+import io.delayline.feature.events.EventSink;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.delayline.app;
 
 import io.delayline.codec.BundlePacker;
-import io.delayline.index.IndexEntry;
-import io.delayline.journal.JournalEntry.QueueSettings;
-import io.delayline.journal.JournalStore;
+import io.delayline.feature.journal.JournalEntry.QueueSettings;
+import io.delayline.feature.journal.JournalStore;
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.series.SeriesStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.PrintableText;
-import io.delayline.series.SeriesStore;
 import java.util.List;
 import java.util.Optional;
 

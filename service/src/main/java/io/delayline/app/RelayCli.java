@@ -3,7 +3,6 @@ package io.delayline.app;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.delayline.adapter.kafka.admin.TopicSetupOptions;
-import io.delayline.checkpoint.ShardExpander;
 import io.delayline.cli.CommandAdvice;
 import io.delayline.cli.LiteralArguments;
 import io.delayline.cli.ManifestVersion;
@@ -14,6 +13,7 @@ import io.delayline.config.ConfigReader;
 import io.delayline.config.ConfigSources;
 import io.delayline.model.PrintableText;
 import io.delayline.model.WholeNumberParser;
+import io.delayline.relay.checkpoint.ShardExpander;
 import io.delayline.runtime.ConfigurationException;
 import java.io.PrintStream;
 import java.io.PrintWriter;

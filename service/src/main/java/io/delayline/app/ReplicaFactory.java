@@ -1,11 +1,11 @@
 package io.delayline.app;
 
-import io.delayline.backlog.BacklogCounter;
-import io.delayline.backlog.ScalingForecast;
-import io.delayline.cancel.CancelLog;
 import io.delayline.config.Config;
-import io.delayline.delivery.DeliveryTimer;
-import io.delayline.intake.IntakeLoop;
+import io.delayline.feature.backlog.BacklogCounter;
+import io.delayline.feature.backlog.ScalingForecast;
+import io.delayline.feature.requests.cancel.CancelLog;
+import io.delayline.relay.delivery.DeliveryTimer;
+import io.delayline.relay.intake.IntakeLoop;
 import io.delayline.runtime.WorkerLoop;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package io.delayline.app;
 
 import io.delayline.adapter.aws.cloudwatch.CloudWatchPublisher;
 import io.delayline.config.Config;
-import io.delayline.delivery.DeliveryTimer;
 import io.delayline.health.CallFailureMonitor;
 import io.delayline.model.PrintableText;
+import io.delayline.relay.delivery.DeliveryTimer;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.MeterNames;
 import io.delayline.runtime.ReplicaLifecycle;

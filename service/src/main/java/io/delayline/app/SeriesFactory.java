@@ -2,17 +2,17 @@ package io.delayline.app;
 
 import io.delayline.app.DeliveryFactory.Delivery;
 import io.delayline.app.StorageFactory.Storage;
-import io.delayline.cancel.WatermarkLimit;
+import io.delayline.feature.requests.cancel.WatermarkLimit;
+import io.delayline.feature.requests.series.OccurrenceHandler;
+import io.delayline.feature.requests.series.SeriesContinuer;
+import io.delayline.feature.requests.series.SeriesEnder;
+import io.delayline.feature.requests.series.SeriesReporter;
+import io.delayline.feature.requests.series.SeriesStopper;
+import io.delayline.feature.requests.series.SeriesSweep;
+import io.delayline.feature.requests.series.SuccessorWriter;
 import io.delayline.runtime.CallPurpose;
 import io.delayline.runtime.Host;
 import io.delayline.runtime.Tuning;
-import io.delayline.series.OccurrenceHandler;
-import io.delayline.series.SeriesContinuer;
-import io.delayline.series.SeriesEnder;
-import io.delayline.series.SeriesReporter;
-import io.delayline.series.SeriesStopper;
-import io.delayline.series.SeriesSweep;
-import io.delayline.series.SuccessorWriter;
 
 /** Builds the parts of the drain that advance series. */
 final class SeriesFactory {

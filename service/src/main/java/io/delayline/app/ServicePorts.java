@@ -1,24 +1,24 @@
 package io.delayline.app;
 
-import io.delayline.backlog.BacklogStore;
-import io.delayline.checkpoint.CheckpointStore;
-import io.delayline.delivery.DeadLetterSink;
-import io.delayline.delivery.Emitter;
-import io.delayline.delivery.TopicMetadataLookup;
-import io.delayline.events.EventSink;
-import io.delayline.intake.MessageSource;
-import io.delayline.intake.RecordReader;
-import io.delayline.journal.JournalStore;
-import io.delayline.journal.QueueSettingsReader;
-import io.delayline.marker.MarkerStore;
-import io.delayline.park.ParkedStore;
-import io.delayline.payload.ChunkStore;
-import io.delayline.promote.TickQueue;
-import io.delayline.purge.PurgeStore;
-import io.delayline.queue.DelayQueue;
+import io.delayline.feature.backlog.BacklogStore;
+import io.delayline.feature.events.EventSink;
+import io.delayline.feature.journal.JournalStore;
+import io.delayline.feature.journal.QueueSettingsReader;
+import io.delayline.feature.purge.PurgeStore;
+import io.delayline.feature.requests.marker.MarkerStore;
+import io.delayline.feature.requests.series.SeriesStore;
+import io.delayline.feature.tier.ObjectStore;
+import io.delayline.relay.checkpoint.CheckpointStore;
+import io.delayline.relay.delivery.DeadLetterSink;
+import io.delayline.relay.delivery.Emitter;
+import io.delayline.relay.delivery.TopicMetadataLookup;
+import io.delayline.relay.intake.MessageSource;
+import io.delayline.relay.intake.RecordReader;
+import io.delayline.relay.park.ParkedStore;
+import io.delayline.relay.payload.ChunkStore;
+import io.delayline.relay.promote.TickQueue;
+import io.delayline.relay.queue.DelayQueue;
 import io.delayline.runtime.ClockSkewMonitor;
-import io.delayline.series.SeriesStore;
-import io.delayline.tier.ObjectStore;
 import java.util.Optional;
 
 /**

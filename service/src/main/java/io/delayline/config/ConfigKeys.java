@@ -6,7 +6,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 
-import io.delayline.cancel.CancelDecider;
+import io.delayline.feature.requests.cancel.CancelDecider;
 import io.delayline.model.MessageId;
 import io.delayline.model.PartitionerRule;
 import io.delayline.model.Route;

@@ -1,6 +1,6 @@
 package io.delayline.config;
 
-import io.delayline.cancel.MarkerLimits;
+import io.delayline.feature.requests.cancel.MarkerLimits;
 import io.delayline.model.PrintableText;
 import io.delayline.runtime.ConfigurationException;
 import java.util.HashMap;

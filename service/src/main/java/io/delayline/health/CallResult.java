@@ -1,8 +1,8 @@
 package io.delayline.health;
 
-import io.delayline.checkpoint.InvalidCheckpointException;
+import io.delayline.feature.purge.InvalidPurgeRulesException;
 import io.delayline.model.SendOutcome;
-import io.delayline.purge.InvalidPurgeRulesException;
+import io.delayline.relay.checkpoint.InvalidCheckpointException;
 import java.util.List;
 import java.util.Objects;
 

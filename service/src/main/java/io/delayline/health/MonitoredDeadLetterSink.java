@@ -1,8 +1,8 @@
 package io.delayline.health;
 
-import io.delayline.delivery.DeadLetterSink;
 import io.delayline.model.DeadLetter;
 import io.delayline.model.SendOutcome;
+import io.delayline.relay.delivery.DeadLetterSink;
 import java.util.function.Consumer;
 
 /** Records the results of calls to a {@link DeadLetterSink}. */

@@ -1,8 +1,8 @@
 package io.delayline.health;
 
-import io.delayline.delivery.Emitter;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
+import io.delayline.relay.delivery.Emitter;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,13 +1,13 @@
 package io.delayline.health;
 
-import io.delayline.intake.MessageSource;
-import io.delayline.intake.MessageSource.BackgroundCall;
-import io.delayline.intake.MessageSource.PartitionProgress;
-import io.delayline.intake.MessageSource.RebalanceListener;
-import io.delayline.intake.PartitionOffsets;
-import io.delayline.intake.SourcePartition;
 import io.delayline.model.SourceLog;
 import io.delayline.model.SourceRecord;
+import io.delayline.relay.intake.MessageSource;
+import io.delayline.relay.intake.MessageSource.BackgroundCall;
+import io.delayline.relay.intake.MessageSource.PartitionProgress;
+import io.delayline.relay.intake.MessageSource.RebalanceListener;
+import io.delayline.relay.intake.PartitionOffsets;
+import io.delayline.relay.intake.SourcePartition;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

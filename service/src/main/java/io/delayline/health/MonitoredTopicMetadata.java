@@ -1,6 +1,6 @@
 package io.delayline.health;
 
-import io.delayline.delivery.TopicMetadataLookup;
+import io.delayline.relay.delivery.TopicMetadataLookup;
 
 /** Records the results of calls to a {@link TopicMetadataLookup}. */
 public record MonitoredTopicMetadata(

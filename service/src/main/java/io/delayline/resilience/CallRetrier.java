@@ -1,9 +1,9 @@
 package io.delayline.resilience;
 
-import io.delayline.checkpoint.InvalidCheckpointException;
+import io.delayline.feature.purge.InvalidPurgeRulesException;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
-import io.delayline.purge.InvalidPurgeRulesException;
+import io.delayline.relay.checkpoint.InvalidCheckpointException;
 import io.delayline.runtime.Backoff;
 import io.delayline.runtime.Host;
 import io.github.resilience4j.retry.Retry;

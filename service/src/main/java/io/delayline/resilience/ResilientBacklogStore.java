@@ -1,7 +1,7 @@
 package io.delayline.resilience;
 
-import io.delayline.backlog.BacklogMinute;
-import io.delayline.backlog.BacklogStore;
+import io.delayline.feature.backlog.BacklogMinute;
+import io.delayline.feature.backlog.BacklogStore;
 import io.delayline.health.ExternalCall;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package io.delayline.resilience;
 
-import io.delayline.checkpoint.CheckpointStore;
-import io.delayline.checkpoint.Cursor;
-import io.delayline.checkpoint.Frontier;
-import io.delayline.checkpoint.StoredCursors;
 import io.delayline.health.ExternalCall;
+import io.delayline.relay.checkpoint.CheckpointStore;
+import io.delayline.relay.checkpoint.Cursor;
+import io.delayline.relay.checkpoint.Frontier;
+import io.delayline.relay.checkpoint.StoredCursors;
 import io.delayline.resilience.CallRetrier.Policy;
 import java.util.Map;
 import java.util.Optional;

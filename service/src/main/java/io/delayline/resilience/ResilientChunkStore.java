@@ -2,7 +2,7 @@ package io.delayline.resilience;
 
 import io.delayline.health.ExternalCall;
 import io.delayline.model.SendOutcome;
-import io.delayline.payload.ChunkStore;
+import io.delayline.relay.payload.ChunkStore;
 import io.delayline.resilience.CallRetrier.Policy;
 import java.util.Optional;
 

@@ -2,7 +2,7 @@ package io.delayline.resilience;
 
 import io.delayline.health.ExternalCall;
 import io.delayline.model.SendOutcome;
-import io.delayline.queue.DelayQueue;
+import io.delayline.relay.queue.DelayQueue;
 import io.delayline.resilience.CallRetrier.Policy;
 import io.delayline.runtime.CallPurpose;
 import java.time.Duration;

@@ -1,14 +1,14 @@
 package io.delayline.resilience;
 
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.requests.index.IndexRange;
+import io.delayline.feature.requests.series.SeriesState;
+import io.delayline.feature.requests.series.SeriesStore;
 import io.delayline.health.ExternalCall;
-import io.delayline.index.IndexEntry;
-import io.delayline.index.IndexKey;
-import io.delayline.index.IndexRange;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.SendOutcome;
 import io.delayline.resilience.CallRetrier.Policy;
-import io.delayline.series.SeriesState;
-import io.delayline.series.SeriesStore;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.delayline.resilience;
 
+import io.delayline.feature.journal.JournalEntry;
+import io.delayline.feature.journal.JournalStore;
 import io.delayline.health.ExternalCall;
-import io.delayline.journal.JournalEntry;
-import io.delayline.journal.JournalStore;
 import java.time.Instant;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package io.delayline.resilience;
 
+import io.delayline.feature.tier.ObjectStore;
 import io.delayline.health.ExternalCall;
 import io.delayline.model.ObjectRange;
 import io.delayline.runtime.CallPurpose;
-import io.delayline.tier.ObjectStore;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,8 +1,8 @@
 package io.delayline.resilience;
 
+import io.delayline.feature.purge.PurgeRules;
+import io.delayline.feature.purge.PurgeStore;
 import io.delayline.health.ExternalCall;
-import io.delayline.purge.PurgeRules;
-import io.delayline.purge.PurgeStore;
 
 /**
  * Retries and monitors the calls for the purge rules. A write returns {@code false} if an earlier

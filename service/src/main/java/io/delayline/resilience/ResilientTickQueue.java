@@ -2,7 +2,7 @@ package io.delayline.resilience;
 
 import io.delayline.health.ExternalCall;
 import io.delayline.model.SendOutcome;
-import io.delayline.promote.TickQueue;
+import io.delayline.relay.promote.TickQueue;
 import io.delayline.resilience.CallRetrier.Policy;
 import java.time.Duration;
 import java.util.Optional;

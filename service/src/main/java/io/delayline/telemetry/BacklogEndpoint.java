@@ -1,7 +1,7 @@
 package io.delayline.telemetry;
 
-import io.delayline.backlog.BacklogSummary;
-import io.delayline.backlog.BacklogSummary.BucketTotal;
+import io.delayline.feature.backlog.BacklogSummary;
+import io.delayline.feature.backlog.BacklogSummary.BucketTotal;
 import io.delayline.runtime.MeterNames;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

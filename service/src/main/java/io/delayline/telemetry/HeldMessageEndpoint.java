@@ -2,9 +2,9 @@ package io.delayline.telemetry;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.delayline.delivery.DeliveryTimer;
-import io.delayline.headers.InstantParser;
 import io.delayline.model.DelayedMessage;
+import io.delayline.relay.delivery.DeliveryTimer;
+import io.delayline.relay.headers.InstantParser;
 import java.net.URLDecoder;
 import java.time.Instant;
 import java.util.Arrays;

@@ -4,12 +4,12 @@ import static io.delayline.codec.SampleMessages.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.codec.SampleMessages;
-import io.delayline.index.IndexEntry;
-import io.delayline.journal.FakeJournalStore;
-import io.delayline.journal.JournalEntry.QueueSettings;
+import io.delayline.feature.journal.FakeJournalStore;
+import io.delayline.feature.journal.JournalEntry.QueueSettings;
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.series.InMemoryIdIndexStore;
+import io.delayline.feature.requests.series.SeriesStore;
 import io.delayline.model.DelayedMessage;
-import io.delayline.series.InMemoryIdIndexStore;
-import io.delayline.series.SeriesStore;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.delayline.checkpoint.Cursor;
-import io.delayline.checkpoint.FakeCheckpointStore;
-import io.delayline.checkpoint.FakeCheckpointStore.CheckpointCall;
-import io.delayline.checkpoint.Frontier;
-import io.delayline.queue.FakeDelayQueue.CallFault;
+import io.delayline.relay.checkpoint.Cursor;
+import io.delayline.relay.checkpoint.FakeCheckpointStore;
+import io.delayline.relay.checkpoint.FakeCheckpointStore.CheckpointCall;
+import io.delayline.relay.checkpoint.Frontier;
+import io.delayline.relay.queue.FakeDelayQueue.CallFault;
 import io.delayline.runtime.ConfigurationException;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

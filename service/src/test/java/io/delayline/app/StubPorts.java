@@ -1,13 +1,13 @@
 package io.delayline.app;
 
 import io.delayline.codec.SampleMessages;
-import io.delayline.delivery.Emitter;
-import io.delayline.intake.MessageSource;
 import io.delayline.model.ObjectRange;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
-import io.delayline.queue.DelayQueue;
+import io.delayline.relay.delivery.Emitter;
+import io.delayline.relay.intake.MessageSource;
+import io.delayline.relay.queue.DelayQueue;
 import io.delayline.runtime.CallPurpose;
 import io.delayline.runtime.ClockSkewMonitor;
 import java.lang.reflect.Method;

@@ -3,7 +3,7 @@ package io.delayline.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.model.Bundle;
-import io.delayline.queue.DelayQueue;
+import io.delayline.relay.queue.DelayQueue;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;

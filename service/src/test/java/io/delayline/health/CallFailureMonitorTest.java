@@ -2,11 +2,11 @@ package io.delayline.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.delivery.FakeTopicMetadata;
-import io.delayline.delivery.TopicMetadataLookup;
 import io.delayline.model.RejectReason;
 import io.delayline.model.Rejection;
 import io.delayline.model.SendOutcome;
+import io.delayline.relay.delivery.FakeTopicMetadata;
+import io.delayline.relay.delivery.TopicMetadataLookup;
 import io.delayline.runtime.ManualClock;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,10 +3,10 @@ package io.delayline.resilience;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.delayline.checkpoint.CheckpointProblem;
-import io.delayline.checkpoint.InvalidCheckpointException;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.relay.checkpoint.CheckpointProblem;
+import io.delayline.relay.checkpoint.InvalidCheckpointException;
 import io.delayline.resilience.CallRetrier.Policy;
 import io.delayline.runtime.FakeHost;
 import io.delayline.runtime.FakeSleeper;

@@ -2,18 +2,18 @@ package io.delayline.resilience;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.marker.CancelKey;
-import io.delayline.marker.CancelMarker;
-import io.delayline.marker.FakeMarkerStore;
-import io.delayline.marker.InMemoryMarkerStore;
-import io.delayline.marker.MarkerPack;
-import io.delayline.marker.MarkerPlace;
-import io.delayline.marker.MarkerState;
+import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.feature.requests.marker.CancelMarker;
+import io.delayline.feature.requests.marker.FakeMarkerStore;
+import io.delayline.feature.requests.marker.InMemoryMarkerStore;
+import io.delayline.feature.requests.marker.MarkerPack;
+import io.delayline.feature.requests.marker.MarkerPlace;
+import io.delayline.feature.requests.marker.MarkerState;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SendOutcome;
 import io.delayline.order.RecordPosition;
-import io.delayline.queue.FakeDelayQueue.CallFault;
+import io.delayline.relay.queue.FakeDelayQueue.CallFault;
 import io.delayline.runtime.FakeHost;
 import io.delayline.runtime.ManualClock;
 import java.time.Duration;

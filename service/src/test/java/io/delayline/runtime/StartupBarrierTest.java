@@ -2,9 +2,9 @@ package io.delayline.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.checkpoint.Frontier;
-import io.delayline.checkpoint.ShardCountCache;
 import io.delayline.codec.SampleMessages;
+import io.delayline.relay.checkpoint.Frontier;
+import io.delayline.relay.checkpoint.ShardCountCache;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

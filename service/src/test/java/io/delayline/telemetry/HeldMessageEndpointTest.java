@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.delayline.codec.SampleMessages;
-import io.delayline.delivery.DeliveryTimer;
 import io.delayline.model.DelayedMessage;
+import io.delayline.relay.delivery.DeliveryTimer;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.FakeSleeper;
 import io.delayline.runtime.ManualClock;

@@ -2,7 +2,7 @@ package io.delayline.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.delivery.TopicMetadataLookup;
+import io.delayline.relay.delivery.TopicMetadataLookup;
 import io.delayline.sim.SimLedger.TrackedRecord;
 import io.delayline.sim.TargetFaultSchedule.TargetFault;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.delayline.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.queue.FakeDelayQueue.QueueCall;
+import io.delayline.relay.queue.FakeDelayQueue.QueueCall;
 import io.delayline.runtime.MeterNames;
 import java.util.List;
 import java.util.Map;

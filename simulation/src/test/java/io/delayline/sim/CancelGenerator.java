@@ -2,7 +2,7 @@ package io.delayline.sim;
 
 import static io.delayline.sim.SimEnvironment.seconds;
 
-import io.delayline.intake.SourcePartition;
+import io.delayline.relay.intake.SourcePartition;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -4,8 +4,8 @@ import static io.delayline.sim.IdIndexWorkload.Placement.on;
 import static io.delayline.sim.Scenario.maxLateness;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.events.LifecycleEvent;
-import io.delayline.events.LifecycleEvent.EventType;
+import io.delayline.feature.events.LifecycleEvent;
+import io.delayline.feature.events.LifecycleEvent.EventType;
 import io.delayline.runtime.MeterNames;
 import io.delayline.sim.SimLedger.TrackedRecord;
 import java.util.List;

@@ -2,16 +2,16 @@ package io.delayline.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.events.LifecycleEvent;
-import io.delayline.events.LifecycleEvent.EventType;
-import io.delayline.intake.SourcePartition;
-import io.delayline.marker.CancelMarker;
-import io.delayline.marker.FakeMarkerStore;
-import io.delayline.marker.FixtureMarkers;
-import io.delayline.marker.MarkerPack;
-import io.delayline.marker.MarkerPlace;
-import io.delayline.marker.MarkerShard;
+import io.delayline.feature.events.LifecycleEvent;
+import io.delayline.feature.events.LifecycleEvent.EventType;
+import io.delayline.feature.requests.marker.CancelMarker;
+import io.delayline.feature.requests.marker.FakeMarkerStore;
+import io.delayline.feature.requests.marker.FixtureMarkers;
+import io.delayline.feature.requests.marker.MarkerPack;
+import io.delayline.feature.requests.marker.MarkerPlace;
+import io.delayline.feature.requests.marker.MarkerShard;
 import io.delayline.model.SourceLog;
+import io.delayline.relay.intake.SourcePartition;
 import io.delayline.sim.SimLedger.TrackedRecord;
 import java.time.Duration;
 import java.time.Instant;

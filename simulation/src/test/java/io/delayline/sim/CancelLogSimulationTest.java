@@ -1,8 +1,8 @@
 package io.delayline.sim;
 
-import io.delayline.cancel.MarkerLimits;
-import io.delayline.events.LifecycleEvent.EventType;
-import io.delayline.marker.FakeMarkerStore.Call;
+import io.delayline.feature.events.LifecycleEvent.EventType;
+import io.delayline.feature.requests.cancel.MarkerLimits;
+import io.delayline.feature.requests.marker.FakeMarkerStore.Call;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import java.util.ArrayList;
 import java.util.List;

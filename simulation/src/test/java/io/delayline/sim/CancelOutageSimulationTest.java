@@ -4,7 +4,7 @@ import static io.delayline.sim.IdIndexWorkload.Placement.on;
 import static io.delayline.sim.ShopLoad.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.intake.FakeDelayTopics;
+import io.delayline.relay.intake.FakeDelayTopics;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import io.delayline.sim.SeriesWorkload.Timetable;
 import io.delayline.sim.SimLedger.TrackedRecord;

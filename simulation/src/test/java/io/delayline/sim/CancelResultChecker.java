@@ -1,7 +1,7 @@
 package io.delayline.sim;
 
-import io.delayline.events.LifecycleEvent;
-import io.delayline.events.LifecycleEvent.EventType;
+import io.delayline.feature.events.LifecycleEvent;
+import io.delayline.feature.events.LifecycleEvent.EventType;
 import io.delayline.model.MessageId;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;

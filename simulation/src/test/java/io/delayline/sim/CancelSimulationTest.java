@@ -2,9 +2,9 @@ package io.delayline.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.backlog.BacklogMinute;
-import io.delayline.events.LifecycleEvent.EventType;
-import io.delayline.intake.SourcePartition;
+import io.delayline.feature.backlog.BacklogMinute;
+import io.delayline.feature.events.LifecycleEvent.EventType;
+import io.delayline.relay.intake.SourcePartition;
 import io.delayline.runtime.MeterNames;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import java.util.ArrayList;

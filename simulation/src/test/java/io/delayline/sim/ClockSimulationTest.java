@@ -2,7 +2,7 @@ package io.delayline.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.promote.TickQueue.OutgoingTick;
+import io.delayline.relay.promote.TickQueue.OutgoingTick;
 import io.delayline.sim.RemoteOperation.RemoteService;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.delayline.sim;
 
 import static io.delayline.sim.SimEnvironment.seconds;
 
-import io.delayline.park.ParkedStore.StoredRow;
+import io.delayline.relay.park.ParkedStore.StoredRow;
 import io.delayline.sim.CombinedSettings.Feature;
 import io.delayline.sim.RandomFaultInjector.FaultKind;
 import io.delayline.sim.SimLedger.TrackedRecord;

@@ -3,11 +3,11 @@ package io.delayline.sim;
 import static io.delayline.Fuzz.pick;
 import static io.delayline.sim.IdIndexWorkload.Placement.on;
 
-import io.delayline.intake.SourcePartition;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.SourceLog;
 import io.delayline.model.Spread;
+import io.delayline.relay.intake.SourcePartition;
 import io.delayline.sim.CombinedSettings.Feature;
 import io.delayline.sim.IdIndexWorkload.Placement;
 import io.delayline.sim.SeriesWorkload.Timetable;

@@ -3,7 +3,7 @@ package io.delayline.sim;
 import static io.delayline.sim.IdIndexWorkload.Placement.on;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.events.LifecycleEvent.EventType;
+import io.delayline.feature.events.LifecycleEvent.EventType;
 import io.delayline.model.RecordOrigin;
 import io.delayline.order.RecordPosition;
 import io.delayline.sim.CallFaultSchedule.CallFault;

@@ -1,12 +1,12 @@
 package io.delayline.sim;
 
-import io.delayline.checkpoint.Cursor;
-import io.delayline.headers.DeferrableRecords;
-import io.delayline.intake.PartitionOffsets;
-import io.delayline.intake.SourcePartition;
 import io.delayline.model.Bundle;
 import io.delayline.model.SourceRecord;
-import io.delayline.queue.DelayQueue.ReceivedMessage;
+import io.delayline.relay.checkpoint.Cursor;
+import io.delayline.relay.headers.DeferrableRecords;
+import io.delayline.relay.intake.PartitionOffsets;
+import io.delayline.relay.intake.SourcePartition;
+import io.delayline.relay.queue.DelayQueue.ReceivedMessage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;

@@ -2,12 +2,12 @@ package io.delayline.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.cancel.MarkerLimits;
-import io.delayline.marker.CancelKey;
-import io.delayline.marker.CancelMarker;
-import io.delayline.marker.MarkerPack;
-import io.delayline.marker.MarkerPlace;
-import io.delayline.marker.MarkerState;
+import io.delayline.feature.requests.cancel.MarkerLimits;
+import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.feature.requests.marker.CancelMarker;
+import io.delayline.feature.requests.marker.MarkerPack;
+import io.delayline.feature.requests.marker.MarkerPlace;
+import io.delayline.feature.requests.marker.MarkerState;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.order.RecordPosition;

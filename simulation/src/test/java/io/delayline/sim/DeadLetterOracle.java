@@ -1,10 +1,10 @@
 package io.delayline.sim;
 
-import io.delayline.delivery.TopicMetadataLookup;
 import io.delayline.model.DeadLetter;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.RejectReason;
+import io.delayline.relay.delivery.TopicMetadataLookup;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;

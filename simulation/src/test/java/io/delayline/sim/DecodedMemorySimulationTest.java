@@ -2,8 +2,8 @@ package io.delayline.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.intake.SourcePartition;
 import io.delayline.model.Header;
+import io.delayline.relay.intake.SourcePartition;
 import io.delayline.runtime.MeterNames;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.delayline.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.queue.FakeDelayQueue.QueueCall;
+import io.delayline.relay.queue.FakeDelayQueue.QueueCall;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -2,10 +2,10 @@ package io.delayline.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.intake.SourcePartition;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.RejectReason;
+import io.delayline.relay.intake.SourcePartition;
 import io.delayline.runtime.MeterNames;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.delayline.sim;
 import io.delayline.codec.BundleBase64;
 import io.delayline.codec.UnreadableBundleException;
 import io.delayline.model.Bundle;
-import io.delayline.queue.DelayQueue.ReceivedMessage;
+import io.delayline.relay.queue.DelayQueue.ReceivedMessage;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

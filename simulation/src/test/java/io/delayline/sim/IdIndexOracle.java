@@ -1,7 +1,7 @@
 package io.delayline.sim;
 
-import io.delayline.events.LifecycleEvent;
-import io.delayline.events.LifecycleEvent.EventType;
+import io.delayline.feature.events.LifecycleEvent;
+import io.delayline.feature.events.LifecycleEvent.EventType;
 import io.delayline.sim.IdIndexWorkload.IdRecord;
 import io.delayline.sim.SimLedger.TrackedRecord;
 import java.time.Instant;

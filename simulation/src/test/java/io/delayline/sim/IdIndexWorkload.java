@@ -1,10 +1,10 @@
 package io.delayline.sim;
 
-import io.delayline.headers.UpToParameter;
-import io.delayline.intake.SourcePartition;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.order.RecordPosition;
+import io.delayline.relay.headers.UpToParameter;
+import io.delayline.relay.intake.SourcePartition;
 import io.delayline.sim.SimLedger.TrackedRecord;
 import java.time.Instant;
 import java.util.ArrayList;

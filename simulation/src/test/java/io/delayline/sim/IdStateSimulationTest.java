@@ -2,7 +2,7 @@ package io.delayline.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.cancel.CancelStatusQuery;
+import io.delayline.feature.requests.cancel.CancelStatusQuery;
 import io.delayline.model.MessageId;
 import io.delayline.model.TopicPatterns;
 import io.delayline.ops.client.KnownPurges;

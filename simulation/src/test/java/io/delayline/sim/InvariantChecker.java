@@ -1,7 +1,7 @@
 package io.delayline.sim;
 
-import io.delayline.intake.SourcePartition;
-import io.delayline.payload.ChunkStore;
+import io.delayline.relay.intake.SourcePartition;
+import io.delayline.relay.payload.ChunkStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

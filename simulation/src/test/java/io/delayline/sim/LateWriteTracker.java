@@ -1,8 +1,8 @@
 package io.delayline.sim;
 
-import io.delayline.checkpoint.Frontier;
-import io.delayline.park.ParkedRow;
-import io.delayline.park.RowKey;
+import io.delayline.relay.checkpoint.Frontier;
+import io.delayline.relay.park.ParkedRow;
+import io.delayline.relay.park.RowKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -3,9 +3,9 @@ package io.delayline.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.delayline.intake.SourcePartition;
 import io.delayline.ops.recovery.Recovery;
 import io.delayline.ops.recovery.RecoveryPlan;
+import io.delayline.relay.intake.SourcePartition;
 import io.delayline.sim.IdIndexWorkload.Placement;
 import io.delayline.sim.Incident.Damage;
 import io.delayline.sim.SeriesWorkload.Timetable;

@@ -2,9 +2,9 @@ package io.delayline.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.intake.SourcePartition;
-import io.delayline.queue.FakeDelayQueue.QueueCall;
-import io.delayline.queue.FakeDelayQueue.ReceiveOrder;
+import io.delayline.relay.intake.SourcePartition;
+import io.delayline.relay.queue.FakeDelayQueue.QueueCall;
+import io.delayline.relay.queue.FakeDelayQueue.ReceiveOrder;
 import io.delayline.runtime.MeterNames;
 import io.delayline.runtime.Tuning;
 import io.delayline.sim.CallFaultSchedule.CallFault;

@@ -1,7 +1,7 @@
 package io.delayline.sim;
 
-import io.delayline.purge.PurgeMonitor;
-import io.delayline.purge.PurgeRule;
+import io.delayline.feature.purge.PurgeMonitor;
+import io.delayline.feature.purge.PurgeRule;
 import io.delayline.sim.Disruption.Cause;
 import io.delayline.sim.SimLedger.TrackedRecord;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.delayline.sim;
 
 import static io.delayline.Fuzz.pick;
 
-import io.delayline.intake.SourcePartition;
+import io.delayline.relay.intake.SourcePartition;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import io.delayline.sim.Disruption.Cause;
 import io.delayline.sim.RemoteOperation.RemoteService;

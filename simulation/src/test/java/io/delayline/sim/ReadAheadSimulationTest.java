@@ -2,7 +2,7 @@ package io.delayline.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.intake.SourcePartition;
+import io.delayline.relay.intake.SourcePartition;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import io.delayline.sim.SimLedger.TrackedRecord;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.delayline.codec.BundlePacker;
 import io.delayline.model.Bundle;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.ops.recovery.RecoveryPlan;
-import io.delayline.park.ParkedStore.StoredRow;
+import io.delayline.relay.park.ParkedStore.StoredRow;
 import io.delayline.sim.Incident.Damage;
 import java.util.ArrayList;
 import java.util.Collections;

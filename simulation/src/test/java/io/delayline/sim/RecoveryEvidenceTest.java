@@ -3,10 +3,10 @@ package io.delayline.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.delayline.events.LifecycleEvent;
-import io.delayline.intake.SourcePartition;
+import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.ops.recovery.Recovery;
 import io.delayline.ops.recovery.RecoveryPlan;
+import io.delayline.relay.intake.SourcePartition;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import io.delayline.sim.IdIndexWorkload.Placement;
 import io.delayline.sim.Incident.Copy;

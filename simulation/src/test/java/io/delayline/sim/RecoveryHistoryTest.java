@@ -3,11 +3,11 @@ package io.delayline.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.delayline.intake.SourcePartition;
-import io.delayline.journal.JournalEntry;
+import io.delayline.feature.journal.JournalEntry;
 import io.delayline.ops.recovery.RecoveryOptions.Unverified;
 import io.delayline.ops.recovery.RecoveryPlan;
 import io.delayline.ops.text.RecoveryText;
+import io.delayline.relay.intake.SourcePartition;
 import io.delayline.sim.IdIndexWorkload.Placement;
 import io.delayline.sim.Incident.Copy;
 import io.delayline.sim.Incident.Damage;

@@ -2,11 +2,11 @@ package io.delayline.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.index.IndexEntry;
-import io.delayline.index.IndexKey;
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.model.ApplicationId;
 import io.delayline.ops.recovery.RecoveryPlan;
-import io.delayline.queue.FakeDelayQueue;
+import io.delayline.relay.queue.FakeDelayQueue;
 import io.delayline.sim.IdIndexWorkload.Placement;
 import io.delayline.sim.Incident.Damage;
 import io.delayline.sim.SeriesWorkload.Request;

@@ -2,11 +2,11 @@ package io.delayline.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.marker.CancelMarker;
-import io.delayline.marker.FakeMarkerStore;
-import io.delayline.marker.InMemoryMarkerStore;
-import io.delayline.marker.MarkerState;
-import io.delayline.queue.FakeDelayQueue;
+import io.delayline.feature.requests.marker.CancelMarker;
+import io.delayline.feature.requests.marker.FakeMarkerStore;
+import io.delayline.feature.requests.marker.InMemoryMarkerStore;
+import io.delayline.feature.requests.marker.MarkerState;
+import io.delayline.relay.queue.FakeDelayQueue;
 import io.delayline.sim.Incident.Copy;
 import io.delayline.sim.Incident.Damage;
 import io.delayline.sim.SimLedger.TrackedRecord;

@@ -1,15 +1,15 @@
 package io.delayline.sim;
 
-import io.delayline.events.LifecycleEvent;
-import io.delayline.index.IndexEntry;
-import io.delayline.index.IndexKey;
-import io.delayline.index.IndexRange;
-import io.delayline.intake.SourcePartition;
+import io.delayline.feature.events.LifecycleEvent;
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.requests.index.IndexRange;
 import io.delayline.model.ApplicationId;
 import io.delayline.model.Header;
 import io.delayline.model.MessageId;
 import io.delayline.model.PrintableText;
 import io.delayline.ops.recovery.RecoveryPlan;
+import io.delayline.relay.intake.SourcePartition;
 import io.delayline.sim.IdIndexWorkload.Placement;
 import io.delayline.sim.SeriesWorkload.Timetable;
 import io.delayline.sim.SimLedger.TrackedRecord;

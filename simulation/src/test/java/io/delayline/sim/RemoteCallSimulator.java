@@ -3,7 +3,7 @@ package io.delayline.sim;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.ThrottledException;
-import io.delayline.park.ParkedStore;
+import io.delayline.relay.park.ParkedStore;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import io.delayline.sim.CallFaultSchedule.CallPlan;

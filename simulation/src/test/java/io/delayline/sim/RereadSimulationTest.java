@@ -1,6 +1,6 @@
 package io.delayline.sim;
 
-import io.delayline.intake.FakeMessageSource;
+import io.delayline.relay.intake.FakeMessageSource;
 import io.delayline.runtime.MeterNames;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import java.time.Instant;

@@ -2,8 +2,8 @@ package io.delayline.sim;
 
 import static io.delayline.sim.RetryingConsumer.EXHAUSTING_FAILURES;
 
-import io.delayline.intake.SourcePartition;
 import io.delayline.model.Header;
+import io.delayline.relay.intake.SourcePartition;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import java.util.List;
 

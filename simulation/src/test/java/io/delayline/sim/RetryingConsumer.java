@@ -2,14 +2,14 @@ package io.delayline.sim;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.delayline.delivery.OutgoingHeaders;
-import io.delayline.intake.SourcePartition;
 import io.delayline.model.DeadLetter;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
 import io.delayline.model.RejectReason;
 import io.delayline.model.RetryPolicy;
 import io.delayline.model.SourceRecord;
+import io.delayline.relay.delivery.OutgoingHeaders;
+import io.delayline.relay.intake.SourcePartition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -3,9 +3,9 @@ package io.delayline.sim;
 import static io.delayline.sim.IdIndexWorkload.Placement.on;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.backlog.BacklogSummary;
+import io.delayline.feature.backlog.BacklogSummary;
 import io.delayline.model.RejectReason;
-import io.delayline.queue.FakeDelayQueue.QueueCall;
+import io.delayline.relay.queue.FakeDelayQueue.QueueCall;
 import io.delayline.sim.SimLedger.TrackedRecord;
 import java.time.Instant;
 import java.util.ArrayList;

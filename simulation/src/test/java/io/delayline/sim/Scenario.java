@@ -1,10 +1,10 @@
 package io.delayline.sim;
 
-import io.delayline.checkpoint.Cursor;
-import io.delayline.checkpoint.Frontier;
-import io.delayline.checkpoint.ShardExpander;
-import io.delayline.intake.SourcePartition;
-import io.delayline.promote.TickQueue.OutgoingTick;
+import io.delayline.relay.checkpoint.Cursor;
+import io.delayline.relay.checkpoint.Frontier;
+import io.delayline.relay.checkpoint.ShardExpander;
+import io.delayline.relay.intake.SourcePartition;
+import io.delayline.relay.promote.TickQueue.OutgoingTick;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.delayline.sim;
 
-import io.delayline.cancel.MarkerLimits;
+import io.delayline.feature.requests.cancel.MarkerLimits;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -4,7 +4,7 @@ import static io.delayline.sim.IdIndexWorkload.Placement.on;
 import static io.delayline.sim.SeriesWorkload.Timetable.every;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.intake.SourcePartition;
+import io.delayline.relay.intake.SourcePartition;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import io.delayline.sim.IdIndexWorkload.Placement;
 import io.delayline.sim.SeriesWorkload.Request;

@@ -1,11 +1,11 @@
 package io.delayline.sim;
 
-import io.delayline.events.LifecycleEvent;
+import io.delayline.feature.events.LifecycleEvent;
+import io.delayline.feature.requests.series.SeriesContinuer;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.RejectReason;
-import io.delayline.park.ParkedStore.StoredRow;
-import io.delayline.series.SeriesContinuer;
+import io.delayline.relay.park.ParkedStore.StoredRow;
 import io.delayline.sim.SeriesWorkload.Output;
 import io.delayline.sim.SeriesWorkload.Request;
 import java.time.Duration;

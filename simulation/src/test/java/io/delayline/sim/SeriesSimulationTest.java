@@ -4,14 +4,14 @@ import static io.delayline.sim.IdIndexWorkload.Placement.on;
 import static io.delayline.sim.SeriesWorkload.Timetable.every;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.backlog.BacklogMinute;
 import io.delayline.codec.SampleMessages;
-import io.delayline.events.LifecycleEvent;
+import io.delayline.feature.backlog.BacklogMinute;
+import io.delayline.feature.events.LifecycleEvent;
+import io.delayline.feature.requests.series.SeriesState;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.RejectReason;
 import io.delayline.runtime.MeterNames;
-import io.delayline.series.SeriesState;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import io.delayline.sim.IdIndexWorkload.Placement;
 import io.delayline.sim.RemoteOperation.RemoteService;

@@ -1,13 +1,13 @@
 package io.delayline.sim;
 
-import io.delayline.events.LifecycleEvent;
-import io.delayline.intake.SourcePartition;
+import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.model.DeadLetter;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.Spread;
+import io.delayline.relay.intake.SourcePartition;
 import io.delayline.sim.IdIndexWorkload.Placement;
 import io.delayline.sim.SimLedger.TrackedRecord;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.delayline.sim;
 
-import io.delayline.park.ParkedStore.RowPage;
-import io.delayline.park.ParkedStore.StoredItem;
-import io.delayline.queue.FakeDelayQueue.ReceiveOrder;
+import io.delayline.relay.park.ParkedStore.RowPage;
+import io.delayline.relay.park.ParkedStore.StoredItem;
+import io.delayline.relay.queue.FakeDelayQueue.ReceiveOrder;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;

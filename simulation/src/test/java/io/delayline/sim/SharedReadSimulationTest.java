@@ -2,8 +2,8 @@ package io.delayline.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.events.LifecycleEvent.EventType;
-import io.delayline.intake.SourcePartition;
+import io.delayline.feature.events.LifecycleEvent.EventType;
+import io.delayline.relay.intake.SourcePartition;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 

@@ -2,7 +2,7 @@ package io.delayline.sim;
 
 import static io.delayline.sim.IdIndexWorkload.Placement.on;
 
-import io.delayline.intake.SourcePartition;
+import io.delayline.relay.intake.SourcePartition;
 import io.delayline.sim.SimLedger.TrackedRecord;
 import java.time.Instant;
 import java.util.LinkedHashMap;

@@ -2,9 +2,9 @@ package io.delayline.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.queue.FakeDelayQueue;
-import io.delayline.queue.FakeDelayQueue.QueueCall;
-import io.delayline.queue.FakeDelayQueue.ReceiveOrder;
+import io.delayline.relay.queue.FakeDelayQueue;
+import io.delayline.relay.queue.FakeDelayQueue.QueueCall;
+import io.delayline.relay.queue.FakeDelayQueue.ReceiveOrder;
 import org.junit.jupiter.api.Test;
 
 /**

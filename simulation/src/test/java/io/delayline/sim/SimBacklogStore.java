@@ -1,8 +1,8 @@
 package io.delayline.sim;
 
 import io.delayline.adapter.aws.dynamodb.ItemSizes;
-import io.delayline.backlog.BacklogMinute;
-import io.delayline.backlog.BacklogStore;
+import io.delayline.feature.backlog.BacklogMinute;
+import io.delayline.feature.backlog.BacklogStore;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

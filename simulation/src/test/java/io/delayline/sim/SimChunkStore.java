@@ -2,8 +2,8 @@ package io.delayline.sim;
 
 import io.delayline.adapter.aws.dynamodb.ItemSizes;
 import io.delayline.model.SendOutcome;
-import io.delayline.payload.ChunkStore;
-import io.delayline.payload.FakeChunkStore;
+import io.delayline.relay.payload.ChunkStore;
+import io.delayline.relay.payload.FakeChunkStore;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.delayline.sim;
 
 import io.delayline.config.Config;
-import io.delayline.intake.SourcePartition;
+import io.delayline.relay.intake.SourcePartition;
 import io.delayline.sim.Disruption.Cause;
 import java.time.Duration;
 import java.util.ArrayList;

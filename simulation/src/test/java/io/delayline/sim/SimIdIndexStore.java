@@ -1,16 +1,16 @@
 package io.delayline.sim;
 
 import io.delayline.adapter.aws.dynamodb.ItemSizes;
-import io.delayline.index.FakeIdIndexStore;
-import io.delayline.index.IndexEntry;
-import io.delayline.index.IndexEntry.EntryKind;
-import io.delayline.index.IndexKey;
-import io.delayline.index.IndexRange;
+import io.delayline.feature.requests.index.FakeIdIndexStore;
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.index.IndexEntry.EntryKind;
+import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.requests.index.IndexRange;
+import io.delayline.feature.requests.series.SeriesState;
+import io.delayline.feature.requests.series.SeriesStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
-import io.delayline.series.SeriesState;
-import io.delayline.series.SeriesStore;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

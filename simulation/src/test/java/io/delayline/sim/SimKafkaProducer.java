@@ -1,9 +1,6 @@
 package io.delayline.sim;
 
-import io.delayline.delivery.DeadLetterSink;
-import io.delayline.delivery.Emitter;
-import io.delayline.delivery.TopicMetadataLookup;
-import io.delayline.events.LifecycleEvent;
+import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.model.DeadLetter;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
@@ -11,6 +8,9 @@ import io.delayline.model.RejectReason;
 import io.delayline.model.Rejection;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.relay.delivery.DeadLetterSink;
+import io.delayline.relay.delivery.Emitter;
+import io.delayline.relay.delivery.TopicMetadataLookup;
 import io.delayline.sim.RemoteCallSimulator.SimCallResult;
 import java.time.Duration;
 import java.util.List;

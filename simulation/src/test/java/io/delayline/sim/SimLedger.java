@@ -1,11 +1,11 @@
 package io.delayline.sim;
 
-import io.delayline.intake.SourcePartition;
 import io.delayline.model.Bundle;
 import io.delayline.model.DeadLetter;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.RecordOrigin;
+import io.delayline.relay.intake.SourcePartition;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

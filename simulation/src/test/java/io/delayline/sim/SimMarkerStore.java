@@ -2,19 +2,19 @@ package io.delayline.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.marker.CancelMarker;
-import io.delayline.marker.FakeMarkerStore;
-import io.delayline.marker.MarkerPack;
-import io.delayline.marker.MarkerPage;
-import io.delayline.marker.MarkerRange;
-import io.delayline.marker.MarkerState;
-import io.delayline.marker.MarkerStore;
-import io.delayline.marker.StoredMarker;
+import io.delayline.feature.requests.marker.CancelMarker;
+import io.delayline.feature.requests.marker.FakeMarkerStore;
+import io.delayline.feature.requests.marker.MarkerPack;
+import io.delayline.feature.requests.marker.MarkerPage;
+import io.delayline.feature.requests.marker.MarkerRange;
+import io.delayline.feature.requests.marker.MarkerState;
+import io.delayline.feature.requests.marker.MarkerStore;
+import io.delayline.feature.requests.marker.StoredMarker;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.ThrottledException;
 import io.delayline.order.DelayTopicLog;
-import io.delayline.park.ParkedStore;
+import io.delayline.relay.park.ParkedStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,17 +1,17 @@
 package io.delayline.sim;
 
-import io.delayline.intake.FakeMessageSource;
-import io.delayline.intake.MessageSource;
-import io.delayline.intake.MessageSource.PartitionProgress;
-import io.delayline.intake.MessageSource.RebalanceListener;
-import io.delayline.intake.PartitionOffsets;
-import io.delayline.intake.SourcePartition;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceLog;
 import io.delayline.model.SourceRecord;
+import io.delayline.relay.intake.FakeMessageSource;
+import io.delayline.relay.intake.MessageSource;
+import io.delayline.relay.intake.MessageSource.PartitionProgress;
+import io.delayline.relay.intake.MessageSource.RebalanceListener;
+import io.delayline.relay.intake.PartitionOffsets;
+import io.delayline.relay.intake.SourcePartition;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import io.delayline.sim.CallFaultSchedule.CallPlan;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.delayline.sim;
 
+import io.delayline.feature.tier.ObjectStore;
 import io.delayline.model.ObjectRange;
 import io.delayline.runtime.CallPurpose;
-import io.delayline.tier.ObjectStore;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,9 +1,9 @@
 package io.delayline.sim;
 
 import io.delayline.adapter.aws.dynamodb.ItemSizes;
-import io.delayline.purge.PurgeMonitor;
-import io.delayline.purge.PurgeRules;
-import io.delayline.purge.PurgeStore;
+import io.delayline.feature.purge.PurgeMonitor;
+import io.delayline.feature.purge.PurgeRules;
+import io.delayline.feature.purge.PurgeStore;
 
 /** One replica process's access to the purge rules, with simulated latency and faults. */
 record SimPurgeStore(RemoteCallSimulator calls) implements PurgeStore {

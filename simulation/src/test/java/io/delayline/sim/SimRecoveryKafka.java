@@ -1,10 +1,7 @@
 package io.delayline.sim;
 
-import io.delayline.delivery.OutgoingHeaders;
-import io.delayline.events.EventJson;
-import io.delayline.events.LifecycleEvent;
-import io.delayline.intake.PartitionOffsets;
-import io.delayline.intake.SourcePartition;
+import io.delayline.feature.events.EventJson;
+import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.model.DeadLetter;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
@@ -12,6 +9,9 @@ import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.recovery.RecoveryKafka;
+import io.delayline.relay.delivery.OutgoingHeaders;
+import io.delayline.relay.intake.PartitionOffsets;
+import io.delayline.relay.intake.SourcePartition;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.delayline.sim;
 
 import io.delayline.app.ReplicaFixture;
 import io.delayline.config.Config;
-import io.delayline.intake.FakeRecordReader;
+import io.delayline.relay.intake.FakeRecordReader;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

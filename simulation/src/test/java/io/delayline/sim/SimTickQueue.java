@@ -1,7 +1,7 @@
 package io.delayline.sim;
 
 import io.delayline.model.SendOutcome;
-import io.delayline.promote.TickQueue;
+import io.delayline.relay.promote.TickQueue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import static io.delayline.sim.Scenario.maxLateness;
 import static io.delayline.sim.ShopLoad.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.intake.FakeDelayTopics;
+import io.delayline.relay.intake.FakeDelayTopics;
 import io.delayline.runtime.MeterNames;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import io.delayline.sim.SimLedger.TrackedRecord;

@@ -3,9 +3,9 @@ package io.delayline.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.model.RejectReason;
-import io.delayline.park.AdaptiveRateLimiter;
-import io.delayline.park.FakeParkedStore;
-import io.delayline.park.ParkedStore;
+import io.delayline.relay.park.AdaptiveRateLimiter;
+import io.delayline.relay.park.FakeParkedStore;
+import io.delayline.relay.park.ParkedStore;
 import io.delayline.runtime.MeterNames;
 import io.delayline.sim.CallFaultSchedule.CallFault;
 import java.util.List;

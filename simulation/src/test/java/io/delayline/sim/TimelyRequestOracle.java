@@ -2,8 +2,8 @@ package io.delayline.sim;
 
 import static io.delayline.sim.SimEnvironment.seconds;
 
-import io.delayline.events.LifecycleEvent;
-import io.delayline.events.LifecycleEvent.EventType;
+import io.delayline.feature.events.LifecycleEvent;
+import io.delayline.feature.events.LifecycleEvent.EventType;
 import io.delayline.sim.SimLedger.TrackedRecord;
 import java.time.Instant;
 import java.util.ArrayList;

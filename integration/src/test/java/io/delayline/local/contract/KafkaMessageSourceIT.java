@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.delayline.adapter.kafka.consumer.KafkaMessageSource;
-import io.delayline.intake.MessageSource;
-import io.delayline.intake.MessageSourceContract;
-import io.delayline.intake.PartitionOffsets;
-import io.delayline.intake.SourcePartition;
 import io.delayline.model.Header;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.relay.intake.MessageSource;
+import io.delayline.relay.intake.MessageSourceContract;
+import io.delayline.relay.intake.PartitionOffsets;
+import io.delayline.relay.intake.SourcePartition;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.delayline.adapter.kafka.consumer.KafkaRecordReader;
-import io.delayline.intake.RecordReader;
-import io.delayline.intake.RecordReaderContract;
 import io.delayline.model.Header;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.relay.intake.RecordReader;
+import io.delayline.relay.intake.RecordReaderContract;
 import java.time.Instant;
 import java.util.Map;
 import org.apache.kafka.clients.admin.RecordsToDelete;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.delayline.adapter.kafka.producer.KafkaTopicMetadata;
 import io.delayline.adapter.kafka.producer.RecordSender;
-import io.delayline.delivery.TopicMetadataContract;
-import io.delayline.delivery.TopicMetadataLookup;
 import io.delayline.local.Timing;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.relay.delivery.TopicMetadataContract;
+import io.delayline.relay.delivery.TopicMetadataLookup;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

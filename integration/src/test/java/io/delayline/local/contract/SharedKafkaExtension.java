@@ -1,11 +1,11 @@
 package io.delayline.local.contract;
 
 import io.delayline.adapter.kafka.KafkaSettings;
-import io.delayline.delivery.WrittenRecord;
 import io.delayline.local.BrokerOptions;
 import io.delayline.local.KafkaBroker;
 import io.delayline.local.Timing;
 import io.delayline.model.Header;
+import io.delayline.relay.delivery.WrittenRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.delayline.feature.purge.PurgeStore;
 import io.delayline.local.Tables;
 import io.delayline.local.Timing;
 import io.delayline.local.World;
@@ -11,7 +12,6 @@ import io.delayline.local.drill.ScaledTimes;
 import io.delayline.local.drill.Site;
 import io.delayline.local.drill.Sleep;
 import io.delayline.model.MessageId;
-import io.delayline.purge.PurgeStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package io.delayline.loadtest.capacity;
 import static io.delayline.loadtest.capacity.CapacityNumberFormat.count;
 import static io.delayline.loadtest.capacity.CapacityNumberFormat.number;
 
-import io.delayline.park.ParkedStore;
-import io.delayline.queue.DelayQueue;
+import io.delayline.relay.park.ParkedStore;
+import io.delayline.relay.queue.DelayQueue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -2,7 +2,7 @@ package io.delayline.loadtest.capacity;
 
 import io.delayline.codec.BatchSplitter;
 import io.delayline.model.Route;
-import io.delayline.queue.DelayQueue;
+import io.delayline.relay.queue.DelayQueue;
 import io.delayline.runtime.Tuning;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.delayline.loadtest.capacity;
 
-import io.delayline.marker.MarkerPlace;
+import io.delayline.feature.requests.marker.MarkerPlace;
 import io.delayline.model.Route;
 import io.delayline.runtime.Tuning;
 import java.util.function.DoubleUnaryOperator;

@@ -1,6 +1,6 @@
 package io.delayline.loadtest.capacity;
 
-import io.delayline.checkpoint.ShardExpander;
+import io.delayline.relay.checkpoint.ShardExpander;
 import io.delayline.runtime.Tuning;
 import java.util.List;
 import java.util.stream.IntStream;

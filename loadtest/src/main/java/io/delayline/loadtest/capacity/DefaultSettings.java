@@ -2,7 +2,7 @@ package io.delayline.loadtest.capacity;
 
 import io.delayline.config.Config;
 import io.delayline.config.ConfigReader;
-import io.delayline.payload.PayloadWriter;
+import io.delayline.relay.payload.PayloadWriter;
 import java.util.Map;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package io.delayline.loadtest.capacity;
 
-import io.delayline.tier.RetentionClass;
+import io.delayline.feature.tier.RetentionClass;
 
 /**
  * Delays that are spread evenly over a range of seconds.

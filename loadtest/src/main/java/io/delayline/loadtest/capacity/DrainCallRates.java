@@ -1,7 +1,7 @@
 package io.delayline.loadtest.capacity;
 
-import io.delayline.drain.QueueDrainer;
-import io.delayline.queue.DelayQueue;
+import io.delayline.relay.drain.QueueDrainer;
+import io.delayline.relay.queue.DelayQueue;
 import io.delayline.runtime.Tuning;
 
 /**

@@ -3,8 +3,8 @@ package io.delayline.loadtest.capacity;
 import static io.delayline.loadtest.capacity.CapacityNumberFormat.count;
 import static io.delayline.loadtest.capacity.CapacityNumberFormat.number;
 
-import io.delayline.marker.MarkerPlace;
-import io.delayline.queue.DeadlineBatcher;
+import io.delayline.feature.requests.marker.MarkerPlace;
+import io.delayline.relay.queue.DeadlineBatcher;
 import io.delayline.runtime.Tuning;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,8 +4,8 @@ import static io.delayline.loadtest.capacity.CapacityNumberFormat.count;
 import static io.delayline.loadtest.capacity.CapacityNumberFormat.number;
 
 import io.delayline.codec.BundleBase64;
-import io.delayline.park.AdaptiveRateLimiter;
-import io.delayline.payload.ChunkStore;
+import io.delayline.relay.park.AdaptiveRateLimiter;
+import io.delayline.relay.payload.ChunkStore;
 import java.util.ArrayList;
 import java.util.List;
 

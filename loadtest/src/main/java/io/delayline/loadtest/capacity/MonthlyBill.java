@@ -3,9 +3,9 @@ package io.delayline.loadtest.capacity;
 import static io.delayline.loadtest.capacity.CapacityNumberFormat.count;
 import static io.delayline.loadtest.capacity.CapacityNumberFormat.number;
 
+import io.delayline.feature.purge.PurgeMonitor;
 import io.delayline.model.Route;
-import io.delayline.promote.TickConsumer;
-import io.delayline.purge.PurgeMonitor;
+import io.delayline.relay.promote.TickConsumer;
 import io.delayline.runtime.Tuning;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.delayline.loadtest.capacity;
 import io.delayline.codec.BundleBase64;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
-import io.delayline.park.AdaptiveRateLimiter;
+import io.delayline.relay.park.AdaptiveRateLimiter;
 
 /**
  * Estimates the stored size of records in bundles and rows.

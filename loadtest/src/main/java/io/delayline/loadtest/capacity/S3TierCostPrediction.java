@@ -3,7 +3,7 @@ package io.delayline.loadtest.capacity;
 import io.delayline.loadtest.capacity.S3TierModel.SlicePromotion;
 import io.delayline.loadtest.workload.DelayDistribution.DelayTier;
 import io.delayline.loadtest.workload.Workload;
-import io.delayline.queue.DelayQueue;
+import io.delayline.relay.queue.DelayQueue;
 import io.delayline.runtime.Tuning;
 import io.delayline.telemetry.BilledUsage;
 

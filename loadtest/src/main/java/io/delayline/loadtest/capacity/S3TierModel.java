@@ -6,10 +6,10 @@ import static io.delayline.runtime.Tuning.OBJECT_FOOTPRINT;
 import static io.delayline.runtime.Tuning.SLICE_FOOTPRINT;
 import static io.delayline.runtime.Tuning.WINDOW_FOOTPRINT;
 
+import io.delayline.feature.tier.RetentionClass;
 import io.delayline.model.Route;
-import io.delayline.queue.DelayQueue;
+import io.delayline.relay.queue.DelayQueue;
 import io.delayline.runtime.Tuning;
-import io.delayline.tier.RetentionClass;
 import java.util.Optional;
 
 /**

@@ -4,7 +4,7 @@ import static io.delayline.loadtest.capacity.CapacityNumberFormat.count;
 import static io.delayline.loadtest.capacity.CapacityNumberFormat.number;
 
 import io.delayline.loadtest.capacity.S3TierModel.SlicePromotion;
-import io.delayline.park.ParkedStore;
+import io.delayline.relay.park.ParkedStore;
 import java.util.List;
 
 /** The monthly cost of parking a steady load in the S3 tier, up to the SQS bundles. */

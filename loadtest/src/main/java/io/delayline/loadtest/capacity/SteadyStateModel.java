@@ -1,8 +1,8 @@
 package io.delayline.loadtest.capacity;
 
 import io.delayline.model.Route;
-import io.delayline.park.ParkedStore;
-import io.delayline.queue.DelayQueue;
+import io.delayline.relay.park.ParkedStore;
+import io.delayline.relay.queue.DelayQueue;
 import io.delayline.runtime.Tuning;
 
 /**

@@ -1,9 +1,9 @@
 package io.delayline.loadtest.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.delayline.backlog.BacklogMinute;
 import io.delayline.cli.RelayHttpClient;
 import io.delayline.config.ConfigSources;
+import io.delayline.feature.backlog.BacklogMinute;
 import io.delayline.loadtest.deployment.LocalTestbed;
 import io.delayline.local.drill.Site;
 import io.delayline.ops.backlog.BacklogQuery;

@@ -14,7 +14,7 @@ import io.delayline.model.Header;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
-import io.delayline.park.AdaptiveRateLimiter;
+import io.delayline.relay.park.AdaptiveRateLimiter;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;

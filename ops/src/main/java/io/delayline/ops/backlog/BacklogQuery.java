@@ -1,9 +1,9 @@
 package io.delayline.ops.backlog;
 
 import io.delayline.adapter.kafka.admin.ConsumerGroupLag;
-import io.delayline.backlog.BacklogMinute;
-import io.delayline.backlog.BacklogSummary;
-import io.delayline.backlog.CancelForecast;
+import io.delayline.feature.backlog.BacklogMinute;
+import io.delayline.feature.backlog.BacklogSummary;
+import io.delayline.feature.backlog.CancelForecast;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.ReplicaRules;

@@ -1,7 +1,7 @@
 package io.delayline.ops.backlog;
 
 import io.delayline.adapter.kafka.admin.ConsumerGroupLag;
-import io.delayline.backlog.BacklogSummary;
+import io.delayline.feature.backlog.BacklogSummary;
 import io.delayline.ops.client.PromotionProgress;
 import java.time.Instant;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.delayline.ops.backlog;
 
-import io.delayline.backlog.BacklogMinute;
-import io.delayline.backlog.BacklogStore;
-import io.delayline.backlog.BacklogSummary;
+import io.delayline.feature.backlog.BacklogMinute;
+import io.delayline.feature.backlog.BacklogStore;
+import io.delayline.feature.backlog.BacklogSummary;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

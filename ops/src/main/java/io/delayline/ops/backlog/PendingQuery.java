@@ -1,6 +1,6 @@
 package io.delayline.ops.backlog;
 
-import io.delayline.cancel.CancelStatusQuery;
+import io.delayline.feature.requests.cancel.CancelStatusQuery;
 import io.delayline.ops.client.Deadline;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.KnownPurges;

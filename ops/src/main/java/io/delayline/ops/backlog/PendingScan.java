@@ -1,7 +1,7 @@
 package io.delayline.ops.backlog;
 
-import io.delayline.backlog.BacklogMinute;
-import io.delayline.backlog.BacklogStore;
+import io.delayline.feature.backlog.BacklogMinute;
+import io.delayline.feature.backlog.BacklogStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.model.SliceReference;
@@ -12,8 +12,8 @@ import io.delayline.ops.client.MessageView;
 import io.delayline.ops.client.ParkedRowReader;
 import io.delayline.ops.client.PromotionProgress;
 import io.delayline.ops.client.SliceLocator;
-import io.delayline.park.ParkedStore.RowPage;
-import io.delayline.park.ParkedStore.StoredItem;
+import io.delayline.relay.park.ParkedStore.RowPage;
+import io.delayline.relay.park.ParkedStore.StoredItem;
 import io.delayline.runtime.Tuning;
 import java.time.Duration;
 import java.time.Instant;

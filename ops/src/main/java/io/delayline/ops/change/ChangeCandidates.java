@@ -1,8 +1,8 @@
 package io.delayline.ops.change;
 
-import io.delayline.index.IndexEntry;
-import io.delayline.index.IndexedMessage;
-import io.delayline.marker.CancelKey;
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.index.IndexedMessage;
+import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.model.DurationFormat;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;

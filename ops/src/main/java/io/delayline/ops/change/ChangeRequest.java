@@ -1,11 +1,11 @@
 package io.delayline.ops.change;
 
-import io.delayline.headers.DecodedRecord;
-import io.delayline.headers.RecordDecoder;
 import io.delayline.model.Header;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
 import io.delayline.order.RecordPosition;
+import io.delayline.relay.headers.DecodedRecord;
+import io.delayline.relay.headers.RecordDecoder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

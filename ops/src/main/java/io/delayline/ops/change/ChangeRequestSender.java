@@ -1,7 +1,5 @@
 package io.delayline.ops.change;
 
-import io.delayline.headers.DeferrableRecords;
-import io.delayline.intake.PartitionOffsets;
 import io.delayline.model.DurationFormat;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
@@ -14,6 +12,8 @@ import io.delayline.ops.client.TopicScanner;
 import io.delayline.ops.deadletter.DeadLetterListing;
 import io.delayline.ops.deadletter.DeadLetterMetadata;
 import io.delayline.order.RecordPosition;
+import io.delayline.relay.headers.DeferrableRecords;
+import io.delayline.relay.intake.PartitionOffsets;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;

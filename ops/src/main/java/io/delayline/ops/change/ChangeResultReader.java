@@ -1,6 +1,6 @@
 package io.delayline.ops.change;
 
-import io.delayline.index.IndexedMessage;
+import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.model.ApplicationId;
 import io.delayline.ops.change.ChangeResult.AffectedMessage;
 import io.delayline.ops.client.ConcurrentReads;

@@ -1,10 +1,9 @@
 package io.delayline.ops.change;
 
 import io.delayline.adapter.kafka.admin.ConsumerGroupLag;
-import io.delayline.headers.DecodedRecord;
-import io.delayline.index.IndexEntry;
-import io.delayline.index.IndexKey;
-import io.delayline.index.IndexedMessage;
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.model.ApplicationId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.ops.client.DeploymentClient;
@@ -12,6 +11,7 @@ import io.delayline.ops.client.TopicScanner.ScanLimit;
 import io.delayline.ops.deadletter.RejectedRecord;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
+import io.delayline.relay.headers.DecodedRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.delayline.ops.change;
 
 import io.delayline.client.DelayedRecordFactory;
-import io.delayline.index.IndexedMessage;
-import io.delayline.marker.CancelKey;
+import io.delayline.feature.requests.index.IndexedMessage;
+import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.model.ApplicationId;
 import io.delayline.model.MessageId;
 import io.delayline.ops.client.DeploymentClient;

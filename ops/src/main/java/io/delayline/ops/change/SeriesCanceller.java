@@ -1,14 +1,14 @@
 package io.delayline.ops.change;
 
-import io.delayline.index.IndexEntry;
-import io.delayline.index.IndexOrder;
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.index.IndexOrder;
+import io.delayline.feature.requests.series.SeriesStopper;
+import io.delayline.feature.requests.series.SeriesStore;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.find.IndexedMessageLookup;
 import io.delayline.ops.series.SeriesQuery;
 import io.delayline.ops.series.StoredSeries;
 import io.delayline.order.RecordPosition;
-import io.delayline.series.SeriesStopper;
-import io.delayline.series.SeriesStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

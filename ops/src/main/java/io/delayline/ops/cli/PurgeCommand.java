@@ -1,5 +1,6 @@
 package io.delayline.ops.cli;
 
+import io.delayline.feature.purge.PurgeMonitor;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.purge.PurgeEditor;
 import io.delayline.ops.purge.PurgePreview;
@@ -9,7 +10,6 @@ import io.delayline.ops.purge.PurgeView;
 import io.delayline.ops.purge.ReplicaConfirmation;
 import io.delayline.ops.terminal.ProgressReporter;
 import io.delayline.ops.text.PurgeText;
-import io.delayline.purge.PurgeMonitor;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package io.delayline.ops.cli;
 
 import io.delayline.adapter.aws.AwsClientFactory;
-import io.delayline.journal.JournalStore;
+import io.delayline.feature.journal.JournalStore;
 import io.delayline.model.MessageId;
 import io.delayline.model.PrintableText;
 import io.delayline.model.ServiceUnavailableException;

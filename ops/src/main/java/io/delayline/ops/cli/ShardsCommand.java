@@ -1,8 +1,8 @@
 package io.delayline.ops.cli;
 
 import io.delayline.app.RelayCommands;
-import io.delayline.checkpoint.ShardExpander;
 import io.delayline.ops.terminal.ProgressReporter;
+import io.delayline.relay.checkpoint.ShardExpander;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

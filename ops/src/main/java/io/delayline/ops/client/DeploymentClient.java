@@ -11,25 +11,25 @@ import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.adapter.kafka.OperatorClients;
 import io.delayline.app.ConsumerGroupCheck;
 import io.delayline.app.KafkaAdapters;
-import io.delayline.cancel.CancelStatusQuery;
-import io.delayline.cancel.SnapshotStatusQuery;
-import io.delayline.checkpoint.CheckpointSnapshot;
-import io.delayline.checkpoint.CheckpointStore;
 import io.delayline.config.Config;
 import io.delayline.config.ConfigReader;
 import io.delayline.config.ConfigSources;
-import io.delayline.headers.DecodedRecord;
-import io.delayline.headers.RecordDecoder;
+import io.delayline.feature.requests.cancel.CancelStatusQuery;
+import io.delayline.feature.requests.cancel.SnapshotStatusQuery;
+import io.delayline.feature.tier.ObjectStore;
+import io.delayline.feature.tier.SliceSchedule;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
 import io.delayline.order.RecordPosition;
-import io.delayline.queue.DelayQueue;
+import io.delayline.relay.checkpoint.CheckpointSnapshot;
+import io.delayline.relay.checkpoint.CheckpointStore;
+import io.delayline.relay.headers.DecodedRecord;
+import io.delayline.relay.headers.RecordDecoder;
+import io.delayline.relay.queue.DelayQueue;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.ConfigurationException;
 import io.delayline.runtime.Sleeper;
-import io.delayline.tier.ObjectStore;
-import io.delayline.tier.SliceSchedule;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
@@ -318,7 +318,7 @@ public final class DeploymentClient implements AutoCloseable {
   /**
    * Returns promotion progress, or empty if the table has no frontier.
    *
-   * @throws io.delayline.checkpoint.InvalidCheckpointException if the frontier is invalid
+   * @throws io.delayline.relay.checkpoint.InvalidCheckpointException if the frontier is invalid
    */
   public Optional<PromotionProgress> progress() {
     CheckpointStore checkpoints = checkpointStore();

@@ -1,7 +1,7 @@
 package io.delayline.ops.client;
 
-import io.delayline.purge.InvalidPurgeRulesException;
-import io.delayline.purge.PurgeRules;
+import io.delayline.feature.purge.InvalidPurgeRulesException;
+import io.delayline.feature.purge.PurgeRules;
 import java.util.Optional;
 import java.util.function.Supplier;
 

@@ -1,8 +1,8 @@
 package io.delayline.ops.client;
 
-import io.delayline.checkpoint.CheckpointSnapshot;
-import io.delayline.checkpoint.Cursor;
 import io.delayline.model.RowPartitionKey;
+import io.delayline.relay.checkpoint.CheckpointSnapshot;
+import io.delayline.relay.checkpoint.Cursor;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

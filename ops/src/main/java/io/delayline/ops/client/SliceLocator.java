@@ -1,10 +1,10 @@
 package io.delayline.ops.client;
 
+import io.delayline.feature.tier.ReferenceRowFactory;
+import io.delayline.feature.tier.SliceSchedule;
 import io.delayline.model.MessageId;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.model.SliceReference;
-import io.delayline.tier.ReferenceRowFactory;
-import io.delayline.tier.SliceSchedule;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.IntStream;

@@ -1,8 +1,8 @@
 package io.delayline.ops.client;
 
-import io.delayline.headers.InstantParser;
 import io.delayline.model.DurationFormat;
 import io.delayline.model.PrintableText;
+import io.delayline.relay.headers.InstantParser;
 import java.time.Instant;
 
 /** Parses time arguments: a {@code delay-until} value, or a duration relative to now. */

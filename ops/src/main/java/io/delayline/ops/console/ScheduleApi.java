@@ -1,7 +1,7 @@
 package io.delayline.ops.console;
 
-import io.delayline.backlog.BacklogMinute;
-import io.delayline.backlog.BurstForecast;
+import io.delayline.feature.backlog.BacklogMinute;
+import io.delayline.feature.backlog.BurstForecast;
 import io.delayline.ops.backlog.BacklogQuery;
 import io.delayline.ops.backlog.DueHistogram;
 import io.delayline.ops.backlog.PendingFilter;

@@ -1,6 +1,5 @@
 package io.delayline.ops.deadletter;
 
-import io.delayline.headers.InstantParser;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.HeaderNormalizer;
@@ -9,6 +8,7 @@ import io.delayline.model.RecordOrigin;
 import io.delayline.model.RejectReason;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.terminal.TerminalText;
+import io.delayline.relay.headers.InstantParser;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -2,11 +2,11 @@ package io.delayline.ops.deadletter;
 
 import io.delayline.adapter.kafka.KafkaProblems;
 import io.delayline.adapter.kafka.OperatorClients;
-import io.delayline.intake.RecordReader;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.relay.intake.RecordReader;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package io.delayline.ops.deadletter;
 
-import io.delayline.index.IdIndexStore;
-import io.delayline.index.IndexEntry;
-import io.delayline.index.IndexKey;
-import io.delayline.index.IndexRange;
+import io.delayline.feature.requests.index.IdIndexStore;
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.requests.index.IndexRange;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.HeaderNormalizer;

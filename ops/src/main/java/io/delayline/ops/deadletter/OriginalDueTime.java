@@ -1,7 +1,5 @@
 package io.delayline.ops.deadletter;
 
-import io.delayline.headers.RecordDecoder;
-import io.delayline.headers.SeriesHeaderParser;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
@@ -9,6 +7,8 @@ import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.RejectReason;
 import io.delayline.model.SourceRecord;
+import io.delayline.relay.headers.RecordDecoder;
+import io.delayline.relay.headers.SeriesHeaderParser;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package io.delayline.ops.deadletter;
 
-import io.delayline.intake.RecordReader;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.Deadline;
 import io.delayline.ops.client.TopicScanner;
 import io.delayline.order.RecordPosition;
+import io.delayline.relay.intake.RecordReader;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,10 +1,10 @@
 package io.delayline.ops.deadletter;
 
+import io.delayline.feature.purge.PurgeRule;
+import io.delayline.feature.purge.PurgeRules;
 import io.delayline.model.RejectReason;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.order.RecordPosition;
-import io.delayline.purge.PurgeRule;
-import io.delayline.purge.PurgeRules;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,9 +2,7 @@ package io.delayline.ops.deadletter;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.delayline.headers.SeriesHeaderParser;
-import io.delayline.headers.UpToParameter;
-import io.delayline.index.IndexKey;
+import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.model.ApplicationId;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
@@ -16,6 +14,8 @@ import io.delayline.model.SourceRecord;
 import io.delayline.model.TargetRules;
 import io.delayline.model.WholeNumberParser;
 import io.delayline.order.RecordPosition;
+import io.delayline.relay.headers.SeriesHeaderParser;
+import io.delayline.relay.headers.UpToParameter;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.time.Instant;

@@ -1,10 +1,10 @@
 package io.delayline.ops.deadletter;
 
-import io.delayline.intake.RecordReader;
 import io.delayline.model.Rejection;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.deadletter.ResendRecordBuilder.NotResendableException;
 import io.delayline.ops.send.RejectionForecast;
+import io.delayline.relay.intake.RecordReader;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

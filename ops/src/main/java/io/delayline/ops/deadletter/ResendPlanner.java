@@ -1,13 +1,13 @@
 package io.delayline.ops.deadletter;
 
-import io.delayline.headers.DecodedRecord;
-import io.delayline.index.IndexEntry;
-import io.delayline.marker.CancelKey;
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RecordOrigin;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.TotalWriteOrder;
 import io.delayline.order.WriteOrder;
+import io.delayline.relay.headers.DecodedRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

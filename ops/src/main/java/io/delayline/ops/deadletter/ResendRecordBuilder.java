@@ -1,12 +1,10 @@
 package io.delayline.ops.deadletter;
 
-import io.delayline.cancel.CancellationCheck;
 import io.delayline.codec.BundleBase64;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.NewerBundleVersionException;
 import io.delayline.codec.UnreadableBundleException;
-import io.delayline.headers.RecordDecoder;
-import io.delayline.headers.UpToParameter;
+import io.delayline.feature.requests.cancel.CancellationCheck;
 import io.delayline.model.ApplicationId;
 import io.delayline.model.Bundle;
 import io.delayline.model.DelayedMessage;
@@ -21,6 +19,8 @@ import io.delayline.model.RetryId;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.terminal.TerminalText;
 import io.delayline.order.RecordPosition;
+import io.delayline.relay.headers.RecordDecoder;
+import io.delayline.relay.headers.UpToParameter;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

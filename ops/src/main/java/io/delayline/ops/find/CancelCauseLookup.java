@@ -1,9 +1,9 @@
 package io.delayline.ops.find;
 
-import io.delayline.cancel.CancelStatusQuery;
-import io.delayline.index.IndexEntry;
-import io.delayline.marker.CancelKey;
-import io.delayline.marker.CancelMarker;
+import io.delayline.feature.requests.cancel.CancelStatusQuery;
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.order.RecordPosition;
 import java.util.Comparator;
 import java.util.List;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.delayline.config.Config;
-import io.delayline.events.LifecycleEvent;
+import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.model.DerivedIds;
 import io.delayline.model.MessageId;
 import io.delayline.model.RetryId;

@@ -1,11 +1,11 @@
 package io.delayline.ops.find;
 
-import io.delayline.index.IdIndexStore;
-import io.delayline.index.IndexEntry;
-import io.delayline.index.IndexKey;
-import io.delayline.index.IndexOrder;
-import io.delayline.index.IndexRange;
-import io.delayline.index.IndexedMessage;
+import io.delayline.feature.requests.index.IdIndexStore;
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.requests.index.IndexOrder;
+import io.delayline.feature.requests.index.IndexRange;
+import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.order.WriteOrder;
 import java.util.List;
 import java.util.Optional;

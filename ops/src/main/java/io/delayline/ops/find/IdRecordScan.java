@@ -1,11 +1,11 @@
 package io.delayline.ops.find;
 
-import io.delayline.headers.DecodedRecord;
-import io.delayline.index.IndexKey;
+import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.TopicScanner;
 import io.delayline.ops.deadletter.RejectedRecord;
 import io.delayline.order.RecordPosition;
+import io.delayline.relay.headers.DecodedRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

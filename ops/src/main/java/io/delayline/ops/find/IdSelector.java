@@ -1,7 +1,7 @@
 package io.delayline.ops.find;
 
-import io.delayline.index.IndexKey;
-import io.delayline.index.IndexedMessage;
+import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.model.ApplicationId;
 import io.delayline.model.DerivedIds;
 import io.delayline.model.MessageId;

@@ -1,8 +1,8 @@
 package io.delayline.ops.find;
 
-import io.delayline.cancel.CancelStatusQuery;
-import io.delayline.index.IndexedMessage;
-import io.delayline.marker.CancelKey;
+import io.delayline.feature.requests.cancel.CancelStatusQuery;
+import io.delayline.feature.requests.index.IndexedMessage;
+import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.model.MessageId;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.ConcurrentReads;

@@ -1,8 +1,8 @@
 package io.delayline.ops.find;
 
-import io.delayline.cancel.CancelStatusQuery;
-import io.delayline.index.IndexEntry;
-import io.delayline.index.IndexedMessage;
+import io.delayline.feature.requests.cancel.CancelStatusQuery;
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.model.TopicPatterns;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.series.SeriesQuery;

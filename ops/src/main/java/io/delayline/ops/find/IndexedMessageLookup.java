@@ -1,8 +1,8 @@
 package io.delayline.ops.find;
 
-import io.delayline.cancel.CancelStatusQuery;
-import io.delayline.index.IndexKey;
-import io.delayline.index.IndexedMessage;
+import io.delayline.feature.requests.cancel.CancelStatusQuery;
+import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.model.ApplicationId;
 import io.delayline.model.MessageId;
 import io.delayline.model.PrintableText;

@@ -1,12 +1,12 @@
 package io.delayline.ops.find;
 
-import io.delayline.headers.DecodedRecord;
-import io.delayline.index.IndexKey;
-import io.delayline.marker.CancelKey;
-import io.delayline.marker.CancelMarker;
+import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.model.RecordOrigin;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.order.RecordPosition;
+import io.delayline.relay.headers.DecodedRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

@@ -1,13 +1,13 @@
 package io.delayline.ops.find;
 
 import io.delayline.adapter.kafka.KafkaProblems;
-import io.delayline.headers.RecordDecoder;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.TopicAdmin;
 import io.delayline.ops.client.TopicScanner;
 import io.delayline.order.RecordPosition;
+import io.delayline.relay.headers.RecordDecoder;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,10 +1,6 @@
 package io.delayline.ops.find;
 
-import io.delayline.cancel.CancelStatusQuery;
-import io.delayline.checkpoint.CheckpointSnapshot;
-import io.delayline.checkpoint.CheckpointStore;
-import io.delayline.checkpoint.Cursor;
-import io.delayline.checkpoint.Frontier;
+import io.delayline.feature.requests.cancel.CancelStatusQuery;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
 import io.delayline.model.ObjectRange;
@@ -14,6 +10,10 @@ import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.ParkedRowReader;
 import io.delayline.ops.client.SliceLocator;
+import io.delayline.relay.checkpoint.CheckpointSnapshot;
+import io.delayline.relay.checkpoint.CheckpointStore;
+import io.delayline.relay.checkpoint.Cursor;
+import io.delayline.relay.checkpoint.Frontier;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

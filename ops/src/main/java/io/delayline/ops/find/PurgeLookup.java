@@ -1,12 +1,12 @@
 package io.delayline.ops.find;
 
+import io.delayline.feature.purge.InvalidPurgeRulesException;
+import io.delayline.feature.purge.PurgeRule;
 import io.delayline.model.MessageId;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.purge.PurgeRange;
 import io.delayline.ops.purge.WrittenRangeScan;
-import io.delayline.purge.InvalidPurgeRulesException;
-import io.delayline.purge.PurgeRule;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package io.delayline.ops.find;
 
 import io.delayline.adapter.kafka.OperatorClients;
-import io.delayline.index.IndexKey;
+import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.TopicScanner;

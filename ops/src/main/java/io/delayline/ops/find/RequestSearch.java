@@ -1,7 +1,7 @@
 package io.delayline.ops.find;
 
-import io.delayline.marker.CancelKey;
-import io.delayline.marker.CancelMarker;
+import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.feature.requests.marker.CancelMarker;
 import java.util.List;
 import java.util.Optional;
 

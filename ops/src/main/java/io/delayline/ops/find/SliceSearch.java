@@ -1,7 +1,5 @@
 package io.delayline.ops.find;
 
-import io.delayline.checkpoint.CheckpointSnapshot;
-import io.delayline.checkpoint.Cursor;
 import io.delayline.codec.UnreadableBundleException;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
@@ -9,6 +7,8 @@ import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.Deadline;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.SliceLocator;
+import io.delayline.relay.checkpoint.CheckpointSnapshot;
+import io.delayline.relay.checkpoint.Cursor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.delayline.ops.find;
 
-import io.delayline.index.IndexKey;
-import io.delayline.index.IndexedMessage;
+import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.runtime.ConfigurationException;

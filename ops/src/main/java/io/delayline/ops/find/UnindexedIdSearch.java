@@ -1,14 +1,14 @@
 package io.delayline.ops.find;
 
 import io.delayline.adapter.kafka.OperatorClients;
-import io.delayline.headers.DecodedRecord;
-import io.delayline.index.IndexKey;
-import io.delayline.index.IndexedMessage;
-import io.delayline.marker.CancelKey;
+import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.requests.index.IndexedMessage;
+import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.TotalWriteOrder;
+import io.delayline.relay.headers.DecodedRecord;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Instant;
 import java.util.ArrayDeque;

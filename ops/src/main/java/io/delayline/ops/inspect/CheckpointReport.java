@@ -1,8 +1,8 @@
 package io.delayline.ops.inspect;
 
-import io.delayline.checkpoint.Frontier;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.PromotionProgress;
+import io.delayline.relay.checkpoint.Frontier;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.delayline.ops.inspect;
 import io.delayline.model.ObjectRange;
 import io.delayline.model.SliceReference;
 import io.delayline.ops.client.MessageView;
-import io.delayline.promote.TickMessage;
+import io.delayline.relay.promote.TickMessage;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.delayline.ops.overview;
 
 import io.delayline.adapter.aws.sqs.QueueDepth;
-import io.delayline.backlog.BacklogSummary;
+import io.delayline.feature.backlog.BacklogSummary;
 import io.delayline.runtime.AwsPrices;
 import io.delayline.runtime.MeterNames;
 import io.delayline.telemetry.CostBreakdown;

@@ -1,12 +1,12 @@
 package io.delayline.ops.purge;
 
 import io.delayline.config.Config;
+import io.delayline.feature.purge.PurgeRule;
+import io.delayline.feature.purge.PurgeRules;
+import io.delayline.feature.purge.PurgeStore;
 import io.delayline.model.PrintableText;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.DeploymentClient;
-import io.delayline.purge.PurgeRule;
-import io.delayline.purge.PurgeRules;
-import io.delayline.purge.PurgeStore;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,9 +2,9 @@ package io.delayline.ops.purge;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.delayline.feature.purge.PurgeRule;
 import io.delayline.model.PrintableText;
 import io.delayline.ops.client.TimeArguments;
-import io.delayline.purge.PurgeRule;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.UUID;

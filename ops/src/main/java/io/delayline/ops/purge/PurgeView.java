@@ -1,7 +1,7 @@
 package io.delayline.ops.purge;
 
-import io.delayline.purge.PurgeMonitor;
-import io.delayline.purge.PurgeRule;
+import io.delayline.feature.purge.PurgeMonitor;
+import io.delayline.feature.purge.PurgeRule;
 import java.time.Instant;
 
 /**

@@ -2,11 +2,11 @@ package io.delayline.ops.purge;
 
 import io.delayline.adapter.kafka.OperatorClients;
 import io.delayline.adapter.kafka.consumer.ConsumerRecordMapper;
-import io.delayline.headers.RecordDecoder;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.TopicScanner;
+import io.delayline.relay.headers.RecordDecoder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.backlog.BacklogMinute;
-import io.delayline.backlog.BacklogStore;
+import io.delayline.feature.backlog.BacklogMinute;
+import io.delayline.feature.backlog.BacklogStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.order.RecordPosition;
 

@@ -2,7 +2,7 @@ package io.delayline.ops.recovery;
 
 import io.delayline.config.Config;
 import io.delayline.model.RowPartitionKey;
-import io.delayline.park.ParkedRow;
+import io.delayline.relay.park.ParkedRow;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
-import io.delayline.headers.DecodedRecord;
-import io.delayline.index.IndexEntry;
-import io.delayline.index.IndexKey;
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.relay.headers.DecodedRecord;
 import java.time.Instant;
 import java.util.BitSet;
 import java.util.HashMap;

@@ -1,13 +1,13 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.index.IndexEntry;
-import io.delayline.index.IndexKey;
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.requests.series.SeriesState;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.SourceRecord;
 import io.delayline.model.WholeNumberParser;
-import io.delayline.series.SeriesState;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;

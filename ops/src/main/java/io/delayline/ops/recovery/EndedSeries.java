@@ -1,13 +1,13 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.cancel.CancelStatusQuery;
-import io.delayline.headers.DecodedRecord;
-import io.delayline.index.IndexEntry;
-import io.delayline.index.IndexRange;
-import io.delayline.marker.CancelKey;
+import io.delayline.feature.requests.cancel.CancelStatusQuery;
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.index.IndexRange;
+import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.feature.requests.series.SeriesState;
+import io.delayline.feature.requests.series.SeriesStopper;
 import io.delayline.model.MessageId;
-import io.delayline.series.SeriesState;
-import io.delayline.series.SeriesStopper;
+import io.delayline.relay.headers.DecodedRecord;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

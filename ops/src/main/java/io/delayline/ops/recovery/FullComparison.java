@@ -1,14 +1,14 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
-import io.delayline.cancel.ScannedCancels;
-import io.delayline.checkpoint.CheckpointSnapshot;
-import io.delayline.checkpoint.ShardExpander;
-import io.delayline.headers.DecodedRecord;
-import io.delayline.index.IndexEntry;
-import io.delayline.journal.JournalEntry;
+import io.delayline.feature.journal.JournalEntry;
+import io.delayline.feature.requests.cancel.ScannedCancels;
+import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.model.DelayedMessage;
 import io.delayline.order.WriteOrder;
+import io.delayline.relay.checkpoint.CheckpointSnapshot;
+import io.delayline.relay.checkpoint.ShardExpander;
+import io.delayline.relay.headers.DecodedRecord;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,16 +1,16 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.cancel.CancelRequest;
-import io.delayline.cancel.CancellationCheck;
-import io.delayline.headers.DecodedRecord;
-import io.delayline.index.IndexEntry;
-import io.delayline.index.IndexKey;
-import io.delayline.marker.CancelKey;
-import io.delayline.marker.CancelMarker;
-import io.delayline.marker.MarkerState;
+import io.delayline.feature.requests.cancel.CancelRequest;
+import io.delayline.feature.requests.cancel.CancellationCheck;
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.feature.requests.marker.CancelMarker;
+import io.delayline.feature.requests.marker.MarkerState;
 import io.delayline.model.ApplicationId;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
+import io.delayline.relay.headers.DecodedRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

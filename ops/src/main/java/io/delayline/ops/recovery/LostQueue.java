@@ -1,14 +1,14 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.adapter.aws.dynamodb.DynamoStores;
-import io.delayline.checkpoint.Frontier;
 import io.delayline.config.Config;
-import io.delayline.journal.IrregularRecords;
-import io.delayline.journal.JournalEntry;
+import io.delayline.feature.journal.IrregularRecords;
+import io.delayline.feature.journal.JournalEntry;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.model.SliceReference;
 import io.delayline.model.SourceRecord;
-import io.delayline.park.RowKey;
+import io.delayline.relay.checkpoint.Frontier;
+import io.delayline.relay.park.RowKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

@@ -1,9 +1,9 @@
 package io.delayline.ops.recovery;
 
+import io.delayline.feature.purge.PurgeRule;
+import io.delayline.feature.purge.PurgeRules;
 import io.delayline.model.DelayedMessage;
 import io.delayline.order.RecordPosition;
-import io.delayline.purge.PurgeRule;
-import io.delayline.purge.PurgeRules;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,11 +1,11 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
+import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.order.RecordPosition;
 import io.delayline.runtime.ConfigurationException;
-import io.delayline.series.Occurrence;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;

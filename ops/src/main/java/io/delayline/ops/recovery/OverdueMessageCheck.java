@@ -1,13 +1,13 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.cancel.CancellationCheck;
-import io.delayline.index.IndexKey;
+import io.delayline.feature.requests.cancel.CancellationCheck;
+import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.model.ApplicationId;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.SourceRecord;
-import io.delayline.series.Occurrence;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

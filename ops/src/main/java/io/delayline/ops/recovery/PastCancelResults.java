@@ -1,8 +1,8 @@
 package io.delayline.ops.recovery;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.delayline.events.LifecycleEvent;
-import io.delayline.marker.CancelKey;
+import io.delayline.feature.events.LifecycleEvent;
+import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.client.QueryJson;
 import io.delayline.order.RecordPosition;

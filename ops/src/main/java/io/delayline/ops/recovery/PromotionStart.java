@@ -2,13 +2,13 @@ package io.delayline.ops.recovery;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.delayline.checkpoint.CheckpointSnapshot;
-import io.delayline.checkpoint.CheckpointStore;
-import io.delayline.checkpoint.Cursor;
-import io.delayline.checkpoint.Frontier;
-import io.delayline.checkpoint.InvalidCheckpointException;
-import io.delayline.journal.JournalEntry;
-import io.delayline.park.RowKey;
+import io.delayline.feature.journal.JournalEntry;
+import io.delayline.relay.checkpoint.CheckpointSnapshot;
+import io.delayline.relay.checkpoint.CheckpointStore;
+import io.delayline.relay.checkpoint.Cursor;
+import io.delayline.relay.checkpoint.Frontier;
+import io.delayline.relay.checkpoint.InvalidCheckpointException;
+import io.delayline.relay.park.RowKey;
 import io.delayline.runtime.Tuning;
 import java.time.Instant;
 import java.util.Arrays;

@@ -1,10 +1,10 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.journal.JournalEntry;
-import io.delayline.purge.InvalidPurgeRulesException;
-import io.delayline.purge.PurgeRule;
-import io.delayline.purge.PurgeRules;
-import io.delayline.purge.PurgeStore;
+import io.delayline.feature.journal.JournalEntry;
+import io.delayline.feature.purge.InvalidPurgeRulesException;
+import io.delayline.feature.purge.PurgeRule;
+import io.delayline.feature.purge.PurgeRules;
+import io.delayline.feature.purge.PurgeStore;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Instant;
 import java.util.List;

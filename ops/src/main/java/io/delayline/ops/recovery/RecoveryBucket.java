@@ -1,8 +1,8 @@
 package io.delayline.ops.recovery;
 
+import io.delayline.feature.tier.ObjectStore;
 import io.delayline.model.ObjectRange;
 import io.delayline.runtime.CallPurpose;
-import io.delayline.tier.ObjectStore;
 import java.util.Optional;
 
 /**

@@ -1,20 +1,20 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.app.TierFactory;
-import io.delayline.checkpoint.ShardCountCache;
 import io.delayline.config.Config;
-import io.delayline.events.LifecycleEventRecorder;
+import io.delayline.feature.events.LifecycleEventRecorder;
+import io.delayline.feature.tier.ObjectStore;
+import io.delayline.feature.tier.SliceSchedule;
+import io.delayline.feature.tier.TierMetrics;
 import io.delayline.model.DelayedMessage;
 import io.delayline.order.DelayTopicLog;
-import io.delayline.queue.DelayQueue;
+import io.delayline.relay.checkpoint.ShardCountCache;
+import io.delayline.relay.queue.DelayQueue;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.ConfigurationException;
 import io.delayline.runtime.Host;
 import io.delayline.runtime.RateLimitedLogger;
 import io.delayline.runtime.Tuning;
-import io.delayline.tier.ObjectStore;
-import io.delayline.tier.SliceSchedule;
-import io.delayline.tier.TierMetrics;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.purge.PurgeRule;
+import io.delayline.feature.purge.PurgeRule;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -2,14 +2,14 @@ package io.delayline.ops.recovery;
 
 import io.delayline.adapter.aws.dynamodb.DynamoStores;
 import io.delayline.adapter.aws.dynamodb.TableMaintenance;
-import io.delayline.backlog.BacklogStore;
-import io.delayline.checkpoint.CheckpointStore;
-import io.delayline.journal.JournalStore;
-import io.delayline.marker.MarkerStore;
-import io.delayline.park.ParkedStore;
-import io.delayline.payload.ChunkStore;
-import io.delayline.purge.PurgeStore;
-import io.delayline.series.SeriesStore;
+import io.delayline.feature.backlog.BacklogStore;
+import io.delayline.feature.journal.JournalStore;
+import io.delayline.feature.purge.PurgeStore;
+import io.delayline.feature.requests.marker.MarkerStore;
+import io.delayline.feature.requests.series.SeriesStore;
+import io.delayline.relay.checkpoint.CheckpointStore;
+import io.delayline.relay.park.ParkedStore;
+import io.delayline.relay.payload.ChunkStore;
 
 /** The installation's table, or a restored copy of it. */
 public record RecoveryTable(DynamoStores stores, TableMaintenance maintenance) {

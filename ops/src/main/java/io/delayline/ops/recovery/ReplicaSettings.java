@@ -1,10 +1,10 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.config.Config;
-import io.delayline.headers.RecordDecoder;
-import io.delayline.journal.JournalEntry;
-import io.delayline.journal.JournalStore;
+import io.delayline.feature.journal.JournalEntry;
+import io.delayline.feature.journal.JournalStore;
 import io.delayline.ops.client.ReplicaRules;
+import io.delayline.relay.headers.RecordDecoder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

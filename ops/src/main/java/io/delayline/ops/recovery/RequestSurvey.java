@@ -1,15 +1,15 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
-import io.delayline.cancel.CancelRequest;
-import io.delayline.cancel.MarkerSet;
-import io.delayline.headers.DecodedRecord;
-import io.delayline.index.IndexEntry;
-import io.delayline.index.IndexKey;
-import io.delayline.marker.CancelKey;
+import io.delayline.feature.requests.cancel.CancelRequest;
+import io.delayline.feature.requests.cancel.MarkerSet;
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.feature.requests.series.Occurrence;
+import io.delayline.feature.requests.series.SeriesState;
 import io.delayline.order.RecordPosition;
-import io.delayline.series.Occurrence;
-import io.delayline.series.SeriesState;
+import io.delayline.relay.headers.DecodedRecord;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;

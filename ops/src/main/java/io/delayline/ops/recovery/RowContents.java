@@ -1,18 +1,18 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
-import io.delayline.checkpoint.ShardCountCache;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.NewerBundleVersionException;
 import io.delayline.codec.SliceReferenceCodec;
 import io.delayline.codec.UnreadableBundleException;
+import io.delayline.feature.tier.SliceReader;
 import io.delayline.model.ChunkReference;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.SliceReference;
-import io.delayline.payload.ChunkStore;
-import io.delayline.payload.PayloadChunker;
+import io.delayline.relay.checkpoint.ShardCountCache;
+import io.delayline.relay.payload.ChunkStore;
+import io.delayline.relay.payload.PayloadChunker;
 import io.delayline.runtime.ConfigurationException;
-import io.delayline.tier.SliceReader;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

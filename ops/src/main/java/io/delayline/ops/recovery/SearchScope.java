@@ -1,7 +1,7 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.model.SliceReference;
-import io.delayline.park.RowKey;
+import io.delayline.relay.park.RowKey;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -1,14 +1,14 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.cancel.CancelStatusQuery;
-import io.delayline.index.IndexEntry;
-import io.delayline.index.IndexKey;
-import io.delayline.index.IndexRange;
-import io.delayline.marker.CancelKey;
+import io.delayline.feature.requests.cancel.CancelStatusQuery;
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.requests.index.IndexRange;
+import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.feature.requests.series.Occurrence;
+import io.delayline.feature.requests.series.SeriesState;
+import io.delayline.feature.requests.series.SeriesStore;
 import io.delayline.model.MessageId;
-import io.delayline.series.Occurrence;
-import io.delayline.series.SeriesState;
-import io.delayline.series.SeriesStore;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;

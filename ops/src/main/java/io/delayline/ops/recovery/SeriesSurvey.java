@@ -1,13 +1,13 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
-import io.delayline.index.IndexEntry;
-import io.delayline.index.IndexKey;
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.PrintableText;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
-import io.delayline.series.Occurrence;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.headers.DecodedRecord;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.RejectReason;
 import io.delayline.model.Rejection;
 import io.delayline.model.SourceRecord;
 import io.delayline.order.RecordPosition;
+import io.delayline.relay.headers.DecodedRecord;
 import io.delayline.runtime.ConfigurationException;
 import java.util.ArrayList;
 import java.util.EnumSet;

@@ -1,11 +1,11 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.cancel.MarkerSnapshot;
 import io.delayline.config.Config;
-import io.delayline.marker.MarkerStore;
+import io.delayline.feature.requests.cancel.MarkerSnapshot;
+import io.delayline.feature.requests.marker.MarkerStore;
+import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.model.DelayedMessage;
 import io.delayline.runtime.Sleeper;
-import io.delayline.series.Occurrence;
 import java.util.function.Supplier;
 
 /**

@@ -1,13 +1,13 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
-import io.delayline.index.IndexEntry;
-import io.delayline.marker.CancelMarker;
-import io.delayline.marker.MarkerState;
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.marker.CancelMarker;
+import io.delayline.feature.requests.marker.MarkerState;
+import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.model.DelayedMessage;
 import io.delayline.order.RecordPosition;
-import io.delayline.park.RowKey;
-import io.delayline.series.Occurrence;
+import io.delayline.relay.park.RowKey;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

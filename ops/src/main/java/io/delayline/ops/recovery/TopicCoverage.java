@@ -1,6 +1,6 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.journal.JournalEntry;
+import io.delayline.feature.journal.JournalEntry;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.SourceRecord;
 import io.delayline.order.DelayTopicLog;

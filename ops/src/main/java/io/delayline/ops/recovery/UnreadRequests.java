@@ -1,6 +1,6 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.marker.CancelKey;
+import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import java.time.Instant;

@@ -1,6 +1,5 @@
 package io.delayline.ops.send;
 
-import io.delayline.headers.SeriesHeaderParser;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
@@ -8,6 +7,7 @@ import io.delayline.ops.client.RecordWriter;
 import io.delayline.ops.send.SendResult.SendFailure;
 import io.delayline.ops.send.SendResult.SentRecord;
 import io.delayline.ops.terminal.ProgressReporter;
+import io.delayline.relay.headers.SeriesHeaderParser;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

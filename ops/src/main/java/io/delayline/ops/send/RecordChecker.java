@@ -1,6 +1,5 @@
 package io.delayline.ops.send;
 
-import io.delayline.headers.SeriesHeaderParser;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.RecordOrigin;
@@ -8,6 +7,7 @@ import io.delayline.model.RejectReason;
 import io.delayline.model.Rejection;
 import io.delayline.model.SourceRecord;
 import io.delayline.model.TimeZoneRules;
+import io.delayline.relay.headers.SeriesHeaderParser;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.EnumMap;

@@ -1,8 +1,5 @@
 package io.delayline.ops.send;
 
-import io.delayline.delivery.OutgoingHeaders;
-import io.delayline.headers.DecodedRecord;
-import io.delayline.headers.RecordDecoder;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DurationFormat;
 import io.delayline.model.HeaderNames;
@@ -13,6 +10,9 @@ import io.delayline.model.SourceRecord;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.ReplicaRules;
 import io.delayline.ops.client.TopicAdmin;
+import io.delayline.relay.delivery.OutgoingHeaders;
+import io.delayline.relay.headers.DecodedRecord;
+import io.delayline.relay.headers.RecordDecoder;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

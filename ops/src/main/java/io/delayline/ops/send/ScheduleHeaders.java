@@ -1,8 +1,5 @@
 package io.delayline.ops.send;
 
-import io.delayline.headers.DecodedRecord;
-import io.delayline.headers.RecordDecoder;
-import io.delayline.headers.SeriesHeaderParser;
 import io.delayline.model.DurationFormat;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
@@ -11,6 +8,9 @@ import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
 import io.delayline.model.TargetRules;
 import io.delayline.model.TopicPatterns;
+import io.delayline.relay.headers.DecodedRecord;
+import io.delayline.relay.headers.RecordDecoder;
+import io.delayline.relay.headers.SeriesHeaderParser;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,18 +1,18 @@
 package io.delayline.ops.series;
 
-import io.delayline.index.IndexEntry;
-import io.delayline.index.IndexKey;
-import io.delayline.index.IndexedMessage;
-import io.delayline.marker.CancelKey;
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.requests.index.IndexedMessage;
+import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.feature.requests.series.Occurrence;
+import io.delayline.feature.requests.series.SeriesContinuer;
+import io.delayline.feature.requests.series.SeriesState;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.MessageId;
 import io.delayline.model.Recurrence;
 import io.delayline.model.TimeZoneRules;
 import io.delayline.ops.client.ConcurrentReads;
 import io.delayline.order.RecordPosition;
-import io.delayline.series.Occurrence;
-import io.delayline.series.SeriesContinuer;
-import io.delayline.series.SeriesState;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;

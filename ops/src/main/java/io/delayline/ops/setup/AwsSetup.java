@@ -5,7 +5,7 @@ import io.delayline.adapter.aws.AwsClientLimits;
 import io.delayline.adapter.aws.AwsErrorClassifier;
 import io.delayline.adapter.aws.s3.S3ObjectStore;
 import io.delayline.config.Config;
-import io.delayline.journal.JournalStore;
+import io.delayline.feature.journal.JournalStore;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.setup.QueueCreator.Role;
 import io.delayline.ops.setup.ResourceCreator.Feature;

@@ -1,9 +1,9 @@
 package io.delayline.ops.setup;
 
 import io.delayline.adapter.aws.s3.S3ObjectStore;
+import io.delayline.feature.tier.RetentionClass;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.ConfigurationException;
-import io.delayline.tier.RetentionClass;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.ArrayList;
 import java.util.List;

@@ -9,7 +9,7 @@ import static software.amazon.awssdk.services.sqs.model.QueueAttributeName.VISIB
 import io.delayline.adapter.aws.sqs.SqsClients;
 import io.delayline.adapter.aws.sqs.SqsDelayQueue;
 import io.delayline.adapter.aws.sqs.SqsTickQueue;
-import io.delayline.journal.JournalEntry.QueueSettings;
+import io.delayline.feature.journal.JournalEntry.QueueSettings;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.ConfigurationException;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

@@ -1,8 +1,8 @@
 package io.delayline.ops.setup;
 
 import io.delayline.codec.BatchSplitter;
-import io.delayline.journal.JournalEntry.QueueSettings;
-import io.delayline.journal.JournalStore;
+import io.delayline.feature.journal.JournalEntry.QueueSettings;
+import io.delayline.feature.journal.JournalStore;
 import io.delayline.model.PrintableText;
 import io.delayline.ops.setup.QueueCreator.Role;
 import io.delayline.resilience.CallRetrier;

@@ -1,9 +1,9 @@
 package io.delayline.ops.testrelay;
 
-import io.delayline.delivery.DeadLetterSink;
-import io.delayline.delivery.Emitter;
-import io.delayline.delivery.TopicMetadataLookup;
-import io.delayline.events.EventSink;
+import io.delayline.feature.events.EventSink;
+import io.delayline.relay.delivery.DeadLetterSink;
+import io.delayline.relay.delivery.Emitter;
+import io.delayline.relay.delivery.TopicMetadataLookup;
 
 /** The ports through which the test relay writes to Kafka. */
 record OutputPorts(

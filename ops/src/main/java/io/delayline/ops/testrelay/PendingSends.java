@@ -1,8 +1,8 @@
 package io.delayline.ops.testrelay;
 
-import io.delayline.delivery.DeadLetterSink;
 import io.delayline.model.DeadLetter;
 import io.delayline.model.SendOutcome;
+import io.delayline.relay.delivery.DeadLetterSink;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;

@@ -12,7 +12,7 @@ import io.delayline.adapter.kafka.producer.KafkaTopicMetadata;
 import io.delayline.adapter.kafka.producer.RecordSender;
 import io.delayline.app.KafkaAdapters;
 import io.delayline.config.Config;
-import io.delayline.events.EventSink;
+import io.delayline.feature.events.EventSink;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.TopicSpec;
 import io.delayline.runtime.ConfigurationException;

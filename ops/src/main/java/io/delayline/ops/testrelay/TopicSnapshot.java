@@ -1,8 +1,8 @@
 package io.delayline.ops.testrelay;
 
-import io.delayline.delivery.TopicMetadataLookup;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.relay.delivery.TopicMetadataLookup;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

@@ -7,7 +7,7 @@ import io.delayline.ops.client.MessageView;
 import io.delayline.ops.client.RecordView;
 import io.delayline.ops.inspect.CheckpointReport;
 import io.delayline.ops.inspect.InspectedItem;
-import io.delayline.promote.TickMessage;
+import io.delayline.relay.promote.TickMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -4,8 +4,8 @@ import static io.delayline.ops.OpsFixtures.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.delayline.backlog.BacklogMinute;
-import io.delayline.backlog.FakeBacklogStore;
+import io.delayline.feature.backlog.BacklogMinute;
+import io.delayline.feature.backlog.FakeBacklogStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

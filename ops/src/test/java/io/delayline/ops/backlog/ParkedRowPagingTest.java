@@ -2,13 +2,13 @@ package io.delayline.ops.backlog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.feature.tier.ObjectStore;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.model.SendOutcome;
 import io.delayline.ops.client.ParkedRowReader;
-import io.delayline.park.ParkedRow;
-import io.delayline.park.ParkedStore;
-import io.delayline.park.RowKey;
-import io.delayline.tier.ObjectStore;
+import io.delayline.relay.park.ParkedRow;
+import io.delayline.relay.park.ParkedStore;
+import io.delayline.relay.park.RowKey;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package io.delayline.ops.change;
 import static io.delayline.ops.series.SeriesFixture.START;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.index.IndexEntry;
+import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.ops.series.SeriesFixture;
 import io.delayline.order.DelayTopicLog;
 import io.delayline.order.RecordPosition;

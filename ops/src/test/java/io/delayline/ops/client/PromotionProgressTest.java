@@ -2,12 +2,12 @@ package io.delayline.ops.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.checkpoint.CheckpointSnapshot;
-import io.delayline.checkpoint.Cursor;
-import io.delayline.checkpoint.Frontier;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.ops.inspect.CheckpointReport;
 import io.delayline.ops.text.InspectionText;
+import io.delayline.relay.checkpoint.CheckpointSnapshot;
+import io.delayline.relay.checkpoint.Cursor;
+import io.delayline.relay.checkpoint.Frontier;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -3,13 +3,13 @@ package io.delayline.ops.deadletter;
 import static io.delayline.ops.OpsFixtures.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.feature.purge.InvalidPurgeRulesException;
+import io.delayline.feature.purge.PurgeRule;
+import io.delayline.feature.purge.PurgeRules;
 import io.delayline.model.Header;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.OpsFixtures;
-import io.delayline.purge.InvalidPurgeRulesException;
-import io.delayline.purge.PurgeRule;
-import io.delayline.purge.PurgeRules;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

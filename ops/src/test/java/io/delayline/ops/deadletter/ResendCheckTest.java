@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.delayline.delivery.OutgoingHeaders;
 import io.delayline.model.DeadLetter;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.RejectReason;
@@ -17,6 +16,7 @@ import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.deadletter.ResendRecordBuilder.NotResendableException;
 import io.delayline.ops.send.RejectionForecast;
 import io.delayline.ops.send.TopicFacts;
+import io.delayline.relay.delivery.OutgoingHeaders;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;

@@ -3,9 +3,9 @@ package io.delayline.ops.find;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.events.EventJson;
-import io.delayline.events.LifecycleEvent;
-import io.delayline.events.LifecycleEvent.EventType;
+import io.delayline.feature.events.EventJson;
+import io.delayline.feature.events.LifecycleEvent;
+import io.delayline.feature.events.LifecycleEvent.EventType;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;

@@ -2,11 +2,11 @@ package io.delayline.ops.find;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.index.FakeIdIndexStore;
-import io.delayline.index.IndexEntry;
-import io.delayline.index.IndexEntry.EntryKind;
-import io.delayline.index.IndexKey;
-import io.delayline.index.IndexedMessage;
+import io.delayline.feature.requests.index.FakeIdIndexStore;
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.index.IndexEntry.EntryKind;
+import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.model.ApplicationId;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;

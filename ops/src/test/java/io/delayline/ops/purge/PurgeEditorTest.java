@@ -3,9 +3,9 @@ package io.delayline.ops.purge;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.delayline.purge.FakePurgeStore;
-import io.delayline.purge.PurgeRules;
-import io.delayline.purge.PurgeStore;
+import io.delayline.feature.purge.FakePurgeStore;
+import io.delayline.feature.purge.PurgeRules;
+import io.delayline.feature.purge.PurgeStore;
 import io.delayline.runtime.ManualClock;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package io.delayline.ops.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.config.Config.CancelMode;
-import io.delayline.marker.FakeMarkerStore;
+import io.delayline.feature.requests.marker.FakeMarkerStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryTarget;
 import io.delayline.model.Header;

@@ -1,8 +1,10 @@
 package io.delayline.ops.series;
 
-import io.delayline.index.FakeIdIndexStore;
-import io.delayline.index.IndexEntry;
-import io.delayline.index.IndexKey;
+import io.delayline.feature.purge.PurgeRules;
+import io.delayline.feature.requests.index.FakeIdIndexStore;
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.requests.series.SeriesState;
 import io.delayline.model.ApplicationId;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
@@ -10,8 +12,6 @@ import io.delayline.ops.client.KnownPurges;
 import io.delayline.order.DelayTopicLog;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
-import io.delayline.purge.PurgeRules;
-import io.delayline.series.SeriesState;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;

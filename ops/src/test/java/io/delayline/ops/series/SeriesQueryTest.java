@@ -4,12 +4,12 @@ import static io.delayline.ops.series.SeriesFixture.START;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.delayline.index.IndexEntry;
+import io.delayline.feature.purge.InvalidPurgeRulesException;
+import io.delayline.feature.purge.PurgeRule;
+import io.delayline.feature.purge.PurgeRules;
+import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.ops.series.SeriesView.State;
 import io.delayline.ops.text.SeriesText;
-import io.delayline.purge.InvalidPurgeRulesException;
-import io.delayline.purge.PurgeRule;
-import io.delayline.purge.PurgeRules;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package io.delayline.ops.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.journal.FakeJournalStore;
-import io.delayline.journal.JournalEntry.QueueSettings;
-import io.delayline.journal.JournalStore;
+import io.delayline.feature.journal.FakeJournalStore;
+import io.delayline.feature.journal.JournalEntry.QueueSettings;
+import io.delayline.feature.journal.JournalStore;
 import io.delayline.ops.setup.QueueCreator.Role;
 import java.time.Instant;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.delayline.adapter.aws.dynamodb;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.delayline.marker.MarkerPlace;
-import io.delayline.park.ParkedStore.StoredItem;
-import io.delayline.purge.PurgeStore;
+import io.delayline.feature.purge.PurgeStore;
+import io.delayline.feature.requests.marker.MarkerPlace;
+import io.delayline.relay.park.ParkedStore.StoredItem;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;

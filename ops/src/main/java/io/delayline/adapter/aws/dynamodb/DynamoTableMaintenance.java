@@ -1,13 +1,13 @@
 package io.delayline.adapter.aws.dynamodb;
 
 import io.delayline.adapter.aws.AwsAction;
-import io.delayline.index.IndexKey;
-import io.delayline.marker.MarkerPlace;
+import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.requests.marker.MarkerPlace;
 import io.delayline.model.ApplicationId;
 import io.delayline.model.RowPartitionKey;
-import io.delayline.park.ParkedStore;
-import io.delayline.park.RowKey;
-import io.delayline.payload.ChunkStore.ChunkKey;
+import io.delayline.relay.park.ParkedStore;
+import io.delayline.relay.park.RowKey;
+import io.delayline.relay.payload.ChunkStore.ChunkKey;
 import io.delayline.resilience.BulkRetrier;
 import io.delayline.runtime.CallPurpose;
 import io.delayline.runtime.Host;

@@ -1,14 +1,14 @@
 package io.delayline.adapter.aws.dynamodb;
 
-import io.delayline.index.IndexEntry;
-import io.delayline.marker.CancelMarker;
-import io.delayline.marker.MarkerPack;
-import io.delayline.marker.MarkerPage;
-import io.delayline.marker.MarkerState;
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.marker.CancelMarker;
+import io.delayline.feature.requests.marker.MarkerPack;
+import io.delayline.feature.requests.marker.MarkerPage;
+import io.delayline.feature.requests.marker.MarkerState;
+import io.delayline.feature.requests.series.SeriesState;
 import io.delayline.model.Bundle;
-import io.delayline.park.RowKey;
-import io.delayline.payload.ChunkStore;
-import io.delayline.series.SeriesState;
+import io.delayline.relay.park.RowKey;
+import io.delayline.relay.payload.ChunkStore;
 import java.util.Optional;
 import java.util.function.Consumer;
 

@@ -4,9 +4,9 @@ import static io.delayline.adapter.aws.cloudwatch.PublishedMetric.counter;
 import static io.delayline.adapter.aws.cloudwatch.PublishedMetric.gauge;
 
 import io.delayline.adapter.aws.ThrottleCause;
-import io.delayline.backlog.BacklogSummary;
-import io.delayline.delivery.DeliveryMetrics;
+import io.delayline.feature.backlog.BacklogSummary;
 import io.delayline.model.RejectReason;
+import io.delayline.relay.delivery.DeliveryMetrics;
 import io.delayline.runtime.MeterNames;
 import java.util.Arrays;
 import java.util.List;

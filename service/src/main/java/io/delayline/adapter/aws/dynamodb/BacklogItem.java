@@ -3,7 +3,7 @@ package io.delayline.adapter.aws.dynamodb;
 import static io.delayline.adapter.aws.dynamodb.StrictAttributeConverter.NUMBER;
 import static io.delayline.adapter.aws.dynamodb.StrictAttributeConverter.NUMBER_SET;
 
-import io.delayline.backlog.BacklogMinute;
+import io.delayline.feature.backlog.BacklogMinute;
 import io.delayline.model.WholeNumberParser;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -3,13 +3,13 @@ package io.delayline.adapter.aws.dynamodb;
 import static io.delayline.adapter.aws.dynamodb.StrictAttributeConverter.NUMBER;
 import static io.delayline.adapter.aws.dynamodb.StrictAttributeConverter.TEXT;
 
-import io.delayline.checkpoint.CheckpointProblem;
-import io.delayline.checkpoint.Cursor;
-import io.delayline.checkpoint.Frontier;
-import io.delayline.checkpoint.InvalidCheckpointException;
-import io.delayline.checkpoint.ShardExpander;
 import io.delayline.model.PrintableText;
 import io.delayline.model.WholeNumberParser;
+import io.delayline.relay.checkpoint.CheckpointProblem;
+import io.delayline.relay.checkpoint.Cursor;
+import io.delayline.relay.checkpoint.Frontier;
+import io.delayline.relay.checkpoint.InvalidCheckpointException;
+import io.delayline.relay.checkpoint.ShardExpander;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.enhanced.dynamodb.TableSchema;

@@ -3,8 +3,8 @@ package io.delayline.adapter.aws.dynamodb;
 import static io.delayline.adapter.aws.dynamodb.StrictAttributeConverter.BINARY;
 import static io.delayline.adapter.aws.dynamodb.StrictAttributeConverter.NUMBER;
 
-import io.delayline.payload.ChunkStore.Chunk;
-import io.delayline.payload.ChunkStore.ChunkKey;
+import io.delayline.relay.payload.ChunkStore.Chunk;
+import io.delayline.relay.payload.ChunkStore.ChunkKey;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.delayline.adapter.aws.dynamodb;
 
-import io.delayline.backlog.BacklogMinute;
-import io.delayline.backlog.BacklogStore;
+import io.delayline.feature.backlog.BacklogMinute;
+import io.delayline.feature.backlog.BacklogStore;
 import io.delayline.runtime.CallPurpose;
 import java.time.Duration;
 import java.util.ArrayList;

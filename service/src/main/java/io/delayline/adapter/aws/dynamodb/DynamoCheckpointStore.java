@@ -1,11 +1,11 @@
 package io.delayline.adapter.aws.dynamodb;
 
-import io.delayline.checkpoint.CheckpointProblem;
-import io.delayline.checkpoint.CheckpointStore;
-import io.delayline.checkpoint.Cursor;
-import io.delayline.checkpoint.Frontier;
-import io.delayline.checkpoint.InvalidCheckpointException;
-import io.delayline.checkpoint.StoredCursors;
+import io.delayline.relay.checkpoint.CheckpointProblem;
+import io.delayline.relay.checkpoint.CheckpointStore;
+import io.delayline.relay.checkpoint.Cursor;
+import io.delayline.relay.checkpoint.Frontier;
+import io.delayline.relay.checkpoint.InvalidCheckpointException;
+import io.delayline.relay.checkpoint.StoredCursors;
 import io.delayline.runtime.CallPurpose;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.delayline.adapter.aws.dynamodb;
 
 import io.delayline.adapter.aws.AwsAction;
 import io.delayline.model.SendOutcome;
-import io.delayline.payload.ChunkStore;
+import io.delayline.relay.payload.ChunkStore;
 import io.delayline.runtime.CallPurpose;
 import java.util.ArrayList;
 import java.util.List;

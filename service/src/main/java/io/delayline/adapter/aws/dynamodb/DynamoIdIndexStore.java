@@ -1,17 +1,17 @@
 package io.delayline.adapter.aws.dynamodb;
 
 import io.delayline.adapter.aws.AwsAction;
-import io.delayline.index.IndexEntry;
-import io.delayline.index.IndexKey;
-import io.delayline.index.IndexRange;
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.requests.index.IndexRange;
+import io.delayline.feature.requests.series.SeriesContinuation;
+import io.delayline.feature.requests.series.SeriesState;
+import io.delayline.feature.requests.series.SeriesStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.resilience.CallRetrier;
 import io.delayline.runtime.CallPurpose;
-import io.delayline.series.SeriesContinuation;
-import io.delayline.series.SeriesState;
-import io.delayline.series.SeriesStore;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

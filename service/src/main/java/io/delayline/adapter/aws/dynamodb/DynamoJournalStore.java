@@ -1,7 +1,7 @@
 package io.delayline.adapter.aws.dynamodb;
 
-import io.delayline.journal.JournalEntry;
-import io.delayline.journal.JournalStore;
+import io.delayline.feature.journal.JournalEntry;
+import io.delayline.feature.journal.JournalStore;
 import io.delayline.runtime.CallPurpose;
 import java.time.Instant;
 import java.util.ArrayList;

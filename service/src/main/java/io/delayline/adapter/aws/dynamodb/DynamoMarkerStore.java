@@ -1,12 +1,12 @@
 package io.delayline.adapter.aws.dynamodb;
 
 import io.delayline.adapter.aws.AwsAction;
-import io.delayline.marker.CancelMarker;
-import io.delayline.marker.MarkerPack;
-import io.delayline.marker.MarkerPage;
-import io.delayline.marker.MarkerRange;
-import io.delayline.marker.MarkerState;
-import io.delayline.marker.MarkerStore;
+import io.delayline.feature.requests.marker.CancelMarker;
+import io.delayline.feature.requests.marker.MarkerPack;
+import io.delayline.feature.requests.marker.MarkerPage;
+import io.delayline.feature.requests.marker.MarkerRange;
+import io.delayline.feature.requests.marker.MarkerState;
+import io.delayline.feature.requests.marker.MarkerStore;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.order.DelayTopicLog;

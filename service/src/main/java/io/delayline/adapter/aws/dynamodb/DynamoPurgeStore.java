@@ -3,10 +3,10 @@ package io.delayline.adapter.aws.dynamodb;
 import static io.delayline.adapter.aws.dynamodb.TableAttributes.number;
 import static io.delayline.adapter.aws.dynamodb.TableAttributes.text;
 
-import io.delayline.purge.InvalidPurgeRulesException;
-import io.delayline.purge.PurgeRule;
-import io.delayline.purge.PurgeRules;
-import io.delayline.purge.PurgeStore;
+import io.delayline.feature.purge.InvalidPurgeRulesException;
+import io.delayline.feature.purge.PurgeRule;
+import io.delayline.feature.purge.PurgeRules;
+import io.delayline.feature.purge.PurgeStore;
 import io.delayline.runtime.CallPurpose;
 import java.time.Instant;
 import java.util.List;

@@ -5,7 +5,7 @@ import static io.delayline.adapter.aws.dynamodb.StrictAttributeConverter.TEXT;
 import static io.delayline.adapter.aws.dynamodb.StrictAttributeConverter.TEXT_MAP;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.delayline.journal.JournalEntry;
+import io.delayline.feature.journal.JournalEntry;
 import io.delayline.model.Sha256;
 import java.time.Duration;
 import java.time.Instant;

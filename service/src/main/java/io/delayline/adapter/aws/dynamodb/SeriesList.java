@@ -2,9 +2,9 @@ package io.delayline.adapter.aws.dynamodb;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.delayline.index.IndexEntry;
-import io.delayline.index.IndexKey;
-import io.delayline.series.SeriesStore;
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.requests.series.SeriesStore;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.delayline.adapter.aws.dynamodb;
 
-import io.delayline.checkpoint.Cursor;
+import io.delayline.relay.checkpoint.Cursor;
 import software.amazon.awssdk.enhanced.dynamodb.Expression;
 
 /** The condition expressions of conditional puts and deletes. */

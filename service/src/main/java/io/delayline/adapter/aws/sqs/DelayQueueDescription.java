@@ -1,7 +1,7 @@
 package io.delayline.adapter.aws.sqs;
 
 import io.delayline.codec.BatchSplitter;
-import io.delayline.queue.DelayQueue;
+import io.delayline.relay.queue.DelayQueue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.delayline.adapter.aws.AwsClientLimits;
 import io.delayline.codec.BundleBase64;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
-import io.delayline.queue.DelayQueue;
+import io.delayline.relay.queue.DelayQueue;
 import io.delayline.runtime.CallPurpose;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;

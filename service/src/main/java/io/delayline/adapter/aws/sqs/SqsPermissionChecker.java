@@ -2,7 +2,7 @@ package io.delayline.adapter.aws.sqs;
 
 import io.delayline.adapter.aws.AwsResourceProbe;
 import io.delayline.adapter.aws.AwsResourceProbe.TrialCall;
-import io.delayline.promote.TickQueue.OutgoingTick;
+import io.delayline.relay.promote.TickQueue.OutgoingTick;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.Set;

@@ -2,7 +2,7 @@ package io.delayline.adapter.aws.sqs;
 
 import io.delayline.adapter.aws.AwsAction;
 import io.delayline.adapter.aws.AwsErrorClassifier;
-import io.delayline.installation.QueueOwners;
+import io.delayline.feature.installation.QueueOwners;
 import io.delayline.model.CallRefusedException;
 import io.delayline.model.PrintableText;
 import io.delayline.model.ServiceUnavailableException;

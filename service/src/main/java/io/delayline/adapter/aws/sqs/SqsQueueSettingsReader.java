@@ -1,6 +1,6 @@
 package io.delayline.adapter.aws.sqs;
 
-import io.delayline.journal.QueueSettingsReader;
+import io.delayline.feature.journal.QueueSettingsReader;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Map;
 import java.util.Objects;

@@ -3,7 +3,7 @@ package io.delayline.adapter.aws.sqs;
 import io.delayline.adapter.aws.AwsBatchExecutor;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
-import io.delayline.promote.TickQueue;
+import io.delayline.relay.promote.TickQueue;
 import io.delayline.runtime.CallPurpose;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;

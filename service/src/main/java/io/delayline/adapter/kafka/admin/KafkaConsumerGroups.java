@@ -3,7 +3,7 @@ package io.delayline.adapter.kafka.admin;
 import io.delayline.adapter.kafka.ClusterAdmin;
 import io.delayline.adapter.kafka.KafkaProblems;
 import io.delayline.adapter.kafka.KafkaSettings;
-import io.delayline.installation.ConsumerGroups;
+import io.delayline.feature.installation.ConsumerGroups;
 import io.delayline.model.CallRefusedException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.delayline.adapter.kafka.consumer;
 
 import io.delayline.adapter.kafka.KafkaErrorClassifier;
-import io.delayline.intake.MessageSource.PartitionProgress;
-import io.delayline.intake.PartitionOffsets;
-import io.delayline.intake.SourcePartition;
+import io.delayline.relay.intake.MessageSource.PartitionProgress;
+import io.delayline.relay.intake.PartitionOffsets;
+import io.delayline.relay.intake.SourcePartition;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -51,7 +51,7 @@ final class GroupProgressReader {
     this.topics = List.copyOf(topics);
   }
 
-  /** See {@link io.delayline.intake.MessageSource#readGroupProgress}. */
+  /** See {@link io.delayline.relay.intake.MessageSource#readGroupProgress}. */
   Map<SourcePartition, PartitionProgress> read() {
     try {
       Map<TopicPartition, Uuid> topicIds = new HashMap<>();
@@ -99,7 +99,7 @@ final class GroupProgressReader {
     return progress;
   }
 
-  /** See {@link io.delayline.intake.MessageSource#groupHasMembers}. */
+  /** See {@link io.delayline.relay.intake.MessageSource#groupHasMembers}. */
   boolean hasMembers() {
     try {
       return await(admin.describeConsumerGroups(List.of(group)).all()).values().stream()

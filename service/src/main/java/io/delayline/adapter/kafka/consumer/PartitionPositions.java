@@ -2,13 +2,13 @@ package io.delayline.adapter.kafka.consumer;
 
 import io.delayline.adapter.kafka.KafkaErrorClassifier;
 import io.delayline.adapter.kafka.internals.ConsumerInternals;
-import io.delayline.headers.DeferrableRecords;
-import io.delayline.intake.PartitionOffsets;
-import io.delayline.intake.RequestProgress;
-import io.delayline.intake.SettledRanges;
-import io.delayline.intake.SourcePartition;
 import io.delayline.model.SourceLog;
 import io.delayline.model.SourceRecord;
+import io.delayline.relay.headers.DeferrableRecords;
+import io.delayline.relay.intake.PartitionOffsets;
+import io.delayline.relay.intake.RequestProgress;
+import io.delayline.relay.intake.SettledRanges;
+import io.delayline.relay.intake.SourcePartition;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,9 +1,9 @@
 package io.delayline.adapter.kafka.consumer;
 
-import io.delayline.intake.PartitionOffsets;
-import io.delayline.intake.RequestProgress;
-import io.delayline.intake.SettledRanges;
 import io.delayline.model.TimeZoneRules;
+import io.delayline.relay.intake.PartitionOffsets;
+import io.delayline.relay.intake.RequestProgress;
+import io.delayline.relay.intake.SettledRanges;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package io.delayline.adapter.kafka.consumer;
 
-import io.delayline.intake.RequestProgress;
+import io.delayline.relay.intake.RequestProgress;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -2,8 +2,8 @@ package io.delayline.adapter.kafka.producer;
 
 import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.adapter.kafka.internals.DiscardingBroker;
-import io.delayline.delivery.Emitter;
-import io.delayline.delivery.TopicMetadataLookup;
+import io.delayline.relay.delivery.Emitter;
+import io.delayline.relay.delivery.TopicMetadataLookup;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package io.delayline.adapter.kafka.producer;
 
-import io.delayline.delivery.DeadLetterSink;
-import io.delayline.delivery.OutgoingHeaders;
 import io.delayline.model.DeadLetter;
 import io.delayline.model.DeliveryTarget;
 import io.delayline.model.SendOutcome;
+import io.delayline.relay.delivery.DeadLetterSink;
+import io.delayline.relay.delivery.OutgoingHeaders;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

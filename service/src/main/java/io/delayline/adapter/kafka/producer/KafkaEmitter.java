@@ -1,11 +1,11 @@
 package io.delayline.adapter.kafka.producer;
 
 import io.delayline.adapter.kafka.internals.KeyPartitioner;
-import io.delayline.delivery.Emitter;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
 import io.delayline.model.PartitionerRule;
 import io.delayline.model.PartitionerRule.KeyHash;
+import io.delayline.relay.delivery.Emitter;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,9 +2,9 @@ package io.delayline.adapter.kafka.producer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.delayline.events.EventJson;
-import io.delayline.events.EventSink;
-import io.delayline.events.LifecycleEvent;
+import io.delayline.feature.events.EventJson;
+import io.delayline.feature.events.EventSink;
+import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.model.DeliveryTarget;
 import io.delayline.model.SendOutcome;
 import java.util.List;

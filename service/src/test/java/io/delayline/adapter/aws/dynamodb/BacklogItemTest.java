@@ -2,7 +2,7 @@ package io.delayline.adapter.aws.dynamodb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.backlog.BacklogMinute;
+import io.delayline.feature.backlog.BacklogMinute;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

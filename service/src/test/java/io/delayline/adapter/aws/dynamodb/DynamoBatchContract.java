@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.delayline.adapter.aws.BatchCallContract;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.model.SendOutcome;
-import io.delayline.park.RowKey;
+import io.delayline.relay.park.RowKey;
 import io.delayline.runtime.MeterNames;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

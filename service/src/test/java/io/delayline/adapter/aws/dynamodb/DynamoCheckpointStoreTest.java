@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.delayline.adapter.aws.AwsErrors;
-import io.delayline.checkpoint.Cursor;
-import io.delayline.checkpoint.Frontier;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.relay.checkpoint.Cursor;
+import io.delayline.relay.checkpoint.Frontier;
 import io.delayline.runtime.MeterNames;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;

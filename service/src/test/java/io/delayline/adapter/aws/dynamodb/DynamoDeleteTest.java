@@ -1,7 +1,7 @@
 package io.delayline.adapter.aws.dynamodb;
 
 import io.delayline.model.SendOutcome;
-import io.delayline.park.RowKey;
+import io.delayline.relay.park.RowKey;
 import java.util.List;
 import java.util.stream.IntStream;
 import software.amazon.awssdk.services.dynamodb.model.WriteRequest;

@@ -3,10 +3,10 @@ package io.delayline.adapter.aws.dynamodb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.delayline.checkpoint.Cursor;
-import io.delayline.checkpoint.Frontier;
-import io.delayline.checkpoint.InvalidCheckpointException;
-import io.delayline.checkpoint.StoredCursors;
+import io.delayline.relay.checkpoint.Cursor;
+import io.delayline.relay.checkpoint.Frontier;
+import io.delayline.relay.checkpoint.InvalidCheckpointException;
+import io.delayline.relay.checkpoint.StoredCursors;
 import io.delayline.runtime.MeterNames;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.HashMap;

@@ -2,16 +2,16 @@ package io.delayline.adapter.aws.dynamodb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.index.IndexKey;
-import io.delayline.marker.MarkerRange;
-import io.delayline.marker.MarkerShard;
+import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.requests.marker.MarkerRange;
+import io.delayline.feature.requests.marker.MarkerShard;
+import io.delayline.feature.requests.series.SeriesStore;
 import io.delayline.model.ApplicationId;
-import io.delayline.payload.ChunkStore.ChunkKey;
+import io.delayline.relay.payload.ChunkStore.ChunkKey;
 import io.delayline.resilience.ResilientMarkerStore;
 import io.delayline.resilience.ResourceCaller;
 import io.delayline.runtime.FakeHost;
 import io.delayline.runtime.ManualClock;
-import io.delayline.series.SeriesStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Instant;
 import java.util.List;

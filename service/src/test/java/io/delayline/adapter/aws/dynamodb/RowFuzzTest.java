@@ -3,8 +3,8 @@ package io.delayline.adapter.aws.dynamodb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.Fuzz;
-import io.delayline.park.ParkedStore.MalformedItem;
-import io.delayline.park.ParkedStore.StoredRow;
+import io.delayline.relay.park.ParkedStore.MalformedItem;
+import io.delayline.relay.park.ParkedStore.StoredRow;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

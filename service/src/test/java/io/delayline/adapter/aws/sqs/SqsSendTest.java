@@ -2,7 +2,7 @@ package io.delayline.adapter.aws.sqs;
 
 import io.delayline.codec.BundleBase64;
 import io.delayline.model.SendOutcome;
-import io.delayline.queue.DelayQueue.OutgoingBundle;
+import io.delayline.relay.queue.DelayQueue.OutgoingBundle;
 import java.util.List;
 
 class SqsSendTest extends SqsBatchContract {

@@ -3,9 +3,9 @@ package io.delayline.adapter.aws.sqs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.aws.AwsClientLimits;
-import io.delayline.drain.LeaseTimes;
-import io.delayline.drain.QueueDrainer;
-import io.delayline.promote.TickConsumer;
+import io.delayline.relay.drain.LeaseTimes;
+import io.delayline.relay.drain.QueueDrainer;
+import io.delayline.relay.promote.TickConsumer;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;

@@ -3,7 +3,7 @@ package io.delayline.adapter.kafka.consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.compat.Released;
-import io.delayline.intake.SettledRanges;
+import io.delayline.relay.intake.SettledRanges;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.Instant;

@@ -2,8 +2,8 @@ package io.delayline.adapter.kafka.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.intake.RequestProgress;
-import io.delayline.intake.SettledRanges;
+import io.delayline.relay.intake.RequestProgress;
+import io.delayline.relay.intake.SettledRanges;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;

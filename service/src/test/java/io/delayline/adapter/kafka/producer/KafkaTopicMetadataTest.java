@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.kafka.ClusterAdmin;
 import io.delayline.adapter.kafka.internals.ProducerWithMetadata;
-import io.delayline.delivery.TopicMetadataLookup;
+import io.delayline.relay.delivery.TopicMetadataLookup;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;

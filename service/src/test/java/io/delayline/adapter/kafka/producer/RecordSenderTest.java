@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.kafka.internals.ProducerThrottle;
 import io.delayline.adapter.kafka.internals.ProducerWithMetadata;
-import io.delayline.delivery.OutcomeCaptor;
 import io.delayline.model.DeliveryTarget;
 import io.delayline.model.Header;
 import io.delayline.model.RejectReason;
 import io.delayline.model.SendOutcome;
+import io.delayline.relay.delivery.OutcomeCaptor;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;

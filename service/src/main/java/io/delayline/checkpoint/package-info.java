@@ -1,8 +1,0 @@
-/**
- * Creates, validates and monitors the checkpoint of promotion. The frontier is the due second up to
- * which promoters may read. Each shard's cursor is the position up to which they have finished.
- */
-@NullMarked
-package io.delayline.checkpoint;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,72 @@
+package io.delayline.feature.installation;
+
+import io.delayline.runtime.Backoff;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Logs and shows what a check of the settings finds. It repeats the check while there is a problem
+ * or a transient failure, and while a change is deployed, because the old replicas still store
+ * messages under the former settings.
+ */
+public final class ChangeMonitor {
+  private static final Logger log = LoggerFactory.getLogger(ChangeMonitor.class);
+
+  private static final Backoff PAUSES = new Backoff(Duration.ofSeconds(30), Duration.ofMinutes(10));
+
+  /** The pauses before these checks add up to about 15 minutes. */
+  private static final int CHECKS_DURING_DEPLOYMENT = 5;
+
+  private final Supplier<Findings> check;
+  private Set<String> failedChecks = Set.of();
+  private boolean isFirst = true;
+  private boolean isDeployingChange;
+  private volatile Findings latest = new Findings();
+
+  public ChangeMonitor(Supplier<Findings> check) {
+    this.check = check;
+  }
+
+  /** Makes one check. Calls must not overlap. */
+  public void check() {
+    Findings findings = check.get();
+    boolean isIncomplete =
+        findings.hasTransientFailure() || !failedChecks.containsAll(findings.failedChecks());
+    if (isFirst || isIncomplete || latest.hasTransientFailure()) {
+      findings.warnings().forEach(line -> log.warn("{}", line));
+    }
+    findings.problems().forEach(line -> log.error("{}", line));
+    if (isIncomplete && !latest.problems().isEmpty()) {
+      findings.keepProblemsOf(latest); // A failed check does not show that its problem is over.
+    } else if (!findings.hasTransientFailure()) {
+      failedChecks = findings.failedChecks();
+    }
+    latest = findings;
+    isFirst = false;
+    // A failure can hide a change, which later checks miss because this replica has recorded it.
+    isDeployingChange |= findings.isChange() || findings.hasTransientFailure();
+  }
+
+  /** Blocks while further checks are needed. */
+  public void repeat(SharingCheck.Pause pause) throws InterruptedException {
+    for (int i = 1;
+        (isDeployingChange && i <= CHECKS_DURING_DEPLOYMENT)
+            || !problems().isEmpty()
+            || latest.hasTransientFailure();
+        i++) {
+      if (pause.await(PAUSES.delay(i))) {
+        return;
+      }
+      check();
+    }
+  }
+
+  /** Thread-safe. */
+  public List<String> problems() {
+    return latest.problems();
+  }
+}

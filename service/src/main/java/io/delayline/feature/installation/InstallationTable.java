@@ -1,0 +1,107 @@
+package io.delayline.feature.installation;
+
+import io.delayline.feature.backlog.BacklogMinute;
+import io.delayline.feature.backlog.BacklogStore;
+import io.delayline.feature.journal.JournalEntry;
+import io.delayline.feature.journal.JournalStore;
+import io.delayline.feature.purge.PurgeStore;
+import io.delayline.feature.requests.marker.MarkerStore;
+import io.delayline.feature.requests.series.SeriesStore;
+import io.delayline.order.DelayTopicLog;
+import io.delayline.relay.checkpoint.CheckpointStore;
+import io.delayline.relay.park.ParkedStore;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/**
+ * What a table says about the installation that uses it. Every method reads the table, and throws
+ * {@link io.delayline.model.ServiceUnavailableException} if that fails.
+ *
+ * @param parser reads the values of a settings entry in the journal
+ */
+public record InstallationTable(
+    String name,
+    JournalStore journal,
+    MarkerStore markers,
+    CheckpointStore checkpoints,
+    BacklogStore backlog,
+    ParkedStore rows,
+    SeriesStore series,
+    PurgeStore purges,
+    Function<Map<String, String>, InstallationSettings> parser) {
+
+  /**
+   * Settings that replicas have recorded.
+   *
+   * @param until when the next settings were recorded; {@link Instant#MAX} for the latest
+   */
+  record RecordedPeriod(InstallationSettings settings, Instant until) {}
+
+  /** Oldest first. Releases before 0.5.0 have recorded nothing. */
+  List<RecordedPeriod> history() {
+    List<JournalEntry.Settings> entries = entries();
+    return IntStream.range(0, entries.size())
+        .mapToObj(i ->
+            new RecordedPeriod(
+                parser.apply(entries.get(i).values()),
+                i + 1 < entries.size() ? entries.get(i + 1).at() : Instant.MAX))
+        .toList();
+  }
+
+  private List<JournalEntry.Settings> entries() {
+    return journal.read(JournalEntry.Settings.class, Instant.EPOCH);
+  }
+
+  Optional<InstallationSettings> latestSettings() {
+    return entries().reversed().stream().findFirst().map(entry -> parser.apply(entry.values()));
+  }
+
+  boolean isUnused() {
+    return entries().isEmpty() && checkpoints.frontier().isEmpty();
+  }
+
+  /** Whether this table is a backup of the other, or was recovered from it. */
+  boolean sharesHistoryWith(InstallationTable other) {
+    return !Collections.disjoint(entries(), other.entries());
+  }
+
+  /**
+   * Returns the Kafka cluster whose delay topics were read last, if the table knows it.
+   *
+   * @param cluster is preferred if the logs do not show which of two clusters came later
+   * @param topics count besides the recorded ones. The log of a removed topic is out of date.
+   */
+  Optional<String> cluster(String cluster, Set<String> topics) {
+    Optional<Set<String>> recorded = latestSettings().map(InstallationSettings::delayTopics);
+    return markers.readTopicLogs().stream()
+        .filter(log ->
+            topics.contains(log.topic())
+                || recorded.map(names -> names.contains(log.topic())).orElse(true))
+        .max(
+            Comparator.comparing(DelayTopicLog::since)
+                .thenComparing(log -> log.cluster().equals(Optional.of(cluster))))
+        .flatMap(DelayTopicLog::cluster);
+  }
+
+  /** The counts of the messages that are due in or after this epoch second's minute. */
+  List<BacklogMinute> waitingFrom(long second) {
+    return backlog.read(second, Long.MAX_VALUE).stream()
+        .filter(minute -> minute.records() > 0 && minute.start() + 60 > second)
+        .toList();
+  }
+
+  /** The epoch seconds from this one on in which the counts have messages, in order. */
+  LongStream dueSecondsFrom(long second) {
+    return waitingFrom(second).stream()
+        .flatMapToLong(BacklogMinute::dueSeconds)
+        .filter(due -> due >= second);
+  }
+}

@@ -1,0 +1,76 @@
+package io.delayline.feature.installation;
+
+import io.delayline.relay.checkpoint.Frontier;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Tells whether replicas run on a table, by watching its frontier, which they raise once in every
+ * tick period. That works for replicas of any release and in any Kafka cluster. Not thread-safe.
+ */
+final class TableActivity {
+  enum State {
+    RUNNING,
+    STOPPED,
+    /** The next tick is not overdue yet. */
+    UNDECIDED
+  }
+
+  /** How late a tick may be. A move to another cluster waits for a period and this time at most. */
+  private static final Duration TICK_DELAY = Duration.ofSeconds(20);
+
+  private record Reading(long frontier, Instant at) {}
+
+  private final Map<String, Reading> firstReadings = new HashMap<>();
+  private final InstantSource wall;
+  private Instant lastOutage = Instant.EPOCH;
+
+  TableActivity(InstantSource wall) {
+    this.wall = wall;
+  }
+
+  /**
+   * @param assumed the settings of the table's replicas, unless they have recorded theirs
+   */
+  State of(InstallationTable table, InstallationSettings assumed) {
+    Instant now = wall.instant(); // A slow reading says nothing about the time after its start.
+    Optional<Long> frontier = table.checkpoints().frontier().map(Frontier::second);
+    if (frontier.isEmpty()) {
+      return State.STOPPED;
+    }
+
+    Reading first =
+        firstReadings.computeIfAbsent(table.name(), _ -> new Reading(frontier.get(), now));
+    if (frontier.get() > first.frontier()) {
+      return State.RUNNING;
+    }
+    InstallationSettings settings = table.latestSettings().orElse(assumed);
+    Instant nextTick =
+        Collections.max(
+            List.of(
+                nextTick(frontier.get(), settings, first.at()),
+                lastOutage.plus(settings.tickPeriod())));
+    return now.isAfter(nextTick.plus(TICK_DELAY)) ? State.STOPPED : State.UNDECIDED;
+  }
+
+  /** An outage may have stopped the other replicas' ticks too, so they get a new period. */
+  void noteOutage() {
+    lastOutage = wall.instant();
+  }
+
+  boolean hasRead(String table) {
+    return firstReadings.containsKey(table);
+  }
+
+  /** Returns when running replicas would raise a frontier that was read at the given time. */
+  static Instant nextTick(long frontier, InstallationSettings settings, Instant readAt) {
+    Instant lastTick = Instant.ofEpochSecond(frontier).minus(settings.limits().shortDelayMax());
+    return Collections.min(List.of(lastTick, readAt)).plus(settings.tickPeriod());
+  }
+}

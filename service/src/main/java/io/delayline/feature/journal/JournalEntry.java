@@ -1,0 +1,67 @@
+package io.delayline.feature.journal;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Something that happened at about the time {@link #at}. */
+public sealed interface JournalEntry {
+  Instant at();
+
+  /**
+   * A replica has started with other settings than the previous one.
+   *
+   * @param values by variable name; only those that are set, and that describe the installation
+   * @param isNewTable whether no replica had used the table before
+   */
+  record Settings(Instant at, Map<String, String> values, boolean isNewTable)
+      implements JournalEntry {}
+
+  /**
+   * A replica has found a queue with other attributes than were last recorded.
+   *
+   * @param queue its name, not its URL
+   * @param attributes by their names in SQS; only those that can be set
+   */
+  record QueueSettings(Instant at, String queue, Map<String, String> attributes)
+      implements JournalEntry {
+    /** Returns the entries of one queue, oldest first. */
+    public static List<QueueSettings> history(JournalStore journal, String nameOrUrl) {
+      return journal.read(QueueSettings.class, Instant.EPOCH).stream()
+          .filter(entry -> entry.queue.equals(nameOf(nameOrUrl)))
+          .toList();
+    }
+
+    public static String nameOf(String nameOrUrl) {
+      return List.of(nameOrUrl.split("/")).getLast();
+    }
+  }
+
+  /** Intake has read a record with this timestamp, which was more than a minute old. */
+  record Lag(Instant at, Instant oldest) implements JournalEntry {}
+
+  /** Records that are due beyond the delay queue's range went to SQS instead of the table. */
+  record Overflow(Instant at) implements JournalEntry {}
+
+  /** All records of the mixed slices with these checksums have a new owner. */
+  record Regrouped(Instant at, Set<String> checksums) implements JournalEntry {}
+
+  /** A recovery has taken purge rules from a copy, which may lack later purges and undos. */
+  record PurgesRestored(Instant at) implements JournalEntry {}
+
+  /** A replica is about to create the checkpoint, so it promotes any kept rows again. */
+  record CheckpointCreated(Instant at) implements JournalEntry {}
+
+  /**
+   * A queue was lost before this time, and a recovery treats the table's rows as proof that their
+   * messages are still stored.
+   */
+  record QueueLost(Instant at) implements JournalEntry {}
+
+  /**
+   * A recovery is about to replace the checkpoint of a restored copy of the table. That checkpoint
+   * shows when the copy was taken, so this entry keeps the time.
+   */
+  record CopyAdopted(Instant at, Instant copiedAt) implements JournalEntry {}
+}

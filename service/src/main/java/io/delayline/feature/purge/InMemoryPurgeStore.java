@@ -1,0 +1,54 @@
+package io.delayline.feature.purge;
+
+import io.delayline.feature.events.LifecycleEventRecorder;
+import io.delayline.model.DelayedMessage;
+import io.delayline.model.SendOutcome;
+import java.util.function.Consumer;
+
+/**
+ * Keeps purge rules in memory, for the test relay and tests. Changes apply at once. Thread-safe.
+ */
+public class InMemoryPurgeStore implements PurgeStore, PurgeCheck {
+  private final LifecycleEventRecorder history;
+  private volatile PurgeRules rules = PurgeRules.NONE;
+
+  public InMemoryPurgeStore(LifecycleEventRecorder history) {
+    this.history = history;
+  }
+
+  @Override
+  public PurgeRules read() {
+    return rules;
+  }
+
+  @Override
+  public synchronized boolean replace(PurgeRules next) {
+    boolean follows = next.revision() == rules.revision() + 1;
+    if (follows) {
+      rules = next;
+    }
+    return follows;
+  }
+
+  /** Writes the rules unconditionally. */
+  public synchronized void put(PurgeRules written) {
+    rules = written;
+  }
+
+  @Override
+  public boolean covers(DelayedMessage message) {
+    return rules.find(message).isPresent();
+  }
+
+  @Override
+  public void drop(DelayedMessage message, Consumer<SendOutcome> callback, Runnable ifUndone) {
+    rules
+        .find(message)
+        .ifPresentOrElse(
+            rule -> {
+              history.purged(message, rule.id());
+              callback.accept(SendOutcome.Dropped.PURGED);
+            },
+            ifUndone);
+  }
+}

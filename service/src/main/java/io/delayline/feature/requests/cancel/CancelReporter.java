@@ -1,0 +1,95 @@
+package io.delayline.feature.requests.cancel;
+
+import io.delayline.feature.events.EventPublisher;
+import io.delayline.feature.events.LifecycleEvent;
+import io.delayline.feature.events.LifecycleEvent.EventType;
+import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.feature.requests.marker.CancelMarker;
+import io.delayline.model.PrintableText;
+import io.delayline.runtime.MeterNames;
+import io.delayline.runtime.RateLimitedLogger;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Reports the results of cancels, and the messages that cancels have missed. Thread-safe. */
+public final class CancelReporter {
+
+  /** A missed cancel is listed as a problem for this long. */
+  private static final Duration REPORTED_FOR = Duration.ofMinutes(5);
+
+  private record Problem(String message, Instant until) {}
+
+  private final MeterRegistry registry;
+  private final Counter missed;
+  private final EventPublisher events;
+  private final RateLimitedLogger warnings;
+  private final InstantSource wall;
+  private final UncertainOrderReporter uncertainOrder;
+  private final Consumer<Instant> onCancelled;
+  private volatile @Nullable Problem problem;
+
+  /**
+   * @param onCancelled receives the due time of each message that is reported as cancelled or moved
+   */
+  public CancelReporter(
+      MeterRegistry registry,
+      EventPublisher events,
+      RateLimitedLogger warnings,
+      InstantSource wall,
+      Consumer<Instant> onCancelled) {
+    this.registry = registry;
+    this.missed = registry.counter(MeterNames.CANCELS_MISSED);
+    this.events = events;
+    this.warnings = warnings;
+    this.wall = wall;
+    this.uncertainOrder = new UncertainOrderReporter(warnings, wall);
+    this.onCancelled = onCancelled;
+  }
+
+  /**
+   * Counts and publishes a result without blocking.
+   *
+   * @param onEventDone runs once the event is published or dropped
+   */
+  void publishResult(LifecycleEvent event, Runnable onEventDone) {
+    registry.counter(MeterNames.CANCEL_RESULTS, "answer", event.kind().label()).increment();
+    if (event.kind() == EventType.CANCELLED || event.kind() == EventType.MOVED) {
+      event.time("due").ifPresent(onCancelled);
+    }
+    events.publish(event, onEventDone);
+  }
+
+  void reportMissed(CancelKey delivered, CancelMarker cancel) {
+    String message =
+        ("A cancel has missed its message. The message with the id %s for %s is due at %s and is"
+             + " delivered, but the later cancel %s names %s. Send the due time as the same whole"
+             + " number of milliseconds in both records, or cancel by id, which needs"
+             + " DELAYLINE_ID_INDEX.")
+            .formatted(
+                PrintableText.quoted(delivered.id().delayId()),
+                delivered.topic(),
+                delivered.due(),
+                cancel.position().origin(),
+                cancel.subject().due());
+    missed.increment();
+    warnings.log("missed", message);
+    problem = new Problem(message, wall.instant().plus(REPORTED_FOR));
+  }
+
+  public UncertainOrderReporter uncertainOrder() {
+    return uncertainOrder;
+  }
+
+  /** Describes the last cancel that has recently missed its message. */
+  public Optional<String> problem() {
+    return Optional.ofNullable(problem)
+        .filter(last -> wall.instant().isBefore(last.until()))
+        .map(Problem::message);
+  }
+}

@@ -1,0 +1,52 @@
+package io.delayline.feature.requests.cancel;
+
+import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.feature.requests.marker.CancelMarker;
+import io.delayline.feature.requests.marker.CancelMarker.Scope;
+import io.delayline.feature.requests.marker.MarkerStore;
+import io.delayline.order.RecordPosition;
+import io.delayline.order.WriteOrder;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The messages with one key that its effective markers suppress.
+ *
+ * @param markers both the markers for all messages with the key and the markers for single messages
+ */
+public record CancelledMessages(CancelKey subject, List<CancelMarker> markers, WriteOrder order) {
+  /** Reads the {@link WriteOrder} if there are markers. */
+  static CancelledMessages of(CancelKey subject, List<CancelMarker> markers, MarkerStore store) {
+    return new CancelledMessages(
+        subject,
+        markers,
+        markers.isEmpty() ? WriteOrder.BY_TIMESTAMP : new WriteOrder(store.readTopicLogs()));
+  }
+
+  boolean contains(RecordPosition message) {
+    return markers.stream().anyMatch(marker -> covers(marker, message));
+  }
+
+  boolean covers(CancelMarker marker, RecordPosition message) {
+    return switch (marker.scope()) {
+      case Scope.BeforeCancel _ -> order.covers(marker.position(), message, cancelRecords());
+      case Scope.UpToMillisecond _ -> order.isUpToMillisecondOf(marker.position(), message);
+      case Scope.SingleMessage _ -> marker.position().equals(message);
+    };
+  }
+
+  /** Returns the positions of the cancels by due time. */
+  List<RecordPosition> cancelRecords() {
+    return markers.stream().filter(CancelMarker::isByDueTime).map(CancelMarker::position).toList();
+  }
+
+  /** Returns the timestamp up to which all messages with this key are cancelled, if any are. */
+  Optional<Instant> upTo() {
+    return markers.stream()
+        .filter(marker -> !marker.isForSingleMessage())
+        .map(marker -> marker.position().timestamp())
+        .max(Comparator.naturalOrder());
+  }
+}

@@ -1,0 +1,100 @@
+package io.delayline.feature.requests.cancel;
+
+import io.delayline.feature.requests.cancel.CancellationCheck.CancelVerdict;
+import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.model.DelayedMessage;
+import io.delayline.order.RecordPosition;
+import io.micrometer.core.instrument.Counter;
+import java.util.function.Consumer;
+
+/**
+ * Decides from the markers of its due second whether a message is cancelled. Only {@link
+ * CancelDecider#extendToDefinition} adds a marker after that second is closed, so an occurrence
+ * that is cancelled for another definition needs a read of its own. Thread-safe.
+ *
+ * @param suppressed counts suppressed messages, including duplicates
+ */
+record MarkerCheck(
+    WatermarkLimit limit,
+    MarkerReadScheduler reads,
+    CancelMarkerResolver resolver,
+    MissedCancelDetector missed,
+    UncertainOrderReporter uncertainOrder,
+    Counter suppressed)
+    implements CancellationCheck {
+
+  @Override
+  public void check(DelayedMessage message, Consumer<CancelVerdict> callback) {
+    if (!CancellationCheck.canBeCancelled(message)) {
+      callback.accept(CancelVerdict.NOT_CANCELLED);
+      return;
+    }
+    CancelKey subject = CancelKey.of(message);
+    RecordPosition position = RecordPosition.of(message.source());
+    reads.lookUp(
+        subject,
+        cancels -> {
+          for (RecordPosition cancel : cancels.cancelRecords()) {
+            uncertainOrder.check(
+                subject.topic(),
+                subject.id().delayId(),
+                cancel,
+                position,
+                !cancels.order().isAfter(position, cancel));
+          }
+          conclude(subject, position, cancels.contains(position), callback);
+        },
+        failing(callback));
+  }
+
+  @Override
+  public void checkOccurrence(DelayedMessage occurrence, Consumer<CancelVerdict> callback) {
+    CancelKey subject = CancelKey.of(occurrence);
+    RecordPosition definition = RecordPosition.of(occurrence.source());
+    Consumer<Boolean> conclude = cancelled -> conclude(subject, definition, cancelled, callback);
+    reads.lookUp(
+        subject,
+        cancels -> {
+          // A marker for a later definition counts only if the move's own marker is in effect,
+          // because that marker decides the result of the move.
+          boolean isMoved = cancels.upTo().isPresent();
+          if (isMoved && !cancels.contains(definition)) {
+            reads.readAlone(
+                subject.due(),
+                () -> resolver.isExtendedTo(subject, definition),
+                conclude,
+                failing(callback));
+          } else {
+            conclude.accept(isMoved);
+          }
+        },
+        failing(callback));
+  }
+
+  @Override
+  public void prepare(DelayedMessage occurrence) {
+    reads.lookUp(CancelKey.of(occurrence), _ -> {}, _ -> {}); // only fills the cache
+  }
+
+  @Override
+  public boolean holdsBack(long second) {
+    return limit.holdsBack(second);
+  }
+
+  private void conclude(
+      CancelKey subject,
+      RecordPosition position,
+      boolean cancelled,
+      Consumer<CancelVerdict> callback) {
+    suppressed.increment(cancelled ? 1 : 0);
+    callback.accept(cancelled ? CancelVerdict.CANCELLED : CancelVerdict.NOT_CANCELLED);
+    if (!cancelled) {
+      missed.onDelivery(subject, position);
+    }
+  }
+
+  private static Consumer<String> failing(Consumer<CancelVerdict> callback) {
+    return cause ->
+        callback.accept(new CancelVerdict.CheckFailed("the cancellation check failed: " + cause));
+  }
+}

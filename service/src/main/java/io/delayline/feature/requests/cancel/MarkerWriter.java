@@ -1,0 +1,28 @@
+package io.delayline.feature.requests.cancel;
+
+import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.feature.requests.marker.CancelMarker;
+import java.time.Instant;
+
+/** Stores the markers of the cancels that are in time, one at a time. Its methods block. */
+public interface MarkerWriter {
+
+  /**
+   * Returns whether the marker takes effect. If it does not, no other marker can be added for its
+   * subject.
+   *
+   * @param requested the timestamp of the cancelling record
+   */
+  boolean tryWrite(CancelMarker marker, Instant requested);
+
+  /** Returns the effective markers of a subject for which a marker did not take effect. */
+  CancelledMessages cancelsOf(CancelKey subject);
+
+  /**
+   * Returns whether no further marker can take effect for a subject, as far as known without a
+   * call.
+   */
+  default boolean isClosed(CancelKey subject) {
+    return false;
+  }
+}

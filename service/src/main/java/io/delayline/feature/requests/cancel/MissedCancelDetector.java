@@ -1,0 +1,125 @@
+package io.delayline.feature.requests.cancel;
+
+import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.feature.requests.marker.CancelMarker;
+import io.delayline.order.RecordPosition;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/**
+ * Finds the delivered messages for which a later cancel names another millisecond of their due
+ * second. Such a marker can be in any shard of that second. One read at a time loads the missing
+ * shards, and no delivery waits for it. A message is not examined if that read fails, if too many
+ * wait for it, or if its target has a large group of markers that is not cached. Thread-safe.
+ */
+final class MissedCancelDetector {
+
+  private static final int MAX_WAITING = 10_000;
+
+  private record Delivery(CancelKey subject, RecordPosition position) {}
+
+  private final ShardCache shards;
+  private final MarkerReadScheduler reads;
+  private final CancelReporter reporter;
+
+  /** By due second. */
+  private final NavigableMap<Long, List<Delivery>> waiting = new TreeMap<>();
+
+  private int waitingCount;
+  private boolean isReading;
+
+  MissedCancelDetector(ShardCache shards, MarkerReadScheduler reads, CancelReporter reporter) {
+    this.shards = shards;
+    this.reads = reads;
+    this.reporter = reporter;
+  }
+
+  /** Examines a message that no marker cancels. Does not block. */
+  void onDelivery(CancelKey subject, RecordPosition position) {
+    var delivery = new Delivery(subject, position);
+    List<CachedShard> second = shards.allOf(subject.due().getEpochSecond());
+    if (second.stream().allMatch(shard -> shard.nextRead(subject).isEmpty())) {
+      examine(delivery, second);
+    } else if (enqueue(delivery)) {
+      readNext();
+    }
+  }
+
+  /** Returns whether the caller must start a read. */
+  private synchronized boolean enqueue(Delivery delivery) {
+    if (waitingCount < MAX_WAITING) {
+      waitingCount++;
+      long second = delivery.subject().due().getEpochSecond();
+      waiting.computeIfAbsent(second, _ -> new ArrayList<>()).add(delivery);
+    }
+    boolean starts = !isReading;
+    isReading = true;
+    return starts;
+  }
+
+  private synchronized List<Delivery> takeEarliestSecond() {
+    var earliest = waiting.pollFirstEntry();
+    isReading = earliest != null;
+    List<Delivery> deliveries = earliest == null ? List.of() : earliest.getValue();
+    waitingCount -= deliveries.size();
+    return deliveries;
+  }
+
+  private void readNext() {
+    List<Delivery> deliveries = takeEarliestSecond();
+    if (!deliveries.isEmpty()) {
+      Instant due = deliveries.getFirst().subject().due();
+      reads.readAlone(
+          due,
+          () -> {
+            List<CachedShard> second = shards.allOf(due.getEpochSecond());
+            for (Delivery delivery : deliveries) {
+              second.forEach(shard -> shard.readUpToGroup(delivery.subject()));
+            }
+            return second;
+          },
+          second -> {
+            deliveries.forEach(delivery -> examine(delivery, second));
+            readNext();
+          },
+          _ -> dropWaiting());
+    }
+  }
+
+  /**
+   * Discards the waiting messages unexamined. Further reads from a failing table would only compete
+   * with the reads that deliveries need.
+   */
+  private synchronized void dropWaiting() {
+    waiting.clear();
+    waitingCount = 0;
+    isReading = false;
+  }
+
+  private void examine(Delivery delivery, List<CachedShard> second) {
+    for (CachedShard shard : second) {
+      for (CancelMarker marker : cachedMarkers(shard, delivery.subject())) {
+        if (marker.isByDueTime()
+            && !marker.subject().equals(delivery.subject())
+            && shard.order().isAfter(marker.position(), delivery.position())) {
+          reporter.reportMissed(delivery.subject(), marker);
+          return;
+        }
+      }
+    }
+  }
+
+  private static List<CancelMarker> cachedMarkers(CachedShard shard, CancelKey subject) {
+    List<CancelMarker> markers = new ArrayList<>();
+    if (shard.nextRead(subject).isEmpty()) {
+      shard
+          .cached(subject)
+          .orElse(List.of())
+          .forEach(index -> markers.addAll(index.markersInSecondOf(subject)));
+    }
+    return markers;
+  }
+}

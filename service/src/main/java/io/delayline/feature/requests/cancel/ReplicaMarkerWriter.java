@@ -1,0 +1,80 @@
+package io.delayline.feature.requests.cancel;
+
+import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.feature.requests.marker.CancelMarker;
+import io.delayline.feature.requests.marker.MarkerState;
+import io.delayline.feature.requests.marker.MarkerStore;
+import io.delayline.model.ServiceUnavailableException;
+import java.time.Instant;
+import java.time.InstantSource;
+
+/**
+ * Decides by the clock and the cancel watermark whether a cancel is in time. For a second that the
+ * {@link WatermarkLimit} holds back, the watermark alone decides. A refusal would have to wait
+ * until that second is closed, and the closing waits for intake to finish this cancel. Thread-safe.
+ */
+record ReplicaMarkerWriter(
+    MarkerStore store,
+    CancelWatermark watermark,
+    WatermarkLimit limit,
+    MarkerReadScheduler reads,
+    InstantSource wall,
+    CancelPolicy policy)
+    implements MarkerWriter {
+
+  @Override
+  public boolean tryWrite(CancelMarker marker, Instant requested) {
+    CancelKey subject = marker.subject();
+    Instant now = wall.instant();
+    boolean isLate =
+        !now.isBefore(subject.due().minus(policy.window()))
+            || (marker.isByDueTime() && requested.isAfter(CancelDecider.deadlineOf(subject)));
+    if (isLate && !limit.holdsBack(marker.shard().second())) {
+      closeDueSecond(subject, now);
+      return false;
+    }
+    return writeAndDecide(marker, subject.due().plus(policy.markerRetention()));
+  }
+
+  @Override
+  public CancelledMessages cancelsOf(CancelKey subject) {
+    // The refused marker shows that a replica has closed the second, so this read need not wait.
+    limit.raiseTo(subject.due().getEpochSecond() + 1);
+    return reads.cancelsOf(subject);
+  }
+
+  @Override
+  public boolean isClosed(CancelKey subject) {
+    return watermark.isClosed(subject.due().getEpochSecond());
+  }
+
+  /**
+   * Writes the marker and returns whether it takes effect. That requires its second to be open
+   * after the write: readers close the second first, so all of them will see the marker.
+   *
+   * <p>This takes two writes even long before the due time. A single one could arrive after the
+   * delivery, and a repeated request would then report a delivered message as cancelled.
+   */
+  private boolean writeAndDecide(CancelMarker marker, Instant expiresAt) {
+    MarkerState state = store.createIfAbsent(marker, expiresAt);
+    if (state == MarkerState.ASKED) {
+      boolean open = watermark.read() <= marker.shard().second();
+      state = store.decide(marker, open ? MarkerState.CANCELLED : MarkerState.TOO_LATE);
+    }
+    return state == MarkerState.CANCELLED;
+  }
+
+  /**
+   * Closes the message's second, because "too late" is final only when no other replica can cancel
+   * the message. Fails until the cancel window has begun for the whole second.
+   */
+  private void closeDueSecond(CancelKey subject, Instant now) {
+    long second = subject.due().getEpochSecond();
+    if (now.isBefore(Instant.ofEpochSecond(second + 1).minus(policy.window()))) {
+      throw new ServiceUnavailableException(
+          "other messages due in the same second can still be cancelled; this normal wait ends"
+              + " within a second");
+    }
+    watermark.close(second);
+  }
+}

@@ -1,0 +1,26 @@
+package io.delayline.feature.requests.index;
+
+import io.delayline.feature.requests.cancel.CancellationCheck;
+import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.order.RecordPosition;
+import java.time.Instant;
+
+/**
+ * A message in the id index. It may be pending, cancelled or delivered.
+ *
+ * @param series whether the message defines a series; the subject is then its first occurrence
+ */
+public record IndexedMessage(CancelKey subject, RecordPosition position, boolean series) {
+  public IndexedMessage(CancelKey subject, RecordPosition position) {
+    this(subject, position, false);
+  }
+
+  public Instant due() {
+    return subject.due();
+  }
+
+  /** Returns whether the relay looks for a cancel before it delivers this message. */
+  public boolean canBeCancelled() {
+    return series || CancellationCheck.allowsCancel(position.timestamp(), due());
+  }
+}

@@ -1,0 +1,32 @@
+package io.delayline.feature.requests.index;
+
+import io.delayline.feature.events.LifecycleEvent;
+import io.delayline.feature.requests.cancel.CancelDecider;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Writes the marker with which a request cancels a message, unless it comes too late. */
+public record MessageCancel(
+    IndexEntry request, IndexEntry target, CancelDecider decider, InstantSource wall)
+    implements Decision.Action {
+  @Override
+  public void start(Consumer<Supplier<Optional<LifecycleEvent>>> callback) {
+    IndexedMessage message = target.message().orElseThrow();
+    decider.startCancel(
+        message.subject(),
+        message.position(),
+        request.tombstone().position(),
+        rest -> callback.accept(() -> Optional.of(result(message, rest.getAsBoolean()))));
+  }
+
+  @Override
+  public boolean mayTakeEffect() {
+    return !decider.isClosed(target.message().orElseThrow().subject());
+  }
+
+  private LifecycleEvent result(IndexedMessage message, boolean cancelled) {
+    return CancelResultEvents.decided(request, message, cancelled, wall.instant());
+  }
+}

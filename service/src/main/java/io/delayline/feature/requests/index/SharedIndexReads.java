@@ -1,0 +1,119 @@
+package io.delayline.feature.requests.index;
+
+import io.delayline.model.ServiceUnavailableException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedSet;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Reads the entries of several ids in one call, because a call takes more CPU time than all other
+ * work for a record. A batch that gets no complete result here queries its id on its own, with the
+ * usual retries. Thread-safe.
+ */
+final class SharedIndexReads {
+  private static final int MIN_IDS = 2;
+
+  /** DynamoDB returns up to ten items in a page, and a full page can need a further call. */
+  private static final int EXPECTED_ENTRIES = 9;
+
+  /** Beyond this, separate queries take fewer calls, because they read only the latest entries. */
+  static final int MAX_ENTRIES = 30;
+
+  /** A useless read is followed by this many that are skipped, which limits the wasted units. */
+  static final int SKIPPED_AFTER_MISS = 20;
+
+  private static final int MAX_LONG_HISTORIES = 1_000;
+
+  private final IdIndexStore store;
+  private final AtomicInteger readsToSkip = new AtomicInteger();
+
+  /** The ids that have filled a page. One busy id must not spoil the reads of all others. */
+  private final SequencedSet<IndexKey> longHistories = new LinkedHashSet<>();
+
+  SharedIndexReads(IdIndexStore store) {
+    this.store = store;
+  }
+
+  /**
+   * Starts the batches without blocking. Call it after their shared writes.
+   *
+   * @param batches the most urgent first
+   */
+  void start(List<IndexOperationBatch> batches) {
+    List<IndexOperationBatch> group = new ArrayList<>();
+    int entries = 0;
+    for (IndexOperationBatch batch : batches) {
+      int expected = batch.expectedEntries();
+      if (!batch.isReadyForLookup() || expected > EXPECTED_ENTRIES || hasLongHistory(batch.key())) {
+        batch.start();
+        continue;
+      }
+      if (entries + expected > EXPECTED_ENTRIES) {
+        submit(group);
+        group = new ArrayList<>();
+        entries = 0;
+      }
+      group.add(batch);
+      entries += expected;
+    }
+    submit(group);
+  }
+
+  private void submit(List<IndexOperationBatch> group) {
+    if (group.size() < MIN_IDS || readsToSkip.getAndUpdate(n -> Math.max(0, n - 1)) > 0) {
+      group.forEach(IndexOperationBatch::start);
+      return;
+    }
+    try {
+      group.getFirst().executor().execute(() -> readAndStart(group));
+    } catch (RejectedExecutionException e) {
+      group.forEach(IndexOperationBatch::start); // Each batch reports that the replica is stopping.
+    }
+  }
+
+  private void readAndStart(List<IndexOperationBatch> group) {
+    Map<IndexKey, List<IndexEntry>> found = Map.of();
+    try {
+      found = read(group.stream().map(IndexOperationBatch::key).distinct().toList());
+    } catch (ServiceUnavailableException e) {
+      // The call monitor reports a persistent failure.
+    } finally { // A batch that never ends would block its id.
+      if (found.isEmpty()) {
+        readsToSkip.set(SKIPPED_AFTER_MISS);
+      }
+      for (IndexOperationBatch batch : group) {
+        batch.start(found.getOrDefault(batch.key(), List.of()));
+      }
+    }
+  }
+
+  /** Returns all entries of the ids, or none if there are too many. */
+  private Map<IndexKey, List<IndexEntry>> read(List<IndexKey> keys) {
+    List<IndexEntry> entries = store.entriesOfAll(keys, MAX_ENTRIES);
+    Map<IndexKey, List<IndexEntry>> byId = new LinkedHashMap<>();
+    for (IndexEntry entry : entries) {
+      List<IndexEntry> history = byId.computeIfAbsent(entry.key(), _ -> new ArrayList<>());
+      history.add(entry);
+      if (history.size() > EXPECTED_ENTRIES) {
+        noteLongHistory(entry.key());
+      }
+    }
+    return entries.size() < MAX_ENTRIES ? byId : Map.of();
+  }
+
+  private synchronized boolean hasLongHistory(IndexKey key) {
+    return longHistories.contains(key);
+  }
+
+  private synchronized void noteLongHistory(IndexKey key) {
+    longHistories.addLast(key);
+    if (longHistories.size() > MAX_LONG_HISTORIES) {
+      longHistories.removeFirst();
+    }
+  }
+}

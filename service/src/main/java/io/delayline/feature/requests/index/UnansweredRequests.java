@@ -1,0 +1,75 @@
+package io.delayline.feature.requests.index;
+
+import io.delayline.model.RecordOrigin;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * The requests that have overtaken unread messages of their partition, and have no result yet. They
+ * do not report "not found", because one of those messages may be theirs. That message then reports
+ * the result when it is indexed. Thread-safe.
+ */
+public final class UnansweredRequests {
+  /** Each takes about 400 bytes. Further requests that find nothing get no event. */
+  private static final int MAX_ENTRIES = 20_000;
+
+  private static final Comparator<RecordOrigin> BY_OFFSET =
+      Comparator.comparing(RecordOrigin::topic)
+          .thenComparingInt(RecordOrigin::partition)
+          .thenComparingLong(RecordOrigin::offset);
+
+  private final NavigableSet<RecordOrigin> deferred = new TreeSet<>(BY_OFFSET);
+  private final NavigableMap<RecordOrigin, IndexEntry> readAhead = new TreeMap<>(BY_OFFSET);
+  private final Consumer<IndexEntry> reportNotFound;
+
+  UnansweredRequests(Consumer<IndexEntry> reportNotFound) {
+    this.reportNotFound = reportNotFound;
+  }
+
+  /**
+   * Adds a request that polling will read again, before it starts. The caller limits their number.
+   */
+  public synchronized void addDeferred(IndexOperation request) {
+    request.withholdNotFound();
+    deferred.add(request.entry().position().origin());
+  }
+
+  /** Adds a request that polling will skip, before it starts. */
+  public synchronized void addReadAhead(IndexOperation request) {
+    request.withholdNotFound();
+    if (readAhead.size() < MAX_ENTRIES) {
+      readAhead.put(request.entry().position().origin(), request.entry());
+    }
+  }
+
+  /** Returns whether the request had no result. If so, the caller must report one. */
+  public synchronized boolean remove(IndexEntry request) {
+    RecordOrigin origin = request.position().origin();
+    return deferred.remove(origin) || readAhead.remove(origin) != null;
+  }
+
+  /** Reports "not found" for a partition's requests below its first unsettled record. */
+  public void reportBelow(RecordOrigin unsettled) {
+    removeBelow(unsettled).forEach(reportNotFound);
+  }
+
+  /** Drops the requests of a partition that this replica no longer owns. */
+  public void forget(String delayTopic, int partition) {
+    var _ = removeBelow(new RecordOrigin(delayTopic, partition, Long.MAX_VALUE));
+  }
+
+  private synchronized List<IndexEntry> removeBelow(RecordOrigin end) {
+    var start = new RecordOrigin(end.topic(), end.partition(), 0);
+    deferred.subSet(start, end).clear();
+    Map<RecordOrigin, IndexEntry> passed = readAhead.subMap(start, end);
+    List<IndexEntry> entries = List.copyOf(passed.values());
+    passed.clear();
+    return entries;
+  }
+}

@@ -1,0 +1,72 @@
+package io.delayline.feature.requests.index;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The records that this replica has read, but not yet stored in the index. Failed writes can
+ * reorder the records of one id and partition, which matters in the two cases below. Thread-safe.
+ */
+final class UnwrittenEntries {
+  private final Map<IdInPartition, NavigableMap<Long, IndexOperation>> byOffset = new HashMap<>();
+
+  private record Repeats(IdInPartition id, IndexOrder.Content content) {
+    Repeats(IndexEntry entry) {
+      this(IdInPartition.of(entry), IndexOrder.contentOf(entry));
+    }
+  }
+
+  private final Map<Repeats, IndexOperation> originals = new ConcurrentHashMap<>();
+
+  synchronized void add(IndexOperation operation) {
+    IndexEntry entry = operation.entry();
+    if (entry.scheduled().isPresent()) {
+      byOffset
+          .computeIfAbsent(IdInPartition.of(entry), _ -> new TreeMap<>())
+          .put(offset(entry), operation);
+    }
+    if (entry.kind() == IndexEntry.EntryKind.REQUEST) {
+      // A later operation for the same record takes over.
+      originals.merge(
+          new Repeats(entry),
+          operation,
+          (known, added) -> offset(known.entry()) < offset(entry) ? known : added);
+    }
+  }
+
+  synchronized void remove(IndexOperation operation) {
+    IndexEntry entry = operation.entry();
+    byOffset.computeIfPresent(
+        IdInPartition.of(entry),
+        (_, ofId) -> ofId.remove(offset(entry), operation) && ofId.isEmpty() ? null : ofId);
+    originals.remove(new Repeats(entry), operation);
+  }
+
+  /**
+   * Returns the request that must be stored before the given entry, if there is one. {@link
+   * IndexOrder} recognizes a repeated request only by its stored original. A repeat that was stored
+   * first would cancel the messages between the two.
+   */
+  Optional<IndexEntry> originalOf(IndexEntry entry) {
+    return Optional.ofNullable(originals.get(new Repeats(entry)))
+        .map(IndexOperation::entry)
+        .filter(original -> offset(original) < offset(entry));
+  }
+
+  /**
+   * Returns the last message before a request. Without it, the request would report "not found".
+   */
+  synchronized Optional<IndexOperation> messageBefore(IndexEntry request) {
+    return Optional.ofNullable(byOffset.get(IdInPartition.of(request)))
+        .map(ofId -> ofId.lowerEntry(offset(request)))
+        .map(Map.Entry::getValue);
+  }
+
+  private static long offset(IndexEntry entry) {
+    return entry.position().origin().offset();
+  }
+}

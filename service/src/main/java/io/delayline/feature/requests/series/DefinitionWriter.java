@@ -1,0 +1,53 @@
+package io.delayline.feature.requests.series;
+
+import io.delayline.model.DelayedMessage;
+import io.delayline.model.OnceOnlyCallback;
+import io.delayline.model.SendOutcome;
+import io.delayline.model.ServiceUnavailableException;
+import io.delayline.runtime.BoundedExecutor;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * Stores definitions, so that a series can survive the loss of its occurrence. Thread-safe.
+ *
+ * @param executor runs the id index's calls
+ */
+public record DefinitionWriter(SeriesStore store, BoundedExecutor executor, InstantSource wall) {
+  /**
+   * The latest deadline for a write, counted from now. The write thus goes ahead of bulk work, as
+   * the definition's index operation did once it had started.
+   */
+  private static final Duration MAX_WAIT = Duration.ofSeconds(60);
+
+  /**
+   * Stores a definition whose index operation is complete, without blocking.
+   *
+   * @param mayStart is asked when the write's turn has come; if it refuses, the write fails
+   */
+  public void write(
+      DelayedMessage first, BooleanSupplier mayStart, Consumer<SendOutcome> onResult) {
+    Instant now = wall.instant();
+    var calls = executor.dueAt(Collections.min(List.of(first.due(), now.plus(MAX_WAIT))), now);
+    var once = new OnceOnlyCallback(onResult);
+    once.runGuarded(
+        () -> calls.execute(() -> once.runGuarded(() -> once.accept(tryWrite(first, mayStart)))));
+  }
+
+  private SendOutcome tryWrite(DelayedMessage first, BooleanSupplier mayStart) {
+    if (!mayStart.getAsBoolean()) {
+      return SendOutcome.notApplied("the partition is revoked");
+    }
+    try {
+      store.putDefinition(first);
+      return SendOutcome.ACKNOWLEDGED;
+    } catch (ServiceUnavailableException e) {
+      return SendOutcome.notApplied(String.valueOf(e.getMessage()));
+    }
+  }
+}

@@ -1,8 +1,0 @@
-/**
- * Notes in the table what a recovery cannot learn from the delay topic and the rows. Delivery never
- * depends on the journal, and a crash loses the entries that are not yet written.
- */
-@NullMarked
-package io.delayline.journal;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The stored model of cancellation: markers, the packs that hold many of them, their places in the
- * table, and their encodings. docs/storage.md describes the items.
- */
-@NullMarked
-package io.delayline.marker;
-
-import org.jspecify.annotations.NullMarked;

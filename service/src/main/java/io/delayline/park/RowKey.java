@@ -1,6 +1,0 @@
-package io.delayline.park;
-
-import io.delayline.model.RowPartitionKey;
-
-/** The primary key of a row. */
-public record RowKey(RowPartitionKey key, String sortKey) {}

@@ -1,9 +1,0 @@
-/**
- * Stores payloads that are too large for a bundle as chunks in DynamoDB. Chunks are written before
- * their reference is queued or parked, loaded shortly before delivery, and deleted after the record
- * is delivered, dead-lettered or cancelled.
- */
-@NullMarked
-package io.delayline.payload;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,91 @@
+package io.delayline.relay.delivery;
+
+import io.delayline.feature.events.LifecycleEventRecorder;
+import io.delayline.model.DeadLetter;
+import io.delayline.model.DelayedMessage;
+import io.delayline.model.DeliveryPath;
+import io.delayline.model.RejectReason;
+import io.delayline.runtime.MeterNames;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/** Records deliveries by path and lateness, and dead letters by reason. */
+public final class DeliveryMetrics {
+  /** The tag value shared by all target topics without their own meters. */
+  public static final String OTHER_TARGETS = "other";
+
+  /** The lateness target; slower deliveries count as late. */
+  private static final Duration LATE_THRESHOLD = Duration.ofSeconds(2);
+
+  /** Timers store nanoseconds in a long, which overflows after 292 years. */
+  private static final Duration MAX_LATENESS = Duration.ofNanos(Long.MAX_VALUE);
+
+  private final Map<DeliveryPath, Counter> delivered = new EnumMap<>(DeliveryPath.class);
+  private final Map<RejectReason, Counter> rejected = new EnumMap<>(RejectReason.class);
+  private final Counter redelivered;
+  private final Counter late;
+  private final Counter early;
+  private final PerTargetMetrics perTarget;
+  private final Consumer<Duration> lateness;
+  private final LifecycleEventRecorder history;
+
+  /**
+   * @param lateness receives each delivery's lateness, clamped to the non-negative range of a timer
+   * @param targets the topics that have their own meters
+   */
+  public DeliveryMetrics(
+      MeterRegistry registry,
+      Consumer<Duration> lateness,
+      Collection<String> targets,
+      LifecycleEventRecorder history) {
+    for (DeliveryPath path : DeliveryPath.values()) {
+      delivered.put(path, registry.counter(MeterNames.DELIVERED, "way", path.label()));
+    }
+    for (RejectReason reason : RejectReason.values()) {
+      rejected.put(reason, registry.counter(MeterNames.REJECTED, "reason", reason.name()));
+    }
+    this.redelivered = registry.counter(MeterNames.REDELIVERED);
+    this.late = registry.counter(MeterNames.LATE);
+    this.early = registry.counter(MeterNames.EARLY);
+    this.perTarget = new PerTargetMetrics(registry, targets);
+    this.lateness = lateness;
+    this.history = history;
+  }
+
+  void delivered(
+      DelayedMessage message, DeliveryPath path, boolean possibleDuplicate, Duration sinceDue) {
+    boolean isLate = sinceDue.compareTo(LATE_THRESHOLD) > 0;
+    perTarget.delivered(message.target().topic(), isLate);
+    if (isLate) {
+      late.increment();
+    }
+    Objects.requireNonNull(delivered.get(path)).increment();
+    if (possibleDuplicate) {
+      redelivered.increment();
+    }
+    lateness.accept(
+        sinceDue.isNegative()
+            ? Duration.ZERO
+            : sinceDue.compareTo(MAX_LATENESS) > 0 ? MAX_LATENESS : sinceDue);
+    history.delivered(message, sinceDue);
+  }
+
+  void early() {
+    early.increment();
+  }
+
+  void countPossibleDuplicates(int messages) {
+    redelivered.increment(messages);
+  }
+
+  void rejected(DeadLetter letter) {
+    Objects.requireNonNull(rejected.get(letter.rejection().reason())).increment();
+    history.rejected(letter);
+  }
+}

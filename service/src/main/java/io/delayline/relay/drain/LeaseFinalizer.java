@@ -1,0 +1,185 @@
+package io.delayline.relay.drain;
+
+import io.delayline.codec.BundlePacker;
+import io.delayline.model.DelayedMessage;
+import io.delayline.model.SendOutcome;
+import io.delayline.relay.queue.DelayQueue;
+import io.delayline.relay.queue.DelayQueue.ReceivedMessage;
+import io.delayline.relay.queue.QueueWriter;
+import io.delayline.runtime.Backoff;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+
+/**
+ * Ends leases whose records all have an outcome. Deletes settled bundles, releases failed bundles
+ * with exponential backoff, and requeues the remainder of partly settled bundles if the lease lasts
+ * long enough. Leaves the bundles that wait for intake to {@link PostponedBundles}. Caches the
+ * progress of every bundle whose deletion is unconfirmed. Thread-safe.
+ */
+public final class LeaseFinalizer {
+  /** The lease time needed to requeue a bundle and delete the original, unless a call times out. */
+  static final Duration REQUEUE_TIME = Duration.ofSeconds(6);
+
+  private static final Duration VISIBILITY_CHANGE_TIME = Duration.ofSeconds(2);
+
+  /**
+   * Starts short, because records blocked by a circuit breaker can be sent as soon as its probe
+   * succeeds. {@link FailedBundleQuota#maxBackoff} lowers the maximum.
+   */
+  private static final Backoff RETRY_BACKOFF =
+      new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
+
+  private final DelayQueue queue;
+  private final BundleDeleter deleter;
+  private final QueueWriter writer;
+  private final BundlePacker packer;
+  private final RedeliveryCache progress = new RedeliveryCache();
+  private final FailedBundleQuota invisible;
+  private final PostponedBundles postponed;
+  private final DrainMetrics metrics;
+
+  public LeaseFinalizer(
+      DelayQueue queue,
+      BundleDeleter deleter,
+      QueueWriter writer,
+      BundlePacker packer,
+      PostponedBundles postponed,
+      LongSupplier nanos,
+      DrainMetrics metrics) {
+    this.queue = queue;
+    this.deleter = deleter;
+    this.writer = writer;
+    this.packer = packer;
+    this.postponed = postponed;
+    this.invisible = new FailedBundleQuota(nanos);
+    this.metrics = metrics;
+  }
+
+  /** The progress made under this replica's earlier leases on a bundle. */
+  RedeliveryCache.BundleProgress progress(String messageId) {
+    return progress.get(messageId);
+  }
+
+  /**
+   * Ends up to ten leases that were received together, with as few calls as possible.
+   *
+   * @param isUrgent see {@link BundleDeleter#delete}
+   */
+  void finish(List<BundleLease> leases, Instant now, boolean isUrgent) throws InterruptedException {
+    leases.stream().filter(lease -> !lease.allSettled()).forEach(this::requeueRemainder);
+    delete(leases.stream().filter(BundleLease::allSettled).toList(), isUrgent);
+    release(leases.stream().filter(lease -> !lease.allSettled()).toList(), now);
+  }
+
+  private void requeueRemainder(BundleLease lease) {
+    boolean needsRequeue = !lease.noneSettled() || invisible.atLimit(postponed.size());
+    if (!(lease.contents() instanceof LeaseContents.Records)
+        || !needsRequeue
+        || lease.isPossiblyRequeued()
+        || !lease.beginRequeue(REQUEUE_TIME)) {
+      return;
+    }
+    List<Integer> rest = lease.unsettled();
+    List<DelayedMessage> messages = rest.stream().map(lease::message).toList();
+    int delay = (int) requeueDelay(lease).toSeconds();
+    List<BundlePacker.PackedBundle> packed = packer.pack(messages);
+    List<SendOutcome> outcomes =
+        writer.sendAll(
+            packed.stream().map(p -> QueueWriter.QueueEntry.of(p).asRequeue(delay)).toList());
+    // One bundle holds one due second, so packing has kept the order of the records.
+    int start = 0;
+    for (int i = 0; i < packed.size(); i++) {
+      int end = start + packed.get(i).messages().size();
+      lease.completeRequeue(rest.subList(start, end), outcomes.get(i));
+      if (outcomes.get(i)
+          instanceof SendOutcome.Acknowledged) { // otherwise released and retried later
+        metrics.requeued.increment();
+        metrics.possibleDuplicates.increment(lease.hasDuplicateRisk() ? end - start : 0);
+      }
+      start = end;
+    }
+  }
+
+  private void delete(List<BundleLease> leases, boolean isUrgent) throws InterruptedException {
+    if (leases.isEmpty()) {
+      return;
+    }
+    List<SendOutcome> outcomes =
+        deleter.delete(leases.stream().map(BundleLease::incoming).toList(), isUrgent);
+    for (int i = 0; i < leases.size(); i++) {
+      BundleLease lease = leases.get(i);
+      // SQS can report success for a stale receipt handle without deleting the message.
+      boolean confirmed =
+          outcomes.get(i) instanceof SendOutcome.Acknowledged && lease.covers(Duration.ZERO);
+      if (confirmed) {
+        progress.remove(lease.incoming().messageId());
+      } else {
+        metrics.expired.increment();
+        progress.merge(lease.incoming().messageId(), lease.progress());
+      }
+    }
+  }
+
+  /** Ends a lease without calling SQS, and caches its progress. */
+  void abandon(BundleLease lease) {
+    lease.markLost();
+    progress.merge(lease.incoming().messageId(), lease.progress());
+  }
+
+  private void release(List<BundleLease> leases, Instant now) {
+    Map<Duration, List<ReceivedMessage>> byTimeout = new TreeMap<>();
+    for (BundleLease lease : leases) {
+      progress.merge(lease.incoming().messageId(), lease.progress());
+      metrics.released.increment();
+      if (!invisible.atLimit(postponed.size()) && postponed.tryAdd(lease)) {
+        continue;
+      }
+      // A lease that is being renewed is released too, or the renewal would hide the bundle for a
+      // whole lease.
+      if (lease.covers(VISIBILITY_CHANGE_TIME) || lease.isRenewing()) {
+        Duration timeout = visibilityTimeout(lease, now);
+        invisible.add(timeout);
+        if (lease.release(timeout)) {
+          byTimeout.computeIfAbsent(timeout, any -> new ArrayList<>()).add(lease.incoming());
+        }
+      }
+    }
+    byTimeout.forEach((timeout, incoming) -> queue.changeVisibility(incoming, timeout));
+  }
+
+  /**
+   * A bundle that failed completely is requeued only to protect the in-flight quota, and gets the
+   * maximum delay. Requeueing resets the receive count, so the normal backoff would retry it every
+   * second indefinitely.
+   */
+  private Duration requeueDelay(BundleLease lease) {
+    if (!lease.noneSettled()) {
+      return backoff(lease);
+    }
+    return postponed.waitsForIntake(lease)
+        ? postponed.requeueDelay(RETRY_BACKOFF.max())
+        : RETRY_BACKOFF.max();
+  }
+
+  /** A bundle that is not due yet becomes visible in time, however often it has been received. */
+  private Duration visibilityTimeout(BundleLease lease, Instant now) {
+    Duration backoff = backoff(lease);
+    Instant due = lease.due().orElse(now);
+    if (!due.isAfter(now)) {
+      return backoff;
+    }
+    long secondsToSpare = Duration.between(now, due).toSeconds() - 1;
+    return Duration.ofSeconds(Math.clamp(secondsToSpare, 1, backoff.toSeconds()));
+  }
+
+  private Duration backoff(BundleLease lease) {
+    return Collections.min(
+        List.of(RETRY_BACKOFF.delay(lease.incoming().receiveCount()), invisible.maxBackoff()));
+  }
+}

@@ -1,0 +1,181 @@
+package io.delayline.relay.drain;
+
+import io.delayline.feature.requests.cancel.CancellationCheck;
+import io.delayline.feature.requests.cancel.WatermarkLimit;
+import io.delayline.feature.requests.series.Occurrence;
+import io.delayline.model.DelayedMessage;
+import io.delayline.model.Route;
+import io.delayline.model.SendOutcome;
+import io.delayline.relay.queue.DelayQueue;
+import io.delayline.relay.queue.DelayQueue.ReceivedMessage;
+import io.delayline.runtime.ClockSkewMonitor;
+import io.delayline.runtime.Host;
+import io.delayline.runtime.LoopStep;
+import io.delayline.runtime.ParallelCalls;
+import io.delayline.runtime.Sleeper;
+import io.delayline.runtime.Tuning;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Gatherers;
+
+/**
+ * Keeps the bundles of one queue invisible while their messages wait for intake, and makes them
+ * visible when the {@link WatermarkLimit} has passed their second. Only the receipt handles stay in
+ * memory. If this replica fails, SQS returns the bundles after their visibility timeout.
+ * Thread-safe.
+ */
+public final class PostponedBundles implements LoopStep {
+  /**
+   * The timeout grows with the wait: a long one saves calls, but a crash then delays its bundles.
+   */
+  private static final int MIN_VISIBILITY_SECONDS = 15;
+
+  private static final int MAX_VISIBILITY_SECONDS = 300;
+  private static final Duration RENEW_BELOW = Duration.ofSeconds(6);
+  private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
+
+  /** Arbitrary: a new bundle ends the sleep. */
+  private static final Duration IDLE_SLEEP = Duration.ofSeconds(10);
+
+  /** As many as the concurrent calls take, so that an iteration lasts only as long as one call. */
+  private static final int BUNDLES_PER_ITERATION = Tuning.RENEWAL_CALLS * DelayQueue.MAX_BATCH;
+
+  /**
+   * @param deadline the monotonic time until which the bundle is certain to be invisible
+   */
+  private record Postponed(ReceivedMessage incoming, long dueSecond, long deadline) {}
+
+  private final DelayQueue queue;
+  private final WatermarkLimit limit;
+  private final ClockSkewMonitor clock;
+  private final Host host;
+  private final Sleeper sleeper;
+  private final Set<Postponed> bundles = Collections.synchronizedSet(new LinkedHashSet<>());
+  private volatile boolean stopping;
+
+  public PostponedBundles(
+      DelayQueue queue, WatermarkLimit limit, ClockSkewMonitor clock, Host host, Sleeper sleeper) {
+    this.queue = queue;
+    this.limit = limit;
+    this.clock = clock;
+    this.host = host;
+    this.sleeper = sleeper;
+  }
+
+  /** Returns whether every unsettled record of a lease waits for intake. */
+  boolean waitsForIntake(BundleLease lease) {
+    return lease.contents() instanceof LeaseContents.Records
+        && lease.unsettled().stream().map(lease::message).allMatch(this::waitsForIntake);
+  }
+
+  private boolean waitsForIntake(DelayedMessage message) {
+    return limit.holdsBack(message.dueSecond())
+        && (CancellationCheck.canBeCancelled(message) || Occurrence.is(message));
+  }
+
+  /** Takes over the bundle of a lease if it waits for intake, and returns whether it did. */
+  boolean tryAdd(BundleLease lease) {
+    if (!mayKeepBundles() || !waitsForIntake(lease)) {
+      return false;
+    }
+    long second = lease.due().orElseThrow().getEpochSecond();
+    OptionalLong deadline = lease.detach(RENEW_BELOW);
+    boolean wasIdle = bundles.isEmpty();
+    deadline.ifPresent(time -> bundles.add(new Postponed(lease.incoming(), second, time)));
+    if (wasIdle) {
+      sleeper.wake();
+    }
+    return deadline.isPresent();
+  }
+
+  /** Returns the SQS delay for a waiting bundle that does not fit the in-flight quota. */
+  Duration requeueDelay(Duration shortest) {
+    return Duration.ofSeconds(
+        Math.clamp(limit.waited().toSeconds(), shortest.toSeconds(), Route.MAX_DELAY_SECONDS));
+  }
+
+  public int size() {
+    return bundles.size();
+  }
+
+  /** Starts to leave all bundles to the other replicas. */
+  public void stop() {
+    stopping = true;
+    sleeper.wake();
+  }
+
+  private boolean mayKeepBundles() {
+    return !stopping && clock.isTrusted();
+  }
+
+  @Override
+  public boolean runOnce() throws InterruptedException {
+    long now = host.nanos().getAsLong();
+    bundles.removeIf(bundle -> bundle.deadline() - now <= 0); // Another replica may have it.
+    boolean keeps = mayKeepBundles();
+    List<Postponed> waiting = new ArrayList<>();
+    List<Postponed> ready = new ArrayList<>();
+    for (Postponed bundle : List.copyOf(bundles)) {
+      (keeps && limit.holdsBack(bundle.dueSecond()) ? waiting : ready).add(bundle);
+    }
+    long timeout =
+        Math.clamp(limit.waited().toSeconds(), MIN_VISIBILITY_SECONDS, MAX_VISIBILITY_SECONDS);
+    int changed =
+        changeVisibility(toRenew(waiting, now), Duration.ofSeconds(timeout))
+            + changeVisibility(ready, Duration.ZERO);
+    if (changed < BUNDLES_PER_ITERATION) {
+      sleeper.sleep(waiting.isEmpty() && ready.isEmpty() ? IDLE_SLEEP : CHECK_INTERVAL);
+    }
+    return true;
+  }
+
+  /**
+   * Returns the bundles that are about to become visible, and fills the last call with the next.
+   */
+  private static List<Postponed> toRenew(List<Postponed> waiting, long now) {
+    long expiring =
+        waiting.stream().filter(bundle -> bundle.deadline() - now < RENEW_BELOW.toNanos()).count();
+    return waiting.stream()
+        .sorted(Comparator.comparingLong(bundle -> bundle.deadline() - now))
+        .limit(Math.ceilDiv(expiring, DelayQueue.MAX_BATCH) * DelayQueue.MAX_BATCH)
+        .toList();
+  }
+
+  /** Returns the number of bundles that need no further attempt. */
+  private int changeVisibility(List<Postponed> chosen, Duration timeout)
+      throws InterruptedException {
+    List<List<Postponed>> batches =
+        chosen.stream()
+            .limit(BUNDLES_PER_ITERATION)
+            .gather(Gatherers.windowFixed(DelayQueue.MAX_BATCH))
+            .toList();
+    return ParallelCalls.map(host, Tuning.RENEWAL_CALLS, batches, batch -> call(batch, timeout), 0)
+        .stream()
+        .mapToInt(Integer::intValue)
+        .sum();
+  }
+
+  private int call(List<Postponed> batch, Duration timeout) {
+    long deadline = host.nanos().getAsLong() + timeout.toNanos();
+    List<SendOutcome> outcomes =
+        queue.changeVisibility(batch.stream().map(Postponed::incoming).toList(), timeout);
+    int finished = 0;
+    for (int i = 0; i < batch.size(); i++) {
+      Postponed bundle = batch.get(i);
+      if (!(outcomes.get(i) instanceof SendOutcome.Retriable)) {
+        finished++;
+        bundles.remove(bundle);
+      }
+      if (outcomes.get(i) instanceof SendOutcome.Settled && timeout.isPositive()) {
+        bundles.add(new Postponed(bundle.incoming(), bundle.dueSecond(), deadline));
+      }
+    }
+    return finished;
+  }
+}

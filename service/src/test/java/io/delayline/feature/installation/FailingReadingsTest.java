@@ -1,0 +1,212 @@
+package io.delayline.feature.installation;
+
+import static io.delayline.feature.installation.TableContents.cancel;
+import static io.delayline.feature.installation.TableContents.count;
+import static io.delayline.feature.installation.TableContents.defineSeries;
+import static io.delayline.feature.installation.TableContents.message;
+import static io.delayline.feature.installation.TableContents.park;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.delayline.Fuzz;
+import io.delayline.feature.tier.ObjectStore;
+import io.delayline.feature.tier.ReferenceRowFactory;
+import io.delayline.runtime.Sleeper;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Runs the checks of an installation in random situations, in which any reading can fail. */
+class FailingReadingsTest {
+  /** The settings of a second installation that shares nothing with the default one. */
+  private static final List<String> SEPARATE =
+      List.of(
+          "TABLE",
+          "other",
+          "DELAY_QUEUE",
+          "other-delay",
+          "TICK_QUEUE",
+          "other-ticks.fifo",
+          "GROUP_ID",
+          "other",
+          "TOPIC",
+          "other");
+
+  private static final List<List<String>> SHARED =
+      List.of(
+          List.of("TABLE", "delayline"),
+          List.of("DELAY_QUEUE", "delayline-delay"),
+          List.of("BURST_QUEUE", "delayline-delay"),
+          List.of("TICK_QUEUE", "delayline-ticks.fifo"),
+          List.of("GROUP_ID", "delayline"),
+          List.of("TOPIC", "other,delay"));
+
+  private final FakeAccount account = new FakeAccount();
+
+  static IntStream runs() {
+    return IntStream.range(0, Fuzz.inputs(120));
+  }
+
+  @ParameterizedTest
+  @MethodSource("runs")
+  void aReplicaStartsExactlyIfItsRivalHasStopped(int run) throws Exception {
+    Random random = random(run);
+    Installation rival = account.start();
+    List<String> shared = SHARED.get(run % SHARED.size());
+    if (!Set.of("GROUP_ID", "TOPIC").contains(shared.getFirst()) && random.nextBoolean()) {
+      account.switchCluster("green");
+    }
+    boolean isRunning = random.nextInt(4) > 0;
+    if (!isRunning) {
+      account.members.clear();
+    }
+    // A denial of the very first reading is a missing permission, which only causes a warning.
+    int start = Fuzz.pick(random, 0, 1, random.nextInt(90));
+    var ports = failures(random, start, random.nextInt(200), start > 0 && random.nextBoolean());
+
+    Findings findings = admit(ports.around(second(shared)), isRunning ? List.of(rival) : List.of());
+
+    if (isRunning) {
+      assertThat(findings.problems()).anyMatch(it -> it.contains("another running installation"));
+    } else {
+      assertThat(findings.problems()).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("runs")
+  void aReplicaThatWasDeniedAReadingTakesNothingFromARunningRival(int run) throws Exception {
+    Random random = random(run);
+    Installation rival = account.start();
+    Map<String, String> tags = Map.copyOf(account.tags);
+    account.switchCluster("green");
+    var ports = failures(random, 0, 1, true);
+
+    admit(ports.around(second(SHARED.get(random.nextInt(4)))), List.of(rival));
+
+    assertThat(account.tags).containsAllEntriesOf(tags);
+    assertThat(rival.table().cluster("blue", Set.of("other"))).contains("blue");
+  }
+
+  @ParameterizedTest
+  @MethodSource("runs")
+  void noFailureRefusesAnotherReplicaOfTheSameInstallation(int run) throws Exception {
+    Random random = random(run);
+    Installation own = account.start();
+    var ports = failures(random, 0, random.nextInt(200), random.nextBoolean());
+
+    assertThat(admit(ports.around(own), List.of(own)).problems()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @MethodSource("runs")
+  void aFailureNeitherHidesNorEndsTheProblemOfAChange(int run) throws Exception {
+    Random random = random(run);
+    Installation own = afterRandomChanges(random);
+    Function<Installation, Findings> check =
+        run % 3 == 0
+            ? it -> new RemovedTopicCheck(it, ObjectStore.NONE, account.clock, Sleeper::real).run()
+            : it -> new ChangeCheck(it, account.clock).run();
+    List<String> expected = check.apply(own).problems();
+    Installation failing =
+        failures(random, random.nextInt(2), random.nextInt(2_000), false).around(own);
+    var monitor =
+        new ChangeMonitor(() -> {
+          Findings found = check.apply(failing);
+          assertThat(found.problems().equals(expected) || !found.failedChecks().isEmpty())
+              .as("a check that misses a problem says that it has failed")
+              .isTrue();
+          return found;
+        });
+    Instant end = account.clock.instant().plusSeconds(2_700);
+    Set<String> shown = new HashSet<>();
+
+    monitor.check();
+    monitor.repeat(time -> {
+      shown.addAll(monitor.problems());
+      assertThat(monitor.problems()).containsExactlyInAnyOrderElementsOf(shown);
+      account.clock.advance(time);
+      return account.clock.instant().isAfter(end);
+    });
+
+    assertThat(monitor.problems()).containsExactlyInAnyOrderElementsOf(expected);
+  }
+
+  private Installation afterRandomChanges(Random random) {
+    Installation before =
+        account.start(
+            "TOPIC",
+            "delay,shop",
+            "TOPIC_TARGETS",
+            "delay=a; shop=orders",
+            "CANCEL",
+            "on",
+            "S3_BUCKET",
+            "tier",
+            "BURST_QUEUE",
+            "burst");
+    Instant due = Instant.parse("2027-03-02T12:00:00Z");
+    count(before, due);
+    Stream.<Runnable>of(
+            () -> account.queued.put("burst", 1L),
+            () -> account.lags.put("delayline", new HashMap<>(Map.of("shop", 1L))),
+            () -> cancel(before, due),
+            () -> park(before, due, ReferenceRowFactory.SORT_KEY_PREFIX + "a"),
+            () -> park(before, message("shop", "reminder", due)),
+            () -> defineSeries(before, "shop", "daily"))
+        .filter(_ -> random.nextBoolean())
+        .forEach(Runnable::run);
+    return account.start("TABLE", random.nextInt(6) == 0 ? "new" : "delayline");
+  }
+
+  /** Generators with consecutive seeds start with similar values. */
+  private static Random random(int run) {
+    return new Random(Fuzz.random(run).nextLong());
+  }
+
+  private FailingPorts failures(Random random, int startSecond, int seconds, boolean refuses) {
+    return new FailingPorts(
+        random,
+        account.clock,
+        Duration.ofSeconds(startSecond),
+        Duration.ofSeconds(seconds),
+        refuses);
+  }
+
+  private Installation second(List<String> shared) {
+    return account.installation(
+        Stream.concat(SEPARATE.stream(), shared.stream()).toArray(String[]::new));
+  }
+
+  /** Makes the steps of a starting replica. */
+  private Findings admit(Installation own, List<Installation> running) throws InterruptedException {
+    var check = new SharingCheck(own, SharingCheck.Scope.UNREAD_TOPICS, account.clock);
+    Instant limit = account.clock.instant().plusSeconds(600);
+    Findings findings;
+    do {
+      findings =
+          check.run(
+              _ -> {},
+              time -> {
+                account.clock.advance(time);
+                assertThat(account.clock.instant()).as("the check ends").isBefore(limit);
+                running.forEach(account::tick);
+                return false;
+              });
+    } while (check.isUndecided());
+    account.clock.advance(Duration.ofSeconds(1));
+    if (findings.problems().isEmpty()) {
+      new ResourceClaim(own, check.abandonedTables(), account.clock).run();
+    }
+    return findings;
+  }
+}

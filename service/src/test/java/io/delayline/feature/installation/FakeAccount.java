@@ -1,0 +1,196 @@
+package io.delayline.feature.installation;
+
+import io.delayline.config.Config;
+import io.delayline.config.ConfigReader;
+import io.delayline.config.RecordedSettings;
+import io.delayline.feature.backlog.FakeBacklogStore;
+import io.delayline.feature.journal.FakeJournalStore;
+import io.delayline.feature.journal.JournalEntry;
+import io.delayline.feature.purge.FakePurgeStore;
+import io.delayline.feature.requests.index.FakeIdIndexStore;
+import io.delayline.feature.requests.marker.FakeMarkerStore;
+import io.delayline.model.CallRefusedException;
+import io.delayline.model.ServiceUnavailableException;
+import io.delayline.order.DelayTopicLog;
+import io.delayline.relay.checkpoint.FakeCheckpointStore;
+import io.delayline.relay.checkpoint.Frontier;
+import io.delayline.relay.park.FakeParkedStore;
+import io.delayline.runtime.ConfigurationException;
+import io.delayline.runtime.ManualClock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** An AWS account and a Kafka cluster, in which tests place installations. */
+final class FakeAccount implements ConsumerGroups, QueueOwners {
+  final ManualClock clock = new ManualClock(Instant.parse("2027-03-01T09:00:00Z"));
+  final Map<String, InstallationTable> tables = new HashMap<>();
+  final Set<String> deniedTables = new HashSet<>();
+  final Map<String, String> tags = new HashMap<>();
+  final Map<String, Long> queued = new HashMap<>();
+  final Map<String, List<String>> members = new HashMap<>();
+
+  /** The lag in each topic in which a group has offsets, by group. */
+  final Map<String, Map<String, Long>> lags = new HashMap<>();
+
+  private final Map<Map<String, String>, InstallationSettings> parsed = new HashMap<>();
+
+  String cluster = "blue";
+  boolean deniesTags;
+  boolean throttlesTags;
+  int groupListings;
+
+  @Override
+  public void requireAllVisible() {}
+
+  /** Returns the installation with the default settings but for these names and values. */
+  Installation installation(String... overrides) {
+    Config config = config(overrides);
+    return new Installation(
+        config.installation(),
+        config.topics().groupId(),
+        openTable(config.parking().table()),
+        this,
+        this,
+        name -> {
+          if (deniedTables.contains(name)) {
+            throw new ConfigurationException("DescribeTable is not allowed");
+          }
+          return Optional.ofNullable(tables.get(name));
+        });
+  }
+
+  private static Config config(String... overrides) {
+    Map<String, String> values = new HashMap<>();
+    values.put("DELAYLINE_KAFKA_BOOTSTRAP_SERVERS", "kafka:9092");
+    for (int i = 0; i < overrides.length; i += 2) {
+      values.put("DELAYLINE_" + overrides[i], overrides[i + 1]);
+    }
+    return new ConfigReader(1L << 30, _ -> Optional.empty()).read(values);
+  }
+
+  private InstallationTable openTable(String name) {
+    return tables.computeIfAbsent(
+        name,
+        _ ->
+            new InstallationTable(
+                name,
+                new FakeJournalStore(),
+                new FakeMarkerStore(),
+                new FakeCheckpointStore(),
+                new FakeBacklogStore(),
+                new FakeParkedStore(clock),
+                new FakeIdIndexStore(),
+                new FakePurgeStore(),
+                values ->
+                    parsed.computeIfAbsent(
+                        values, _ -> RecordedSettings.parse(values).installation())));
+  }
+
+  /** Leaves the traces of a replica that has started with these settings, and keeps it running. */
+  Installation start(String... overrides) {
+    Installation started = installation(overrides);
+    InstallationTable table = started.table();
+    claim(started);
+    clock.advance(Duration.ofMillis(1));
+    table
+        .journal()
+        .put(new JournalEntry.Settings(clock.instant(), config(overrides).recordedValues(), false));
+    for (String topic : started.settings().delayTopics()) {
+      Instant since =
+          table.markers().readTopicLogs().stream()
+              .filter(log -> log.topic().equals(topic))
+              .map(DelayTopicLog::since)
+              .findAny()
+              .orElse(Instant.EPOCH);
+      table.markers().putTopicLog(new DelayTopicLog(topic, cluster + "/" + topic, since));
+      lags.computeIfAbsent(started.groupId(), _ -> new HashMap<>()).put(topic, 0L);
+    }
+    members.put(started.groupId(), List.of("10.0.0.7"));
+    tick(started);
+    return started;
+  }
+
+  /** Claims the resources as if all other installations had stopped. */
+  List<String> claim(Installation own) {
+    Set<String> abandoned = new HashSet<>(tags.values());
+    abandoned.add(own.table().name());
+    return new ResourceClaim(own, abandoned, clock).run();
+  }
+
+  void tick(Installation running) {
+    long second = clock.instant().truncatedTo(ChronoUnit.MINUTES).plusSeconds(900).getEpochSecond();
+    running.table().checkpoints().createFrontier(new Frontier(second, 4));
+    running.table().checkpoints().raiseFrontier(second);
+  }
+
+  /** Makes the following calls go to an empty cluster. */
+  void switchCluster(String id) {
+    cluster = id;
+    members.clear();
+    lags.clear();
+  }
+
+  @Override
+  public String clusterId() {
+    return cluster;
+  }
+
+  @Override
+  public List<String> members(String group) {
+    return members.getOrDefault(group, List.of());
+  }
+
+  @Override
+  public Set<String> committedTopics(String group) {
+    return lags.getOrDefault(group, Map.of()).keySet();
+  }
+
+  @Override
+  public long lag(String group, String topic) {
+    return lags.getOrDefault(group, Map.of()).getOrDefault(topic, 0L);
+  }
+
+  @Override
+  public boolean hasRecords(String topic) {
+    return !topic.equals("empty");
+  }
+
+  @Override
+  public List<TopicReader> readers(Set<String> topics) {
+    groupListings++;
+    return lags.keySet().stream()
+        .flatMap(group ->
+            committedTopics(group).stream()
+                .filter(topics::contains)
+                .map(topic -> new TopicReader(group, topic, !members(group).isEmpty())))
+        .toList();
+  }
+
+  @Override
+  public Optional<String> table(String queue) {
+    if (throttlesTags) {
+      throw new ServiceUnavailableException("ListQueueTags is throttled");
+    }
+    if (deniesTags) {
+      throw new CallRefusedException("Grant sqs:ListQueueTags");
+    }
+    return Optional.ofNullable(tags.get(queue));
+  }
+
+  @Override
+  public void setTable(String queue, String table) {
+    tags.put(queue, table);
+  }
+
+  @Override
+  public Optional<Long> messages(String queue) {
+    return Optional.of(queued.getOrDefault(queue, 0L)).filter(_ -> !queue.equals("hidden"));
+  }
+}

@@ -1,0 +1,8 @@
+package io.delayline.feature.journal;
+
+class FakeJournalStoreTest extends JournalStoreContract {
+  @Override
+  protected JournalStore newStore() {
+    return new FakeJournalStore();
+  }
+}

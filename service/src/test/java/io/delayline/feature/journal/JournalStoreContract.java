@@ -1,0 +1,106 @@
+package io.delayline.feature.journal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.delayline.feature.journal.JournalEntry.Lag;
+import io.delayline.feature.journal.JournalEntry.Overflow;
+import io.delayline.feature.journal.JournalEntry.PurgesRestored;
+import io.delayline.feature.journal.JournalEntry.QueueSettings;
+import io.delayline.feature.journal.JournalEntry.Regrouped;
+import io.delayline.feature.journal.JournalEntry.Settings;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** What every {@link JournalStore} does. */
+public abstract class JournalStoreContract {
+  /** So far ahead that TTL deletes no item. */
+  protected static final Instant AT = Instant.parse("2100-01-01T12:00:00.250Z");
+
+  /** An entry of each form. Those of one kind are in the order of their times. */
+  protected static final List<JournalEntry> ENTRIES =
+      List.of(
+          new Settings(AT, Map.of(), true),
+          new Settings(
+              AT.plusSeconds(1),
+              Map.of("DELAYLINE_CANCEL", "on", "DELAYLINE_RETRY_SLOW", "5s,7m; jitter=20%"),
+              false),
+          new Lag(AT, AT.minusSeconds(3_600)),
+          new Overflow(AT),
+          new Regrouped(
+              AT, Set.of("00112233445566778899aabbccddeeff", "ffeeddccbbaa99887766554433221100")),
+          new PurgesRestored(AT),
+          new JournalEntry.CopyAdopted(AT, AT.minusSeconds(3_600)),
+          new JournalEntry.CheckpointCreated(AT),
+          new JournalEntry.QueueLost(AT),
+          new QueueSettings(
+              AT,
+              "delay",
+              Map.of("KmsMasterKeyId", "alias/delay", "MaximumMessageSize", "1048576")));
+
+  protected abstract JournalStore newStore();
+
+  protected static List<JournalEntry> readAll(JournalStore store) {
+    return ENTRIES.stream()
+        .map(JournalEntry::getClass)
+        .distinct()
+        .<JournalEntry>flatMap(kind -> store.read(kind, Instant.EPOCH).stream())
+        .toList();
+  }
+
+  @Test
+  void returnsEachEntryOnceAlthoughItsWriteIsRepeated() {
+    JournalStore store = newStore();
+    assertThat(readAll(store)).isEmpty();
+
+    ENTRIES.forEach(store::put);
+    ENTRIES.forEach(store::put);
+
+    assertThat(readAll(store)).isEqualTo(ENTRIES);
+  }
+
+  @Test
+  void readsFromATimeOnOldestFirst() {
+    JournalStore store = newStore();
+    IntStream.of(1, -1, 0).forEach(millis -> store.put(new Overflow(AT.plusMillis(millis))));
+
+    assertThat(store.read(Overflow.class, AT))
+        .containsExactly(new Overflow(AT), new Overflow(AT.plusMillis(1)));
+    assertThat(store.read(Overflow.class, Instant.MIN)).hasSize(3);
+  }
+
+  @Test
+  void keepsDifferentEntriesOfOneMillisecond() {
+    JournalStore store = newStore();
+    List<JournalEntry> entries =
+        List.of(
+            new Settings(AT, Map.of(), true),
+            new Settings(AT, Map.of(), false),
+            new Settings(AT, Map.of("DELAYLINE_S3_BUCKET", ""), false),
+            new Lag(AT, AT.minusSeconds(100)),
+            new Lag(AT, AT.minusSeconds(200)),
+            new QueueSettings(AT, "delay", Map.of()),
+            new QueueSettings(AT, "burst", Map.of()),
+            new Regrouped(AT, Set.of("a")),
+            new Regrouped(AT, Set.of("b")));
+
+    entries.forEach(store::put);
+
+    assertThat(readAll(store)).containsExactlyInAnyOrderElementsOf(entries);
+  }
+
+  @Test
+  void storesTheChecksumsOfAFullSqsMessage() {
+    JournalStore store = newStore();
+    Set<String> checksums =
+        IntStream.range(0, 1_000).mapToObj("%032x"::formatted).collect(Collectors.toSet());
+
+    store.put(new Regrouped(AT, checksums));
+
+    assertThat(store.read(Regrouped.class, AT)).containsExactly(new Regrouped(AT, checksums));
+  }
+}

@@ -1,0 +1,196 @@
+package io.delayline.feature.journal;
+
+import static io.delayline.codec.SampleMessages.NOON;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.delayline.feature.journal.JournalEntry.Lag;
+import io.delayline.feature.journal.JournalEntry.Overflow;
+import io.delayline.feature.journal.JournalEntry.Regrouped;
+import io.delayline.feature.journal.JournalEntry.Settings;
+import io.delayline.runtime.FakeHost;
+import io.delayline.runtime.ManualClock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class JournalWriterTest {
+  private static final Map<String, String> ON = Map.of("DELAYLINE_CANCEL", "on");
+  private static final Map<String, String> OFF = Map.of("DELAYLINE_CANCEL", "off");
+
+  private final ManualClock clock = new ManualClock(NOON);
+  private final FakeJournalStore store = new FakeJournalStore();
+  private boolean hasFrontier;
+  private final JournalWriter writer = start(ON);
+
+  private JournalWriter start(Map<String, String> settings) {
+    return new JournalWriter(store, settings, () -> hasFrontier, new FakeHost(clock));
+  }
+
+  private void flushAfter(int seconds) {
+    clock.advance(Duration.ofSeconds(seconds));
+    writer.flush();
+  }
+
+  private List<Settings> settings() {
+    return store.read(Settings.class, Instant.EPOCH);
+  }
+
+  private static Instant justAfter(int seconds) {
+    return NOON.plusSeconds(seconds).plusMillis(1);
+  }
+
+  @Test
+  void writesTheFirstLagAtOnceAndMergesTheNextMinute() {
+    writer.recordRead(NOON.minusSeconds(60));
+    flushAfter(0);
+    assertThat(store.all()).isEmpty();
+
+    writer.recordRead(NOON.minusSeconds(61));
+    flushAfter(0);
+    for (int age : List.of(100, 300, 200)) {
+      flushAfter(19);
+      writer.recordRead(NOON.minusSeconds(age));
+    }
+    flushAfter(2);
+    assertThat(store.all()).hasSize(1);
+    flushAfter(1);
+    flushAfter(60);
+
+    assertThat(store.all())
+        .containsExactly(
+            new Lag(justAfter(0), NOON.minusSeconds(61)),
+            new Lag(justAfter(57), NOON.minusSeconds(300)));
+  }
+
+  @Test
+  void keepsTheLatestTimeIfTheClockStepsBack() {
+    writer.overflowed();
+    clock.step(Duration.ofSeconds(-1));
+    writer.overflowed();
+    writer.flush();
+
+    assertThat(store.all()).containsExactly(new Overflow(justAfter(0)));
+  }
+
+  @Test
+  void writesEverythingAsSoonAsTheTableWorksAgain() {
+    store.unavailable(true);
+    writer.recordRead(NOON.minusSeconds(500));
+    writer.regrouped(Set.of("a"));
+    writer.regrouped(Set.of());
+    flushAfter(1);
+    writer.overflowed();
+    flushAfter(1);
+    writer.recordRead(NOON.minusSeconds(100));
+    store.unavailable(false);
+    flushAfter(1);
+
+    assertThat(store.all())
+        .containsExactlyInAnyOrder(
+            new Overflow(justAfter(1)),
+            new Lag(justAfter(2), NOON.minusSeconds(500)),
+            new Regrouped(justAfter(0), Set.of("a")));
+  }
+
+  @Test
+  void storesOverflowBeforeALaterRegroupingDespiteTheInterval() {
+    writer.overflowed();
+    flushAfter(1);
+    writer.overflowed();
+    flushAfter(1);
+    assertThat(store.all()).hasSize(1);
+    writer.regrouped(Set.of("a"));
+    writer.flush();
+
+    assertThat(store.all())
+        .endsWith(new Overflow(justAfter(1)), new Regrouped(justAfter(2), Set.of("a")));
+  }
+
+  @Test
+  void storesOverflowBeforeALaterRegroupingIfBothAreNotedDuringAFlush() {
+    writer.regrouped(Set.of("a"));
+    store.duringNextPut(() -> {
+      writer.overflowed();
+      writer.regrouped(Set.of("b"));
+    });
+    writer.flush();
+
+    assertThat(store.all())
+        .endsWith(new Overflow(justAfter(0)), new Regrouped(justAfter(0), Set.of("b")));
+  }
+
+  @Test
+  void storesOverflowBeforeALaterRegroupingIfClosingOvertakesAFlush() {
+    writer.overflowed();
+    writer.regrouped(Set.of("a"));
+    store.duringNextPut(() -> writer.close(Duration.ofSeconds(1)));
+    writer.flush();
+
+    assertThat(store.all())
+        .containsExactly(new Overflow(justAfter(0)), new Regrouped(justAfter(0), Set.of("a")));
+  }
+
+  @Test
+  void limitsTheChecksumsThatWait() {
+    Set<String> full =
+        IntStream.range(0, 1_000).mapToObj(Integer::toString).collect(Collectors.toSet());
+    for (int round = 1; round <= 2; round++) {
+      for (int i = 0; i < 60; i++) {
+        clock.advance(Duration.ofMillis(1));
+        writer.regrouped(full);
+      }
+      writer.flush();
+
+      assertThat(store.all()).hasSize(50 * round);
+    }
+  }
+
+  @Test
+  void makesANewTablesEntryTheFirstEvenIfItIsWrittenLast() {
+    clock.advance(Duration.ofSeconds(1));
+    JournalWriter creator = start(ON);
+    creator.flush(); // It cannot know yet whether the table is new.
+    creator.foundEmptyTable();
+    hasFrontier = true;
+    flushAfter(1); // This replica started earlier, but found the frontier.
+    creator.flush();
+
+    assertThat(settings())
+        .containsExactly(
+            new Settings(NOON.plusSeconds(1), ON, true), new Settings(justAfter(2), ON, false));
+  }
+
+  @Test
+  void doesNotCallATableNewThatOnlyLostItsCheckpoint() {
+    store.put(new Settings(NOON.minusSeconds(3_600), OFF, false));
+    writer.foundEmptyTable();
+    hasFrontier = true;
+    flushAfter(1);
+
+    assertThat(settings().getLast()).isEqualTo(new Settings(NOON, ON, false));
+  }
+
+  @Test
+  void putsChangedSettingsAfterThoseOfAFasterClock() {
+    store.put(new Settings(NOON.plusSeconds(2), OFF, false));
+    hasFrontier = true;
+    writer.flush();
+
+    assertThat(settings()).map(Settings::values).containsExactly(OFF, ON);
+  }
+
+  @Test
+  void comparesItsSettingsOnlyOnce() {
+    hasFrontier = true;
+    writer.flush();
+    start(OFF).flush();
+    flushAfter(60);
+
+    assertThat(settings()).map(Settings::values).containsExactly(ON, OFF);
+  }
+}

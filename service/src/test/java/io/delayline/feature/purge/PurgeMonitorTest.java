@@ -1,0 +1,122 @@
+package io.delayline.feature.purge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.delayline.codec.SampleMessages;
+import io.delayline.model.DelayedMessage;
+import io.delayline.model.SendOutcome;
+import io.delayline.model.ServiceUnavailableException;
+import io.delayline.runtime.ManualClock;
+import io.delayline.runtime.MeterNames;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class PurgeMonitorTest {
+  private static final Instant DUE = SampleMessages.NOON.plusSeconds(1);
+  private static final DelayedMessage MESSAGE = SampleMessages.message(0, DUE, 1);
+  private static final String TARGET = MESSAGE.target().topic();
+  private static final Instant WRITTEN = MESSAGE.source().timestamp();
+  private static final PurgeRule RULE =
+      new PurgeRule("p", TARGET, WRITTEN, WRITTEN, WRITTEN, DUE.plusMillis(1));
+
+  private final ManualClock clock = new ManualClock(SampleMessages.NOON);
+  private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
+  private final FakePurgeStore store = new FakePurgeStore();
+  private final PurgeMonitor monitor = store.newMonitor(clock, registry);
+  private final List<String> results = new ArrayList<>();
+
+  private void awaitRead() throws InterruptedException {
+    int before = store.reads();
+    while (store.reads() == before) {
+      monitor.runOnce();
+    }
+  }
+
+  private void dropAtDueTime(int copies) throws InterruptedException {
+    store.set(List.of(RULE));
+    awaitRead();
+    clock.advance(Duration.between(clock.instant(), DUE));
+    for (int i = 0; i < copies; i++) {
+      monitor.drop(
+          MESSAGE,
+          outcome -> results.add(outcome == SendOutcome.Dropped.PURGED ? "dropped" : "kept"),
+          () -> results.add("undone"));
+    }
+  }
+
+  @Test
+  void ruleCoversBothEndsOfItsRangeUntilItExpires() {
+    assertThat(RULE.covers(MESSAGE)).isTrue();
+    assertThat(RULE.covers(TARGET, WRITTEN.minusMillis(1), DUE)).isFalse();
+    assertThat(RULE.covers(TARGET, WRITTEN.plusMillis(1), DUE)).isFalse();
+    assertThat(RULE.covers(TARGET + "2", WRITTEN, DUE)).isFalse();
+    assertThat(RULE.covers(TARGET, WRITTEN, RULE.expiresAt())).isFalse();
+  }
+
+  @Test
+  void readsOncePerIntervalWhileIdle() throws InterruptedException {
+    for (int i = 0; i < 4; i++) {
+      awaitRead();
+    }
+    assertThat(clock.instant()).isEqualTo(SampleMessages.NOON.plusSeconds(15));
+  }
+
+  @Test
+  void dueMessagesShareOneRead() throws InterruptedException {
+    dropAtDueTime(3);
+    assertThat(results).isEmpty();
+    awaitRead();
+    assertThat(results).containsExactly("dropped", "dropped", "dropped");
+    assertThat(clock.instant()).isEqualTo(DUE);
+    assertThat(registry.counter(MeterNames.PURGED).count()).isEqualTo(3);
+  }
+
+  @Test
+  void seesAnUndoThatItsCopyLacks() throws InterruptedException {
+    dropAtDueTime(1);
+    store.set(List.of());
+    awaitRead();
+    assertThat(results).containsExactly("undone");
+    assertThat(registry.get(MeterNames.PURGE_REVISION).gauge().value()).isEqualTo(2);
+  }
+
+  @Test
+  void seesAnUndoAfterAReadWithAFastClock() throws InterruptedException {
+    store.set(List.of(RULE));
+    clock.step(Duration.ofSeconds(30));
+    awaitRead();
+    clock.step(Duration.ofSeconds(-30));
+    store.set(List.of());
+    clock.advance(Duration.ofSeconds(1));
+
+    monitor.drop(MESSAGE, _ -> results.add("dropped"), () -> results.add("undone"));
+    awaitRead();
+
+    assertThat(results).containsExactly("undone");
+  }
+
+  @Test
+  void neitherDropsNorReleasesAMessageWhileTheRulesAreUnreadable() throws InterruptedException {
+    dropAtDueTime(1);
+    store.failReads(new ServiceUnavailableException("down"));
+    awaitRead();
+    assertThat(results).containsExactly("kept");
+    assertThat(monitor.covers(MESSAGE)).isTrue();
+  }
+
+  @Test
+  void keepsItsCopyAndReportsInvalidRulesUntilTheyAreRepaired() throws InterruptedException {
+    dropAtDueTime(0);
+    store.failReads(new InvalidPurgeRulesException("Upgrade it."));
+    awaitRead();
+    assertThat(monitor.covers(MESSAGE)).isTrue();
+    assertThat(monitor.problem().orElseThrow()).contains("last copy", "Upgrade it.");
+    store.failReads(null);
+    awaitRead();
+    assertThat(monitor.problem()).isEmpty();
+  }
+}

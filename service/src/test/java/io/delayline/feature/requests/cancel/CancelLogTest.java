@@ -1,0 +1,465 @@
+package io.delayline.feature.requests.cancel;
+
+import static io.delayline.feature.requests.cancel.CancellationFixture.message;
+import static io.delayline.feature.requests.cancel.CancellationFixture.verdict;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.delayline.feature.events.LifecycleEvent;
+import io.delayline.feature.events.LifecycleEvent.EventType;
+import io.delayline.feature.requests.cancel.CancellationCheck.CancelVerdict;
+import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.feature.requests.marker.CancelMarker;
+import io.delayline.feature.requests.marker.FakeMarkerStore;
+import io.delayline.feature.requests.marker.FakeMarkerStore.Call;
+import io.delayline.feature.requests.marker.FixtureMarkers;
+import io.delayline.feature.requests.marker.InMemoryMarkerStore;
+import io.delayline.feature.requests.marker.MarkerPack;
+import io.delayline.feature.requests.marker.MarkerPlace;
+import io.delayline.feature.requests.marker.MarkerShard;
+import io.delayline.feature.requests.marker.MarkerState;
+import io.delayline.model.DelayedMessage;
+import io.delayline.model.RecordOrigin;
+import io.delayline.model.SendOutcome;
+import io.delayline.model.ServiceUnavailableException;
+import io.delayline.model.ThrottledException;
+import io.delayline.order.RecordPosition;
+import io.delayline.relay.queue.FakeDelayQueue.CallFault;
+import io.delayline.runtime.ManualClock;
+import io.delayline.runtime.Sleeper;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The cancel log, and the orders of its calls on which final results depend. */
+class CancelLogTest {
+  private static final Instant NOON = Instant.parse("2026-06-01T12:00:00Z");
+  private static final Instant DUE = NOON.plusSeconds(3_600);
+  private static final RecordPosition REQUEST =
+      new RecordPosition(NOON, new RecordOrigin("delay", 0, 8));
+
+  private final ManualClock clock = new ManualClock(NOON);
+  private final CancellationFixture fixture = new CancellationFixture(clock);
+  private final FakeMarkerStore store = fixture.store;
+  private final List<DelayedMessage> messages = messages(8, DUE);
+
+  @BeforeEach
+  void turnOnPacks() {
+    fixture.writesPacks = true;
+  }
+
+  private static List<DelayedMessage> messages(int count, Instant due) {
+    return IntStream.range(0, count)
+        .mapToObj(i -> message("id-" + i, NOON.minusSeconds(60), due))
+        .toList();
+  }
+
+  /** Cancels the messages within one linger time. */
+  private List<SendOutcome> cancel(List<DelayedMessage> cancelled) {
+    List<Runnable> timers = new ArrayList<>();
+    fixture.lingerTimer = timers::add;
+    List<SendOutcome> outcomes = new ArrayList<>();
+    for (DelayedMessage message : cancelled) {
+      var request = new CancelRequest(CancelKey.of(message), REQUEST, Optional.empty());
+      fixture.service.handler().handle(request, () -> true, outcomes::add, () -> {});
+    }
+    timers.forEach(Runnable::run);
+    return outcomes;
+  }
+
+  private void advanceTo(Instant time) {
+    clock.advance(Duration.between(clock.instant(), time));
+  }
+
+  private void tick() {
+    fixture.newReplica().log().onTick();
+  }
+
+  /** Runs an action before the next call of this kind takes effect. */
+  private void beforeNext(Call call, Runnable action) {
+    store.during(
+        call,
+        () -> {
+          store.during(call, () -> {});
+          action.run();
+        });
+  }
+
+  /** Returns the verdicts of a new replica just before the due time. */
+  private List<CancelVerdict> verdicts() {
+    advanceTo(DUE.minusSeconds(2));
+    CancellationService replica = fixture.newReplica();
+    return messages.stream().map(message -> verdict(replica, message)).toList();
+  }
+
+  private List<Class<?>> places() {
+    return store.packs().stream()
+        .<Class<?>>map(pack -> pack.place().getClass())
+        .distinct()
+        .toList();
+  }
+
+  @Test
+  void ticksMoveAPackThroughItsWindowToItsSecond() {
+    assertThat(cancel(messages)).hasSize(8).containsOnly(SendOutcome.ACKNOWLEDGED);
+    assertThat(fixture.topic.events())
+        .extracting(LifecycleEvent::kind)
+        .hasSize(8)
+        .containsOnly(EventType.CANCELLED);
+    assertThat(store.packs()).hasSize(1);
+    assertThat(store.all()).isEmpty();
+
+    assertFoundIn(MarkerPlace.Log.class);
+    tick();
+    assertFoundIn(MarkerPlace.Window.class);
+    advanceTo(DUE.minusSeconds(599));
+    tick();
+    assertFoundIn(MarkerShard.class);
+    assertThat(verdicts()).containsOnly(CancelVerdict.CANCELLED);
+  }
+
+  /** The cancels were written an hour before the due time. The cancel window is 10 s. */
+  @ParameterizedTest
+  @CsvSource({"129, 1", "13, 1", "12, 0"})
+  void aLaggingReplicaPacksUntilShortlyBeforeTheCancelWindow(int secondsLeft, int packs) {
+    advanceTo(DUE.minusSeconds(secondsLeft));
+
+    assertThat(cancel(messages)).containsOnly(SendOutcome.ACKNOWLEDGED);
+
+    assertThat(store.packs()).hasSize(packs);
+    assertThat(verdicts()).containsOnly(CancelVerdict.CANCELLED);
+  }
+
+  private void assertFoundIn(Class<?> place) {
+    var status = new CancelStatusQuery(store, Sleeper::real);
+    assertThat(messages).allMatch(status::isCancelled);
+    assertThat(status.isCancelled(message("other", NOON.minusSeconds(60), DUE))).isFalse();
+    assertThat(status.latestCancel("orders", messages.getFirst().id()).orElseThrow().upTo())
+        .isEqualTo(REQUEST);
+    assertThat(places()).containsExactly(place);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void closingASecondOnlyReadsWhatTheTicksLeft(int ticks) {
+    cancel(messages);
+    IntStream.range(0, ticks).forEach(_ -> tick());
+    List<MarkerPack> before = store.packs();
+
+    assertThat(verdicts()).containsOnly(CancelVerdict.CANCELLED);
+    assertThat(store.packs()).isEqualTo(before);
+  }
+
+  @Test
+  void aTickMovesACrowdedSecondStraightToItsKeys() {
+    cancel(messages(1_000, DUE));
+    tick();
+
+    assertThat(store.packs()).allMatch(pack -> pack.sortKey().startsWith("~pack#to=orders "));
+  }
+
+  @Test
+  void theSecondTickRemovesAPackThatItsWriterLeftUndecided() {
+    store.fail(Call.DECIDE_PACK, CallFault.LOST_REQUEST);
+    cancel(messages);
+    fixture.service.log().onTick();
+    assertThat(store.packs()).extracting(MarkerPack::state).containsExactly(MarkerState.ASKED);
+    fixture.service.log().onTick();
+
+    assertThat(store.packs()).isEmpty();
+  }
+
+  /** The replica reads the window for an earlier second, and the log only later for this one. */
+  @Test
+  void aFrozenTickMovesNoMarkerToAWindowThatWasAlreadyRead() {
+    List<DelayedMessage> later = messages(8, DUE.plusSeconds(100));
+    cancel(later);
+    beforeNext(
+        Call.PUT_PACKS,
+        () -> {
+          advanceTo(DUE);
+          verdict(fixture.service, messages.getFirst());
+        });
+    tick();
+    advanceTo(DUE.plusSeconds(100));
+
+    assertThat(verdict(fixture.service, later.getFirst())).isEqualTo(CancelVerdict.CANCELLED);
+  }
+
+  @Test
+  void writesSingleMarkersIfPacksAreOffOrTooSmallOrTooLate() {
+    cancel(messages.subList(0, 3));
+    cancel(messages(8, NOON.plusSeconds(120)));
+    fixture.writesPacks = false;
+    cancel(messages.subList(3, 8));
+
+    assertThat(store.packs()).isEmpty();
+    assertThat(store.all().values()).hasSize(16).containsOnly(MarkerState.CANCELLED);
+  }
+
+  @Test
+  void aPackThatArrivesAfterTheClosingDoesNotTakeEffect() {
+    beforeNext(
+        Call.PUT_PACKS, () -> assertThat(verdicts()).containsOnly(CancelVerdict.NOT_CANCELLED));
+
+    assertTooLate(cancel(messages));
+  }
+
+  @Test
+  void theClosingDecidesAPackBeforeItsWriterDoes() {
+    beforeNext(
+        Call.DECIDE_PACK, () -> assertThat(verdicts()).containsOnly(CancelVerdict.NOT_CANCELLED));
+
+    assertTooLate(cancel(messages));
+  }
+
+  private void assertTooLate(List<SendOutcome> firstOutcomes) {
+    assertThat(firstOutcomes).hasSize(8).doesNotContain(SendOutcome.ACKNOWLEDGED);
+    assertThat(cancel(messages)).containsOnly(SendOutcome.ACKNOWLEDGED);
+    assertThat(fixture.topic.events())
+        .extracting(LifecycleEvent::kind)
+        .containsOnly(EventType.TOO_LATE);
+    assertThat(verdicts()).containsOnly(CancelVerdict.NOT_CANCELLED);
+  }
+
+  @Test
+  void aTickLeavesAnUndecidedPackToItsWriter() {
+    beforeNext(Call.DECIDE_PACK, this::tick);
+
+    assertThat(cancel(messages)).containsOnly(SendOutcome.ACKNOWLEDGED);
+    assertThat(verdicts()).containsOnly(CancelVerdict.CANCELLED);
+  }
+
+  @Test
+  void aRepeatedPackHasANewKey() {
+    store.fail(Call.DECIDE_PACK, CallFault.LOST_RESPONSE);
+    assertThat(cancel(messages)).doesNotContain(SendOutcome.ACKNOWLEDGED);
+    assertThat(cancel(messages)).containsOnly(SendOutcome.ACKNOWLEDGED);
+
+    assertThat(store.packs()).extracting(MarkerPack::sortKey).hasSize(2).doesNotHaveDuplicates();
+  }
+
+  /** The tick read the log long ago, and now copies to a window that is already near. */
+  @ParameterizedTest
+  @EnumSource(names = {"READ_LOG", "READ_WINDOW"})
+  void theClosingFindsMarkersThatASlowTickMoves(Call overtaken) {
+    cancel(messages);
+    List<MarkerPack> logged = store.packs();
+    List<MarkerPack> copies =
+        MarkerPack.copies(
+            MarkerPlace.Window.allOf(DUE.getEpochSecond()).getFirst(),
+            logged.getFirst().effectiveMarkers());
+    beforeNext(
+        overtaken,
+        () -> {
+          store.putPacks(copies, Duration.ZERO);
+          store.deletePacks(logged);
+        });
+
+    assertThat(verdicts()).containsOnly(CancelVerdict.CANCELLED);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"READ_LOG", "READ_WINDOW", "PUT_PACKS", "DELETE_PACKS"})
+  void aFailedMoveLosesNoMarker(Call failing) {
+    cancel(messages);
+    store.during(
+        failing,
+        () -> {
+          throw new ServiceUnavailableException("injected");
+        });
+    tick();
+    store.during(failing, () -> {});
+
+    assertThat(places()).contains(MarkerPlace.Log.class);
+    assertThat(verdicts()).containsOnly(CancelVerdict.CANCELLED);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"READ_LOG", "READ_WINDOW", "PUT_PACKS", "DELETE_PACKS"})
+  void aMoveContinuesAfterAFailedCall(Call failing) {
+    cancel(messages);
+    store.fail(failing, CallFault.LOST_REQUEST);
+    tick();
+
+    assertFoundIn(MarkerPlace.Window.class);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"READ_LOG", "READ_WINDOW"})
+  void aFailedClosingHoldsItsMessageBackAndIsContinued(Call failing) {
+    cancel(messages);
+    store.fail(failing, CallFault.LOST_REQUEST);
+    List<CancelVerdict> verdicts = verdicts();
+
+    assertThat(verdicts.getFirst()).isInstanceOf(CancelVerdict.CheckFailed.class);
+    assertThat(verdicts.subList(1, 8)).containsOnly(CancelVerdict.CANCELLED);
+  }
+
+  /** The other replica has raised the watermark, and crashed before it moved anything. */
+  @ParameterizedTest
+  @ValueSource(ints = {11, 2})
+  void aRepeatedCancelFindsItsPackAfterTheSecondWasClosed(int secondsLeft) {
+    cancel(messages);
+    advanceTo(DUE.minusSeconds(secondsLeft));
+    store.raiseWatermark(DUE.getEpochSecond() + 1);
+
+    assertThat(fixture.cancel(messages.getFirst(), REQUEST)).isEqualTo(SendOutcome.ACKNOWLEDGED);
+    assertThat(fixture.lastResult()).isEqualTo(EventType.CANCELLED);
+  }
+
+  @Test
+  void checksTheLogAndTheWindowOnceForEachRaise() {
+    advanceTo(DUE.minusSeconds(2));
+    for (int millis = 0; millis < 3_000; millis += 10) {
+      verdict(fixture.service, message("id", NOON, DUE.plusMillis(millis)));
+    }
+
+    assertThat(store.calls(Call.CLOSE)).isOne();
+    assertThat(store.calls(Call.READ_LOG)).isEqualTo(MarkerPlace.SHARDS);
+    assertThat(store.calls(Call.READ_WINDOW)).isEqualTo(MarkerPlace.SHARDS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2})
+  void anUnreadablePackHoldsItsMessagesBackAndIsReported(int moves) {
+    cancel(messages);
+    for (int move = 0; move < moves; move++) {
+      tick();
+      advanceTo(DUE.minusSeconds(599));
+    }
+    List<MarkerPack> intact = store.packs();
+    for (MarkerPack pack : intact) {
+      byte[] corrupt = pack.content().clone();
+      corrupt[corrupt.length / 2] ^= 1;
+      store.putPacks(
+          List.of(new MarkerPack(pack.place(), pack.sortKey(), pack.state(), corrupt)),
+          Duration.ZERO);
+    }
+
+    assertThat(verdicts()).hasOnlyElementsOfType(CancelVerdict.CheckFailed.class);
+    verdict(fixture.service, messages.getFirst());
+    assertThat(fixture.service.log().problem().orElseThrow())
+        .contains("pk 'cancel", "cannot be read", "restore the item");
+    assertThatThrownBy(
+            () -> new CancelStatusQuery(store, Sleeper::real).isCancelled(messages.getFirst()))
+        .hasMessageContaining("cannot be read");
+
+    store.putPacks(intact, Duration.ZERO);
+    assertThat(verdict(fixture.service, messages.getFirst())).isEqualTo(CancelVerdict.CANCELLED);
+    clock.advance(Duration.ofMinutes(5));
+    assertThat(fixture.service.log().problem()).isEmpty();
+  }
+
+  @Test
+  void anUnreadablePackDoesNotKeepOthersInTheLog() {
+    var newer = new MarkerPack(new MarkerPlace.Log(0), "0", MarkerState.CANCELLED, new byte[] {2});
+    store.appendPack(newer);
+    cancel(messages);
+    fixture.service.log().onTick();
+
+    assertThat(places()).containsExactly(MarkerPlace.Log.class, MarkerPlace.Window.class);
+    assertThat(fixture.service.log().problem().orElseThrow()).contains("format version 1");
+  }
+
+  @Test
+  void aThrottledReadOutlastsAFewFailuresAndKeepsItsPages() {
+    DelayedMessage message = messages.getFirst();
+    MarkerShard key = CancelKey.of(message).shard();
+    store.cancel(message);
+    for (int i = 0; i < 5_000; i++) {
+      var marker =
+          FixtureMarkers.inShard(key, CancelKey.of(message("other" + i, NOON, DUE)), REQUEST);
+      store.putItem(new InMemoryMarkerStore.Item(marker, MarkerState.CANCELLED, DUE));
+    }
+    store.during(
+        Call.READ,
+        () -> {
+          if (store.calls(Call.READ) > 1 && store.calls(Call.READ) <= 8) {
+            throw new ThrottledException("throttled", new IllegalStateException());
+          }
+        });
+    advanceTo(DUE.minusSeconds(2));
+    fixture.limits = fixture.limits.withoutSkipping();
+    CancellationService replica = fixture.newReplica();
+
+    assertThat(verdict(replica, message)).isInstanceOf(CancelVerdict.CheckFailed.class);
+    assertThat(verdict(replica, message)).isEqualTo(CancelVerdict.CANCELLED);
+    assertThat(store.calls(Call.READ)).isEqualTo(9);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void findsMarkersInAShardThatIsTooLargeToCache(boolean asSingleMarkers) {
+    DelayedMessage packed = messages.getFirst();
+    MarkerShard key = CancelKey.of(packed).shard();
+    var position = new RecordPosition(NOON, new RecordOrigin("delay", 0, 0));
+    List<CancelMarker> filler =
+        IntStream.range(0, 20_000)
+            .mapToObj(i ->
+                FixtureMarkers.inShard(key, CancelKey.of(message("x" + i, NOON, DUE)), position))
+            .toList();
+    if (asSingleMarkers) {
+      filler.forEach(marker ->
+          store.putItem(new InMemoryMarkerStore.Item(marker, MarkerState.CANCELLED, DUE)));
+    } else {
+      store.putPacks(MarkerPack.copies(key, filler), Duration.ZERO);
+    }
+    List<DelayedMessage> inShard =
+        messages(100, DUE).stream()
+            .filter(message -> CancelKey.of(message).shard().equals(key))
+            .toList();
+    cancel(inShard.subList(0, 4));
+    store.cancel(inShard.get(4));
+    fixture.limits = new MarkerLimits(500_000, 64, Integer.MAX_VALUE, 8_000);
+    CancellationService replica = fixture.newReplica();
+    advanceTo(DUE.minusSeconds(2));
+    verdict(replica, packed);
+    int reads = store.calls(Call.READ);
+
+    assertThat(verdict(replica, packed)).isEqualTo(CancelVerdict.CANCELLED);
+    assertThat(store.calls(Call.READ) - reads).isOne();
+    assertThat(verdict(replica, inShard.get(4))).isEqualTo(CancelVerdict.CANCELLED);
+    assertThat(verdict(replica, inShard.get(5))).isEqualTo(CancelVerdict.NOT_CANCELLED);
+  }
+
+  /** Virtual threads are not preempted, so a move must pause for the others on its carrier. */
+  @Test
+  void aLargeMovePausesWhileItRegroups() {
+    cancel(messages(10_000, DUE));
+    List<Instant> firstWrite = new ArrayList<>();
+    beforeNext(Call.PUT_PACKS, () -> firstWrite.add(clock.instant()));
+
+    tick();
+
+    assertThat(firstWrite.getFirst()).isBetween(NOON.plusMillis(5), NOON.plusMillis(10));
+  }
+
+  @Test
+  void theSortKeysOfPacksNameATargetWithManyMarkers() {
+    List<DelayedMessage> cancelled = new ArrayList<>(messages(64, DUE));
+    cancelled.addAll(messages(32, DUE.plusSeconds(1)));
+    cancelled.addAll(messages(32, DUE.plusSeconds(2)));
+    cancel(cancelled);
+    assertThat(sortKeysWithoutIds())
+        .containsExactlyInAnyOrder("001780318800 only=orders ", "001780318801 to=orders ");
+
+    tick();
+    assertThat(sortKeysWithoutIds()).containsExactly("to=orders ");
+  }
+
+  private List<String> sortKeysWithoutIds() {
+    return store.packs().stream()
+        .map(pack -> pack.sortKey().replaceFirst("[0-9a-f]{32}$", ""))
+        .toList();
+  }
+}

@@ -1,0 +1,46 @@
+package io.delayline.feature.requests.index;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.delayline.feature.requests.index.IdIndexStore.ExpiringEntry;
+import io.delayline.feature.requests.series.InMemoryIdIndexStore;
+import io.delayline.model.SendOutcome;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import org.junit.jupiter.api.Test;
+
+/** The order of the work of a busy indexer, which makes one call at a time here. */
+class IndexPriorityTest {
+  private final Queue<Runnable> duringWrite = new ArrayDeque<>();
+
+  private final IndexerFixture fixture =
+      new IndexerFixture(
+          new InMemoryIdIndexStore() {
+            @Override
+            public synchronized List<SendOutcome> putAll(List<ExpiringEntry> entries) {
+              Optional.ofNullable(duringWrite.poll()).ifPresent(Runnable::run);
+              return super.putAll(entries);
+            }
+          },
+          1);
+
+  /** Until a started record has finished, even an urgent cancel for its id must wait. */
+  @Test
+  void aMessageThatStartedWithAMoreUrgentRecordFinishesWithIt() {
+    fixture.message("first", 1_800);
+    fixture.message("urgent", 20);
+    fixture.message("started", 45);
+    fixture.message("distant", 1_800);
+    duringWrite.add(() -> {
+      fixture.message("next", 30);
+      fixture.endLingers();
+    });
+
+    fixture.endLingers();
+
+    assertThat(fixture.completed)
+        .endsWith("message urgent", "message started", "message next", "message distant");
+  }
+}

@@ -1,0 +1,57 @@
+package io.delayline.feature.requests.index;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.delayline.feature.requests.index.IndexEntry.EntryKind;
+import io.delayline.feature.requests.series.InMemoryIdIndexStore;
+import io.delayline.model.ApplicationId;
+import io.delayline.model.RecordOrigin;
+import io.delayline.order.RecordPosition;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class PrefetchedIndexReaderTest {
+  private static final IndexKey KEY = new IndexKey("orders", new ApplicationId("a"));
+
+  @Test
+  void answersAsTheTableDoesForHistoriesOfAnyLength() {
+    for (int seed = 0; seed < 200; seed++) {
+      var random = new Random(seed);
+      var table = new InMemoryIdIndexStore();
+      List<IndexEntry> history =
+          IntStream.rangeClosed(0, random.nextInt(60))
+              .mapToObj(offset -> entry(EntryKind.values()[random.nextInt(2)], offset))
+              .toList();
+      history.forEach(entry -> table.put(entry, Instant.MAX));
+      var batch =
+          history.stream().skip(random.nextInt(history.size())).limit(1 + seed % 24).toList();
+      IdIndexReader reader = PrefetchedIndexReader.forBatch(table, Set.copyOf(batch));
+
+      for (IndexEntry bound : history) {
+        IndexRange all = IndexRange.all(KEY, EntryKind.values()[random.nextInt(2)]);
+        IndexRange between = all.after(bound).before(entry(all.kind(), offset(bound) + 9));
+        int limit = 1 + random.nextInt(30);
+        for (IndexRange range : List.of(all, all.after(bound), all.before(bound), between)) {
+          assertThat(reader.earliest(range)).as("seed %d", seed).isEqualTo(table.earliest(range));
+          assertThat(reader.latest(range, limit))
+              .as("seed %d", seed)
+              .isEqualTo(table.latest(range, limit));
+        }
+      }
+    }
+  }
+
+  private static long offset(IndexEntry entry) {
+    return entry.position().origin().offset();
+  }
+
+  private static IndexEntry entry(EntryKind kind, long offset) {
+    var position = new RecordPosition(Instant.EPOCH, new RecordOrigin("delay", 0, offset));
+    return new IndexEntry(KEY, kind, position, Optional.empty());
+  }
+}

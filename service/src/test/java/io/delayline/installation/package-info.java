@@ -1,5 +1,0 @@
-/** Tests of the checks that an installation's resources belong together. */
-@NullMarked
-package io.delayline.installation;
-
-import org.jspecify.annotations.NullMarked;

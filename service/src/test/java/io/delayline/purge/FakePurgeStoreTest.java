@@ -1,8 +1,0 @@
-package io.delayline.purge;
-
-class FakePurgeStoreTest extends PurgeStoreContract {
-  @Override
-  protected PurgeStore newStore() {
-    return new FakePurgeStore();
-  }
-}

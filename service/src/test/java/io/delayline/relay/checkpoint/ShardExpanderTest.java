@@ -1,0 +1,157 @@
+package io.delayline.relay.checkpoint;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.delayline.model.ServiceUnavailableException;
+import io.delayline.relay.checkpoint.FakeCheckpointStore.CheckpointCall;
+import io.delayline.relay.checkpoint.ShardExpander.ExpansionResult;
+import io.delayline.relay.queue.FakeDelayQueue.CallFault;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ShardExpanderTest {
+  private static final Cursor WORKING = new Cursor(990, "origin-7");
+
+  private final FakeCheckpointStore checkpoints = new FakeCheckpointStore();
+  private final ShardExpander shards = new ShardExpander(checkpoints);
+
+  private void twoShards() {
+    checkpoints.createFrontier(new Frontier(1_000, 2));
+    checkpoints.createCursor(0, WORKING);
+    checkpoints.createCursor(1, WORKING);
+  }
+
+  @Test
+  void createsNewCursorsAtFrontierAndKeepsExistingOnes() {
+    twoShards();
+    assertThat(shards.raise(4)).isEqualTo(new ExpansionResult.Expanded(2, 4));
+    assertThat(checkpoints.frontier()).contains(new Frontier(1_000, 4));
+    assertThat(checkpoints.cursors())
+        .isEqualTo(Map.of(0, WORKING, 1, WORKING, 2, Cursor.at(1_000), 3, Cursor.at(1_000)));
+  }
+
+  @Test
+  void keepsShardCountIfCursorCreationFails() {
+    twoShards();
+    checkpoints.fail(CheckpointCall.CREATE_CURSOR, CallFault.THROTTLED);
+    assertThatThrownBy(() -> shards.raise(3)).isInstanceOf(ServiceUnavailableException.class);
+    checkpoints.fail(CheckpointCall.CREATE_CURSOR, CallFault.LOST_REQUEST);
+    assertThatThrownBy(() -> shards.raise(3)).isInstanceOf(ServiceUnavailableException.class);
+    assertThat(checkpoints.frontier()).contains(new Frontier(1_000, 2));
+    assertThat(checkpoints.cursors()).containsOnlyKeys(0, 1);
+  }
+
+  @ParameterizedTest
+  @EnumSource(
+      value = CheckpointCall.class,
+      names = {"CREATE_CURSOR", "RAISE_SHARDS"})
+  void readsBackAfterLostResponse(CheckpointCall call) {
+    twoShards();
+    checkpoints.fail(call, CallFault.LOST_RESPONSE);
+    assertThat(shards.raise(3)).isEqualTo(new ExpansionResult.Expanded(2, 3));
+    assertThat(checkpoints.frontier()).contains(new Frontier(1_000, 3));
+    assertThat(checkpoints.cursor(2)).contains(Cursor.at(1_000));
+  }
+
+  @Test
+  void completesInterruptedExpansion() {
+    twoShards();
+    checkpoints.fail(CheckpointCall.RAISE_SHARDS, CallFault.LOST_REQUEST);
+    assertThatThrownBy(() -> shards.raise(3)).isInstanceOf(ServiceUnavailableException.class);
+    assertThat(checkpoints.frontier()).contains(new Frontier(1_000, 2));
+
+    checkpoints.raiseFrontier(1_060);
+    assertThat(shards.raise(4)).isEqualTo(new ExpansionResult.Expanded(2, 4));
+    assertThat(checkpoints.cursor(2)).contains(Cursor.at(1_000));
+    assertThat(checkpoints.cursor(3)).contains(Cursor.at(1_060));
+  }
+
+  @Test
+  void neverLowersShardCount() {
+    twoShards();
+    assertThat(shards.raise(1)).isEqualTo(new ExpansionResult.AlreadyHigher(2));
+    assertThat(shards.raise(2)).isEqualTo(new ExpansionResult.AlreadyAtCount(2));
+    assertThat(checkpoints.frontier()).contains(new Frontier(1_000, 2));
+    assertThat(checkpoints.calls(CheckpointCall.RAISE_SHARDS)).isZero();
+  }
+
+  @Test
+  void reportsActualCountAfterConcurrentExpansion() {
+    twoShards();
+    assertThat(new ShardExpander(new RacingCheckpointStore(checkpoints, 5)).raise(3))
+        .isEqualTo(new ExpansionResult.AlreadyHigher(5));
+    assertThat(new ShardExpander(new RacingCheckpointStore(checkpoints, 6)).raise(6))
+        .isEqualTo(new ExpansionResult.Expanded(5, 6));
+  }
+
+  /** Simulates another command that raises the shard count just before the caller does. */
+  private record RacingCheckpointStore(CheckpointStore real, int others)
+      implements CheckpointStore {
+    @Override
+    public boolean raiseShards(int shards) {
+      new ShardExpander(real).raise(others);
+      return real.raiseShards(shards);
+    }
+
+    @Override
+    public Optional<Frontier> frontier() {
+      return real.frontier();
+    }
+
+    @Override
+    public boolean createFrontier(Frontier frontier) {
+      return real.createFrontier(frontier);
+    }
+
+    @Override
+    public boolean raiseFrontier(long second) {
+      return real.raiseFrontier(second);
+    }
+
+    @Override
+    public Optional<Cursor> cursor(int shard) {
+      return real.cursor(shard);
+    }
+
+    @Override
+    public boolean createCursor(int shard, Cursor cursor) {
+      return real.createCursor(shard, cursor);
+    }
+
+    @Override
+    public boolean moveCursor(int shard, Cursor from, Cursor to) {
+      return real.moveCursor(shard, from, to);
+    }
+
+    @Override
+    public StoredCursors cursorItems() {
+      return real.cursorItems();
+    }
+  }
+
+  @Test
+  void createsNothingWithoutFrontier() {
+    assertThat(shards.raise(4)).isEqualTo(new ExpansionResult.NoReplicaYet());
+    assertThat(checkpoints.frontier()).isEmpty();
+    assertThat(checkpoints.cursors()).isEmpty();
+  }
+
+  @Test
+  void throwsWhenTableIsUnavailable() {
+    twoShards();
+    checkpoints.fail(CheckpointCall.FRONTIER, CallFault.LOST_REQUEST);
+    assertThatThrownBy(() -> shards.raise(4)).isInstanceOf(ServiceUnavailableException.class);
+    assertThat(checkpoints.cursors()).containsOnlyKeys(0, 1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, -1, 257})
+  void rejectsOutOfRangeCount(int number) {
+    assertThatThrownBy(() -> shards.raise(number)).isInstanceOf(IllegalArgumentException.class);
+  }
+}

@@ -1,0 +1,292 @@
+package io.delayline.relay.intake;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.delayline.codec.BundleCodec;
+import io.delayline.codec.BundlePacker;
+import io.delayline.feature.events.LifecycleEventRecorder;
+import io.delayline.feature.journal.FakeJournalStore;
+import io.delayline.feature.purge.FakePurgeStore;
+import io.delayline.feature.requests.cancel.CancellationFixture;
+import io.delayline.feature.requests.index.FakeIdIndexStore;
+import io.delayline.feature.requests.index.IdIndexer;
+import io.delayline.feature.requests.series.DefinitionWriter;
+import io.delayline.feature.requests.series.Redefinition;
+import io.delayline.model.DelayedMessage;
+import io.delayline.model.Header;
+import io.delayline.model.Route;
+import io.delayline.model.TargetRules;
+import io.delayline.relay.checkpoint.FakeCheckpointStore;
+import io.delayline.relay.checkpoint.Frontier;
+import io.delayline.relay.checkpoint.ShardCountCache;
+import io.delayline.relay.delivery.ClusterHealthProbe;
+import io.delayline.relay.delivery.DeadLetterPublisher;
+import io.delayline.relay.delivery.DeliveryMetrics;
+import io.delayline.relay.delivery.DeliveryTimer;
+import io.delayline.relay.delivery.FakeDeadLetterSink;
+import io.delayline.relay.delivery.FakeEmitter;
+import io.delayline.relay.delivery.FakeTopicMetadata;
+import io.delayline.relay.delivery.MessageDeliverer;
+import io.delayline.relay.delivery.TargetStatusCache;
+import io.delayline.relay.headers.RecordDecoder;
+import io.delayline.relay.park.AdaptiveRateLimiter;
+import io.delayline.relay.park.FakeParkedStore;
+import io.delayline.relay.park.ParkMetrics;
+import io.delayline.relay.park.ParkedRowFactory;
+import io.delayline.relay.park.RowParker;
+import io.delayline.relay.park.RowRollback;
+import io.delayline.relay.payload.FakeChunkStore;
+import io.delayline.relay.payload.PayloadStorageFixture;
+import io.delayline.relay.queue.QueueWriter;
+import io.delayline.runtime.AdaptiveConcurrencyLimit;
+import io.delayline.runtime.BoundedExecutor;
+import io.delayline.runtime.ClockSkewMonitor;
+import io.delayline.runtime.FakeHost;
+import io.delayline.runtime.FakeSleeper;
+import io.delayline.runtime.InFlightBudget;
+import io.delayline.runtime.ManualClock;
+import io.delayline.runtime.MeterNames;
+import io.delayline.runtime.QueuedExecutor;
+import io.delayline.runtime.RateLimitedLogger;
+import io.delayline.runtime.Sleeper;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.Executor;
+
+/**
+ * Intake and dispatch over fakes, at noon; two partitions of {@code delay}, topic {@code orders}.
+ */
+final class IntakeLoopFixture {
+  static final Instant NOON = Instant.parse("2026-06-01T12:00:00Z");
+  static final SourcePartition ZERO = new SourcePartition("delay", 0);
+  static final SourcePartition ONE = new SourcePartition("delay", 1);
+
+  /** Larger payloads are stored in chunks. */
+  static final int CHUNK_BYTES = 75_000;
+
+  static final int MAX_UNCOMMITTED = 100;
+  static final Duration SEND_TIMEOUT = Duration.ofSeconds(8);
+
+  final ManualClock clock = new ManualClock(NOON);
+  final ClockSkewMonitor skewMonitor =
+      new ClockSkewMonitor(clock, clock::nanos, Duration.ofSeconds(2));
+  final FakeDelayTopics delayTopics = new FakeDelayTopics(2, "delay");
+  final FakeMessageSource source = delayTopics.source();
+  final FakeRecordReader reader = new FakeRecordReader(delayTopics);
+  final OffsetRejectingQueue queue = new OffsetRejectingQueue(clock);
+  final FakeTopicMetadata topics = new FakeTopicMetadata();
+  final FakeEmitter emitter = new FakeEmitter(clock);
+  final FakeDeadLetterSink deadLetters = new FakeDeadLetterSink();
+  final SimpleMeterRegistry registry = new SimpleMeterRegistry();
+  final QueuedExecutor calls = new QueuedExecutor();
+  final InFlightBudget budget;
+  final FakeParkedStore store = new FakeParkedStore(clock);
+  final FakeCheckpointStore checkpoints = new FakeCheckpointStore();
+  final ShardCountCache shards = new ShardCountCache();
+  final InFlightBudget slots = new InFlightBudget(300, 30_000_000);
+  final FakeChunkStore chunks = new FakeChunkStore();
+  final DeliveryTimer timer =
+      new DeliveryTimer(clock, clock::nanos, skewMonitor, new FakeSleeper(clock));
+  final BundlePacker packer = new BundlePacker(new BundleCodec(), 61_440);
+  final TargetRules rules = new TargetRules(Set.of("delay"), Set.of("delay.dlt"), List.of("*"));
+  final List<DelayedMessage> accepted = new ArrayList<>();
+  final CancellationFixture cancels = new CancellationFixture(clock, skewMonitor, calls, registry);
+  private final FakeIdIndexStore index = new FakeIdIndexStore();
+  private final IdIndexer indexer = indexer();
+  private final Executor lingerTimer;
+  final RecordDispatcher dispatcher;
+  final IntakeLoop intake;
+
+  IntakeLoopFixture() {
+    this(100_000_000);
+  }
+
+  /**
+   * @param bytes the in-flight memory budget
+   */
+  IntakeLoopFixture(long bytes) {
+    this(bytes, true);
+  }
+
+  IntakeLoopFixture(long bytes, boolean lingerEnds) {
+    this.lingerTimer = lingerEnds ? calls : _ -> {};
+    this.budget = new InFlightBudget(1_000, bytes);
+    this.dispatcher = dispatcher(new IntakeMemoryManager(budget, reader));
+    this.intake = intake(source);
+    topics.create("orders", 3);
+  }
+
+  private RecordDispatcher dispatcher(IntakeMemoryManager memory) {
+    var limits = new Route.Limits(Duration.ofSeconds(2), Duration.ofMinutes(15));
+    var cluster =
+        new ClusterHealthProbe(
+            topics,
+            new FakeSleeper(clock),
+            clock::nanos,
+            new RateLimitedLogger(clock::nanos, _ -> {}));
+    var targets =
+        new TargetStatusCache(
+            topics, Runnable::run, clock::nanos, new RateLimitedLogger(clock::nanos, _ -> {}));
+    var warnings = new RateLimitedLogger(clock::nanos, line -> {});
+    var deadLetterPublisher = new DeadLetterPublisher(deadLetters, calls, warnings, clock::nanos);
+    var metrics =
+        new DeliveryMetrics(
+            registry,
+            registry.timer(MeterNames.LATENESS)::record,
+            List.of(),
+            LifecycleEventRecorder.NONE);
+    var delivery =
+        new MessageDeliverer(
+            rules,
+            targets,
+            emitter,
+            deadLetterPublisher,
+            cluster,
+            new FakePurgeStore().newMonitor(clock, registry),
+            Duration.ofMinutes(5),
+            clock,
+            Runnable::run,
+            metrics);
+    var writer =
+        new QueueWriter(queue, Optional.empty(), clock, skewMonitor, limits, new Random(1));
+    chunks.chunkBytes(CHUNK_BYTES);
+    var payloads =
+        PayloadStorageFixture.create(
+            chunks, PayloadStorageFixture.ampleMemory(), calls, calls, clock, registry);
+    var rows = new ParkedRowFactory(packer, 100_000, shards, Duration.ofDays(7), new Random(2));
+    return new RecordDispatcher(
+        timer,
+        writer,
+        packer,
+        parker(writer, limits),
+        rows,
+        slots,
+        payloads,
+        delivery,
+        cancels.service.check(),
+        cancels.service.handler(),
+        indexer,
+        new DefinitionWriter(index, new BoundedExecutor(calls, Integer.MAX_VALUE), clock),
+        limits,
+        memory,
+        clock,
+        clock::nanos,
+        executors());
+  }
+
+  private SendExecutors executors() {
+    var unbounded = new BoundedExecutor(calls, Integer.MAX_VALUE);
+    var limit = new AdaptiveConcurrencyLimit(1, 1, clock::nanos);
+    var pool = new SendExecutors.BatchExecutors(unbounded, lingerTimer, limit, clock);
+    return new SendExecutors(pool, pool, pool, pool, unbounded, calls);
+  }
+
+  private IdIndexer indexer() {
+    return new IdIndexer(
+        index,
+        cancels.service.handler(),
+        Redefinition.rules(index, cancels.service.handler().decider(), clock, Duration.ofDays(7)),
+        clock,
+        Duration.ofDays(7),
+        new BoundedExecutor(calls, Integer.MAX_VALUE),
+        Runnable::run,
+        registry);
+  }
+
+  private RowParker parker(QueueWriter writer, Route.Limits limits) {
+    checkpoints.createFrontier(new Frontier(NOON.getEpochSecond(), 4));
+    shards.update(checkpoints.frontier().orElseThrow());
+    var metrics = new ParkMetrics(registry, LifecycleEventRecorder.NONE);
+    var rollback =
+        new RowRollback(
+            store,
+            checkpoints,
+            new FakeJournalStore(),
+            clock,
+            slots,
+            new FakeSleeper(clock),
+            metrics);
+    return new RowParker(
+        store,
+        checkpoints,
+        new AdaptiveRateLimiter(clock::nanos),
+        shards,
+        rollback,
+        writer,
+        clock,
+        limits,
+        metrics,
+        () -> {});
+  }
+
+  /** An intake that reads from this source. */
+  IntakeLoop intake(MessageSource from) {
+    RecordDecoder decoder =
+        new RecordDecoder(
+            rules, List.of(Duration.ofSeconds(1)), Duration.ofDays(400), Map.of(), true);
+    return new IntakeLoop(
+        from,
+        decoder,
+        packer,
+        MAX_UNCOMMITTED,
+        SEND_TIMEOUT,
+        _ -> {},
+        accepted::add,
+        dispatcher,
+        indexer,
+        false,
+        budget,
+        new FakeHost(clock, Sleeper::real),
+        skewMonitor,
+        registry);
+  }
+
+  /** Writes a record to the delay topic, due so many milliseconds after noon. */
+  void write(SourcePartition partition, String target, long dueAfterMillis) {
+    write(partition, target, dueAfterMillis, new byte[100]);
+  }
+
+  void write(SourcePartition partition, String target, long dueAfterMillis, byte[] value) {
+    String until = Long.toString(NOON.toEpochMilli() + dueAfterMillis);
+    delayTopics.add(
+        partition,
+        NOON,
+        null,
+        value,
+        List.of(
+            new Header("delay-topic", target.getBytes(UTF_8)),
+            new Header("delay-until", until.getBytes(UTF_8))));
+  }
+
+  /** Runs one intake iteration and all the calls that it submits. */
+  void runIteration() {
+    intake.runOnce();
+    calls.runAll();
+  }
+
+  /** Advances by the commit interval and runs one iteration. */
+  void commit() {
+    clock.advance(Duration.ofMillis(500));
+    runIteration();
+  }
+
+  /** Joins the group, acquires all partitions and polls once. */
+  void start() {
+    runIteration();
+  }
+
+  void confirmClock() {
+    skewMonitor.observe(clock.instant(), skewMonitor.begin());
+  }
+
+  List<String> rejected() {
+    return deadLetters.letters().stream().map(l -> l.rejection().reason().name()).toList();
+  }
+}
