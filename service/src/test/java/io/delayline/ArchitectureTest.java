@@ -66,19 +66,22 @@ class ArchitectureTest {
           List.of("app"),
           List.of("config", "telemetry", "adapter", "cli"),
           List.of("health", "resilience"),
-          List.of("intake", "installation"),
-          List.of("promote"),
-          List.of("drain"),
-          List.of("series"),
-          List.of("headers"),
-          List.of("tier"),
-          List.of("park", "index"),
-          List.of("cancel"),
-          List.of("marker"),
+          List.of("feature.installation", "feature.requests.intake"),
+          List.of("feature.requests.series"),
+          List.of("feature.requests.headers"),
+          List.of("feature.requests.index"),
+          List.of("feature.requests.cancel"),
+          List.of("feature.requests.marker"),
+          List.of("feature"),
+          List.of("relay.intake"),
+          List.of("relay.promote"),
+          List.of("relay.drain"),
+          List.of("relay.headers"),
+          List.of("relay.park"),
+          List.of("relay.delivery"),
+          List.of("relay.queue", "relay.payload", "relay.checkpoint"),
+          List.of("relay"),
           List.of("order"),
-          List.of("delivery"),
-          List.of("purge"),
-          List.of("queue", "payload", "checkpoint", "backlog", "events", "journal"),
           List.of("codec"),
           List.of("model", "runtime"),
           List.of("cron", "text"));
@@ -112,6 +115,33 @@ class ArchitectureTest {
     Semaphore.class,
     TimeUnit.class
   };
+
+  /** Reads the sources, so that it also finds an inlined constant or a link in a comment. */
+  @Test
+  void relayDependsOnNoFeature() throws IOException {
+    try (Stream<Path> files = Files.walk(Path.of("src/main/java/io/delayline/relay"))) {
+      assertThat(files.filter(file -> Files.isRegularFile(file)))
+          .isNotEmpty()
+          .allSatisfy(file -> assertThat(file).content().doesNotContain(ROOT + ".feature"));
+    }
+  }
+
+  @Test
+  void factoriesOfTheStagesNameNoFeature() {
+    noClasses()
+        .that(
+            inClasses(
+                "app.ReplicaFactory",
+                "app.Features",
+                "app.IntakeFactory",
+                "app.StorageFactory",
+                "app.PromotionFactory",
+                "app.DrainFactory",
+                "app.DeliveryFactory"))
+        .should()
+        .dependOnClassesThat(inPackages("feature").or(inClasses("app.AllFeatures")))
+        .check(SERVICE);
+  }
 
   @Test
   void packagesDoNotDependOnHigherLayers() {
@@ -288,12 +318,13 @@ class ArchitectureTest {
         .check(SERVICE);
   }
 
-  /** Returns the index in {@link #LAYERS}, or -1 for an unlisted package. */
+  /** Returns the index of the first layer that lists the package or a parent of it, or else -1. */
   private static int layerOf(JavaClass type) {
-    String packageName = type.getPackageName().replaceAll("\\.(relay|feature|requests)\\b", "");
-    String name = packageName.equals(ROOT) ? "Main" : packageName.split("\\.", -1)[2];
+    String packageName = type.getPackageName();
+    String name =
+        (packageName.equals(ROOT) ? "Main" : packageName.substring(ROOT.length() + 1)) + ".";
     return IntStream.range(0, LAYERS.size())
-        .filter(i -> LAYERS.get(i).contains(name))
+        .filter(i -> LAYERS.get(i).stream().anyMatch(listed -> name.startsWith(listed + ".")))
         .findFirst()
         .orElse(-1);
   }

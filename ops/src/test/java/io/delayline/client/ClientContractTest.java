@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.delayline.feature.requests.headers.CancelRecord;
+import io.delayline.feature.requests.headers.IndexedRecord;
+import io.delayline.feature.requests.headers.RequestDecoder;
+import io.delayline.feature.requests.headers.SeriesHeaderParser;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.marker.CancelKey;
@@ -22,8 +26,7 @@ import io.delayline.model.TargetRules;
 import io.delayline.model.TopicPatterns;
 import io.delayline.relay.delivery.OutgoingHeaders;
 import io.delayline.relay.headers.DecodedRecord;
-import io.delayline.relay.headers.RecordDecoder;
-import io.delayline.relay.headers.SeriesHeaderParser;
+import io.delayline.relay.headers.MessageDecoder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -64,12 +67,13 @@ class ClientContractTest {
   private static final RetryPolicy POLICY =
       new RetryPolicy(List.of(Duration.ofSeconds(5), Duration.ofSeconds(30)), 0, Optional.empty());
 
-  private RecordDecoder decoder =
-      new RecordDecoder(
-          new TargetRules(Set.of("delay"), Set.of(), List.of("*")),
-          List.of(),
-          Duration.ofDays(400),
-          Map.of("fast", POLICY),
+  private RequestDecoder decoder =
+      new RequestDecoder(
+          new MessageDecoder(
+              new TargetRules(Set.of("delay"), Set.of(), List.of("*")),
+              List.of(),
+              Duration.ofDays(400),
+              Map.of("fast", POLICY)),
           true);
   private final DelayedRecordFactory records = new DelayedRecordFactory("delay");
   private final ProducerRecord<String, String> order =
@@ -114,10 +118,8 @@ class ClientContractTest {
     var original =
         new CancelKey("orders", message(records.delay(order, Schedule.at(due).withId("7"))).id());
 
-    var cancel = (DecodedRecord.Cancellation) decode(records.cancel("orders", "key", "7", due));
-    var move =
-        (DecodedRecord.Cancellation)
-            decode(records.reschedule(order, Schedule.at(DUE).withId("7"), due));
+    var cancel = (CancelRecord) decode(records.cancel("orders", "key", "7", due));
+    var move = (CancelRecord) decode(records.reschedule(order, Schedule.at(DUE).withId("7"), due));
 
     assertThat(cancel.cancel().subject()).isEqualTo(original);
     assertThat(cancel.replacement()).isEmpty();
@@ -139,8 +141,8 @@ class ClientContractTest {
       var stored = MessageHandle.parse(scheduled.handle().toText());
       var moved = records.reschedule(stored, order, Schedule.at(NOW).withId(stored.id()));
 
-      var cancel = (DecodedRecord.Cancellation) decode(records.cancel(stored));
-      var move = (DecodedRecord.Cancellation) decode(moved.record());
+      var cancel = (CancelRecord) decode(records.cancel(stored));
+      var move = (CancelRecord) decode(moved.record());
 
       assertThat(cancel.cancel().subject()).isEqualTo(original);
       assertThat(move.cancel().subject()).isEqualTo(original);
@@ -162,7 +164,7 @@ class ClientContractTest {
                 retry,
                 records.reschedule(order, schedule),
                 records.cancel("orders", null, "7"))
-            .map(record -> ((DecodedRecord.Indexed) decode(record)).entry())
+            .map(record -> ((IndexedRecord) decode(record)).entry())
             .toList();
 
     assertThat(entries)
@@ -240,7 +242,7 @@ class ClientContractTest {
         .containsExactly(Instant.parse("2027-03-02T08:00:00Z").plus(offset));
     assertThat(times(Schedule.cron("@hourly", ZoneOffset.UTC).withId("7").withEnd(DUE)))
         .containsExactly(NOW);
-    assertThat(((DecodedRecord.Indexed) decode(records.stop("orders", null, "7"))).entry().key())
+    assertThat(((IndexedRecord) decode(records.stop("orders", null, "7"))).entry().key())
         .isEqualTo(new IndexKey("orders", new ApplicationId("7")));
   }
 
@@ -250,7 +252,7 @@ class ClientContractTest {
     Schedule ended = Schedule.every(Duration.ofHours(1)).withId("7").withEnd(DUE);
 
     assertThat(List.of(ended, ended.withStart(DUE), ended.withStart(DUE.plusSeconds(1))))
-        .map(schedule -> (DecodedRecord.Indexed) decode(records.delay(order, schedule)))
+        .map(schedule -> (IndexedRecord) decode(records.delay(order, schedule)))
         .allMatch(request -> request.next().isEmpty() && request.entry().isDefinition());
   }
 

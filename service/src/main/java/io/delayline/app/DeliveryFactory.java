@@ -1,7 +1,6 @@
 package io.delayline.app;
 
-import io.delayline.feature.events.LifecycleEventRecorder;
-import io.delayline.feature.purge.PurgeMonitor;
+import io.delayline.relay.DeliveryGate;
 import io.delayline.relay.delivery.ClusterHealthProbe;
 import io.delayline.relay.delivery.DeadLetterPublisher;
 import io.delayline.relay.delivery.DeliveryMetrics;
@@ -13,6 +12,7 @@ import io.delayline.runtime.MeterNames;
 import io.delayline.runtime.Sleeper;
 import io.delayline.runtime.WorkerLoop;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -24,18 +24,21 @@ final class DeliveryFactory {
       DeliveryTimer timer,
       MessageDeliverer deliverer,
       ClusterHealthProbe cluster,
-      PurgeMonitor purges,
-      LifecycleEventRecorder history,
       List<WorkerLoop> workers) {}
 
   private DeliveryFactory() {}
 
-  static Delivery create(ReplicaContext context, Consumer<Duration> lateness) {
+  /**
+   * @param timerSleeper the sleeper that the timer was created with
+   */
+  static Delivery create(
+      ReplicaContext context,
+      DeliveryTimer timer,
+      Sleeper timerSleeper,
+      Consumer<Duration> lateness,
+      Features features) {
     Host host = context.host();
-    Sleeper timerSleeper = host.newSleeper();
-    var timer = new DeliveryTimer(host.wall(), host.nanos(), context.clock(), timerSleeper);
     context.registry().gauge(MeterNames.HELD, timer, DeliveryTimer::size);
-    LifecycleEventRecorder history = CancellationFactory.createHistory(context, timer::isInBurst);
 
     Sleeper clusterSleeper = host.newSleeper();
     var cluster =
@@ -46,36 +49,24 @@ final class DeliveryFactory {
             context.newWarningLogger(ClusterHealthProbe.class));
     context.lifecycle().addReadinessCheck(cluster::notReadyReason);
 
-    Sleeper purgeSleeper = host.newSleeper();
-    var purges =
-        new PurgeMonitor(
-            context.ports().purges(),
-            host.wall(),
-            host.nanos(),
-            purgeSleeper,
-            history,
-            context.registry());
-    context.lifecycle().addProblemCheck(purges::problem);
-
     var metrics =
         new DeliveryMetrics(
-            context.registry(), lateness, context.config().metrics().targets(), history);
+            context.registry(),
+            lateness,
+            context.config().metrics().targets(),
+            features.listener());
+    List<WorkerLoop> workers = new ArrayList<>();
+    workers.add(new WorkerLoop("hold", timer, timerSleeper, host));
+    workers.addAll(features.gateLoops());
+    workers.add(new WorkerLoop("cluster", cluster, clusterSleeper, host));
     return new Delivery(
-        timer,
-        createDeliverer(context, cluster, purges, metrics),
-        cluster,
-        purges,
-        history,
-        List.of(
-            new WorkerLoop("hold", timer, timerSleeper, host),
-            new WorkerLoop("purges", purges, purgeSleeper, host),
-            new WorkerLoop("cluster", cluster, clusterSleeper, host)));
+        timer, createDeliverer(context, cluster, features.gate(), metrics), cluster, workers);
   }
 
   private static MessageDeliverer createDeliverer(
       ReplicaContext context,
       ClusterHealthProbe cluster,
-      PurgeMonitor purges,
+      DeliveryGate gate,
       DeliveryMetrics metrics) {
     Host host = context.host();
     ServicePorts ports = context.ports();
@@ -97,7 +88,7 @@ final class DeliveryFactory {
         ports.emitter(),
         deadLetters,
         cluster,
-        purges,
+        gate,
         context.config().rules().targetGrace(),
         host.wall(),
         host.threads(),

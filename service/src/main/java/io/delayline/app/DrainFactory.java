@@ -3,19 +3,18 @@ package io.delayline.app;
 import io.delayline.app.DeliveryFactory.Delivery;
 import io.delayline.app.StorageFactory.Parking;
 import io.delayline.app.StorageFactory.Storage;
-import io.delayline.feature.requests.series.OccurrenceHandler;
-import io.delayline.feature.tier.SliceWorkQueue;
 import io.delayline.model.Route;
+import io.delayline.relay.DeliveryHold;
 import io.delayline.relay.drain.BundleDeleter;
 import io.delayline.relay.drain.BundleRerouter;
 import io.delayline.relay.drain.DecodeQueue;
 import io.delayline.relay.drain.DrainMetrics;
+import io.delayline.relay.drain.EarlyBundleBuffer;
 import io.delayline.relay.drain.LeaseFinalizer;
 import io.delayline.relay.drain.LeaseManager;
 import io.delayline.relay.drain.LeaseTimes;
 import io.delayline.relay.drain.LeasedRecordSender;
 import io.delayline.relay.drain.PostponedBundles;
-import io.delayline.relay.drain.PrefetchBuffer;
 import io.delayline.relay.drain.QueueDrainer;
 import io.delayline.relay.drain.ReceivedBatchProcessor;
 import io.delayline.relay.park.OverflowParker;
@@ -35,23 +34,26 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/**
- * Builds the drain, which receives bundles from the delay and burst queues and passes them on to
- * delivery.
- */
+/** Builds the drain, which receives bundles from SQS and passes them on to delivery. */
 final class DrainFactory {
-  /** The loops and leases that drain one queue. Only the burst queue has a prefetch buffer. */
+  /** The loops and leases that drain one queue. */
   record QueueDrain(
       List<WorkerLoop> receivers,
       List<WorkerLoop> workers,
       LeaseManager leases,
       PostponedBundles postponed,
-      Optional<PrefetchBuffer> prefetch) {}
+      EarlyBundleBuffer early) {}
 
-  /**
-   * @param slices resolves references to S3, if the S3 tier is configured
-   */
-  record Drain(List<QueueDrain> queues, Optional<SliceWorkQueue> slices) {
+  /** A queue's buffer for early bundles, and the loops that empty it. */
+  record Buffer(EarlyBundleBuffer bundles, List<WorkerLoop> loops) {}
+
+  interface BufferFactory {
+    BufferFactory NONE = (_, _, _) -> new Buffer(EarlyBundleBuffer.NONE, List.of());
+
+    Buffer create(InFlightBudget drainBudget, InFlightBudget queueBudget, LeaseManager leases);
+  }
+
+  record Drain(List<QueueDrain> queues) {
     List<WorkerLoop> receivers() {
       return queues.stream().flatMap(queue -> queue.receivers().stream()).toList();
     }
@@ -60,13 +62,10 @@ final class DrainFactory {
       return queues.stream().flatMap(queue -> queue.workers().stream()).toList();
     }
 
-    /**
-     * Stops starting work on slice references and prefetched bundles, and releases postponed ones.
-     */
+    /** Releases the postponed and the buffered bundles. */
     void stopWaitingWork() {
-      slices.ifPresent(SliceWorkQueue::stop);
       queues.forEach(queue -> queue.postponed().stop());
-      queues.forEach(queue -> queue.prefetch().ifPresent(PrefetchBuffer::stop));
+      queues.forEach(queue -> queue.early().stop());
     }
 
     int leaseCount() {
@@ -82,97 +81,79 @@ final class DrainFactory {
 
   private final ReplicaContext context;
   private final Storage storage;
-  private final CancellationFactory.Cancellation cancellation;
+  private final Features features;
   private final Delivery delivery;
-  private final OccurrenceHandler occurrences;
+  private final Features.Handlers handlers;
+  private final DrainMetrics metrics;
   private final DecodeQueue largeBundles;
 
   DrainFactory(
       ReplicaContext context,
       Storage storage,
-      CancellationFactory.Cancellation cancellation,
       Delivery delivery,
-      OccurrenceHandler occurrences) {
+      Features features,
+      Features.Handlers handlers) {
     this.context = context;
     this.storage = storage;
-    this.cancellation = cancellation;
+    this.features = features;
     this.delivery = delivery;
     this.largeBundles =
         createDecodeQueue(storage.drainBudget().newChild(Tuning.PAYLOAD_BUDGET_DIVISOR));
-    this.occurrences = occurrences;
+    this.handlers = handlers;
+    this.metrics =
+        new DrainMetrics(
+            context.registry(), context.newWarningLogger(QueueDrainer.class), context.nanos());
   }
 
   Drain create() {
-    var metrics =
-        new DrainMetrics(
-            context.registry(), context.newWarningLogger(QueueDrainer.class), context.nanos());
     context.lifecycle().addProblemCheck(metrics::problem);
-    Optional<SliceWorkQueue> slices =
-        storage.tier().map(tier -> tier.workQueue(storage, delivery.deliverer()));
-    ServicePorts ports = context.ports();
     List<QueueDrain> queues = new ArrayList<>();
-    queues.add(createQueueDrain(false, ports.queue(), slices, metrics));
-    ports
-        .burstQueue()
-        .ifPresent(queue -> queues.add(createQueueDrain(true, queue, slices, metrics)));
-    return new Drain(queues, slices);
+    queues.add(createQueueDrain("", context.ports().queue(), BufferFactory.NONE));
+    queues.addAll(features.drains(this));
+    return new Drain(queues);
   }
 
-  private QueueDrain createQueueDrain(
-      boolean isBurstQueue,
-      DelayQueue queue,
-      Optional<SliceWorkQueue> slices,
-      DrainMetrics metrics) {
+  QueueDrain createQueueDrain(String loopPrefix, DelayQueue queue, BufferFactory buffers) {
     Host host = context.host();
     InFlightBudget budget = storage.drainBudget().newChild();
-    String loopPrefix = isBurstQueue ? "burst-" : "";
     LeaseTimes times = LeaseTimes.covering(context.limits().lead(), sendTimeout());
     Sleeper sleeper = host.newSleeper();
     var leases = new LeaseManager(queue, context.clock(), host, sleeper, times);
     List<WorkerLoop> workers = new ArrayList<>();
     workers.add(new WorkerLoop(loopPrefix + "leases", leases, sleeper, host));
     PostponedBundles postponed = createPostponedBundles(queue, loopPrefix, workers);
-    Sleeper prefetchSleeper = host.newSleeper();
-    Optional<PrefetchBuffer> prefetch =
-        isBurstQueue
-            ? Optional.of(createPrefetchBuffer(budget, leases, prefetchSleeper))
-            : Optional.empty();
-    prefetch.ifPresent(
-        buffer -> workers.add(new WorkerLoop("burst-prefetch", buffer, prefetchSleeper, host)));
+    Buffer buffer = buffers.create(storage.drainBudget(), budget, leases);
+    workers.addAll(buffer.loops());
+    EarlyBundleBuffer early = buffer.bundles();
     var standby = new OnDemandWorkerLoops(Tuning.STANDBY_RECEIVERS, host);
     var drainer =
         new QueueDrainer(
             queue,
             times.duration(),
-            createProcessor(
-                createFinalizer(queue, postponed, metrics),
-                leases,
-                budget,
-                slices,
-                prefetch,
-                metrics),
+            createProcessor(createFinalizer(queue, postponed), leases, budget, early),
             budget,
             host.nanos(),
             () ->
                 delivery.cluster().available()
                     && context.clock().isTrusted()
-                    && prefetch.filter(PrefetchBuffer::hasPriority).isEmpty(),
+                    && !early.hasPriority(),
             standby::activateOne);
-    var receiver = new StartupBarrier(drainer, delivery.purges()::hasRules, host.nanos());
+    var receiver = new StartupBarrier(drainer, features::isGateReady, host.nanos());
     List<WorkerLoop> receivers = new ArrayList<>();
     IntStream.rangeClosed(1, Tuning.RECEIVERS)
         .forEach(i -> receivers.add(context.newLoop(loopPrefix + "receive-" + i, receiver)));
     receivers.addAll(standby.loops(loopPrefix + "receive", drainer::receiveBacklog));
-    return new QueueDrain(receivers, workers, leases, postponed, prefetch);
+    return new QueueDrain(receivers, workers, leases, postponed, early);
   }
 
   private PostponedBundles createPostponedBundles(
       DelayQueue queue, String loopPrefix, List<WorkerLoop> workers) {
     Host host = context.host();
     Sleeper sleeper = host.newSleeper();
+    Optional<DeliveryHold> hold = features.hold();
     var postponed =
-        new PostponedBundles(queue, cancellation.limit(), context.clock(), host, sleeper);
-    if (context.config().cancellation().waitsForIntake()) {
+        new PostponedBundles(queue, hold.orElse(DeliveryHold.NONE), context.clock(), host, sleeper);
+    if (hold.isPresent()) {
       workers.add(new WorkerLoop(loopPrefix + "postponed", postponed, sleeper, host));
     }
     return postponed;
@@ -182,19 +163,11 @@ final class DrainFactory {
     return new DecodeQueue(storage.drainBudget(), budget, context.host().threads());
   }
 
-  private PrefetchBuffer createPrefetchBuffer(
-      InFlightBudget budget, LeaseManager leases, Sleeper sleeper) {
-    return new PrefetchBuffer(
-        storage.drainBudget(), budget, leases, context.limits(), context.wall(), sleeper);
-  }
-
   private ReceivedBatchProcessor createProcessor(
       LeaseFinalizer finalizer,
       LeaseManager leases,
       InFlightBudget budget,
-      Optional<SliceWorkQueue> slices,
-      Optional<PrefetchBuffer> prefetch,
-      DrainMetrics metrics) {
+      EarlyBundleBuffer early) {
     Host host = context.host();
     Route.Limits limits = context.limits();
     Parking parking = storage.parking();
@@ -204,8 +177,7 @@ final class DrainFactory {
         new LeasedRecordSender(
             delivery.timer(),
             delivery.deliverer(),
-            cancellation.check(),
-            occurrences,
+            handlers.messages(),
             storage.payloads(),
             limits,
             sendTimeout());
@@ -225,12 +197,11 @@ final class DrainFactory {
         host::newSleeper,
         host.threads(),
         metrics,
-        slices,
-        prefetch);
+        handlers.bundles(),
+        early);
   }
 
-  private LeaseFinalizer createFinalizer(
-      DelayQueue queue, PostponedBundles postponed, DrainMetrics metrics) {
+  private LeaseFinalizer createFinalizer(DelayQueue queue, PostponedBundles postponed) {
     return new LeaseFinalizer(
         queue,
         new BundleDeleter(queue, context.host()),

@@ -1,24 +1,20 @@
 package io.delayline.app;
 
 import io.delayline.adapter.aws.AwsClientLimits;
-import io.delayline.app.CancellationFactory.Cancellation;
 import io.delayline.app.DeliveryFactory.Delivery;
 import io.delayline.app.StorageFactory.Parking;
 import io.delayline.app.StorageFactory.Storage;
-import io.delayline.config.Config;
-import io.delayline.feature.requests.cancel.TopicLogTracker;
-import io.delayline.feature.requests.cancel.WatermarkLimit;
+import io.delayline.relay.MessageHandler;
 import io.delayline.relay.intake.IntakeLoop;
 import io.delayline.relay.intake.IntakeMemoryManager;
-import io.delayline.relay.intake.IntakeProgressMonitor;
+import io.delayline.relay.intake.IntakeWriters;
+import io.delayline.relay.intake.RecordAcceptor;
 import io.delayline.relay.intake.RecordDispatcher;
 import io.delayline.relay.intake.SendExecutors;
-import io.delayline.relay.park.RowPacker;
 import io.delayline.runtime.AdaptiveConcurrencyLimit;
 import io.delayline.runtime.BoundedExecutor;
 import io.delayline.runtime.Host;
 import io.delayline.runtime.InFlightBudget;
-import io.delayline.runtime.Sleeper;
 import io.delayline.runtime.StartupBarrier;
 import io.delayline.runtime.Tuning;
 import io.delayline.runtime.WorkerLoop;
@@ -33,113 +29,64 @@ final class IntakeFactory {
   private IntakeFactory() {}
 
   static IntakeLoop create(
-      ReplicaContext context, Storage storage, Cancellation cancellation, Delivery delivery) {
+      ReplicaContext context,
+      Storage storage,
+      Delivery delivery,
+      Features features,
+      Optional<MessageHandler> handler) {
     InFlightBudget budget = context.newBudget("intake");
-    watchLogs(context, cancellation.handler().topicLogs());
-    context
-        .ports()
-        .source()
-        .reportIrregularRecords(storage.parking().irregular()::last, context.wall());
+    var acceptor =
+        new RecordAcceptor(
+            features.decoder(context.config()),
+            storage.packer(),
+            features.listener(),
+            context.wall(),
+            context.registry(),
+            context.newWarningLogger(IntakeLoop.class));
+    Parking parking = storage.parking();
+    var writers =
+        new IntakeWriters(
+            storage.queue(),
+            storage.packer(),
+            parking.parker(),
+            features.rowPacker(parking.rows()),
+            parking.budget(),
+            storage.payloads(),
+            createSendExecutors(context.host()));
+    var dispatcher =
+        new RecordDispatcher(
+            delivery.timer(),
+            delivery.deliverer(),
+            writers,
+            features.intake(acceptor),
+            handler,
+            context.limits(),
+            new IntakeMemoryManager(budget, context.ports().reader()),
+            context.host());
     return new IntakeLoop(
         context.ports().source(),
-        context.config().recordDecoder(),
-        storage.packer(),
+        acceptor,
         context.config().inFlight().uncommittedPerPartition(),
         AwsClientLimits.SEND_TIMEOUT,
-        storage.parking().irregular()::recordRead,
-        message -> {
-          storage.backlog().accepted(message);
-          delivery.history().accepted(message);
-        },
-        createDispatcher(context, storage, cancellation, delivery, budget),
-        cancellation.indexer(),
-        context.config().cancellation().mode() != Config.CancelMode.OFF,
+        dispatcher,
         budget,
         context.host(),
         context.clock(),
         context.registry());
   }
 
-  /**
-   * Returns intake's loop, followed by the loop that raises the limit if messages wait for intake.
-   *
-   * @param ready whether intake may start
-   */
+  /** Returns intake's loop, followed by that of its monitor if it has one. */
   static List<WorkerLoop> createLoops(
-      ReplicaContext context, IntakeLoop intake, BooleanSupplier ready, WatermarkLimit limit) {
-    Config config = context.config();
-    if (!config.cancellation().waitsForIntake()) {
-      return List.of(intakeLoop(context, intake, ready));
-    }
-    Sleeper sleeper = context.host().newSleeper();
-    var monitor =
-        new IntakeProgressMonitor(
-            context.ports().source(),
-            context.ports().markers(),
-            intake::hasJustCommitted,
-            limit,
-            config.cancelPolicy(),
-            config.cancellation().maxWait(),
-            context.clock(),
-            context.host(),
-            sleeper);
-    context.lifecycle().addProblemSource(monitor::problems);
-    // A deployment stops an old replica as soon as the new one is ready.
-    context
-        .lifecycle()
-        .addReadinessCheck(() ->
-            Optional.of("the replica is reading the progress of the consumer group")
-                .filter(_ -> monitor.isStarting()));
-    return List.of(
-        intakeLoop(context, intake, () -> ready.getAsBoolean() && !monitor.isStarting()),
-        new WorkerLoop("intake-progress", monitor, sleeper, context.host()));
-  }
-
-  private static WorkerLoop intakeLoop(
-      ReplicaContext context, IntakeLoop intake, BooleanSupplier ready) {
-    return context.newLoop("intake", new StartupBarrier(intake, ready, context.nanos()));
-  }
-
-  private static void watchLogs(ReplicaContext context, TopicLogTracker tracker) {
-    Host host = context.host();
-    context
-        .ports()
-        .source()
-        .watchLogs(log -> {
-          tracker.observe(log);
-          Executor retryTimer = host.delayedExecutor(Duration.ofSeconds(1), host.threads());
-          host.threads().execute(() -> tracker.storeOrRetry(retryTimer));
-        });
-  }
-
-  private static RecordDispatcher createDispatcher(
-      ReplicaContext context,
-      Storage storage,
-      Cancellation cancellation,
-      Delivery delivery,
-      InFlightBudget budget) {
-    Parking parking = storage.parking();
-    return new RecordDispatcher(
-        delivery.timer(),
-        storage.queue(),
-        storage.packer(),
-        parking.parker(),
-        storage
-            .tier()
-            .<RowPacker>flatMap(tier -> tier.rowPacker(parking.rows()))
-            .orElse(parking.rows()),
-        parking.budget(),
-        storage.payloads(),
-        delivery.deliverer(),
-        cancellation.check(),
-        cancellation.handler(),
-        cancellation.indexer(),
-        cancellation.definitions(),
-        context.limits(),
-        new IntakeMemoryManager(budget, context.ports().reader()),
-        context.wall(),
-        context.nanos(),
-        createSendExecutors(context.host()));
+      ReplicaContext context, IntakeLoop intake, Storage storage, Features features) {
+    Optional<Features.IntakeMonitor> monitor = features.intakeMonitor(intake);
+    // On a new table, records taken in without a checkpoint would overflow for minutes.
+    BooleanSupplier ready =
+        () ->
+            storage.shards().isKnown()
+                && features.isGateReady()
+                && monitor.filter(each -> each.isStarting().getAsBoolean()).isEmpty();
+    WorkerLoop loop = context.newLoop("intake", new StartupBarrier(intake, ready, context.nanos()));
+    return monitor.map(each -> List.of(loop, each.loop())).orElse(List.of(loop));
   }
 
   private static SendExecutors createSendExecutors(Host host) {

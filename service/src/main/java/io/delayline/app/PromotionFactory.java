@@ -3,6 +3,8 @@ package io.delayline.app;
 import io.delayline.app.DeliveryFactory.Delivery;
 import io.delayline.app.StorageFactory.Storage;
 import io.delayline.config.Config;
+import io.delayline.relay.BundleHandler;
+import io.delayline.relay.RelayListener;
 import io.delayline.relay.park.AdaptiveRateLimiter;
 import io.delayline.relay.promote.PromoteMetrics;
 import io.delayline.relay.promote.PromotedRowDeleter;
@@ -24,6 +26,7 @@ import io.delayline.runtime.Tuning;
 import io.delayline.runtime.WorkerLoop;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Builds promotion, which moves parked rows from DynamoDB to SQS once per tick. */
 final class PromotionFactory {
@@ -36,14 +39,18 @@ final class PromotionFactory {
   private PromotionFactory() {}
 
   static Promotion create(
-      ReplicaContext context, Storage storage, Delivery delivery, Runnable onTick) {
+      ReplicaContext context,
+      Storage storage,
+      Delivery delivery,
+      RelayListener listener,
+      Features.Handlers handlers) {
     Config config = context.config();
     Host host = context.host();
     TickQueue tickQueue = context.ports().ticks();
     var period = new TickPeriod(config.parking().tickPeriod());
     var metrics =
         new PromoteMetrics(
-            context.registry(), context.newWarningLogger(ShardPromoter.class), delivery.history());
+            context.registry(), context.newWarningLogger(ShardPromoter.class), listener);
 
     Sleeper sleeper = host.newSleeper();
     var publisher =
@@ -66,13 +73,17 @@ final class PromotionFactory {
             host.nanos(),
             config.promotedRowRetention(),
             config.parking().deletesItems());
-    ShardPromoter promoter = createPromoter(context, storage, delivery, deleter, metrics);
+    ShardPromoter promoter =
+        createPromoter(context, storage, delivery, deleter, metrics, handlers.bundles());
     var ticks =
         new TickConsumer(
             tickQueue,
             scheduler,
             promoter,
-            onTick,
+            () -> {
+              handlers.onTick().run();
+              listener.tickHandled();
+            },
             config.parking().tickVisibility(),
             host,
             context.clock(),
@@ -89,7 +100,8 @@ final class PromotionFactory {
       Storage storage,
       Delivery delivery,
       PromotedRowDeleter deleter,
-      PromoteMetrics metrics) {
+      PromoteMetrics metrics,
+      Optional<BundleHandler> handler) {
     Host host = context.host();
     var deadLetterer = new RowDeadLetterer(delivery.deliverer(), host::newSleeper, metrics);
     QueueWriter writer = storage.queue().withPurpose(CallPurpose.PROMOTION);
@@ -106,7 +118,7 @@ final class PromotionFactory {
         metrics,
         host,
         context.config().parking().tickPeriod(),
-        storage.tier().map(tier -> tier.joiner(context.ports().queue())));
+        handler);
   }
 
   private static List<WorkerLoop> deleterLoops(Host host, PromotedRowDeleter deleter) {

@@ -52,7 +52,8 @@ public final class RelayCommands implements RelayCli.CommandHandler {
       if (adapters.isPresent()) {
         ServicePorts ports = DecoratedPorts.of(adapters.get().ports(config), config, host, calls);
         var context = new ReplicaContext(config, ports, host, telemetry.registry(), lifecycle);
-        ReplicaFactory.Result built = ReplicaFactory.create(context, telemetry.lateness());
+        ReplicaFactory.Result built =
+            ReplicaFactory.create(context, telemetry.lateness(), AllFeatures::new);
         Replica replica = built.replica();
         telemetry.attach(replica, built.timer(), adapters.get().clock());
         replica.start();

@@ -51,7 +51,7 @@ final class Replica {
   /**
    * The stage operations that shutdown needs.
    *
-   * @param stopWaitingWork stops starting work on ticks, slice references and prefetched bundles
+   * @param stopWaitingWork stops starting work on ticks and on waiting bundles
    * @param commit hands the partitions over and leaves the group
    * @param unfinished counts the leased bundles and the rows to roll back, which would be
    *     duplicated

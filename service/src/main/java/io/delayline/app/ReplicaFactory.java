@@ -1,16 +1,13 @@
 package io.delayline.app;
 
-import io.delayline.config.Config;
-import io.delayline.feature.backlog.BacklogCounter;
-import io.delayline.feature.backlog.ScalingForecast;
-import io.delayline.feature.requests.cancel.CancelLog;
+import io.delayline.relay.checkpoint.ShardCountCache;
 import io.delayline.relay.delivery.DeliveryTimer;
 import io.delayline.relay.intake.IntakeLoop;
+import io.delayline.runtime.Sleeper;
 import io.delayline.runtime.WorkerLoop;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -28,60 +25,46 @@ final class ReplicaFactory {
 
   private ReplicaFactory() {}
 
-  /** Storage and delivery, which the other stages share, and the drain, which connects them. */
-  record DeliveryStages(
-      CancellationFactory.Cancellation cancellation,
-      StorageFactory.Storage storage,
-      DeliveryFactory.Delivery delivery,
-      SeriesFactory.Series series,
-      DrainFactory.Drain drain) {}
-
-  static DeliveryStages createDeliveryStages(ReplicaContext context, Consumer<Duration> lateness) {
-    var scaling = context.config().scaling();
-    var forecast =
-        new ScalingForecast(
-            scaling.maxReplicas(),
-            scaling.replicaRate(),
-            context.config().cancelForecast(),
-            context.wall(),
-            context.lifecycle());
-    context.lifecycle().addProblemCheck(forecast::problem);
-    context.lifecycle().addProblemCheck(forecast::cancelProblem);
-    var backlog =
-        new BacklogCounter(context.ports().backlog(), forecast, context.wall(), context.nanos())
-            .withGauges(context.registry());
-    var cancellation = CancellationFactory.create(context, backlog);
-    var delivery = DeliveryFactory.create(context, lateness.andThen(forecast::delivered));
-    var storage = StorageFactory.create(context, delivery.history(), backlog);
-
-    var series = SeriesFactory.create(context, storage, delivery, cancellation.limit());
-    var drain =
-        new DrainFactory(context, storage, cancellation, delivery, series.occurrences()).create();
-    return new DeliveryStages(cancellation, storage, delivery, series, drain);
+  /** Builds the features from the two parts of the relay that they need from the start. */
+  interface FeatureFactory {
+    Features create(ReplicaContext context, DeliveryTimer timer, ShardCountCache shards);
   }
 
-  static Result create(ReplicaContext context, Consumer<Duration> lateness) {
-    DeliveryStages stages = createDeliveryStages(context, lateness);
+  /** Storage and delivery, which the other stages share, and the drain, which connects them. */
+  record DeliveryStages(
+      Features features,
+      Features.Handlers handlers,
+      StorageFactory.Storage storage,
+      DeliveryFactory.Delivery delivery,
+      DrainFactory.Drain drain) {}
+
+  static DeliveryStages createDeliveryStages(
+      ReplicaContext context, Consumer<Duration> lateness, FeatureFactory featureFactory) {
+    Sleeper timerSleeper = context.host().newSleeper();
+    var timer = new DeliveryTimer(context.wall(), context.nanos(), context.clock(), timerSleeper);
+    var shards = new ShardCountCache();
+    Features features = featureFactory.create(context, timer, shards);
+    var delivery = DeliveryFactory.create(context, timer, timerSleeper, lateness, features);
+    var storage = StorageFactory.create(context, shards, features);
+    Features.Handlers handlers = features.handlers(storage, delivery);
+    var drain = new DrainFactory(context, storage, delivery, features, handlers).create();
+    return new DeliveryStages(features, handlers, storage, delivery, drain);
+  }
+
+  static Result create(
+      ReplicaContext context, Consumer<Duration> lateness, FeatureFactory featureFactory) {
+    DeliveryStages stages = createDeliveryStages(context, lateness, featureFactory);
+    Features features = stages.features();
     var storage = stages.storage();
     var delivery = stages.delivery();
-    var series = stages.series();
     var drain = stages.drain();
-    IntakeLoop intake = IntakeFactory.create(context, storage, stages.cancellation(), delivery);
-    CancelLog cancelLog = stages.cancellation().log();
-    Runnable onTick =
-        () -> {
-          series.onTick().run();
-          if (context.config().cancellation().mode() != Config.CancelMode.OFF) {
-            cancelLog.onTick();
-          }
-        };
-    var promotion = PromotionFactory.create(context, storage, delivery, onTick);
+    IntakeLoop intake =
+        IntakeFactory.create(context, storage, delivery, features, stages.handlers().messages());
+    var promotion =
+        PromotionFactory.create(context, storage, delivery, features.listener(), stages.handlers());
 
-    List<WorkerLoop> sources = new ArrayList<>();
-    // On a new table, records taken in without a checkpoint would overflow for minutes.
-    BooleanSupplier ready = () -> storage.shards().isKnown() && delivery.purges().hasRules();
-    sources.addAll(
-        IntakeFactory.createLoops(context, intake, ready, stages.cancellation().limit()));
+    List<WorkerLoop> sources =
+        new ArrayList<>(IntakeFactory.createLoops(context, intake, storage, features));
     sources.addAll(drain.receivers());
     sources.addAll(promotion.sources());
 
@@ -97,27 +80,23 @@ final class ReplicaFactory {
             new Replica.StageControls(
                 () -> {
                   promotion.ticks().stop();
-                  series.stopSweep().run();
-                  cancelLog.stop();
+                  stages.handlers().stop().run();
                   drain.stopWaitingWork();
                 },
                 intake::close,
                 () -> drain.leaseCount() + storage.parking().pendingRollbacks().getAsInt(),
                 drain::releaseLeases),
-            closeActions(context, storage),
+            closeActions(context, features),
             context.lifecycle(),
             context.host());
     return new Result(replica, delivery.timer());
   }
 
-  private static List<Replica.CloseAction> closeActions(
-      ReplicaContext context, StorageFactory.Storage storage) {
+  private static List<Replica.CloseAction> closeActions(ReplicaContext context, Features features) {
     return List.of(
         context.ports().closeProducers(),
         timeout -> {
-          Duration flushTimeout = timeout.dividedBy(4);
-          storage.journal().close(flushTimeout);
-          storage.backlog().close(flushTimeout);
+          features.close(timeout.dividedBy(2));
           context.host().close(timeout.dividedBy(2));
         },
         context.ports().closeClients());

@@ -2,14 +2,18 @@ package io.delayline.app;
 
 import io.delayline.app.DeliveryFactory.Delivery;
 import io.delayline.app.StorageFactory.Storage;
+import io.delayline.feature.backlog.BacklogCounter;
 import io.delayline.feature.requests.cancel.WatermarkLimit;
 import io.delayline.feature.requests.series.OccurrenceHandler;
 import io.delayline.feature.requests.series.SeriesContinuer;
 import io.delayline.feature.requests.series.SeriesEnder;
+import io.delayline.feature.requests.series.SeriesMessageHandler;
 import io.delayline.feature.requests.series.SeriesReporter;
 import io.delayline.feature.requests.series.SeriesStopper;
 import io.delayline.feature.requests.series.SeriesSweep;
 import io.delayline.feature.requests.series.SuccessorWriter;
+import io.delayline.relay.DeliveryGate;
+import io.delayline.relay.MessageHandler;
 import io.delayline.runtime.CallPurpose;
 import io.delayline.runtime.Host;
 import io.delayline.runtime.Tuning;
@@ -19,23 +23,29 @@ final class SeriesFactory {
   /**
    * @param onTick runs when this replica has handled a tick
    */
-  record Series(OccurrenceHandler occurrences, Runnable onTick, Runnable stopSweep) {}
+  record Series(MessageHandler handler, Runnable onTick, Runnable stopSweep) {}
 
   private SeriesFactory() {}
 
   static Series create(
-      ReplicaContext context, Storage storage, Delivery delivery, WatermarkLimit limit) {
+      ReplicaContext context,
+      Storage storage,
+      Delivery delivery,
+      RequestsFactory requests,
+      DeliveryGate gate,
+      BacklogCounter backlog) {
+    WatermarkLimit limit = requests.limit();
     var reporter =
         new SeriesReporter(
             context.registry(),
-            CancellationFactory.createPublisher(context),
+            EventsFactory.createPublisher(context),
             context.newWarningLogger(OccurrenceHandler.class),
             context.wall());
     var successors =
         new SuccessorWriter(
             storage.packer(),
             storage.queue().withPurpose(CallPurpose.DRAIN),
-            storage.backlog()::accepted,
+            backlog::accepted,
             context.host());
     var occurrences =
         new OccurrenceHandler(
@@ -46,8 +56,9 @@ final class SeriesFactory {
             storage.drainBudget().share(Tuning.CLAIM_BUDGET_DIVISOR),
             context.clock(),
             context.host());
+    var handler = new SeriesMessageHandler(occurrences, limit, requests.check(), gate);
     if (context.config().cancellation().idIndex().isEmpty()) {
-      return new Series(occurrences, () -> {}, () -> {});
+      return new Series(handler, () -> {}, () -> {});
     }
     Host host = context.host();
     var sweep =
@@ -65,7 +76,7 @@ final class SeriesFactory {
                     && limit.waited().compareTo(SeriesContinuer.OVERDUE_AFTER.dividedBy(2)) < 0,
             host);
     context.lifecycle().addProblemCheck(sweep::problem);
-    return new Series(occurrences, sweep::start, sweep::stop);
+    return new Series(handler, sweep::start, sweep::stop);
   }
 
   /** Each has its own circuit breaker. */

@@ -4,13 +4,8 @@ import io.delayline.codec.BundleBase64;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
 import io.delayline.config.Config;
-import io.delayline.feature.backlog.BacklogCounter;
-import io.delayline.feature.events.LifecycleEventRecorder;
-import io.delayline.feature.journal.IrregularRecords;
-import io.delayline.feature.journal.JournalEntry;
-import io.delayline.feature.journal.JournalWriter;
-import io.delayline.feature.journal.QueueSettingsRecorder;
-import io.delayline.feature.requests.series.Occurrence;
+import io.delayline.relay.RecoveryLog;
+import io.delayline.relay.RelayListener;
 import io.delayline.relay.checkpoint.CheckpointMonitor;
 import io.delayline.relay.checkpoint.CheckpointStore;
 import io.delayline.relay.checkpoint.ShardCountCache;
@@ -29,29 +24,24 @@ import io.delayline.relay.payload.PayloadMetrics;
 import io.delayline.relay.payload.PayloadOffloader;
 import io.delayline.relay.payload.PayloadStorage;
 import io.delayline.relay.payload.PayloadWriter;
-import io.delayline.relay.queue.BurstRouter;
-import io.delayline.relay.queue.DelayQueue;
 import io.delayline.relay.queue.QueueLagTracker;
 import io.delayline.relay.queue.QueueWriter;
 import io.delayline.relay.queue.ShrinkingDelayQueue;
 import io.delayline.runtime.CallPurpose;
 import io.delayline.runtime.Host;
 import io.delayline.runtime.InFlightBudget;
-import io.delayline.runtime.LoopStep;
 import io.delayline.runtime.MeterNames;
 import io.delayline.runtime.Sleeper;
 import io.delayline.runtime.Tuning;
 import io.delayline.runtime.WorkerLoop;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
-/** Builds the writers of SQS, DynamoDB and S3, which intake, promotion and the drain share. */
+/** Builds the writers of SQS and DynamoDB, which intake, promotion and the drain share. */
 final class StorageFactory {
   static final BundleCodec CODEC = new BundleCodec();
 
@@ -66,10 +56,7 @@ final class StorageFactory {
       ShardCountCache shards,
       Parking parking,
       PayloadStorage payloads,
-      Optional<TierFactory> tier,
       InFlightBudget drainBudget,
-      BacklogCounter backlog,
-      JournalWriter journal,
       List<WorkerLoop> workers) {}
 
   /**
@@ -81,81 +68,50 @@ final class StorageFactory {
       ParkedRowFactory rows,
       InFlightBudget budget,
       WorkerLoop rollback,
-      IntSupplier pendingRollbacks,
-      IrregularRecords irregular) {}
+      IntSupplier pendingRollbacks) {}
 
   private StorageFactory() {}
 
-  static Storage create(
-      ReplicaContext context, LifecycleEventRecorder history, BacklogCounter backlog) {
+  static Storage create(ReplicaContext context, ShardCountCache shards, Features features) {
     Config config = context.config();
     var packer = new BundlePacker(CODEC, config.shortDelay().bundleBytes());
     var queueLag = new QueueLagTracker(context.wall(), context.nanos(), context.limits().lead());
-    var shards = new ShardCountCache();
     CheckpointStore checkpoints =
         config.validating(context.ports().checkpoints(), context.wall(), context.clock());
-    var journal =
-        new JournalWriter(
-            context.ports().journal(), config.recordedValues(), shards::isKnown, context.host());
-    Optional<TierFactory> tier =
-        config.tier().bucket().map(_ -> TierFactory.of(context, shards, history));
     InFlightBudget drainBudget = context.newBudget("drain");
-    PayloadStorage payloads = createPayloadStorage(context, packer, tier, drainBudget);
-    QueueWriter queue = createQueueWriter(context, payloads.writer());
-    Parking parking = createParking(context, queue, checkpoints, shards, history, journal);
-    List<WorkerLoop> workers =
-        List.of(
-            checkpointLoop(context, checkpoints, shards, journal),
-            backlogLoop(context, backlog, journal),
-            parking.rollback());
+    PayloadStorage payloads =
+        createPayloadStorage(context, packer, features.payloads(), drainBudget);
+    QueueWriter queue = createQueueWriter(context, payloads.writer(), features);
+    Parking parking =
+        createParking(
+            context, queue, checkpoints, shards, features.listener(), features.recoveryLog());
+    List<WorkerLoop> workers = new ArrayList<>();
+    workers.add(checkpointLoop(context, checkpoints, shards, features.recoveryLog()));
+    workers.addAll(features.loops());
+    workers.add(parking.rollback());
     return new Storage(
-        packer,
-        queue,
-        queueLag,
-        checkpoints,
-        shards,
-        parking,
-        payloads,
-        tier,
-        drainBudget,
-        backlog,
-        journal,
-        workers);
+        packer, queue, queueLag, checkpoints, shards, parking, payloads, drainBudget, workers);
   }
 
   /**
-   * Creates the queue writer. Only the delay queue shrinks bundles, because a bundle that the burst
-   * queue refuses is sent to the delay queue.
+   * Creates the queue writer. Only the delay queue shrinks bundles, because a router sends it the
+   * bundles that another queue refuses.
    */
-  private static QueueWriter createQueueWriter(ReplicaContext context, PayloadWriter payloads) {
+  private static QueueWriter createQueueWriter(
+      ReplicaContext context, PayloadWriter payloads, Features features) {
     var budget =
         new InFlightBudget(
             Tuning.QUEUE_CALLS / 2,
             context.config().inFlight().bytesPerSide() / Tuning.PAYLOAD_BUDGET_DIVISOR);
-    var shrinker = new BundleShrinker(CODEC, payloads, Occurrence::is, budget);
+    var shrinker = new BundleShrinker(CODEC, payloads, features::isHandled, budget);
     var queue = new ShrinkingDelayQueue(context.ports().queue(), shrinker, context.nanos());
     return new QueueWriter(
         queue,
-        createBurstRouter(context, queue),
+        features.router(queue),
         context.wall(),
         context.clock(),
         context.limits(),
         context.host().random());
-  }
-
-  private static Optional<BurstRouter> createBurstRouter(
-      ReplicaContext context, DelayQueue delayQueue) {
-    return context
-        .ports()
-        .burstQueue()
-        .filter(_ -> context.config().burst().writes())
-        .map(burstQueue ->
-            new BurstRouter(
-                delayQueue,
-                burstQueue,
-                context.config().inFlight().recordsPerSide(),
-                context.config().inFlight().bytesPerSide(),
-                context.host()));
   }
 
   private static Parking createParking(
@@ -163,8 +119,8 @@ final class StorageFactory {
       QueueWriter queue,
       CheckpointStore checkpoints,
       ShardCountCache shards,
-      LifecycleEventRecorder history,
-      JournalWriter journal) {
+      RelayListener listener,
+      RecoveryLog recovery) {
     Config config = context.config();
     MeterRegistry registry = context.registry();
     ParkedStore store = context.ports().store();
@@ -176,18 +132,10 @@ final class StorageFactory {
     var rate = new AdaptiveRateLimiter(context.nanos());
     registry.gauge(MeterNames.PARKING_RATE, rate, AdaptiveRateLimiter::rate);
 
-    var metrics = new ParkMetrics(registry, history);
-    var irregular = new IrregularRecords(journal, context.wall());
+    var metrics = new ParkMetrics(registry, listener);
     Sleeper sleeper = context.host().newSleeper();
     var rollback =
-        new RowRollback(
-            store,
-            checkpoints,
-            context.ports().journal(),
-            context.wall(),
-            budget,
-            sleeper,
-            metrics);
+        new RowRollback(store, checkpoints, recovery, context.wall(), budget, sleeper, metrics);
     Function<ParkMetrics, RowParker> newParker =
         counts ->
             new RowParker(
@@ -200,7 +148,7 @@ final class StorageFactory {
                 context.wall(),
                 context.limits(),
                 counts,
-                irregular::overflowed);
+                listener::overflowed);
 
     int bundleBytes = config.shortDelay().bundleBytes();
     var rows =
@@ -208,27 +156,22 @@ final class StorageFactory {
             bundleBytes, shards, config.parking().ttlGrace(), context.host().random());
     return new Parking(
         newParker.apply(metrics),
-        () -> newParker.apply(ParkMetrics.forRegrouping(registry)),
+        () -> newParker.apply(ParkMetrics.forRecordsParkedBefore(registry)),
         rows,
         budget,
         new WorkerLoop("rollback", rollback, sleeper, context.host()),
-        rollback::awaitable,
-        irregular);
+        rollback::awaitable);
   }
 
   private static PayloadStorage createPayloadStorage(
       ReplicaContext context,
       BundlePacker packer,
-      Optional<TierFactory> tier,
+      PayloadOffloader offloader,
       InFlightBudget drainBudget) {
     Config config = context.config();
     Host host = context.host();
     ChunkStore store = context.ports().chunks();
-    var chunker =
-        new PayloadChunker(
-            CODEC,
-            store.chunkBytes(),
-            tier.map(TierFactory::payloads).orElse(PayloadOffloader.NONE));
+    var chunker = new PayloadChunker(CODEC, store.chunkBytes(), offloader);
     var metrics = new PayloadMetrics(context.registry());
     // A record stays inline if its Base64 form fits both an SQS message and a table item.
     long itemBytes =
@@ -254,7 +197,7 @@ final class StorageFactory {
       ReplicaContext context,
       CheckpointStore checkpoints,
       ShardCountCache shards,
-      JournalWriter journal) {
+      RecoveryLog recovery) {
     Config config = context.config();
     Sleeper sleeper = context.host().newSleeper();
     var monitor =
@@ -266,41 +209,10 @@ final class StorageFactory {
             config.parking().tickPeriod(),
             config.shortDelay().shortDelayMax(),
             config.service().maxClockSkew(),
-            () -> {
-              // A recovery relies on this entry, so a failed write postpones the checkpoint.
-              context
-                  .ports()
-                  .journal()
-                  .put(new JournalEntry.CheckpointCreated(context.wall().instant()));
-              journal.foundEmptyTable();
-            },
+            recovery::beforeFirstCheckpoint,
             sleeper);
     context.lifecycle().addProblemCheck(monitor::problem);
     monitor.withGauges(context.registry());
     return new WorkerLoop("control", monitor, sleeper, context.host());
-  }
-
-  private static WorkerLoop backlogLoop(
-      ReplicaContext context, BacklogCounter backlog, JournalWriter journal) {
-    Config config = context.config();
-    Host host = context.host();
-    List<String> queues =
-        new ArrayList<>(List.of(config.shortDelay().delayQueue(), config.parking().tickQueue()));
-    config.burst().queue().ifPresent(queues::add);
-    var recorder =
-        new QueueSettingsRecorder(
-            queues, context.ports().queueSettings(), context.ports().journal(), host);
-    LoopStep step =
-        () -> {
-          if (recorder.recordIfDue()) {
-            // Ends the step here, because the timeouts of all its calls together would look like a
-            // stall.
-            return true;
-          }
-          journal.flush();
-          backlog.flushAndRefresh();
-          return false;
-        };
-    return new WorkerLoop("backlog", step, host.newSleeper(), host, Duration.ofSeconds(1));
   }
 }

@@ -3,9 +3,11 @@ package io.delayline.app;
 import io.delayline.codec.BundleCodec;
 import io.delayline.config.Config;
 import io.delayline.feature.events.LifecycleEventRecorder;
+import io.delayline.feature.journal.JournalWriter;
 import io.delayline.feature.tier.ObjectStore;
 import io.delayline.feature.tier.ReferenceRowFactory;
 import io.delayline.feature.tier.S3PayloadOffloader;
+import io.delayline.feature.tier.SliceBundleHandler;
 import io.delayline.feature.tier.SliceForwarder;
 import io.delayline.feature.tier.SliceReader;
 import io.delayline.feature.tier.SliceReferenceBatcher;
@@ -93,12 +95,19 @@ public final class TierFactory {
     return new S3PayloadOffloader(writer, reader, costs, metrics);
   }
 
-  SliceReferenceBatcher joiner(DelayQueue queue) {
-    return new SliceReferenceBatcher(
-        referenceRows.schedule(), maxFootprint, queue.limits().messageBytes());
+  SliceBundleHandler handler(
+      DelayQueue queue,
+      StorageFactory.Storage storage,
+      MessageDeliverer deliverer,
+      JournalWriter journal) {
+    var batcher =
+        new SliceReferenceBatcher(
+            referenceRows.schedule(), maxFootprint, queue.limits().messageBytes());
+    return new SliceBundleHandler(batcher, workQueue(storage, deliverer, journal));
   }
 
-  SliceWorkQueue workQueue(StorageFactory.Storage storage, MessageDeliverer deliverer) {
+  private SliceWorkQueue workQueue(
+      StorageFactory.Storage storage, MessageDeliverer deliverer, JournalWriter journal) {
     var forwarder =
         new SliceForwarder(
             codec,
@@ -112,13 +121,7 @@ public final class TierFactory {
             metrics);
     return new SliceWorkQueue(
         new SliceResolver(
-            reader,
-            forwarder,
-            storage.queueLag(),
-            maxFootprint,
-            storage.journal()::regrouped,
-            host,
-            metrics),
+            reader, forwarder, storage.queueLag(), maxFootprint, journal::regrouped, host, metrics),
         maxFootprint,
         host.threads());
   }

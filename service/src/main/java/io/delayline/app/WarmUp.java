@@ -184,7 +184,8 @@ final class WarmUp {
     var stages =
         ReplicaFactory.createDeliveryStages(
             new ReplicaContext(config, decorated, host, registry, new ReplicaLifecycle()),
-            ReplicaTelemetry.latenessRecorder(registry));
+            ReplicaTelemetry.latenessRecorder(registry),
+            AllFeatures::new);
     return Stream.of(
             stages.delivery().workers(), stages.drain().workers(), stages.drain().receivers())
         .flatMap(List::stream)

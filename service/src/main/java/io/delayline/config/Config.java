@@ -8,6 +8,7 @@ import io.delayline.feature.backlog.CancelForecast;
 import io.delayline.feature.installation.InstallationSettings;
 import io.delayline.feature.requests.cancel.CancelPolicy;
 import io.delayline.feature.requests.cancel.MarkerLimits;
+import io.delayline.feature.requests.headers.RequestDecoder;
 import io.delayline.model.PartitionerRule;
 import io.delayline.model.RetryPolicy;
 import io.delayline.model.Route;
@@ -16,7 +17,7 @@ import io.delayline.model.TopicPatterns;
 import io.delayline.relay.checkpoint.CheckpointStore;
 import io.delayline.relay.checkpoint.ValidatingCheckpointStore;
 import io.delayline.relay.checkpoint.ValidatingCheckpointStore.PlausibleRange;
-import io.delayline.relay.headers.RecordDecoder;
+import io.delayline.relay.headers.MessageDecoder;
 import io.delayline.relay.payload.PayloadWriter;
 import io.delayline.runtime.AwsPrices;
 import io.delayline.runtime.ClockSkewMonitor;
@@ -136,14 +137,14 @@ public record Config(
   }
 
   /** Creates the decoder that a replica with these settings uses. */
-  public RecordDecoder recordDecoder() {
-    return new RecordDecoder(
-            targetRules(),
-            rules.levels(),
-            rules.horizon(),
-            rules.retries(),
-            cancellation.mode().acceptsCancels())
+  public RequestDecoder recordDecoder() {
+    return new RequestDecoder(messageDecoder(), cancellation.mode().acceptsCancels())
         .withIdIndex(cancellation.idIndex());
+  }
+
+  /** Creates a decoder that knows no cancels, replacements or series. */
+  public MessageDecoder messageDecoder() {
+    return new MessageDecoder(targetRules(), rules.levels(), rules.horizon(), rules.retries());
   }
 
   /**

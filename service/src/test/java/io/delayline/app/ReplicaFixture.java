@@ -97,7 +97,9 @@ public final class ReplicaFixture {
     var context =
         new ReplicaContext(
             config, DecoratedPorts.of(ports, config, host, calls), host, registry, lifecycle);
-    this.replica = ReplicaFactory.create(context, registry.timer("lateness")::record).replica();
+    this.replica =
+        ReplicaFactory.create(context, registry.timer("lateness")::record, AllFeatures::new)
+            .replica();
   }
 
   /** Parses settings whose names omit the {@code DELAYLINE_} prefix. */

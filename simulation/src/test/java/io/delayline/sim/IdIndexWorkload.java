@@ -3,7 +3,7 @@ package io.delayline.sim;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.order.RecordPosition;
-import io.delayline.relay.headers.UpToParameter;
+import io.delayline.order.UpToParameter;
 import io.delayline.relay.intake.SourcePartition;
 import io.delayline.sim.SimLedger.TrackedRecord;
 import java.time.Instant;

@@ -1,6 +1,8 @@
 package io.delayline.ops.change;
 
 import io.delayline.adapter.kafka.admin.ConsumerGroupLag;
+import io.delayline.feature.requests.headers.CancelRecord;
+import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.index.IndexedMessage;
@@ -60,10 +62,10 @@ record LaterRecords(boolean mayExist, Optional<RecordOrigin> unprocessedRequest)
 
   private static boolean cancels(DecodedRecord record, IndexedMessage message, IndexKey key) {
     return switch (record) {
-      case DecodedRecord.Indexed(var entry, var next) ->
+      case IndexedRecord(var entry, var next) ->
           (entry.kind() == IndexEntry.EntryKind.REQUEST && entry.key().equals(key))
               || next.filter(rest -> cancels(rest, message, key)).isPresent();
-      case DecodedRecord.Cancellation(var cancel, _) -> cancel.subject().equals(message.subject());
+      case CancelRecord(var cancel, _) -> cancel.subject().equals(message.subject());
       default -> false;
     };
   }

@@ -3,6 +3,7 @@ package io.delayline.ops.change;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.delayline.client.Schedule;
+import io.delayline.feature.requests.headers.SeriesHeaderParser;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.model.ApplicationId;
@@ -15,8 +16,7 @@ import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.OperatorRecords;
 import io.delayline.ops.find.MessageContentReader;
 import io.delayline.order.RecordPosition;
-import io.delayline.relay.headers.SeriesHeaderParser;
-import io.delayline.relay.headers.UpToParameter;
+import io.delayline.order.UpToParameter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

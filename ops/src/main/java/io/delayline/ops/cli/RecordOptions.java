@@ -2,10 +2,10 @@ package io.delayline.ops.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.delayline.feature.requests.headers.SeriesHeaderParser;
 import io.delayline.model.Header;
 import io.delayline.model.PrintableText;
 import io.delayline.ops.send.OutgoingRecord;
-import io.delayline.relay.headers.SeriesHeaderParser;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -5,11 +5,12 @@ import io.delayline.config.Config;
 import io.delayline.config.RecordedSettings;
 import io.delayline.feature.journal.JournalEntry;
 import io.delayline.feature.journal.JournalStore;
+import io.delayline.feature.requests.headers.RequestDecoder;
 import io.delayline.model.DurationFormat;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.TargetRules;
 import io.delayline.model.TopicPatterns;
-import io.delayline.relay.headers.RecordDecoder;
+import io.delayline.relay.headers.MessageDecoder;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Instant;
 import java.util.Collections;
@@ -27,7 +28,8 @@ import java.util.Set;
  * @param decoder if the rules are unknown, has every feature on, and allows any target and delay
  * @param warning why the rules are unknown; empty if they are known
  */
-public record ReplicaRules(DeploymentClient client, RecordDecoder decoder, Optional<String> warning)
+public record ReplicaRules(
+    DeploymentClient client, RequestDecoder decoder, Optional<String> warning)
     implements AutoCloseable {
   /** Reads the rules for the command's delay topics. A failure only makes them unknown. */
   public static ReplicaRules read(DeploymentClient own) {
@@ -70,11 +72,9 @@ public record ReplicaRules(DeploymentClient client, RecordDecoder decoder, Optio
     var targets =
         new TargetRules(config.topics().delayTopics(), config.deadLetterTopics(), List.of("*"));
     var lenient =
-        new RecordDecoder(
-            targets,
-            config.rules().levels(),
-            DurationFormat.LONGEST,
-            config.rules().retries(),
+        new RequestDecoder(
+            new MessageDecoder(
+                targets, config.rules().levels(), DurationFormat.LONGEST, config.rules().retries()),
             true);
     return new ReplicaRules(
         own.withRulesOf(config),

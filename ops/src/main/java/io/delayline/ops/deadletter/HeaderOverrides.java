@@ -1,11 +1,11 @@
 package io.delayline.ops.deadletter;
 
+import io.delayline.feature.requests.headers.SeriesHeaderParser;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.HeaderProperty;
 import io.delayline.model.PrintableText;
-import io.delayline.relay.headers.SeriesHeaderParser;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;

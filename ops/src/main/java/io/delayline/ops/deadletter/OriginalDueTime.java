@@ -1,5 +1,6 @@
 package io.delayline.ops.deadletter;
 
+import io.delayline.feature.requests.headers.SeriesHeaderParser;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
@@ -8,7 +9,6 @@ import io.delayline.model.RecordOrigin;
 import io.delayline.model.RejectReason;
 import io.delayline.model.SourceRecord;
 import io.delayline.relay.headers.RecordDecoder;
-import io.delayline.relay.headers.SeriesHeaderParser;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package io.delayline.ops.deadletter;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.delayline.feature.requests.headers.SeriesHeaderParser;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.model.ApplicationId;
 import io.delayline.model.Header;
@@ -14,8 +15,7 @@ import io.delayline.model.SourceRecord;
 import io.delayline.model.TargetRules;
 import io.delayline.model.WholeNumberParser;
 import io.delayline.order.RecordPosition;
-import io.delayline.relay.headers.SeriesHeaderParser;
-import io.delayline.relay.headers.UpToParameter;
+import io.delayline.order.UpToParameter;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.time.Instant;

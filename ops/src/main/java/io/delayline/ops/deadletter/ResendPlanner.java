@@ -1,5 +1,7 @@
 package io.delayline.ops.deadletter;
 
+import io.delayline.feature.requests.headers.CancelRecord;
+import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.model.DelayedMessage;
@@ -115,10 +117,10 @@ record ResendPlanner(
     private @Nullable Instant byId;
 
     void add(DecodedRecord record, Instant written) {
-      if (record instanceof DecodedRecord.Indexed indexed) {
+      if (record instanceof IndexedRecord indexed) {
         byId = indexed.entry().kind() == IndexEntry.EntryKind.REQUEST ? written : byId;
         indexed.next().ifPresent(next -> add(next, written));
-      } else if (record instanceof DecodedRecord.Cancellation cancellation) {
+      } else if (record instanceof CancelRecord cancellation) {
         byDueTime.put(cancellation.cancel().subject(), written);
       }
     }

@@ -1,5 +1,7 @@
 package io.delayline.ops.find;
 
+import io.delayline.feature.requests.headers.CancelRecord;
+import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
@@ -52,10 +54,8 @@ record KafkaRequestSearch(DeploymentClient client, Duration scanTime) implements
             Optional.of(since),
             (position, record) -> {
               DecodedRecord request =
-                  record instanceof DecodedRecord.Indexed(_, var next)
-                      ? next.orElse(record)
-                      : record;
-              if (request instanceof DecodedRecord.Cancellation(var cancel, var replacement)
+                  record instanceof IndexedRecord(_, var next) ? next.orElse(record) : record;
+              if (request instanceof CancelRecord(var cancel, var replacement)
                   && cancel.subject().equals(subject)
                   && requests.contains(cancel.position().origin())) {
                 found.put(

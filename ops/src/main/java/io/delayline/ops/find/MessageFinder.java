@@ -3,6 +3,8 @@ package io.delayline.ops.find;
 import io.delayline.adapter.kafka.OperatorClients;
 import io.delayline.client.MessageHandle;
 import io.delayline.config.Config;
+import io.delayline.feature.requests.headers.CancelRecord;
+import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.index.IndexedMessage;
@@ -254,14 +256,14 @@ public record MessageFinder(DeploymentClient client, FindOptions options) {
     }
     return switch (client.decode(record)) {
       case DecodedRecord.Rejected(var rejection) -> findRejected(origin, rejection);
-      case DecodedRecord.Cancellation(var cancel, var replacement) when replacement.isEmpty() ->
+      case CancelRecord(var cancel, var replacement) when replacement.isEmpty() ->
           findById(
               cancel.subject().topic(),
               cancel.subject().id().delayId(),
               cancel.subject().id().due());
-      case DecodedRecord.Indexed cancel when cancel.messageToDeliver().isEmpty() ->
+      case IndexedRecord cancel when cancel.messageToDeliver().isEmpty() ->
           findByMeanings(List.of(IdSelector.of(cancel.entry().key())));
-      case DecodedRecord.Indexed definition when definition.entry().isSeries() ->
+      case IndexedRecord definition when definition.entry().isSeries() ->
           findDefinition(definition.entry());
       case DecodedRecord decoded -> {
         DelayedMessage message = decoded.messageToDeliver().orElseThrow();

@@ -1,9 +1,10 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
+import io.delayline.feature.requests.headers.CancelRecord;
+import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexKey;
-import io.delayline.relay.headers.DecodedRecord;
 import java.time.Instant;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -63,12 +64,10 @@ final class CancellableIds {
    * A replacement by due time has a marker at its own position, for the message that it replaces.
    */
   synchronized void onRecord(SourceReader.TopicRecord record) {
-    if (record.decoded() instanceof DecodedRecord.Indexed(IndexEntry entry, var next)
+    if (record.decoded() instanceof IndexedRecord(IndexEntry entry, var next)
         && entry.scheduled().isPresent()
         && (isWaiting(entry) || entry.isSeries() || !record.settled())
-        && (!isMarked(entry)
-            || entry.isSeries()
-            || next.orElse(null) instanceof DecodedRecord.Cancellation)) {
+        && (!isMarked(entry) || entry.isSeries() || next.orElse(null) instanceof CancelRecord)) {
       hashes.set(hash(entry.key()));
     }
   }

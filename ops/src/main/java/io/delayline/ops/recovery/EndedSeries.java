@@ -1,13 +1,13 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.feature.requests.cancel.CancelStatusQuery;
+import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexRange;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.series.SeriesState;
 import io.delayline.feature.requests.series.SeriesStopper;
 import io.delayline.model.MessageId;
-import io.delayline.relay.headers.DecodedRecord;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +64,7 @@ record EndedSeries(RecoveryContext context, RecoveryTable table) {
   }
 
   private List<SeriesState> definitionsOfItsId(SourceReader.TopicRecord record) {
-    return record.decoded() instanceof DecodedRecord.Indexed(IndexEntry entry, _)
+    return record.decoded() instanceof IndexedRecord(IndexEntry entry, _)
             && entry.kind() == IndexEntry.EntryKind.REQUEST
         ? table
             .stores()

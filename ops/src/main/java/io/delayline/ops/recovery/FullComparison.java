@@ -3,12 +3,12 @@ package io.delayline.ops.recovery;
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
 import io.delayline.feature.journal.JournalEntry;
 import io.delayline.feature.requests.cancel.ScannedCancels;
+import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.model.DelayedMessage;
 import io.delayline.order.WriteOrder;
 import io.delayline.relay.checkpoint.CheckpointSnapshot;
 import io.delayline.relay.checkpoint.ShardExpander;
-import io.delayline.relay.headers.DecodedRecord;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
@@ -117,8 +117,7 @@ public final class FullComparison implements Recovery {
       lostCancels.onRecord(record);
       // An unsettled definition counts, because its first occurrence may be long past.
       record.decoded().messageToDeliver().ifPresent(series::onMessage);
-      if (record.decoded() instanceof DecodedRecord.Indexed(IndexEntry entry, _)
-          && entry.isSeries()) {
+      if (record.decoded() instanceof IndexedRecord(IndexEntry entry, _) && entry.isSeries()) {
         series.onDefinition(entry);
       }
     }

@@ -2,6 +2,8 @@ package io.delayline.ops.recovery;
 
 import io.delayline.feature.requests.cancel.CancelRequest;
 import io.delayline.feature.requests.cancel.CancellationCheck;
+import io.delayline.feature.requests.headers.CancelRecord;
+import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.marker.CancelKey;
@@ -69,7 +71,7 @@ final class LostCancels {
     RecordPosition position = RecordPosition.of(record.source());
     DecodedRecord decoded = record.decoded();
     Optional<IndexKey> indexKey =
-        decoded instanceof DecodedRecord.Indexed indexed
+        decoded instanceof IndexedRecord indexed
             ? Optional.of(indexed.entry().key())
             : Optional.empty();
     decoded
@@ -79,7 +81,7 @@ final class LostCancels {
             messages.offer(
                 new Message(
                     new CancelKey(message.target().topic(), message.id()), position, indexKey)));
-    if (decoded instanceof DecodedRecord.Indexed(IndexEntry entry, var next)) {
+    if (decoded instanceof IndexedRecord(IndexEntry entry, var next)) {
       if (entry.kind() == IndexEntry.EntryKind.REQUEST
           && !entry.isDefinition()
           && !inventory.indexEntries.contains(position)) {
@@ -87,7 +89,7 @@ final class LostCancels {
       }
       decoded = next.orElse(decoded);
     }
-    if (decoded instanceof DecodedRecord.Cancellation(CancelRequest cancel, _)
+    if (decoded instanceof CancelRecord(CancelRequest cancel, _)
         && !inventory.markers.contains(cancel.position())) {
       CancelKey subject = cancel.subject();
       requests.offer(

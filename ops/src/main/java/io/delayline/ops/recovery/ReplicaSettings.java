@@ -3,8 +3,8 @@ package io.delayline.ops.recovery;
 import io.delayline.config.Config;
 import io.delayline.feature.journal.JournalEntry;
 import io.delayline.feature.journal.JournalStore;
+import io.delayline.feature.requests.headers.RequestDecoder;
 import io.delayline.ops.client.ReplicaRules;
-import io.delayline.relay.headers.RecordDecoder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ public final class ReplicaSettings {
   /**
    * Settings, and the range of timestamps of the records that a replica may have read with them.
    */
-  private record Period(Config config, RecordDecoder decoder, Instant from, Instant to) {}
+  private record Period(Config config, RequestDecoder decoder, Instant from, Instant to) {}
 
   private final Map<String, String> values = new HashMap<>();
   private final Period current;
@@ -114,21 +114,21 @@ public final class ReplicaSettings {
     return periods.stream().filter(period -> period.to().isAfter(time)).map(Period::config);
   }
 
-  RecordDecoder currentDecoder() {
+  RequestDecoder currentDecoder() {
     return current.decoder();
   }
 
   /** The decoders that may have read a record with this timestamp, oldest first. */
-  Stream<RecordDecoder> decodersOf(Instant written) {
+  Stream<RequestDecoder> decodersOf(Instant written) {
     return decoders(written, period -> !written.isBefore(period.from()));
   }
 
   /** Like {@link #decodersOf}, for a record that may have been read at any time until now. */
-  Stream<RecordDecoder> decodersSince(Instant written) {
+  Stream<RequestDecoder> decodersSince(Instant written) {
     return decoders(written, _ -> true);
   }
 
-  private Stream<RecordDecoder> decoders(Instant written, Predicate<Period> mayHaveRead) {
+  private Stream<RequestDecoder> decoders(Instant written, Predicate<Period> mayHaveRead) {
     Stream<Period> recorded =
         periods.stream().filter(period -> written.isBefore(period.to())).filter(mayHaveRead);
     return Stream.concat(recorded, areKnownAt(written) ? Stream.empty() : Stream.of(current))

@@ -10,6 +10,8 @@ import io.delayline.feature.requests.cancel.CancelRequest;
 import io.delayline.feature.requests.cancel.CancelStatusQuery;
 import io.delayline.feature.requests.cancel.MarkerRestorer;
 import io.delayline.feature.requests.cancel.ReplayedMarkerWriter;
+import io.delayline.feature.requests.headers.CancelRecord;
+import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.index.IdIndexer;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexOperation;
@@ -175,19 +177,19 @@ final class RequestReplay {
           record.source().timestamp(), BinaryOperator.minBy(Comparator.naturalOrder()));
     }
     DecodedRecord decoded = record.decoded();
-    if (decoded instanceof DecodedRecord.Indexed(IndexEntry entry, var next)) {
+    if (decoded instanceof IndexedRecord(IndexEntry entry, var next)) {
       restore(entry);
       if (entry.isSeries() && !record.settled()) {
         progress.onUnsettledDefinition(entry);
       }
-      if (next.orElse(null) instanceof DecodedRecord.Indexed(IndexEntry unquoted, _)) {
+      if (next.orElse(null) instanceof IndexedRecord(IndexEntry unquoted, _)) {
         // Always written, because the inventory cannot tell this entry from the one for the quoted
         // id, which has the same position.
         write(unquoted);
       }
       decoded = next.orElse(decoded);
     }
-    if (decoded instanceof DecodedRecord.Cancellation(CancelRequest cancel, var replacement)) {
+    if (decoded instanceof CancelRecord(CancelRequest cancel, var replacement)) {
       progress.onCancel(cancel.subject());
       long dueSecond = cancel.subject().id().due().getEpochSecond();
       if (replacement.isPresent() || !isPastAndStored(dueSecond, cancel.position())) {
@@ -217,7 +219,7 @@ final class RequestReplay {
   private List<IndexEntry> toReplay(SourceReader.TopicRecord record) {
     List<IndexEntry> entries = new ArrayList<>();
     DecodedRecord decoded = results.wasRejected(record.source()) ? null : record.decoded();
-    while (decoded instanceof DecodedRecord.Indexed(IndexEntry entry, var next)) {
+    while (decoded instanceof IndexedRecord(IndexEntry entry, var next)) {
       if (mayHaveLostEffect(entry) && !requests.hasCollected(entry.tombstone())) {
         entries.add(entry.tombstone());
       }

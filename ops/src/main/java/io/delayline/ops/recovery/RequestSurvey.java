@@ -3,13 +3,14 @@ package io.delayline.ops.recovery;
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
 import io.delayline.feature.requests.cancel.CancelRequest;
 import io.delayline.feature.requests.cancel.MarkerSet;
+import io.delayline.feature.requests.headers.CancelRecord;
+import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.feature.requests.series.SeriesState;
 import io.delayline.order.RecordPosition;
-import io.delayline.relay.headers.DecodedRecord;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -103,14 +104,14 @@ final class RequestSurvey {
     cancellable.onRecord(record);
     unread.onRecord(record);
     switch (record.decoded()) {
-      case DecodedRecord.Indexed(IndexEntry entry, _) -> {
+      case IndexedRecord(IndexEntry entry, _) -> {
         count(inventory.indexEntries.contains(entry.position()));
         if (entry.isSeries()) {
           seriesIds.add(entry.key());
           definitions.putIfAbsent(entry.position(), entry);
         }
       }
-      case DecodedRecord.Cancellation(CancelRequest cancel, _) ->
+      case CancelRecord(CancelRequest cancel, _) ->
           count(inventory.markers.contains(cancel.position()));
       default -> {}
     }

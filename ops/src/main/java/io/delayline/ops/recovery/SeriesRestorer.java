@@ -1,12 +1,12 @@
 package io.delayline.ops.recovery;
 
+import io.delayline.feature.requests.headers.SeriesHeaderParser;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.feature.requests.series.SeriesState;
 import io.delayline.feature.requests.series.SeriesStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Recurrence;
-import io.delayline.relay.headers.SeriesHeaderParser;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;

@@ -5,6 +5,8 @@ import io.delayline.adapter.aws.dynamodb.TableMaintenance;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
 import io.delayline.feature.requests.cancel.CancelRequest;
+import io.delayline.feature.requests.headers.CancelRecord;
+import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.model.ApplicationId;
@@ -53,13 +55,13 @@ final class SourceReader {
     List<IndexKey> requestedIds() {
       List<IndexKey> ids = new ArrayList<>();
       DecodedRecord rest = decoded;
-      while (rest instanceof DecodedRecord.Indexed(IndexEntry entry, var next)) {
+      while (rest instanceof IndexedRecord(IndexEntry entry, var next)) {
         if (entry.kind() == IndexEntry.EntryKind.REQUEST) {
           ids.add(entry.key());
         }
         rest = next.orElse(null);
       }
-      if (rest instanceof DecodedRecord.Cancellation(CancelRequest cancel, _)) {
+      if (rest instanceof CancelRecord(CancelRequest cancel, _)) {
         ids.add(
             new IndexKey(
                 cancel.subject().topic(), new ApplicationId(cancel.subject().id().delayId())));

@@ -1,5 +1,6 @@
 package io.delayline.ops.send;
 
+import io.delayline.feature.requests.headers.SeriesHeaderParser;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
@@ -7,7 +8,6 @@ import io.delayline.ops.client.RecordWriter;
 import io.delayline.ops.send.SendResult.SendFailure;
 import io.delayline.ops.send.SendResult.SentRecord;
 import io.delayline.ops.terminal.ProgressReporter;
-import io.delayline.relay.headers.SeriesHeaderParser;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.delayline.ops.send;
 
+import io.delayline.feature.requests.headers.SeriesHeaderParser;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.RecordOrigin;
@@ -7,7 +8,6 @@ import io.delayline.model.RejectReason;
 import io.delayline.model.Rejection;
 import io.delayline.model.SourceRecord;
 import io.delayline.model.TimeZoneRules;
-import io.delayline.relay.headers.SeriesHeaderParser;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.EnumMap;

@@ -1,5 +1,7 @@
 package io.delayline.ops.send;
 
+import io.delayline.feature.requests.headers.RequestDecoder;
+import io.delayline.feature.requests.headers.SeriesHeaderParser;
 import io.delayline.model.DurationFormat;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
@@ -9,8 +11,8 @@ import io.delayline.model.SourceRecord;
 import io.delayline.model.TargetRules;
 import io.delayline.model.TopicPatterns;
 import io.delayline.relay.headers.DecodedRecord;
+import io.delayline.relay.headers.MessageDecoder;
 import io.delayline.relay.headers.RecordDecoder;
-import io.delayline.relay.headers.SeriesHeaderParser;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,11 +30,12 @@ public final class ScheduleHeaders {
    * What depends on the relay's settings is left to {@link RejectionForecast}, which only warns.
    */
   private static final RecordDecoder UNRESTRICTED =
-      new RecordDecoder(
-              new TargetRules(Set.of(), Set.of(), List.of("*")),
-              List.of(),
-              DurationFormat.LONGEST,
-              Map.of(),
+      new RequestDecoder(
+              new MessageDecoder(
+                  new TargetRules(Set.of(), Set.of(), List.of("*")),
+                  List.of(),
+                  DurationFormat.LONGEST,
+                  Map.of()),
               true)
           .withIdIndex(TopicPatterns.ALL);
 

@@ -3,6 +3,7 @@ package io.delayline.ops.series;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.delayline.feature.requests.cancel.CancelStatusQuery;
+import io.delayline.feature.requests.headers.SeriesHeaderParser;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.index.IndexOrder;
@@ -20,7 +21,6 @@ import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.KnownPurges;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
-import io.delayline.relay.headers.SeriesHeaderParser;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.delayline.config.Config;
 import io.delayline.feature.purge.PurgeMonitor;
+import io.delayline.feature.requests.headers.SeriesHeaderParser;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.RetryPolicy;
 import io.delayline.model.Spread;
 import io.delayline.ops.client.DelayTopicSelector;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.smoke.SmokeRecord.Outcome;
-import io.delayline.relay.headers.SeriesHeaderParser;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

@@ -2,9 +2,7 @@ package io.delayline.ops.testrelay;
 
 import io.delayline.config.Config;
 import io.delayline.feature.purge.PurgeStore;
-import io.delayline.feature.requests.cancel.CancellationCheck;
-import io.delayline.feature.requests.cancel.CancellationCheck.CancelVerdict;
-import io.delayline.feature.requests.index.IndexOperation;
+import io.delayline.feature.requests.intake.UnreadRequestHold;
 import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.feature.requests.series.OccurrenceStep;
 import io.delayline.feature.requests.series.SeriesReporter;
@@ -15,9 +13,11 @@ import io.delayline.model.MessageId;
 import io.delayline.model.PrintableText;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.SourceRecord;
+import io.delayline.relay.DeliveryGate;
 import io.delayline.relay.delivery.MessageDeliverer;
 import io.delayline.relay.delivery.TopicMetadataLookup;
 import io.delayline.relay.headers.DecodedRecord;
+import io.delayline.relay.intake.IntakeStep;
 import io.delayline.runtime.RateLimitedLogger;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,8 +35,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 
 /**
  * Holds the unsettled records and processes them in the order of time. Each record has one next
@@ -134,7 +132,7 @@ final class MessageScheduler {
   void add(SourceRecord source, Instant now) {
     var record = new HeldRecord(source, sequence++, 0);
     heldBytes += record.bytes();
-    steps.add(new Step(now, record, () -> dispatch(record, replica.accept(source))));
+    steps.add(new Step(now, record, () -> new RecordIntake(record).run()));
   }
 
   /** Notes that {@link #runUntil} has seen all records that were written before this time. */
@@ -184,7 +182,7 @@ final class MessageScheduler {
     long bytes = 0;
     for (RunningSeries each : series) {
       DelayedMessage next = each.next().message();
-      long due = replica.purges().covers(next) ? 0 : each.countUntil(limit, MAX_OCCURRENCES + 1);
+      long due = replica.purges().mayDrop(next) ? 0 : each.countUntil(limit, MAX_OCCURRENCES + 1);
       count += due;
       bytes += due * next.source().size();
       if (count > MAX_OCCURRENCES || bytes > MAX_OCCURRENCE_BYTES) {
@@ -233,46 +231,58 @@ final class MessageScheduler {
     return !steps.isEmpty() && !steps.first().time().isAfter(limit);
   }
 
-  private void dispatch(HeldRecord record, DecodedRecord decoded) {
-    switch (decoded) {
-      case DecodedRecord.Rejected rejected ->
-          reject(record, DeadLetter.of(record.source(), rejected.rejection()));
-      case DecodedRecord.Accepted(var first) when Occurrence.is(first) ->
-          scheduleOccurrence(record, replica.newSeries(first));
-      case DecodedRecord.Accepted accepted ->
-          scheduleDelivery(
-              record,
-              accepted.message(),
-              () -> check(record, accepted.message(), replica.cancellation().check()::check));
-      case DecodedRecord.Cancellation request ->
-          decide(
-              record,
-              onResult ->
-                  replica
-                      .cancellation()
-                      .handler()
-                      .handle(request.cancel(), () -> true, onResult, () -> {}),
-              request.replacement().map(DecodedRecord.Accepted::new));
-      case DecodedRecord.Indexed indexed -> {
-        IndexOperation operation = replica.indexer().newOperation(indexed.entry(), () -> {});
-        decide(
-            record,
-            onResult -> replica.indexer().submit(operation, () -> true, onResult),
-            indexed.next());
+  /** Runs a replica's {@link IntakeStep} for a record, and then schedules its message. */
+  private final class RecordIntake implements IntakeStep.Context {
+    private final HeldRecord record;
+    private final IntakeStep step;
+    private DecodedRecord decoded;
+
+    RecordIntake(HeldRecord record) {
+      this.record = record;
+      this.decoded = replica.accept(record.source());
+      this.step = replica.stepFor(this);
+    }
+
+    void run() {
+      if (decoded instanceof DecodedRecord.Rejected(var rejection)) {
+        reject(record, DeadLetter.of(record.source(), rejection));
+      } else if (!step.startNext()) {
+        scheduleMessage(record, decoded.messageToDeliver().orElseThrow());
       }
+    }
+
+    @Override
+    public SourceRecord source() {
+      return record.source();
+    }
+
+    @Override
+    public DecodedRecord decoded() {
+      return decoded;
+    }
+
+    @Override
+    public void proceed(Optional<DecodedRecord> next) {
+      if (next.isPresent()) {
+        decoded = next.get();
+        run();
+      } else {
+        settle(record);
+      }
+    }
+
+    @Override
+    public void retry() {
+      retryShortly(record, this::run);
     }
   }
 
-  /** Repeats a cancel or an index update until it is decided, then continues with the record. */
-  private void decide(
-      HeldRecord record, Consumer<Consumer<SendOutcome>> attempt, Optional<DecodedRecord> next) {
-    attempt.accept(outcome -> {
-      if (outcome instanceof SendOutcome.Acknowledged) {
-        next.ifPresentOrElse(decoded -> dispatch(record, decoded), () -> settle(record));
-      } else {
-        retryShortly(record, () -> decide(record, attempt, next));
-      }
-    });
+  private void scheduleMessage(HeldRecord record, DelayedMessage message) {
+    if (Occurrence.is(message)) {
+      scheduleOccurrence(record, replica.newSeries(message));
+    } else {
+      scheduleDelivery(record, message, () -> check(record, message, deliverer.gate()));
+    }
   }
 
   private void scheduleOccurrence(HeldRecord record, RunningSeries running) {
@@ -292,7 +302,7 @@ final class MessageScheduler {
     }
     series.remove(running);
     Occurrence occurrence = running.next();
-    if (replica.purges().covers(occurrence.message())) {
+    if (replica.purges().mayDrop(occurrence.message())) {
       replica
           .purges()
           .drop(occurrence.message(), _ -> running.end(SeriesReporter.PURGED), () -> {});
@@ -314,24 +324,21 @@ final class MessageScheduler {
       case OccurrenceStep.Next.Stopped() -> {}
     }
     if (step.get().delivers()) {
-      check(record, occurrence.asSingleMessage(), replica.cancellation().check()::checkOccurrence);
+      check(record, occurrence.asSingleMessage(), replica.occurrenceGate());
     } else {
       settle(record); // The series that this one replaced has delivered it.
     }
   }
 
-  private void check(
-      HeldRecord record,
-      DelayedMessage message,
-      BiConsumer<DelayedMessage, Consumer<CancelVerdict>> lookup) {
-    lookup.accept(
+  private void check(HeldRecord record, DelayedMessage message, DeliveryGate gate) {
+    gate.admit(
         message,
-        verdict -> {
-          switch (verdict) {
-            case CancelVerdict.NotCancelled _ -> deliver(record, message);
-            case CancelVerdict.Cancelled _ -> settle(record);
-            case CancelVerdict.CheckFailed _ ->
-                retryShortly(record, () -> check(record, message, lookup));
+        () -> deliver(record, message),
+        unsent -> {
+          if (unsent instanceof SendOutcome.Settled) {
+            settle(record);
+          } else {
+            retryShortly(record, () -> check(record, message, gate));
           }
         });
   }
@@ -378,8 +385,7 @@ final class MessageScheduler {
         record,
         message.due(),
         () -> {
-          if (message.due().isAfter(horizon)
-              && (Occurrence.is(message) || CancellationCheck.canBeCancelled(message))) {
+          if (message.due().isAfter(horizon) && UnreadRequestHold.canBeAffected(message)) {
             beyondHorizon
                 .computeIfAbsent(message.due(), _ -> new ArrayList<>())
                 .add(new Step(sends.instant(), record, action));

@@ -10,7 +10,7 @@ import io.delayline.feature.purge.InMemoryPurgeStore;
 import io.delayline.feature.requests.cancel.CancelReporter;
 import io.delayline.feature.requests.cancel.CancellationService;
 import io.delayline.feature.requests.cancel.TopicLogTracker;
-import io.delayline.feature.requests.index.IdIndexer;
+import io.delayline.feature.requests.intake.RequestSteps;
 import io.delayline.feature.requests.marker.InMemoryMarkerStore;
 import io.delayline.feature.requests.series.InMemoryIdIndexStore;
 import io.delayline.feature.requests.series.SeriesEnder;
@@ -18,18 +18,18 @@ import io.delayline.feature.requests.series.SeriesReporter;
 import io.delayline.feature.requests.series.SeriesStopper;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RecordOrigin;
-import io.delayline.model.Rejection;
 import io.delayline.model.SourceLog;
 import io.delayline.model.SourceRecord;
+import io.delayline.relay.DeliveryGate;
 import io.delayline.relay.delivery.ClusterHealthProbe;
 import io.delayline.relay.delivery.DeadLetterPublisher;
 import io.delayline.relay.delivery.DeliveryMetrics;
 import io.delayline.relay.delivery.Emitter;
 import io.delayline.relay.delivery.MessageDeliverer;
 import io.delayline.relay.delivery.TargetStatusCache;
-import io.delayline.relay.headers.BinaryIdWarning;
 import io.delayline.relay.headers.DecodedRecord;
-import io.delayline.relay.headers.RecordDecoder;
+import io.delayline.relay.intake.IntakeStep;
+import io.delayline.relay.intake.RecordAcceptor;
 import io.delayline.relay.intake.SourcePartition;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.MeterNames;
@@ -43,6 +43,7 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
@@ -66,12 +67,10 @@ final class ReplicaComponents {
   private final InMemoryIdIndexStore index = new InMemoryIdIndexStore();
   private final Map<SourcePartition, Long> lastOffsets = new HashMap<>();
   private final Map<String, Integer> logNumbers = new HashMap<>();
-  private final RecordDecoder decoder;
-  private final BundlePacker packer;
-  private final LifecycleEventRecorder history;
+  private final RecordAcceptor acceptor;
   private final DeliveryMetrics metrics;
   private final CancellationService cancellation;
-  private final IdIndexer indexer;
+  private final RequestSteps requests;
   private final SeriesReporter seriesReporter;
   private final InMemoryPurgeStore purges;
 
@@ -92,12 +91,13 @@ final class ReplicaComponents {
     var events =
         new EventPublisher(
             ports.events(), CALLING_THREAD, registry.counter(MeterNames.EVENTS_LOST), warnings);
-    decoder = config.recordDecoder();
-    packer = new BundlePacker(new BundleCodec(), config.shortDelay().bundleBytes());
-    history =
+    var packer = new BundlePacker(new BundleCodec(), config.shortDelay().bundleBytes());
+    LifecycleEventRecorder history =
         config.cancellation().history()
             ? LifecycleEventRecorder.of(events, clock, _ -> List.of())
             : LifecycleEventRecorder.NONE;
+    acceptor =
+        new RecordAcceptor(config.recordDecoder(), packer, history, clock, registry, warnings);
     metrics = new DeliveryMetrics(registry, _ -> {}, List.of(), history);
     purges = new InMemoryPurgeStore(history);
     var reporter = new CancelReporter(registry, events, warnings, clock, _ -> {});
@@ -110,21 +110,16 @@ final class ReplicaComponents {
     cancellation =
         CancellationWiring.onCallingThread(config, markers, index, cancelClock, registry, reporter)
             .newService(trustedClock, new Random(), () -> false);
-    indexer = wiring.newIndexer(cancellation.handler());
+    requests =
+        new RequestSteps(
+            cancellation.handler(), wiring.newIndexer(cancellation.handler()), Optional.empty());
     seriesReporter = new SeriesReporter(registry, events, warnings, clock);
   }
 
   /** Decodes a record as intake does, and publishes its {@code accepted} event. */
   DecodedRecord accept(SourceRecord record) {
     observeLog(record.origin());
-    Rejection unread = record.skipped();
-    if (unread != null) {
-      return new DecodedRecord.Rejected(unread);
-    }
-    DecodedRecord decoded = decoder.decode(record, clock.instant()).checkSize(packer);
-    decoded.messageToDeliver().ifPresent(history::accepted);
-    BinaryIdWarning.check(record.origin(), decoded, warnings);
-    return decoded;
+    return acceptor.accept(record);
   }
 
   /**
@@ -163,7 +158,7 @@ final class ReplicaComponents {
         emitter,
         new DeadLetterPublisher(ports.deadLetters(), CALLING_THREAD, warnings, System::nanoTime),
         new ClusterHealthProbe(topics, Sleeper.real(), System::nanoTime, warnings),
-        purges,
+        purges.and(cancellation.check()),
         config.rules().targetGrace(),
         clock,
         CALLING_THREAD,
@@ -175,16 +170,16 @@ final class ReplicaComponents {
     return new RunningSeries(first, new SeriesEnder(stopper, seriesReporter));
   }
 
-  CancellationService cancellation() {
-    return cancellation;
+  DeliveryGate occurrenceGate() {
+    return cancellation.check()::checkOccurrence;
   }
 
   InMemoryPurgeStore purges() {
     return purges;
   }
 
-  IdIndexer indexer() {
-    return indexer;
+  IntakeStep stepFor(IntakeStep.Context record) {
+    return requests.stepFor(record);
   }
 
   long storedBytes() {

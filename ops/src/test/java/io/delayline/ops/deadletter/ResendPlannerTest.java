@@ -4,6 +4,7 @@ import static io.delayline.ops.OpsFixtures.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.delayline.feature.requests.headers.RequestDecoder;
 import io.delayline.model.Header;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
@@ -13,6 +14,7 @@ import io.delayline.ops.OpsFixtures;
 import io.delayline.ops.deadletter.ResendRecordBuilder.NotResendableException;
 import io.delayline.order.DelayTopicLog;
 import io.delayline.order.WriteOrder;
+import io.delayline.relay.headers.MessageDecoder;
 import io.delayline.relay.headers.RecordDecoder;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,11 +31,12 @@ import org.junit.jupiter.api.Test;
 class ResendPlannerTest {
   private static final Instant NOW = NOON.plusSeconds(60);
   private static final RecordDecoder DECODER =
-      new RecordDecoder(
-              new TargetRules(Set.of("delay"), Set.of("delay.dlt"), List.of("*")),
-              List.of(),
-              Duration.ofDays(400),
-              Map.of(),
+      new RequestDecoder(
+              new MessageDecoder(
+                  new TargetRules(Set.of("delay"), Set.of("delay.dlt"), List.of("*")),
+                  List.of(),
+                  Duration.ofDays(400),
+                  Map.of()),
               true)
           .withIdIndex(new TopicPatterns(List.of("*")));
 

@@ -3,6 +3,7 @@ package io.delayline.ops.smoke;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.feature.requests.headers.SeriesHeaderParser;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
 import io.delayline.model.RecordOrigin;
@@ -10,7 +11,6 @@ import io.delayline.model.Route;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.watch.WatchedRecord;
-import io.delayline.relay.headers.SeriesHeaderParser;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

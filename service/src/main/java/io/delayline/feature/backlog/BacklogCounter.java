@@ -2,6 +2,7 @@ package io.delayline.feature.backlog;
 
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.relay.RelayListener;
 import io.delayline.runtime.MeterNames;
 import io.delayline.runtime.Tuning;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -28,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * writes. Operators find parked rows through the counts, so a small budget of writes flushes them
  * earlier.
  */
-public final class BacklogCounter {
+public final class BacklogCounter implements RelayListener {
   private static final Logger log = LoggerFactory.getLogger(BacklogCounter.class);
 
   /** Records due sooner are not counted. Also the minimum flush delay and the refresh interval. */
@@ -116,6 +117,7 @@ public final class BacklogCounter {
     return time.map(Instant::getEpochSecond).orElse(0L);
   }
 
+  @Override
   public void accepted(DelayedMessage message) {
     count(message.due(), BacklogMinute.of(message.due(), message.source().size()));
   }
@@ -225,5 +227,10 @@ public final class BacklogCounter {
             .map(hour -> hour.getKey())
             .findFirst();
     return start.map(hours::remove);
+  }
+
+  @Override
+  public void delivered(DelayedMessage message, Duration lateness) {
+    forecast.delivered(lateness);
   }
 }

@@ -11,6 +11,7 @@ import io.delayline.model.HeaderNames;
 import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
+import io.delayline.relay.RelayListener;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -24,7 +25,7 @@ import java.util.function.Supplier;
 /**
  * Publishes a lifecycle event for each step of each message, if enabled. Never blocks. Thread-safe.
  */
-public final class LifecycleEventRecorder {
+public final class LifecycleEventRecorder implements RelayListener {
   /** Publishes nothing. */
   public static final LifecycleEventRecorder NONE =
       new LifecycleEventRecorder(Optional.empty(), InstantSource.system(), bundle -> List.of());
@@ -52,12 +53,12 @@ public final class LifecycleEventRecorder {
     return new LifecycleEventRecorder(Optional.of(events), wall, reader);
   }
 
-  /** Intake has accepted a record for delivery. */
+  @Override
   public void accepted(DelayedMessage message) {
     events.ifPresent(publisher -> publish(publisher, event(EventType.ACCEPTED, message)));
   }
 
-  /** DynamoDB has acknowledged the bundle's row. */
+  @Override
   public void parked(Bundle bundle) {
     publishForEach(EventType.PARKED, bundle);
   }
@@ -67,7 +68,7 @@ public final class LifecycleEventRecorder {
     events.ifPresent(publisher -> publish(publisher, event(EventType.PARKED, message)));
   }
 
-  /** The bundle has moved from DynamoDB to the delay queue. */
+  @Override
   public void promoted(Bundle bundle) {
     publishForEach(EventType.PROMOTED, bundle);
   }
@@ -77,7 +78,7 @@ public final class LifecycleEventRecorder {
         reader.apply(bundle).forEach(message -> publish(publisher, event(kind, message))));
   }
 
-  /** The target has acknowledged a message. */
+  @Override
   public void delivered(DelayedMessage message, Duration late) {
     events.ifPresent(publisher -> {
       Supplier<LifecycleEvent> event = lazyEvent(EventType.DELIVERED, message);
@@ -92,7 +93,7 @@ public final class LifecycleEventRecorder {
         publish(publisher, event(EventType.PURGED, message).with(LifecycleEvent.PURGE, purgeId)));
   }
 
-  /** The dead-letter topic has acknowledged a record. */
+  @Override
   public void rejected(DeadLetter letter) {
     events.ifPresent(publisher -> {
       // The ID on a cancel record identifies the message to cancel, which was not rejected.

@@ -1,5 +1,6 @@
 package io.delayline.feature.journal;
 
+import io.delayline.relay.RelayListener;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -11,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * time, because the journal would lack it if the table is down and the replica crashes.
  * Thread-safe.
  */
-public final class IrregularRecords {
+public final class IrregularRecords implements RelayListener {
   /** A regular record's timestamp is at most this long before the time at which it is read. */
   public static final Duration MAX_AGE = Duration.ofMinutes(1);
 
@@ -27,7 +28,7 @@ public final class IrregularRecords {
     this.wall = wall;
   }
 
-  /** Notes the timestamp of a record that intake has read. */
+  @Override
   public void recordRead(Instant timestamp) {
     long age = wall.millis() - timestamp.toEpochMilli();
     if (age > MAX_AGE.toMillis() || -age > MAX_LEAD.toMillis()) {
@@ -36,7 +37,7 @@ public final class IrregularRecords {
     }
   }
 
-  /** Notes a send of records that belong in the table. Call it before they are settled. */
+  @Override
   public void overflowed() {
     lastMillis.accumulateAndGet(wall.millis(), Math::max);
     journal.overflowed();

@@ -3,12 +3,13 @@ package io.delayline.feature.purge;
 import io.delayline.feature.events.LifecycleEventRecorder;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.SendOutcome;
+import io.delayline.relay.DeliveryGate;
 import java.util.function.Consumer;
 
 /**
  * Keeps purge rules in memory, for the test relay and tests. Changes apply at once. Thread-safe.
  */
-public class InMemoryPurgeStore implements PurgeStore, PurgeCheck {
+public class InMemoryPurgeStore implements PurgeStore, DeliveryGate {
   private final LifecycleEventRecorder history;
   private volatile PurgeRules rules = PurgeRules.NONE;
 
@@ -35,8 +36,14 @@ public class InMemoryPurgeStore implements PurgeStore, PurgeCheck {
     rules = written;
   }
 
+  /** A purge can be undone, so only due messages are dropped. */
   @Override
-  public boolean covers(DelayedMessage message) {
+  public void check(DelayedMessage message, Consumer<DeliveryGate.Verdict> callback) {
+    callback.accept(DeliveryGate.Verdict.DELIVER);
+  }
+
+  @Override
+  public boolean mayDrop(DelayedMessage message) {
     return rules.find(message).isPresent();
   }
 

@@ -3,6 +3,7 @@ package io.delayline.feature.purge;
 import io.delayline.feature.events.LifecycleEventRecorder;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.SendOutcome;
+import io.delayline.relay.DeliveryGate;
 import io.delayline.runtime.LoopStep;
 import io.delayline.runtime.MeterNames;
 import io.delayline.runtime.Sleeper;
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * only if a read that started at or after its due time still covers it, so an undo restores every
  * message that was not yet due. Covered messages share these reads. Thread-safe.
  */
-public final class PurgeMonitor implements PurgeCheck, LoopStep {
+public final class PurgeMonitor implements DeliveryGate, LoopStep {
   /** The longest time between the starts of two reads. */
   public static final Duration REFRESH_INTERVAL = Duration.ofSeconds(5);
 
@@ -83,8 +84,14 @@ public final class PurgeMonitor implements PurgeCheck, LoopStep {
     return problem;
   }
 
+  /** A purge can be undone, so only due messages are dropped. */
   @Override
-  public boolean covers(DelayedMessage message) {
+  public void check(DelayedMessage message, Consumer<DeliveryGate.Verdict> callback) {
+    callback.accept(DeliveryGate.Verdict.DELIVER);
+  }
+
+  @Override
+  public boolean mayDrop(DelayedMessage message) {
     return snapshot.rules().find(message).isPresent();
   }
 

@@ -12,6 +12,7 @@ import io.delayline.model.Rejection;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.SliceReference;
 import io.delayline.model.SourceRecord;
+import io.delayline.relay.BundleHandler;
 import io.delayline.relay.delivery.MessageDeliverer;
 import io.delayline.relay.park.ParkedRowFactory.PackedRow;
 import io.delayline.relay.park.RowPacker;
@@ -55,7 +56,7 @@ public record SliceForwarder(
   private record WriteResult(List<DelayedMessage> messages, SendOutcome outcome) {}
 
   /** Returns whether every record has a new owner. */
-  boolean forward(List<DelayedMessage> messages, SliceReferenceLease lease)
+  boolean forward(List<DelayedMessage> messages, BundleHandler.Lease lease)
       throws InterruptedException {
     List<DelayedMessage> sorted =
         messages.stream().sorted(Comparator.comparing(DelayedMessage::due)).toList();
@@ -70,7 +71,7 @@ public record SliceForwarder(
         .contains(false);
   }
 
-  private boolean forwardGroup(List<DelayedMessage> group, SliceReferenceLease lease)
+  private boolean forwardGroup(List<DelayedMessage> group, BundleHandler.Lease lease)
       throws InterruptedException {
     List<DelayedMessage> remaining = group;
     for (int attempt = 0; !remaining.isEmpty() && awaitAttempt(attempt, lease); attempt++) {
@@ -79,7 +80,7 @@ public record SliceForwarder(
     return remaining.isEmpty();
   }
 
-  private boolean awaitAttempt(int attempt, SliceReferenceLease lease) throws InterruptedException {
+  private boolean awaitAttempt(int attempt, BundleHandler.Lease lease) throws InterruptedException {
     if (attempt > 0) {
       host.newSleeper().sleep(RETRY.delay(attempt));
     }
@@ -170,7 +171,7 @@ public record SliceForwarder(
   /**
    * Sends references to the delay queue for another attempt. Returns whether SQS acknowledged them.
    */
-  boolean requeue(List<SliceReference> slices, SliceReferenceLease lease)
+  boolean requeue(List<SliceReference> slices, BundleHandler.Lease lease)
       throws InterruptedException {
     boolean sent = slices.isEmpty();
     for (int attempt = 0; !sent && awaitAttempt(attempt, lease); attempt++) {

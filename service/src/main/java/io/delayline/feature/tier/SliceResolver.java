@@ -10,6 +10,7 @@ import io.delayline.model.Rejection;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SliceReference;
+import io.delayline.relay.BundleHandler;
 import io.delayline.relay.queue.QueueLagTracker;
 import io.delayline.runtime.Host;
 import io.delayline.runtime.ParallelCalls;
@@ -53,7 +54,7 @@ public record SliceResolver(
   private static final int MAX_BACK_PRESSURE_SLEEPS = 50;
 
   /** Returns {@link SendOutcome.Acknowledged} if the message can be deleted. */
-  SendOutcome resolve(List<SliceReference> slices, SliceReferenceLease lease)
+  SendOutcome resolve(List<SliceReference> slices, BundleHandler.Lease lease)
       throws InterruptedException {
     applyBackPressure(slices.getFirst());
     if (!lease.begin()) {
@@ -75,7 +76,7 @@ public record SliceResolver(
     }
   }
 
-  private SendOutcome readAndForward(List<SliceReference> slices, SliceReferenceLease lease)
+  private SendOutcome readAndForward(List<SliceReference> slices, BundleHandler.Lease lease)
       throws InterruptedException {
     List<SliceReference> fitting =
         BatchSplitter.split(slices, SliceReference::footprint, Integer.MAX_VALUE, maxFootprint)

@@ -2,6 +2,7 @@ package io.delayline.feature.tier;
 
 import io.delayline.model.SendOutcome;
 import io.delayline.model.SliceReference;
+import io.delayline.relay.BundleHandler;
 import io.delayline.runtime.InFlightBudget;
 import io.delayline.runtime.Tuning;
 import java.time.Instant;
@@ -25,7 +26,7 @@ public final class SliceWorkQueue {
   private static final long ENCODING_COPIES = 3;
 
   private record ReceivedSlices(
-      List<SliceReference> slices, SliceReferenceLease lease, Instant firstDue, long footprint) {}
+      List<SliceReference> slices, BundleHandler.Lease lease, Instant firstDue, long footprint) {}
 
   private final SliceResolver resolver;
   private final InFlightBudget running;
@@ -44,7 +45,7 @@ public final class SliceWorkQueue {
   }
 
   /** Takes over one SQS message without blocking, and completes its lease exactly once. */
-  public void submit(List<SliceReference> slices, SliceReferenceLease lease) {
+  public void submit(List<SliceReference> slices, BundleHandler.Lease lease) {
     Instant firstDue = Collections.min(slices.stream().map(SliceReference::firstDue).toList());
     long footprint = slices.stream().mapToLong(SliceWorkQueue::memoryFor).sum();
     synchronized (this) {

@@ -1,10 +1,10 @@
 package io.delayline.relay.delivery;
 
-import io.delayline.feature.events.LifecycleEventRecorder;
 import io.delayline.model.DeadLetter;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryPath;
 import io.delayline.model.RejectReason;
+import io.delayline.relay.RelayListener;
 import io.delayline.runtime.MeterNames;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -15,7 +15,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 
-/** Records deliveries by path and lateness, and dead letters by reason. */
+/**
+ * Counts deliveries by path and lateness, and dead letters by reason. Reports both to the listener.
+ */
 public final class DeliveryMetrics {
   /** The tag value shared by all target topics without their own meters. */
   public static final String OTHER_TARGETS = "other";
@@ -33,7 +35,7 @@ public final class DeliveryMetrics {
   private final Counter early;
   private final PerTargetMetrics perTarget;
   private final Consumer<Duration> lateness;
-  private final LifecycleEventRecorder history;
+  private final RelayListener listener;
 
   /**
    * @param lateness receives each delivery's lateness, clamped to the non-negative range of a timer
@@ -43,7 +45,7 @@ public final class DeliveryMetrics {
       MeterRegistry registry,
       Consumer<Duration> lateness,
       Collection<String> targets,
-      LifecycleEventRecorder history) {
+      RelayListener listener) {
     for (DeliveryPath path : DeliveryPath.values()) {
       delivered.put(path, registry.counter(MeterNames.DELIVERED, "way", path.label()));
     }
@@ -55,7 +57,7 @@ public final class DeliveryMetrics {
     this.early = registry.counter(MeterNames.EARLY);
     this.perTarget = new PerTargetMetrics(registry, targets);
     this.lateness = lateness;
-    this.history = history;
+    this.listener = listener;
   }
 
   void delivered(
@@ -73,7 +75,7 @@ public final class DeliveryMetrics {
         sinceDue.isNegative()
             ? Duration.ZERO
             : sinceDue.compareTo(MAX_LATENESS) > 0 ? MAX_LATENESS : sinceDue);
-    history.delivered(message, sinceDue);
+    listener.delivered(message, sinceDue);
   }
 
   void early() {
@@ -86,6 +88,6 @@ public final class DeliveryMetrics {
 
   void rejected(DeadLetter letter) {
     Objects.requireNonNull(rejected.get(letter.rejection().reason())).increment();
-    history.rejected(letter);
+    listener.rejected(letter);
   }
 }

@@ -1,6 +1,5 @@
 package io.delayline.relay.delivery;
 
-import io.delayline.feature.purge.PurgeCheck;
 import io.delayline.model.DeadLetter;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryPath;
@@ -11,6 +10,7 @@ import io.delayline.model.RejectReason;
 import io.delayline.model.Rejection;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.TargetRules;
+import io.delayline.relay.DeliveryGate;
 import io.delayline.relay.delivery.TargetStatusCache.TopicStatus;
 import io.delayline.runtime.CircuitBreaker;
 import java.time.Duration;
@@ -25,10 +25,10 @@ import java.util.function.Consumer;
 /**
  * Delivers a due message to its target topic, or to the dead-letter topic if it has expired or the
  * target rejects it permanently. Reports {@link SendOutcome.Acknowledged} once either topic has
- * acknowledged it, {@link SendOutcome.Dropped#PURGED} for a purged message, and {@link
+ * acknowledged it, {@link SendOutcome.Dropped} if the gate drops it, and {@link
  * SendOutcome.Retriable} otherwise, never a permanent failure. Thread-safe.
  *
- * @param purges the check that {@link #deliver} applies, which lets callers skip their own steps
+ * @param gate callers apply its {@link DeliveryGate#check} ahead of the due time
  * @param targetGrace how long past its due time a message waits for a missing topic or permission
  * @param executor runs the probe sends of open circuit breakers, which may block
  */
@@ -38,7 +38,7 @@ public record MessageDeliverer(
     Emitter emitter,
     DeadLetterPublisher deadLetters,
     ClusterHealthProbe cluster,
-    PurgeCheck purges,
+    DeliveryGate gate,
     Duration targetGrace,
     InstantSource clock,
     Executor executor,
@@ -85,28 +85,30 @@ public record MessageDeliverer(
     }
   }
 
-  /** Prepares and delivers a message that is due, unless it is purged. */
+  /** Prepares and delivers a message that is due, unless the gate drops it. */
   public void deliver(
       DelayedMessage message,
       DeliveryPath path,
       boolean possibleDuplicate,
       Consumer<SendOutcome> callback) {
-    if (purges.covers(message)) {
-      // After the wait for the rules, the caller may no longer have the right to send.
-      purges.drop(
-          message, callback, () -> callback.accept(SendOutcome.notApplied("its purge was undone")));
+    if (gate.mayDrop(message)) {
+      // After the wait for the gate, the caller may no longer have the right to send.
+      gate.drop(
+          message,
+          callback,
+          () -> callback.accept(SendOutcome.notApplied("the gate has kept the message")));
     } else {
-      deliverUnpurged(prepare(message), path, possibleDuplicate, callback);
+      deliverPrepared(prepare(message), path, possibleDuplicate, callback);
     }
   }
 
   /**
-   * Delivers a message that is due. The caller has just checked it against {@link #purges}.
+   * Delivers a message that is due. The caller has just asked {@link DeliveryGate#mayDrop}.
    *
    * @param possibleDuplicate whether an earlier attempt may have reached the target
    * @param callback called exactly once, on any thread
    */
-  public void deliverUnpurged(
+  public void deliverPrepared(
       PreparedDelivery prepared,
       DeliveryPath path,
       boolean possibleDuplicate,

@@ -27,8 +27,8 @@ import java.util.function.LongSupplier;
  * </pre>
  *
  * <p>A record is <em>completed</em> by its first outcome, and <em>settled</em> once it no longer
- * needs this bundle: it was delivered, dead-lettered, cancelled, parked or requeued. Thread-safe;
- * the completion callback runs outside the lock.
+ * needs this bundle: it was delivered, dead-lettered, dropped, parked or requeued. Thread-safe; the
+ * completion callback runs outside the lock.
  */
 final class BundleLease {
   private enum LeaseState {
@@ -184,7 +184,7 @@ final class BundleLease {
   private void notifyIfLast(boolean last) {
     if (last) {
       if (allSettled() && contents instanceof LeaseContents.Records all) {
-        // A prefetched lease is in the old generation. Even as garbage, it would make young
+        // A buffered lease is in the old generation. Even as garbage, it would make young
         // collections copy its records.
         contents = new LeaseContents.Records(List.of(), all.due(), size, all.footprint());
       }

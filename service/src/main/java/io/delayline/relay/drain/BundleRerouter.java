@@ -66,7 +66,7 @@ public record BundleRerouter(
     void send() {
       requeue(beginReroutes(toRequeue));
       park(beginReroutes(toPark));
-      // A prefetched bundle of the same receive keeps this batch for many seconds.
+      // A buffered bundle of the same receive keeps this batch for many seconds.
       toRequeue.clear();
       toPark.clear();
     }

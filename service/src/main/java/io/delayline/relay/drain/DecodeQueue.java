@@ -51,7 +51,7 @@ public final class DecodeQueue {
     List<WaitingBundle> excess = new ArrayList<>();
     synchronized (this) {
       waiting.add(bundle);
-      waiting.sort(Comparator.comparing(each -> each.contents().due()));
+      waiting.sort(Comparator.comparing(each -> each.due()));
       waitingBytes += bundle.footprint();
       drainBudget.acquire(0, bundle.footprint());
       while (waiting.size() > MAX_WAITING || waitingBytes > budget.maxBytes()) {
@@ -83,14 +83,14 @@ public final class DecodeQueue {
       try {
         executor.execute(bundle::open);
       } catch (RejectedExecutionException e) {
-        budget.release(1, bundle.contents().decodedBytes());
+        budget.release(1, bundle.decodedBytes());
         bundle.lease().completeAll(SendOutcome.notApplied("stopping"));
       }
     }
   }
 
   private synchronized Optional<WaitingBundle> reserveNext() {
-    return !waiting.isEmpty() && budget.tryAcquire(1, waiting.getFirst().contents().decodedBytes())
+    return !waiting.isEmpty() && budget.tryAcquire(1, waiting.getFirst().decodedBytes())
         ? Optional.of(remove(0))
         : Optional.empty();
   }

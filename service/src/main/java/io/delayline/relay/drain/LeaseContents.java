@@ -2,7 +2,6 @@ package io.delayline.relay.drain;
 
 import io.delayline.model.Bundle;
 import io.delayline.model.DelayedMessage;
-import io.delayline.model.SliceReference;
 import io.delayline.relay.delivery.PreparedDelivery;
 import java.time.Instant;
 import java.util.List;
@@ -40,8 +39,8 @@ sealed interface LeaseContents {
     }
   }
 
-  /** References to records in S3, which are settled together. */
-  record References(List<SliceReference> slices) implements LeaseContents {}
+  /** References to records that a {@link io.delayline.relay.BundleHandler} settles together. */
+  record References() implements LeaseContents {}
 
   /** A message that is malformed, or that only a newer release can read. */
   record Unreadable(String body, String cause) implements LeaseContents {}

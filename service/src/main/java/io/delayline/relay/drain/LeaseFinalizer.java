@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
 /**
  * Ends leases whose records all have an outcome. Deletes settled bundles, releases failed bundles
  * with exponential backoff, and requeues the remainder of partly settled bundles if the lease lasts
- * long enough. Leaves the bundles that wait for intake to {@link PostponedBundles}. Caches the
+ * long enough. Leaves the bundles that are held back to {@link PostponedBundles}. Caches the
  * progress of every bundle whose deletion is unconfirmed. Thread-safe.
  */
 public final class LeaseFinalizer {
@@ -162,7 +162,7 @@ public final class LeaseFinalizer {
     if (!lease.noneSettled()) {
       return backoff(lease);
     }
-    return postponed.waitsForIntake(lease)
+    return postponed.isHeldBack(lease)
         ? postponed.requeueDelay(RETRY_BACKOFF.max())
         : RETRY_BACKOFF.max();
   }

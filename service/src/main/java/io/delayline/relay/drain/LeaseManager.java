@@ -141,7 +141,7 @@ public final class LeaseManager implements LoopStep {
     released.forEach((timeout, leases) -> queue.changeVisibility(incoming(leases), timeout));
   }
 
-  boolean isClockInSync() {
+  public boolean isClockInSync() {
     return clock.isTrusted();
   }
 
@@ -154,8 +154,17 @@ public final class LeaseManager implements LoopStep {
     release(List.copyOf(open));
   }
 
-  /** Like {@link #releaseAll}, for some of the leases. */
-  void release(List<BundleLease> leases) {
+  /** Like {@link #releaseAll}, for bundles that will never be opened. */
+  public void releaseWaiting(List<WaitingBundle> bundles) {
+    List<BundleLease> leases = bundles.stream().map(WaitingBundle::lease).toList();
+    try {
+      release(leases);
+    } finally {
+      leases.forEach(lease -> lease.completeAll(SendOutcome.notApplied("it was released")));
+    }
+  }
+
+  private void release(List<BundleLease> leases) {
     long start = nanos.getAsLong();
     List<List<BundleLease>> batches = batches(leases.stream().filter(BundleLease::giveUp).toList());
     try {

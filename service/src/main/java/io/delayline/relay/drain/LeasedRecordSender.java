@@ -1,8 +1,5 @@
 package io.delayline.relay.drain;
 
-import io.delayline.feature.requests.cancel.CancellationCheck;
-import io.delayline.feature.requests.series.Occurrence;
-import io.delayline.feature.requests.series.OccurrenceHandler;
 import io.delayline.model.DeadLetter;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryPath;
@@ -10,78 +7,65 @@ import io.delayline.model.RejectReason;
 import io.delayline.model.Rejection;
 import io.delayline.model.Route;
 import io.delayline.model.SendOutcome;
+import io.delayline.relay.DeliveryGate;
+import io.delayline.relay.MessageHandler;
 import io.delayline.relay.delivery.DeliveryTimer;
+import io.delayline.relay.delivery.DropTask;
 import io.delayline.relay.delivery.MessageDeliverer;
 import io.delayline.relay.delivery.PreparedDelivery;
-import io.delayline.relay.delivery.PurgeTask;
 import io.delayline.relay.payload.PayloadLoadResult;
 import io.delayline.relay.payload.PayloadStorage;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
  * Takes the records of a leased bundle to their target or dead-letter topic and reports each
  * outcome to the lease. The lease is checked immediately before a send, after every step that can
- * be slow: the cancellation check, the payload load and the wait in the delivery timer.
- * Thread-safe.
+ * be slow: the gate's check, the payload load and the wait in the delivery timer. Thread-safe.
  *
  * @param sendTime the maximum duration of a send: the delivery timeout plus a margin
  */
 public record LeasedRecordSender(
     DeliveryTimer timer,
     MessageDeliverer deliverer,
-    CancellationCheck cancellation,
-    OccurrenceHandler occurrences,
+    Optional<MessageHandler> handler,
     PayloadStorage payloads,
     Route.Limits limits,
     Duration sendTime) {
   /** How long before the due time a payload load starts; enough when no other load is queued. */
   private static final Duration LOAD_AHEAD = Duration.ofSeconds(1);
 
-  /** Delivers a record at its due time unless it is purged or cancelled. Does not block. */
+  /**
+   * Delivers a record at its due time, unless the gate or the handler decides otherwise. Does not
+   * block.
+   */
   void schedule(BundleLease lease, int index) {
     DelayedMessage message = lease.message(index);
+    if (isHandled(message)) {
+      handler
+          .orElseThrow()
+          .handle(
+              message,
+              (toSend, callback) -> timer.schedule(new SendTask(lease, index, toSend, callback)),
+              outcome -> lease.completeSend(index, outcome));
+      return;
+    }
+    DeliveryGate gate = deliverer.gate();
     Consumer<SendOutcome> ifUnsent = outcome -> completeUnsent(lease, index, message, outcome);
     Runnable send =
-        () ->
-            cancellation.check(
-                message, onVerdict(() -> timerTask(lease, index, message), ifUnsent));
-    if (Occurrence.is(message)) {
-      if (cancellation.holdsBack(message.dueSecond())) { // A claim cannot be taken back.
-        ifUnsent.accept(SendOutcome.notApplied("intake may not have read the stop of the series"));
-        return;
-      }
-      cancellation.prepare(new Occurrence(message).asSingleMessage());
-      occurrences.handle(
-          message,
-          (single, callback) ->
-              cancellation.checkOccurrence(
-                  single, onVerdict(() -> new SendTask(lease, index, single, callback), callback)),
-          outcome -> lease.completeSend(index, outcome));
-    } else if (deliverer.purges().covers(message)) {
-      timer.schedule(new PurgeTask(deliverer.purges(), message, ifUnsent, send));
+        () -> gate.admit(message, () -> timer.schedule(timerTask(lease, index, message)), ifUnsent);
+    if (gate.mayDrop(message)) {
+      timer.schedule(new DropTask(gate, message, ifUnsent, send));
     } else {
       send.run();
     }
   }
 
-  /**
-   * @param ifUnsent receives the outcome if the message is cancelled or the check fails
-   */
-  private Consumer<CancellationCheck.CancelVerdict> onVerdict(
-      Supplier<DeliveryTimer.DueTask> task, Consumer<SendOutcome> ifUnsent) {
-    return verdict -> {
-      switch (verdict) {
-        case CancellationCheck.CancelVerdict.NotCancelled() -> timer.schedule(task.get());
-        case CancellationCheck.CancelVerdict.Cancelled() ->
-            ifUnsent.accept(SendOutcome.Dropped.CANCELLED);
-        case CancellationCheck.CancelVerdict.CheckFailed(String cause) ->
-            ifUnsent.accept(SendOutcome.notApplied(cause));
-      }
-    };
+  private boolean isHandled(DelayedMessage message) {
+    return handler.isPresent() && handler.get().handles(message);
   }
 
   private void completeUnsent(
@@ -102,8 +86,10 @@ public record LeasedRecordSender(
     DelayedMessage message = lease.message(index);
     if (message.chunks().isPresent()) {
       new PayloadLoadTask(lease, index, message).loadAndDeadLetter(rejection);
-    } else if (Occurrence.is(message)) {
-      occurrences.deadLetter(message, rejection, outcome -> lease.completeSend(index, outcome));
+    } else if (isHandled(message)) {
+      handler
+          .orElseThrow()
+          .deadLetter(message, rejection, outcome -> lease.completeSend(index, outcome));
     } else {
       deliverer.reject(
           DeadLetter.of(message.source(), rejection),
@@ -166,11 +152,11 @@ public record LeasedRecordSender(
 
     @Override
     public void fire() {
-      if (deliverer.purges().covers(message())) {
-        // The purge is newer than this task. If it is undone, a retry through SQS would be late.
-        deliverer.purges().drop(message(), callback, () -> timer.schedule(this));
+      if (deliverer.gate().mayDrop(message())) {
+        // If the gate keeps the message after all, a retry through SQS would be late.
+        deliverer.gate().drop(message(), callback, () -> timer.schedule(this));
       } else if (beginSend(lease, index, callback)) {
-        deliverer.deliverUnpurged(prepared, path, lease.isPossibleDuplicate(), callback);
+        deliverer.deliverPrepared(prepared, path, lease.isPossibleDuplicate(), callback);
       }
     }
   }

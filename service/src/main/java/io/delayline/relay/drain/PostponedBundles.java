@@ -1,11 +1,9 @@
 package io.delayline.relay.drain;
 
-import io.delayline.feature.requests.cancel.CancellationCheck;
-import io.delayline.feature.requests.cancel.WatermarkLimit;
-import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Route;
 import io.delayline.model.SendOutcome;
+import io.delayline.relay.DeliveryHold;
 import io.delayline.relay.queue.DelayQueue;
 import io.delayline.relay.queue.DelayQueue.ReceivedMessage;
 import io.delayline.runtime.ClockSkewMonitor;
@@ -25,10 +23,9 @@ import java.util.Set;
 import java.util.stream.Gatherers;
 
 /**
- * Keeps the bundles of one queue invisible while their messages wait for intake, and makes them
- * visible when the {@link WatermarkLimit} has passed their second. Only the receipt handles stay in
- * memory. If this replica fails, SQS returns the bundles after their visibility timeout.
- * Thread-safe.
+ * Keeps the bundles of one queue invisible while a {@link DeliveryHold} holds their messages back,
+ * and then makes them visible. Only the receipt handles stay in memory. If this replica fails, SQS
+ * returns the bundles after their visibility timeout. Thread-safe.
  */
 public final class PostponedBundles implements LoopStep {
   /**
@@ -52,7 +49,7 @@ public final class PostponedBundles implements LoopStep {
   private record Postponed(ReceivedMessage incoming, long dueSecond, long deadline) {}
 
   private final DelayQueue queue;
-  private final WatermarkLimit limit;
+  private final DeliveryHold hold;
   private final ClockSkewMonitor clock;
   private final Host host;
   private final Sleeper sleeper;
@@ -60,28 +57,27 @@ public final class PostponedBundles implements LoopStep {
   private volatile boolean stopping;
 
   public PostponedBundles(
-      DelayQueue queue, WatermarkLimit limit, ClockSkewMonitor clock, Host host, Sleeper sleeper) {
+      DelayQueue queue, DeliveryHold hold, ClockSkewMonitor clock, Host host, Sleeper sleeper) {
     this.queue = queue;
-    this.limit = limit;
+    this.hold = hold;
     this.clock = clock;
     this.host = host;
     this.sleeper = sleeper;
   }
 
-  /** Returns whether every unsettled record of a lease waits for intake. */
-  boolean waitsForIntake(BundleLease lease) {
+  /** Returns whether every unsettled record of a lease is held back. */
+  boolean isHeldBack(BundleLease lease) {
     return lease.contents() instanceof LeaseContents.Records
-        && lease.unsettled().stream().map(lease::message).allMatch(this::waitsForIntake);
+        && lease.unsettled().stream().map(lease::message).allMatch(this::isHeldBack);
   }
 
-  private boolean waitsForIntake(DelayedMessage message) {
-    return limit.holdsBack(message.dueSecond())
-        && (CancellationCheck.canBeCancelled(message) || Occurrence.is(message));
+  private boolean isHeldBack(DelayedMessage message) {
+    return hold.holdsBack(message.dueSecond()) && hold.appliesTo(message);
   }
 
-  /** Takes over the bundle of a lease if it waits for intake, and returns whether it did. */
+  /** Takes over the bundle of a lease if it is held back, and returns whether it did. */
   boolean tryAdd(BundleLease lease) {
-    if (!mayKeepBundles() || !waitsForIntake(lease)) {
+    if (!mayKeepBundles() || !isHeldBack(lease)) {
       return false;
     }
     long second = lease.due().orElseThrow().getEpochSecond();
@@ -97,7 +93,7 @@ public final class PostponedBundles implements LoopStep {
   /** Returns the SQS delay for a waiting bundle that does not fit the in-flight quota. */
   Duration requeueDelay(Duration shortest) {
     return Duration.ofSeconds(
-        Math.clamp(limit.waited().toSeconds(), shortest.toSeconds(), Route.MAX_DELAY_SECONDS));
+        Math.clamp(hold.waited().toSeconds(), shortest.toSeconds(), Route.MAX_DELAY_SECONDS));
   }
 
   public int size() {
@@ -122,10 +118,10 @@ public final class PostponedBundles implements LoopStep {
     List<Postponed> waiting = new ArrayList<>();
     List<Postponed> ready = new ArrayList<>();
     for (Postponed bundle : List.copyOf(bundles)) {
-      (keeps && limit.holdsBack(bundle.dueSecond()) ? waiting : ready).add(bundle);
+      (keeps && hold.holdsBack(bundle.dueSecond()) ? waiting : ready).add(bundle);
     }
     long timeout =
-        Math.clamp(limit.waited().toSeconds(), MIN_VISIBILITY_SECONDS, MAX_VISIBILITY_SECONDS);
+        Math.clamp(hold.waited().toSeconds(), MIN_VISIBILITY_SECONDS, MAX_VISIBILITY_SECONDS);
     int changed =
         changeVisibility(toRenew(waiting, now), Duration.ofSeconds(timeout))
             + changeVisibility(ready, Duration.ZERO);

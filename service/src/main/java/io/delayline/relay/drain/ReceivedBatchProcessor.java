@@ -4,12 +4,11 @@ import io.delayline.codec.BundleBase64;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.DecodedBundle;
 import io.delayline.codec.NewerBundleVersionException;
-import io.delayline.codec.SliceReferenceCodec;
 import io.delayline.codec.UnreadableBundleException;
-import io.delayline.feature.tier.SliceWorkQueue;
 import io.delayline.model.Bundle;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.SendOutcome;
+import io.delayline.relay.BundleHandler;
 import io.delayline.relay.delivery.PreparedDelivery;
 import io.delayline.relay.drain.BundleRerouter.RerouteBatch;
 import io.delayline.relay.drain.LeaseContents.Encoded;
@@ -32,6 +31,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -44,8 +44,6 @@ import java.util.function.Supplier;
  *     behind them
  * @param sleepers creates one sleeper per batch
  * @param executor runs each batch on its own thread
- * @param slices empty without the S3 tier
- * @param prefetch present for the burst queue
  */
 public record ReceivedBatchProcessor(
     BundleCodec codec,
@@ -62,8 +60,8 @@ public record ReceivedBatchProcessor(
     Supplier<Sleeper> sleepers,
     Executor executor,
     DrainMetrics metrics,
-    Optional<SliceWorkQueue> slices,
-    Optional<PrefetchBuffer> prefetch) {
+    Optional<BundleHandler> handler,
+    EarlyBundleBuffer early) {
   /** Kept short, because a crash duplicates the records of bundles that are not yet deleted. */
   private static final Duration MAX_DELETE_DELAY = Duration.ofMillis(500);
 
@@ -126,7 +124,7 @@ public record ReceivedBatchProcessor(
     reroutes.send();
   }
 
-  private void openPrefetched(BundleLease lease, Encoded contents) {
+  private void openBuffered(BundleLease lease, Encoded contents) {
     if (attach(lease, contents, decodeAgain(contents), 0, ordinary)) {
       schedule(lease);
     }
@@ -195,11 +193,11 @@ public record ReceivedBatchProcessor(
     void open(ReceivedMessage incoming) {
       try {
         Bundle bundle = BundleBase64.parse(incoming.body());
-        if (bundle.isReference() && slices.isPresent()) {
-          var references = new References(SliceReferenceCodec.decode(bundle));
-          acquire(incoming, references, ordinary)
-              .map(ReferenceBundleLease::new)
-              .ifPresent(lease -> slices.orElseThrow().submit(references.slices(), lease));
+        if (bundle.isReference() && handler.isPresent()) {
+          Consumer<BundleHandler.Lease> work = handler.get().open(bundle);
+          acquire(incoming, new References(), ordinary)
+              .map(HandledBundleLease::new)
+              .ifPresent(work);
         } else {
           openRecords(incoming, bundle);
         }
@@ -244,7 +242,7 @@ public record ReceivedBatchProcessor(
         acquire(incoming, contents, ordinary)
             .ifPresent(lease -> {
               promptBundles += lag.received(incoming, contents.due()) ? 1 : 0;
-              if (!tryPrefetch(lease, contents)) {
+              if (!tryBuffer(lease, contents)) {
                 dispatch(lease, contents, messages, ordinary, reroutes);
               }
             });
@@ -254,16 +252,13 @@ public record ReceivedBatchProcessor(
     }
 
     /**
-     * A partly settled bundle is not prefetched. After a shutdown, another replica would receive
-     * the whole bundle and send duplicates of its settled records.
+     * A partly settled bundle is not buffered. After a shutdown, another replica would receive the
+     * whole bundle and send duplicates of its settled records.
      */
-    private boolean tryPrefetch(BundleLease lease, Encoded contents) {
-      return prefetch.isPresent()
-          && !waitsInMemory(contents.due())
+    private boolean tryBuffer(BundleLease lease, Encoded contents) {
+      return !waitsInMemory(contents.due())
           && lease.noneSettled()
-          && prefetch
-              .get()
-              .offer(new WaitingBundle(lease, contents, () -> openPrefetched(lease, contents)));
+          && early.offer(new WaitingBundle(lease, contents, () -> openBuffered(lease, contents)));
     }
 
     @Override
@@ -285,13 +280,13 @@ public record ReceivedBatchProcessor(
 
     /**
      * Defers deletes, which would take a quarter of the CPU from the sends of a burst, unless
-     * prefetched bundles need their memory.
+     * buffered bundles need their memory.
      */
     private void awaitEndOfBurst(List<BundleLease> ready) throws InterruptedException {
       long start = nanos.getAsLong();
       while (sender.isInBurst()
           && !blocksLargeBundles(ready)
-          && prefetch.filter(PrefetchBuffer::hasPriority).isEmpty()
+          && !early.hasPriority()
           && nanos.getAsLong() - start < MAX_DELETE_DELAY.toNanos()
           && ready.stream()
               .allMatch(lease -> lease.allSettled() && lease.covers(LeaseFinalizer.REQUEUE_TIME))) {
@@ -336,7 +331,7 @@ public record ReceivedBatchProcessor(
     private void onComplete(BundleLease lease) {
       completed.add(lease);
       sleeper.wake();
-      prefetch.ifPresent(PrefetchBuffer::onProgress);
+      early.onProgress();
     }
 
     /** Returns empty if an earlier lease has settled the message, and only its delete remains. */
@@ -364,7 +359,7 @@ public record ReceivedBatchProcessor(
         case Unreadable unreadable -> memory.release(0, unreadable.body().length());
         case Encoded _, References _ -> {} // charged by the queue in which they wait
       }
-      prefetch.ifPresent(PrefetchBuffer::onProgress);
+      early.onProgress();
     }
   }
 }

@@ -8,9 +8,6 @@ import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.HeaderProperty;
 import io.delayline.model.PrintableText;
 import io.delayline.model.RejectReason;
-import io.delayline.model.SourceRecord;
-import io.delayline.order.RecordPosition;
-import io.delayline.order.WriteOrder;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.HashMap;
@@ -19,22 +16,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The {@code delay-…} headers of one record: each known, given once, not empty, strictly UTF-8.
  * {@code delay-failure} may hold any bytes, because it only describes an error.
  */
-record ControlHeaders(Map<String, String> values) {
+public record ControlHeaders(Map<String, String> values) {
   private static final String FAILURE_WITHOUT_RETRY =
       "delay-failure requires delay-retry. Add delay-retry with the name of a retry policy, or"
           + " remove delay-failure.";
 
-  private static final String RETRY_WITH_CANCEL =
-      "delay-retry cannot be combined with delay-cancel, or with delay-replaces unless"
-          + " delay-until gives the retry's new time. Send separate records.";
-
-  ControlHeaders {
+  public ControlHeaders {
     values = Map.copyOf(values);
   }
 
@@ -43,7 +35,7 @@ record ControlHeaders(Map<String, String> values) {
    *
    * @param known the supported header names
    */
-  static ParseResult<ControlHeaders> parse(List<Header> headers, Set<String> known) {
+  public static ParseResult<ControlHeaders> parse(List<Header> headers, Set<String> known) {
     Map<String, String> values = new HashMap<>();
     for (Header header : HeaderNormalizer.effective(headers)) {
       if (header.name().startsWith(HeaderNames.CONTROL_PREFIX)) {
@@ -55,78 +47,35 @@ record ControlHeaders(Map<String, String> values) {
         }
       }
     }
-    ControlHeaders parsed = new ControlHeaders(values);
-    String conflict = parsed.conflict();
-    return conflict == null
-        ? new ParseResult.Valid<>(parsed)
-        : ParseResult.invalid(RejectReason.BAD_HEADER, conflict);
+    return new ParseResult.Valid<>(new ControlHeaders(values));
   }
 
-  /** Explains why the headers cannot be combined; null if they can. */
-  private @Nullable String conflict() {
+  /** Rejects headers that cannot be combined. */
+  public ParseResult<ControlHeaders> checkCombination() {
     if (has(HeaderNames.FAILURE) && !has(HeaderNames.RETRY)) {
-      return FAILURE_WITHOUT_RETRY;
-    } else if (has(HeaderNames.RETRY)
-        && (has(HeaderNames.CANCEL) || (has(HeaderNames.REPLACES) && !isMovedRetry()))) {
-      return RETRY_WITH_CANCEL;
-    } else if (has(HeaderNames.SPREAD) && has(HeaderNames.RETRY)) {
-      return "delay-spread cannot be combined with delay-retry. Remove it, and give the retry"
-          + " policy a jitter instead.";
-    } else if (has(HeaderNames.SPREAD) && has(HeaderNames.CANCEL)) {
-      return "delay-spread cannot be combined with delay-cancel. Remove it, and cancel by id alone"
-          + " or by the due time that includes the offset.";
+      return ParseResult.invalid(RejectReason.BAD_HEADER, FAILURE_WITHOUT_RETRY);
     }
-    return seriesConflict();
-  }
-
-  private @Nullable String seriesConflict() {
-    if (has(HeaderNames.ZONE) && !has(HeaderNames.CRON)) {
-      return "delay-zone requires delay-cron. Remove it; an interval has no time zone, and"
-          + " delay-until includes its own.";
-    } else if (!isSeries()) {
-      return has(HeaderNames.ENDS)
-          ? "delay-ends requires delay-every or delay-cron. For a single message, use"
-              + " delay-expires-after."
-          : null;
-    } else if (has(HeaderNames.CANCEL)) {
-      return "delay-cancel cannot be combined with delay-every or delay-cron. To stop a series,"
-          + " send only delay-topic, delay-id and delay-cancel.";
-    } else if (has(HeaderNames.RETRY) || has(HeaderNames.LEVEL)) {
-      return "A series cannot have delay-retry or delay-level. Set its start with delay-until or"
-          + " delay-for.";
+    if (has(HeaderNames.SPREAD) && has(HeaderNames.RETRY)) {
+      return ParseResult.invalid(
+          RejectReason.BAD_HEADER,
+          "delay-spread cannot be combined with delay-retry. Remove it, and give the retry"
+              + " policy a jitter instead.");
     }
-    return has(HeaderNames.REPLACES) && !IdIndexHeaderParser.isReplacementById(this)
-        ? "A series replaces everything with its delay-id, so delay-replaces cannot name a due"
-            + " time. Remove that header."
-        : null;
+    return new ParseResult.Valid<>(this);
   }
 
-  /** A moved retry keeps its attempt number, but is due at its {@code delay-until}. */
-  boolean isMovedRetry() {
-    return has(HeaderNames.RETRY) && has(HeaderNames.REPLACES) && has(HeaderNames.UNTIL);
-  }
-
-  boolean isSeries() {
-    return has(HeaderNames.EVERY) || has(HeaderNames.CRON);
-  }
-
-  boolean has(String name) {
+  public boolean has(String name) {
     return values.containsKey(name);
   }
 
-  Optional<String> get(String name) {
-    Optional<String> text = Optional.ofNullable(values.get(name));
-    return HeaderNames.CANCELLING.contains(name)
-        ? text.map(value -> UpToParameter.parse(value).value())
-        : text;
+  public Optional<String> get(String name) {
+    return Optional.ofNullable(values.get(name));
   }
 
-  /** Returns the {@link UpToParameter}, unless the record's own timestamp is as strict a limit. */
-  Optional<RecordPosition> upTo(SourceRecord record) {
-    return Optional.ofNullable(
-            values.getOrDefault(HeaderNames.CANCEL, values.get(HeaderNames.REPLACES)))
-        .flatMap(text -> UpToParameter.parse(text).upTo())
-        .filter(upTo -> WriteOrder.limitExcludes(upTo, RecordPosition.of(record)));
+  public ControlHeaders without(String name) {
+    Map<String, String> rest = new HashMap<>(values);
+    rest.remove(name);
+    return new ControlHeaders(rest);
   }
 
   private static Optional<String> add(

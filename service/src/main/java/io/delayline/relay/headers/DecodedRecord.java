@@ -1,8 +1,6 @@
 package io.delayline.relay.headers;
 
 import io.delayline.codec.BundlePacker;
-import io.delayline.feature.requests.cancel.CancelRequest;
-import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Rejection;
 import io.delayline.model.SourceRecord;
@@ -11,66 +9,59 @@ import java.util.Optional;
 /** The result of decoding a record's control headers. */
 public sealed interface DecodedRecord {
   /** A valid message to deliver at its due time. */
-  record Accepted(DelayedMessage message) implements DecodedRecord {}
+  record Accepted(DelayedMessage message) implements DecodedRecord {
+    @Override
+    public Accepted withSource(SourceRecord record) {
+      return new Accepted(new DelayedMessage(record, message.target(), message.id()));
+    }
 
-  /**
-   * A request to cancel another message.
-   *
-   * @param replacement the message to schedule once the cancel is decided
-   */
-  record Cancellation(CancelRequest cancel, Optional<DelayedMessage> replacement)
-      implements DecodedRecord {}
+    @Override
+    public Optional<String> delayId() {
+      return Optional.of(message.id().delayId());
+    }
 
-  /**
-   * A record that must update the id index first.
-   *
-   * @param next what the record is after that; empty for a cancel by id, unless it has a {@link
-   *     QuotedId}
-   */
-  record Indexed(IndexEntry entry, Optional<DecodedRecord> next) implements DecodedRecord {}
+    @Override
+    public Optional<DelayedMessage> messageToDeliver() {
+      return Optional.of(message);
+    }
+  }
 
   /** An invalid record, to be dead-lettered. */
-  record Rejected(Rejection rejection) implements DecodedRecord {}
+  record Rejected(Rejection rejection) implements DecodedRecord {
+    @Override
+    public Rejected withSource(SourceRecord record) {
+      return this;
+    }
+
+    @Override
+    public Optional<String> delayId() {
+      return Optional.empty();
+    }
+
+    @Override
+    public Optional<DelayedMessage> messageToDeliver() {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * A kind of record that a feature defines. The feature's {@code IntakeStep} settles it, or turns
+   * it into a message.
+   */
+  non-sealed interface NeedsStep extends DecodedRecord {}
 
   /** Returns this result for the same record with its payload evicted or restored. */
-  default DecodedRecord withSource(SourceRecord record) {
-    return switch (this) {
-      case Accepted(DelayedMessage message) -> new Accepted(withSource(record, message));
-      case Cancellation(CancelRequest cancel, Optional<DelayedMessage> replacement) ->
-          new Cancellation(cancel, replacement.map(message -> withSource(record, message)));
-      case Indexed(var entry, var next) ->
-          new Indexed(entry, next.map(decoded -> decoded.withSource(record)));
-      case Rejected rejected -> rejected;
-    };
-  }
+  DecodedRecord withSource(SourceRecord record);
 
-  private static DelayedMessage withSource(SourceRecord record, DelayedMessage message) {
-    return new DelayedMessage(record, message.target(), message.id());
-  }
+  /** Returns the id of the message that the record concerns, unless the record is rejected. */
+  Optional<String> delayId();
+
+  /** Returns the message that the record schedules, if there is one. */
+  Optional<DelayedMessage> messageToDeliver();
 
   /** Returns this result, or a rejection if its message is too large to be stored. */
   default DecodedRecord checkSize(BundlePacker packer) {
     Optional<Rejection> tooLarge = messageToDeliver().flatMap(packer::checkSize);
     return tooLarge.isPresent() ? new Rejected(tooLarge.get()) : this;
-  }
-
-  /** Returns the id of the message that the record schedules or cancels, unless it is rejected. */
-  default Optional<String> delayId() {
-    return switch (this) {
-      case Accepted(DelayedMessage message) -> Optional.of(message.id().delayId());
-      case Cancellation(CancelRequest cancel, _) -> Optional.of(cancel.subject().id().delayId());
-      case Indexed(IndexEntry entry, _) -> Optional.of(entry.key().delayId());
-      case Rejected _ -> Optional.empty();
-    };
-  }
-
-  /** Returns the accepted or replacement message, if there is one. */
-  default Optional<DelayedMessage> messageToDeliver() {
-    return switch (this) {
-      case Accepted(DelayedMessage message) -> Optional.of(message);
-      case Cancellation(CancelRequest cancel, Optional<DelayedMessage> replacement) -> replacement;
-      case Indexed(_, var next) -> next.flatMap(DecodedRecord::messageToDeliver);
-      case Rejected rejected -> Optional.empty();
-    };
   }
 }

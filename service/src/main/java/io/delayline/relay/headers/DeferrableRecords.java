@@ -5,6 +5,7 @@ import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.SourceRecord;
+import io.delayline.order.UpToParameter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

@@ -5,7 +5,6 @@ import io.delayline.model.DurationFormat;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.MessageId;
 import io.delayline.model.PrintableText;
-import io.delayline.model.Recurrence;
 import io.delayline.model.RejectReason;
 import io.delayline.model.Spread;
 import io.delayline.model.WholeNumberParser;
@@ -20,17 +19,17 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /**
- * Computes the due time from exactly one of {@link HeaderNames#TIMES}, or from the definition of a
- * series, and checks it against the horizon.
+ * Computes the due time from exactly one of {@link HeaderNames#TIMES}, and checks it against the
+ * horizon.
  *
  * @param levels the delays for {@code delay-level}, starting with level 1
  * @param horizon how far ahead of now a record may be due
  */
-record DueTimeParser(List<Duration> levels, Duration horizon) {
+public record DueTimeParser(List<Duration> levels, Duration horizon) {
   private static final Instant YEAR_10000 = Instant.parse("+10000-01-01T00:00:00Z");
   private static final Instant YEAR_2200 = Instant.parse("2200-01-01T00:00:00Z");
 
-  DueTimeParser {
+  public DueTimeParser {
     levels = List.copyOf(levels);
   }
 
@@ -53,9 +52,7 @@ record DueTimeParser(List<Duration> levels, Duration horizon) {
       Supplier<ParseResult<Duration>> retry) {
     List<String> given = new ArrayList<>(HeaderNames.TIMES);
     given.removeIf(name -> !headers.has(name));
-    if (headers.isMovedRetry()) {
-      given.remove(HeaderNames.RETRY);
-    }
+
     if (given.isEmpty()) {
       return ParseResult.invalid(
           RejectReason.MISSING_TIME,
@@ -78,7 +75,7 @@ record DueTimeParser(List<Duration> levels, Duration horizon) {
         .flatMap(instant -> expiry(headers).map(_ -> instant));
   }
 
-  private static <T> ParseResult<T> ambiguous(List<String> names) {
+  public static <T> ParseResult<T> ambiguous(List<String> names) {
     return ParseResult.invalid(
         RejectReason.AMBIGUOUS_TIME,
         "The record has more than one due time (%s). Keep exactly one of these headers."
@@ -98,7 +95,7 @@ record DueTimeParser(List<Duration> levels, Duration horizon) {
   }
 
   /** Returns the offset of {@code delay-spread}, or zero without that header. */
-  static ParseResult<Duration> spread(ControlHeaders headers, String topic, String id) {
+  public static ParseResult<Duration> spread(ControlHeaders headers, String topic, String id) {
     Optional<String> text = headers.get(HeaderNames.SPREAD);
     return text.isEmpty()
         ? new ParseResult.Valid<>(Duration.ZERO)
@@ -111,54 +108,8 @@ record DueTimeParser(List<Duration> levels, Duration horizon) {
                     : new ParseResult.Valid<>(Spread.offset(topic, id, window)));
   }
 
-  /** Returns the start of a series, if it has one. */
-  static ParseResult<Optional<Instant>> start(ControlHeaders headers, Instant timestamp) {
-    Optional<String> until = headers.get(HeaderNames.UNTIL);
-    Optional<String> delay = headers.get(HeaderNames.FOR);
-    if (until.isPresent()) {
-      return delay.isPresent()
-          ? ambiguous(List.of(HeaderNames.UNTIL, HeaderNames.FOR))
-          : until(HeaderNames.UNTIL, until.get()).map(Optional::of);
-    }
-    return delay.isEmpty()
-        ? new ParseResult.Valid<>(Optional.empty())
-        : duration(HeaderNames.FOR, delay.get()).map(timestamp::plus).map(Optional::of);
-  }
-
-  /**
-   * Validates the times of a definition, and returns its first due time unless it ends before that.
-   */
-  ParseResult<Optional<Instant>> firstOccurrence(
-      ControlHeaders headers, Instant timestamp, String topic, String id, Instant now) {
-    if (headers.has(HeaderNames.EVERY) && headers.has(HeaderNames.CRON)) {
-      return ambiguous(List.of(HeaderNames.EVERY, HeaderNames.CRON));
-    }
-    return expiry(headers)
-        .flatMap(_ -> checkUnit(HeaderNames.UNTIL, headers.get(HeaderNames.UNTIL).orElse("")))
-        .flatMap(_ -> checkUnit(HeaderNames.ENDS, headers.get(HeaderNames.ENDS).orElse("")))
-        .flatMap(_ -> SeriesHeaderParser.parse(headers, timestamp, topic, id))
-        .flatMap(series -> firstOccurrence(headers, series, now));
-  }
-
-  private ParseResult<Optional<Instant>> firstOccurrence(
-      ControlHeaders headers, Recurrence series, Instant now) {
-    String name = headers.has(HeaderNames.EVERY) ? HeaderNames.EVERY : HeaderNames.CRON;
-    String text = headers.get(name).orElseThrow();
-    Optional<Instant> first = series.first();
-    if (first.isEmpty()) {
-      return new ParseResult.Valid<>(first);
-    }
-    if (series.rule().hasPauseLongerThan(horizon)) {
-      return ParseResult.invalid(
-          RejectReason.TOO_FAR,
-          "%s is %s, which leaves more than the maximum delay of %s between two occurrences. Repeat more often or raise DELAYLINE_HORIZON."
-              .formatted(name, quote(text), DurationFormat.of(horizon)));
-    }
-    return withinHorizon(first.get(), now, name, text).map(Optional::of);
-  }
-
   /** Rejects zero, which means "never" in some systems and "at once" in others. */
-  private static ParseResult<Duration> expiry(ControlHeaders headers) {
+  public static ParseResult<Duration> expiry(ControlHeaders headers) {
     return headers
         .get(HeaderNames.EXPIRES_AFTER)
         .map(text -> duration(HeaderNames.EXPIRES_AFTER, text))
@@ -172,13 +123,13 @@ record DueTimeParser(List<Duration> levels, Duration horizon) {
   }
 
   /** Parses an absolute time and checks it against the horizon. */
-  ParseResult<Instant> parseAbsolute(String name, String text, Instant now) {
+  public ParseResult<Instant> parseAbsolute(String name, String text, Instant now) {
     return until(name, text)
         .flatMap(instant -> checkUnit(name, instant))
         .flatMap(instant -> withinHorizon(instant, now, name, text));
   }
 
-  static ParseResult<Instant> until(String name, String text) {
+  public static ParseResult<Instant> until(String name, String text) {
     return switch (InstantParser.parseOrExplain(text)) {
       case ParseResult.Valid<Instant>(var instant) -> notBefore2001(instant, name, text);
       case ParseResult.Invalid<Instant>(var mistake) ->
@@ -211,12 +162,8 @@ record DueTimeParser(List<Duration> levels, Duration horizon) {
         valid -> checkUnit("The record's timestamp", timestamp).map(start -> start.plus(valid)));
   }
 
-  private static ParseResult<Instant> checkUnit(String name, String text) {
-    return checkUnit(name, InstantParser.parse(text).orElse(Instant.EPOCH));
-  }
-
   /** Rejects a number of milliseconds that is a plausible time only in a smaller unit. */
-  private static ParseResult<Instant> checkUnit(String subject, Instant time) {
+  public static ParseResult<Instant> checkUnit(String subject, Instant time) {
     long number = time.toEpochMilli();
     boolean nanos = number / 1_000 >= YEAR_2200.toEpochMilli();
     Instant meant = Instant.ofEpochMilli(number / (nanos ? 1_000_000 : 1_000));
@@ -233,7 +180,7 @@ record DueTimeParser(List<Duration> levels, Duration horizon) {
                     meant.toEpochMilli()));
   }
 
-  static ParseResult<Duration> duration(String name, String text) {
+  public static ParseResult<Duration> duration(String name, String text) {
     return DurationFormat.parse(text)
         .<ParseResult<Duration>>map(ParseResult.Valid::new)
         .orElseGet(() ->
@@ -260,7 +207,7 @@ record DueTimeParser(List<Duration> levels, Duration horizon) {
     return String.join(" ", levels.stream().map(DurationFormat::of).toList());
   }
 
-  private ParseResult<Instant> withinHorizon(Instant due, Instant now, String name, String text) {
+  public ParseResult<Instant> withinHorizon(Instant due, Instant now, String name, String text) {
     Instant latest = now.plus(horizon);
     return due.isAfter(latest)
         ? ParseResult.invalid(
@@ -284,7 +231,7 @@ record DueTimeParser(List<Duration> levels, Duration horizon) {
     return PrintableText.quoted(text);
   }
 
-  static <T> ParseResult<T> badTime(String detail) {
+  public static <T> ParseResult<T> badTime(String detail) {
     return ParseResult.invalid(RejectReason.BAD_TIME, detail);
   }
 }

@@ -5,7 +5,7 @@ import io.delayline.model.Rejection;
 import java.util.function.Function;
 
 /** A parsed value or a rejection. In a chain of steps, the first rejection wins. */
-sealed interface ParseResult<T> {
+public sealed interface ParseResult<T> {
   record Valid<T>(T value) implements ParseResult<T> {}
 
   record Invalid<T>(Rejection rejection) implements ParseResult<T> {}
@@ -23,5 +23,12 @@ sealed interface ParseResult<T> {
 
   default <R> ParseResult<R> map(Function<T, R> mapper) {
     return flatMap(value -> new Valid<>(mapper.apply(value)));
+  }
+
+  default T orElse(Function<Rejection, T> ifInvalid) {
+    return switch (this) {
+      case Valid<T>(T value) -> value;
+      case Invalid<T>(Rejection rejection) -> ifInvalid.apply(rejection);
+    };
   }
 }

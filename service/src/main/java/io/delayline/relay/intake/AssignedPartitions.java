@@ -3,7 +3,6 @@ package io.delayline.relay.intake;
 import io.delayline.model.RecordOrigin;
 import io.micrometer.core.instrument.Counter;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -28,6 +27,7 @@ final class AssignedPartitions {
   private final Map<SourcePartition, PartitionState> owned = new HashMap<>();
   private final LongSupplier nanos;
   private final Counter reread;
+  private final IntakeExtension extension;
   private final Duration sessionTimeout;
   private long lastAliveNanos;
 
@@ -36,7 +36,9 @@ final class AssignedPartitions {
    *     without notice
    * @param reread counts settled records that the next owner reads again
    */
-  AssignedPartitions(Duration sessionTimeout, LongSupplier nanos, Counter reread) {
+  AssignedPartitions(
+      Duration sessionTimeout, LongSupplier nanos, Counter reread, IntakeExtension extension) {
+    this.extension = extension;
     this.sessionTimeout = sessionTimeout;
     this.nanos = nanos;
     this.reread = reread;
@@ -98,10 +100,7 @@ final class AssignedPartitions {
       PartitionState assignment = owned.get(partition);
       if (assignment != null) {
         assignment.tracker.advance(position);
-        position
-            .requests()
-            .ifPresent(inherited ->
-                assignment.requests.defer(inherited.appliedBelow() - 1, inherited.earliestDue()));
+        assignment.extension.onPositions(position);
       }
     });
   }
@@ -112,7 +111,7 @@ final class AssignedPartitions {
 
   private PartitionState startAssignment(SourcePartition partition) {
     remove(Set.of(partition)); // Ends any previous assignment.
-    PartitionState assignment = new PartitionState();
+    PartitionState assignment = new PartitionState(partition);
     owned.put(partition, assignment);
     return assignment;
   }
@@ -162,7 +161,7 @@ final class AssignedPartitions {
         assignment
             .tracker
             .committable()
-            .map(assignment.reporter::addTo)
+            .map(assignment.extension::addTo)
             .filter(offsets ->
                 includeSent
                     || offsets.exceeds(assignment.lastCommitSent)
@@ -173,7 +172,7 @@ final class AssignedPartitions {
 
   /**
    * Returns the offsets for the last commit of these partitions, which also names the settled
-   * records behind unsettled ones. A record that only waits for its result events counts as
+   * records behind unsettled ones. A record that only waits for its step to report counts as
    * settled, because repeating it would duplicate its message.
    */
   synchronized Map<SourcePartition, PartitionOffsets> handOver(
@@ -186,7 +185,7 @@ final class AssignedPartitions {
         assignment
             .tracker
             .handOver()
-            .map(assignment.reporter::addTo)
+            .map(assignment.extension::addTo)
             .ifPresent(offsets -> last.put(partition, offsets));
       }
     }
@@ -194,28 +193,26 @@ final class AssignedPartitions {
   }
 
   /**
-   * Updates what the next commits say about requests.
+   * Tells the extension how far each partition is settled. The calls run outside the lock, because
+   * an extension takes locks of its own.
    *
    * @param full the partitions that back-pressure keeps intake from reading
-   * @return the first unsettled position of each partition
    */
-  synchronized List<RecordOrigin> updateRequestProgress(Set<SourcePartition> full, Instant now) {
-    List<RecordOrigin> unsettled = new ArrayList<>();
-    owned.forEach((partition, assignment) ->
+  void reportProgress(Set<SourcePartition> full) {
+    List<Runnable> calls = new ArrayList<>();
+    synchronized (this) {
+      owned.forEach((partition, assignment) -> {
+        PartitionOffsets positions = assignment.tracker.positions();
+        boolean isFull = full.contains(partition);
         assignment
             .tracker
             .committable()
-            .ifPresent(offsets -> {
-              assignment.reporter.update(
-                  offsets.next(),
-                  assignment.tracker.positions(),
-                  full.contains(partition),
-                  now,
-                  nanos.getAsLong());
-              unsettled.add(
-                  new RecordOrigin(partition.topic(), partition.partition(), offsets.next()));
-            }));
-    return unsettled;
+            .map(PartitionOffsets::next)
+            .ifPresent(next ->
+                calls.add(() -> assignment.extension.beforeCommit(next, positions, isFull)));
+      });
+    }
+    calls.forEach(Runnable::run);
   }
 
   synchronized void onCommitSent(Map<SourcePartition, PartitionOffsets> next) {
@@ -275,8 +272,7 @@ final class AssignedPartitions {
 
   /** Offsets and fencing for one assignment of a partition, guarded by the enclosing lock. */
   final class PartitionState {
-    final PendingRequests requests = new PendingRequests();
-    final RequestProgressReporter reporter = new RequestProgressReporter(requests);
+    final IntakeExtension.Assignment extension;
     private final PartitionOffsetsTracker tracker = new PartitionOffsetsTracker();
     private final Set<Long> reporting = new HashSet<>();
 
@@ -286,6 +282,10 @@ final class AssignedPartitions {
     private AssignmentPhase phase = AssignmentPhase.ACTIVE;
     private boolean sessionExpired;
     private PartitionOffsets lastCommitSent = PartitionOffsets.at(-1);
+
+    private PartitionState(SourcePartition partition) {
+      extension = AssignedPartitions.this.extension.onAssigned(partition, this::isActive);
+    }
 
     boolean isActive() {
       synchronized (AssignedPartitions.this) {

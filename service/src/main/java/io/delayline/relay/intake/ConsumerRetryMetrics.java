@@ -43,18 +43,15 @@ public final class ConsumerRetryMetrics {
 
   /** Counts the record if it is a retry. A moved retry is not another failure. */
   public void onDecoded(SourceRecord record, DecodedRecord decoded, Instant now) {
-    switch (decoded) {
-      case DecodedRecord.Accepted(DelayedMessage message) ->
-          RetryAttempt.of(record.headers(), message.target().topic())
-              .filter(_ -> !HeaderNormalizer.contains(record.headers(), HeaderNames.REPLACES))
-              .ifPresent(retry -> onAccepted(retry, message, now));
-      case DecodedRecord.Rejected(Rejection rejection)
-          when rejection.reason() == RejectReason.RETRIES_EXHAUSTED ->
-          RetryAttempt.of(record.headers(), "")
-              .ifPresent(retry -> count(retry.policy(), EXHAUSTED, 1));
-      case DecodedRecord.Indexed(_, var next) ->
-          next.ifPresent(indexed -> onDecoded(record, indexed, now));
-      case DecodedRecord.Rejected _, DecodedRecord.Cancellation _ -> {}
+    decoded
+        .messageToDeliver()
+        .ifPresent(message ->
+            RetryAttempt.of(record.headers(), message.target().topic())
+                .filter(_ -> !HeaderNormalizer.contains(record.headers(), HeaderNames.REPLACES))
+                .ifPresent(retry -> onAccepted(retry, message, now)));
+    if (decoded instanceof DecodedRecord.Rejected(Rejection rejection)
+        && rejection.reason() == RejectReason.RETRIES_EXHAUSTED) {
+      RetryAttempt.of(record.headers(), "").ifPresent(retry -> count(retry.policy(), EXHAUSTED, 1));
     }
   }
 

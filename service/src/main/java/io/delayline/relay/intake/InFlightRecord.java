@@ -1,14 +1,11 @@
 package io.delayline.relay.intake;
 
-import io.delayline.feature.requests.index.IdIndexer;
-import io.delayline.feature.requests.index.IndexEntry;
-import io.delayline.feature.requests.index.IndexOperation;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Rejection;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.SourceRecord;
+import io.delayline.relay.MessageHandler;
 import io.delayline.relay.headers.DecodedRecord;
-import io.delayline.relay.headers.SeriesHeaderParser;
 import io.delayline.runtime.InFlightBudget;
 import java.util.Arrays;
 import java.util.List;
@@ -23,8 +20,7 @@ import org.jspecify.annotations.Nullable;
  * change on the way:
  *
  * <ul>
- *   <li>indexed to accepted or cancel, when the id index is updated;
- *   <li>cancel to accepted, when the cancel of a replacement is decided;
+ *   <li>to whatever its {@link IntakeStep} makes of it;
  *   <li>accepted to rejected, when SQS or DynamoDB permanently rejects the record alone, or Kafka
  *       deletes its evicted payload.
  * </ul>
@@ -48,13 +44,14 @@ final class InFlightRecord {
   }
 
   private final AssignedPartitions.PartitionState assignment;
+  private final Optional<MessageHandler> handler;
   private final long bytes;
   private SourceRecord source;
   private DecodedRecord decoded;
   private volatile RecordState state = RecordState.WAITING;
-  private CancelEventBarrier eventBarrier = CancelEventBarrier.alreadyOpen();
+  private SettlementBarrier barrier = SettlementBarrier.alreadyOpen();
 
-  private @Nullable IndexOperation indexOperation;
+  private IntakeStep step = IntakeStep.NONE;
 
   private volatile PayloadState payloadState = PayloadState.IN_MEMORY;
   private @Nullable DelayedMessage packableMessage;
@@ -67,10 +64,13 @@ final class InFlightRecord {
   private boolean possibleDuplicate;
   private boolean isolated;
   private boolean stalledByTable;
-  private boolean definitionStored;
 
   InFlightRecord(
-      SourceRecord source, AssignedPartitions.PartitionState assignment, DecodedRecord decoded) {
+      SourceRecord source,
+      AssignedPartitions.PartitionState assignment,
+      DecodedRecord decoded,
+      Optional<MessageHandler> handler) {
+    this.handler = handler;
     this.source = source;
     this.assignment = assignment;
     this.decoded = decoded;
@@ -90,11 +90,6 @@ final class InFlightRecord {
     return assignment;
   }
 
-  /** Notes that the record can cancel no further message. */
-  void markApplied() {
-    assignment.requests.remove(source.origin().offset());
-  }
-
   DecodedRecord decoded() {
     return decoded;
   }
@@ -107,28 +102,18 @@ final class InFlightRecord {
     throw new IllegalStateException("Record " + source.origin() + " is not an accepted message");
   }
 
-  /** Turns a decided cancel into its replacement message; returns false if it has none. */
-  boolean acceptReplacement() {
-    if (decoded instanceof DecodedRecord.Cancellation(_, var replacement)
-        && replacement.isPresent()) {
-      decoded = new DecodedRecord.Accepted(replacement.get());
-      return true;
-    }
-    return false;
+  IntakeStep step() {
+    return step;
   }
 
-  /** Returns the record's index operation, which all its attempts share. */
-  IndexOperation indexOperation(IdIndexer indexer, IndexEntry entry) {
-    if (indexOperation == null) {
-      indexOperation = indexer.newOperation(entry, deferSettlement()::open);
-    }
-    return indexOperation;
+  /** Must be called before the record is dispatched. */
+  void setStep(IntakeStep step) {
+    this.step = step;
   }
 
-  void abandonIndexOperation() {
-    if (indexOperation != null) {
-      indexOperation.abandon();
-    }
+  /** Takes the result of the record's step. */
+  void become(DecodedRecord next) {
+    decoded = next;
   }
 
   /** Notes a failed step that needs the table. Returns true the first time. */
@@ -140,16 +125,6 @@ final class InFlightRecord {
 
   boolean wasStalledByTable() {
     return stalledByTable;
-  }
-
-  /** Moves on from the id index; returns false if the record has nothing left to do. */
-  boolean continueAfterIndexing() {
-    indexOperation = null;
-    if (decoded instanceof DecodedRecord.Indexed(_, var next) && next.isPresent()) {
-      decoded = next.get();
-      return true;
-    }
-    return false;
   }
 
   /** Returns the chunk reference if the payload is stored, otherwise the message itself. */
@@ -252,17 +227,17 @@ final class InFlightRecord {
   }
 
   /** Defers settling the record until the returned barrier opens. */
-  CancelEventBarrier deferSettlement() {
-    eventBarrier = new CancelEventBarrier();
-    return eventBarrier;
+  SettlementBarrier deferSettlement() {
+    barrier = new SettlementBarrier();
+    return barrier;
   }
 
-  /** Settles an acknowledged record as soon as its result events are published. */
+  /** Settles an acknowledged record as soon as its step has reported the result. */
   void settle() {
-    if (!eventBarrier.isOpen()) {
+    if (!barrier.isOpen()) {
       enter(RecordState.REPORTING);
     }
-    eventBarrier.whenOpen(() -> enter(RecordState.SETTLED));
+    barrier.whenOpen(() -> enter(RecordState.SETTLED));
   }
 
   /** Returns whether the record's memory was released. Any thread may ask. */
@@ -295,27 +270,22 @@ final class InFlightRecord {
 
   /** Returns whether intake delivers the record itself if it is still unsettled when due. */
   boolean canDeliverDirectly() {
-    return decoded instanceof DecodedRecord.Accepted && !deliveryFailed && !isOccurrence();
+    return decoded instanceof DecodedRecord.Accepted && !deliveryFailed && handler().isEmpty();
   }
 
   /**
    * A record that was just stored in chunks, or is being handed over, goes to the queue instead.
    */
   boolean canBeHeld() {
-    return !deliveryFailed && state != RecordState.WRITING_PAYLOAD && isOwned() && !isOccurrence();
+    return !deliveryFailed
+        && state != RecordState.WRITING_PAYLOAD
+        && isOwned()
+        && handler().isEmpty();
   }
 
-  /** Only the drain claims an occurrence and sends its successor. */
-  boolean isOccurrence() {
-    return SeriesHeaderParser.isSeries(source.headers());
-  }
-
-  boolean mustStoreDefinition() {
-    return !definitionStored && isOccurrence();
-  }
-
-  void markDefinitionStored() {
-    definitionStored = true;
+  /** Returns the handler of an accepted message that only the drain may pass on. */
+  Optional<MessageHandler> handler() {
+    return handler.filter(each -> each.handles(message()));
   }
 
   boolean possibleDuplicate() {

@@ -44,7 +44,7 @@ final class IntakeBackPressure {
   private final InFlightBudget budget;
   private final int maxUncommitted;
   private final BooleanSupplier parkingFull;
-  private final BooleanSupplier indexFull;
+  private final BooleanSupplier stepsFull;
   private final BooleanSupplier stalledByTable;
   private final LongSupplier nanos;
   private final Set<SourcePartition> heldBack = new HashSet<>();
@@ -56,14 +56,14 @@ final class IntakeBackPressure {
       InFlightBudget budget,
       int maxUncommitted,
       BooleanSupplier parkingFull,
-      BooleanSupplier indexFull,
+      BooleanSupplier stepsFull,
       BooleanSupplier stalledByTable,
       LongSupplier nanos) {
     this.partitions = partitions;
     this.budget = budget;
     this.maxUncommitted = maxUncommitted;
     this.parkingFull = parkingFull;
-    this.indexFull = indexFull;
+    this.stepsFull = stepsFull;
     this.stalledByTable = stalledByTable;
     this.nanos = nanos;
     this.parkingFreeNanos = nanos.getAsLong();
@@ -87,9 +87,9 @@ final class IntakeBackPressure {
     Set<SourcePartition> paused =
         new HashSet<>(waitsForParking ? partitions.all() : exhausted(POLLING_SHARE));
     heldBack.addAll(paused);
-    if (indexFull.getAsBoolean()) {
-      // The read-ahead can keep the index full for long. The other partitions are still polled,
-      // because a previous owner can have left urgent cancels below their read-ahead offsets.
+    if (stepsFull.getAsBoolean()) {
+      // The read-ahead can keep the steps full for long. The other partitions are still polled,
+      // because a previous owner can have left urgent records below their read-ahead offsets.
       paused.addAll(withDeferrable);
       heldBack.addAll(partitions.all());
     }

@@ -6,8 +6,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 /**
  * Keeps records that wait for DynamoDB from exhausting intake's memory budget. There are three
  * quotas: for large payloads waiting to be stored, for payloads refetched for delivery, and for
- * messages waiting for their cancel or for the id index. A payload that exceeds its quota is
- * evicted and later refetched from Kafka. The payload of a plain cancel is always evicted.
+ * messages waiting for their {@link IntakeStep}. A payload that exceeds its quota is evicted and
+ * later refetched from Kafka. The payload of a waiting record without a message is always evicted.
  * Thread-safe.
  */
 public final class IntakeMemoryManager {
@@ -17,7 +17,7 @@ public final class IntakeMemoryManager {
   private final InFlightBudget budget;
   private final InFlightBudget storageQuota;
   private final InFlightBudget deliveryQuota;
-  private final InFlightBudget replacementQuota;
+  private final InFlightBudget stepQuota;
   private final RecordReader reader;
   private final AtomicInteger evictedCount = new AtomicInteger();
   private final AtomicInteger stalledByTable = new AtomicInteger();
@@ -26,7 +26,7 @@ public final class IntakeMemoryManager {
     this.budget = budget;
     this.storageQuota = budget.share(QUOTA_DIVISOR);
     this.deliveryQuota = budget.share(QUOTA_DIVISOR);
-    this.replacementQuota = budget.share(QUOTA_DIVISOR);
+    this.stepQuota = budget.share(QUOTA_DIVISOR);
     this.reader = reader;
   }
 
@@ -40,11 +40,13 @@ public final class IntakeMemoryManager {
     return inFlight.tryReserve(deliveryQuota);
   }
 
-  /** Evicts the payload of a cancel or indexed record, unless it is needed and fits the quota. */
+  /**
+   * Evicts the payload of a record that waits for its step, unless it is needed and fits the quota.
+   */
   void admitWaitingForTable(InFlightRecord inFlight) {
     boolean needed = inFlight.decoded().messageToDeliver().isPresent();
     if (!inFlight.isEvicted()
-        && !(needed && (inFlight.hasQuota() || inFlight.tryReserve(replacementQuota)))) {
+        && !(needed && (inFlight.hasQuota() || inFlight.tryReserve(stepQuota)))) {
       evict(inFlight);
     }
   }
@@ -52,11 +54,6 @@ public final class IntakeMemoryManager {
   /** Counts a record that cannot be settled without the table, until it is released. */
   void onTableFailure(InFlightRecord inFlight) {
     stalledByTable.addAndGet(inFlight.markStalledByTable() ? 1 : 0);
-  }
-
-  void onIndexFailure(InFlightRecord inFlight) {
-    onTableFailure(inFlight);
-    admitWaitingForTable(inFlight);
   }
 
   boolean hasRecordsStalledByTable() {

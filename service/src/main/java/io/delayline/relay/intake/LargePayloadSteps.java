@@ -23,13 +23,6 @@ record LargePayloadSteps(
     PayloadRefetcher refetcher,
     RecordOutcomes outcomes,
     Consumer<InFlightRecord> next) {
-  /** Chunks are deleted on delivery, so they cannot hold a series. */
-  private static final SendOutcome SERIES_TOO_LARGE =
-      new SendOutcome.PermanentFailure(
-          new Rejection(
-              RejectReason.TOO_LARGE,
-              "The definition of a series must fit into one SQS message. Make it smaller, or raise"
-                  + " the queue's MaximumMessageSize. If this id had a series, that has ended."));
 
   /** Returns whether the record must pass {@link #store} before it can be batched. */
   boolean mustStore(InFlightRecord record) {
@@ -57,9 +50,11 @@ record LargePayloadSteps(
     try {
       var stored = payloads.writer().store(record.message());
       outcome =
-          record.isOccurrence() && stored.message().chunks().isPresent()
-              ? SERIES_TOO_LARGE
-              : stored.outcome();
+          record
+              .handler()
+              .filter(_ -> stored.message().chunks().isPresent())
+              .<SendOutcome>map(handler -> new SendOutcome.PermanentFailure(handler.tooLarge()))
+              .orElse(stored.outcome());
       if (outcome instanceof SendOutcome.Acknowledged) {
         record.markPrepared(stored.message());
       }
@@ -79,7 +74,7 @@ record LargePayloadSteps(
     }
   }
 
-  /** Deletes the stored payload, if any, of a delivered, cancelled or dead-lettered record. */
+  /** Deletes the stored payload, if any, of a delivered, dropped or dead-lettered record. */
   void delete(InFlightRecord record) {
     record.payloadReference().ifPresent(payloads.deleter()::deleteAsync);
   }

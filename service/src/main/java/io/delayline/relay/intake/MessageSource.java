@@ -124,7 +124,7 @@ public interface MessageSource extends AutoCloseable {
     /**
      * Returns whether the brokers return no record from this offset on, although there may be some.
      */
-    boolean isBlockedAt(long offset) {
+    public boolean isBlockedAt(long offset) {
       return end.isEmpty() || (stableEnd <= offset && offset < end.getAsLong());
     }
   }

@@ -28,8 +28,7 @@ final class RebalanceHandler implements MessageSource.RebalanceListener {
   private static final Duration KAFKA_WAIT = Duration.ofSeconds(2);
 
   private static final Set<RecordState> IN_PROGRESS =
-      EnumSet.of(
-          RecordState.INDEXING_OR_CANCELLING, RecordState.WRITING_PAYLOAD, RecordState.BATCHED);
+      EnumSet.of(RecordState.RUNNING_STEP, RecordState.WRITING_PAYLOAD, RecordState.BATCHED);
 
   private static final Duration POLL_TIMEOUT = Duration.ofMillis(20);
 

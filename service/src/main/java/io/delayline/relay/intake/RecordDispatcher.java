@@ -1,37 +1,28 @@
 package io.delayline.relay.intake;
 
-import io.delayline.codec.BundlePacker;
-import io.delayline.feature.requests.cancel.CancelHandler;
-import io.delayline.feature.requests.cancel.CancelRequest;
-import io.delayline.feature.requests.cancel.CancellationCheck;
-import io.delayline.feature.requests.index.IdIndexer;
-import io.delayline.feature.requests.index.IndexEntry;
-import io.delayline.feature.requests.series.DefinitionWriter;
 import io.delayline.model.DeadLetter;
-import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryPath;
 import io.delayline.model.Rejection;
 import io.delayline.model.Route;
 import io.delayline.model.SendOutcome;
+import io.delayline.model.SourceRecord;
+import io.delayline.relay.MessageHandler;
 import io.delayline.relay.delivery.DeliveryTimer;
 import io.delayline.relay.delivery.MessageDeliverer;
 import io.delayline.relay.headers.DecodedRecord;
-import io.delayline.relay.park.RowPacker;
-import io.delayline.relay.park.RowParker;
-import io.delayline.relay.payload.PayloadStorage;
-import io.delayline.relay.queue.QueueWriter;
-import io.delayline.runtime.InFlightBudget;
+import io.delayline.runtime.Host;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
  * Routes polled records to the delivery timer, the delay queue, the table or the dead-letter topic,
- * through {@link CancelSteps} and {@link LargePayloadSteps} where they need them. {@link
+ * through their {@link IntakeStep} and {@link LargePayloadSteps} where they need them. {@link
  * RecordOutcomes} ends each step. A retried record is routed again, because its due time has come
  * closer. Thread-safe.
  */
@@ -41,60 +32,40 @@ public final class RecordDispatcher {
 
   private final DeliveryTimer timer;
   private final MessageDeliverer deliverer;
-  private final CancellationCheck cancellationCheck;
+  private final IntakeExtension extension;
+  private final Optional<MessageHandler> handler;
   private final Route.Limits limits;
   private final IntakeMemoryManager memory;
   private final InstantSource wall;
   private final AccumulatorRouter batchRouter;
   private final PayloadRefetcher refetcher;
   private final RecordOutcomes outcomes;
-  private final CancelSteps cancelSteps;
+
   private final LargePayloadSteps largePayloads;
   private final LongSupplier nanos;
   private volatile long sporadicUntilNanos;
 
-  /**
-   * Creates an idle dispatcher.
-   *
-   * @param parkingSlots bounds the records being written to the table. Further long delays overflow
-   *     to the queue, so that a slow table cannot use up the memory that short delays need.
-   */
   public RecordDispatcher(
       DeliveryTimer timer,
-      QueueWriter queue,
-      BundlePacker packer,
-      RowParker parker,
-      RowPacker rows,
-      InFlightBudget parkingSlots,
-      PayloadStorage payloads,
       MessageDeliverer deliverer,
-      CancellationCheck cancellationCheck,
-      CancelHandler cancelHandler,
-      IdIndexer indexer,
-      DefinitionWriter definitions,
+      IntakeWriters writers,
+      IntakeExtension extension,
+      Optional<MessageHandler> handler,
       Route.Limits limits,
       IntakeMemoryManager memory,
-      InstantSource wall,
-      LongSupplier nanos,
-      SendExecutors executors) {
+      Host host) {
     this.timer = timer;
     this.deliverer = deliverer;
-    this.cancellationCheck = cancellationCheck;
+    this.extension = extension;
+    this.handler = handler;
     this.limits = limits;
     this.memory = memory;
-    this.wall = wall;
-    this.nanos = nanos;
+    this.wall = host.wall();
+    this.nanos = host.nanos();
     this.sporadicUntilNanos = nanos.getAsLong();
     this.outcomes = new RecordOutcomes(memory, new DispatchRetryQueue(nanos), wall, limits.lead());
-    this.batchRouter =
-        new AccumulatorRouter(
-            new BatchSink.QueueSink(packer, queue),
-            new BatchSink.TableSink(rows, parker, false),
-            new BatchSink.TableSink(rows, parker, true),
-            parkingSlots,
-            limits.lead(),
-            executors,
-            this::onBatchResult);
+    this.batchRouter = writers.newRouter(limits.lead(), this::onBatchResult);
+    SendExecutors executors = writers.executors();
     this.refetcher =
         new PayloadRefetcher(
             memory,
@@ -104,18 +75,15 @@ public final class RecordDispatcher {
             nanos,
             record -> dispatch(List.of(record)),
             outcomes);
-    this.cancelSteps =
-        new CancelSteps(
-            cancelHandler,
-            indexer,
-            new EarlyRequests(indexer, nanos),
-            definitions,
-            memory,
-            outcomes,
-            this::nextStep);
     this.largePayloads =
         new LargePayloadSteps(
-            payloads, executors.payloadWrites(), wall, memory, refetcher, outcomes, this::nextStep);
+            writers.payloads(),
+            executors.payloadWrites(),
+            wall,
+            memory,
+            refetcher,
+            outcomes,
+            this::nextStep);
   }
 
   /** Routes the records without waiting for acknowledgements. */
@@ -124,20 +92,15 @@ public final class RecordDispatcher {
     List<InFlightRecord> toTable = new ArrayList<>();
     Instant now = wall.instant();
     for (InFlightRecord record : records) {
-      switch (record.decoded()) {
-        case DecodedRecord.Rejected(Rejection rejection) -> deadLetter(record, rejection);
-        case DecodedRecord.Indexed(IndexEntry entry, _) -> cancelSteps.index(record, entry);
-        case DecodedRecord.Cancellation(CancelRequest request, _) ->
-            cancelSteps.cancel(record, request);
-        case DecodedRecord.Accepted _ when record.isEvicted() -> refetcher.add(record);
-        case DecodedRecord.Accepted _ when record.mustStoreDefinition() ->
-            cancelSteps.storeDefinition(record);
-        case DecodedRecord.Accepted(DelayedMessage message) -> {
-          switch (Route.of(message.due(), now, limits)) {
-            case Route.Hold _ when record.canBeHeld() -> holdUntilDue(record);
-            case Route.Hold _, Route.Delay _ -> toQueue.add(record);
-            case Route.Park _ -> toTable.add(record);
-          }
+      if (record.decoded() instanceof DecodedRecord.Rejected(Rejection rejection)) {
+        deadLetter(record, rejection);
+      } else if (record.decoded() instanceof DecodedRecord.Accepted && record.isEvicted()) {
+        refetcher.add(record);
+      } else if (!record.step().startNext()) {
+        switch (Route.of(record.message().due(), now, limits)) {
+          case Route.Hold _ when record.canBeHeld() -> holdUntilDue(record);
+          case Route.Hold _, Route.Delay _ -> toQueue.add(record);
+          case Route.Park _ -> toTable.add(record);
         }
       }
     }
@@ -164,11 +127,20 @@ public final class RecordDispatcher {
   /** Stops the waiting work for partitions that this replica no longer owns. */
   void dropUnowned(Collection<SourcePartition> released) {
     refetcher.dropUnowned();
-    cancelSteps.dropUnowned(released);
+    extension.onReleased(released);
   }
 
-  EarlyRequests earlyRequests() {
-    return cancelSteps.early();
+  IntakeExtension extension() {
+    return extension;
+  }
+
+  InFlightRecord newRecord(
+      SourceRecord source, AssignedPartitions.PartitionState assignment, DecodedRecord decoded) {
+    return new InFlightRecord(source, assignment, decoded, handler);
+  }
+
+  IntakeStep.Context contextOf(InFlightRecord record) {
+    return new InFlightStepContext(record, outcomes, this::nextStep);
   }
 
   /** Returns whether further long delays would overflow to the queue. */
@@ -205,24 +177,18 @@ public final class RecordDispatcher {
             .toList());
   }
 
-  /** Checks for cancellation before the wait, so that the check does not delay the delivery. */
+  /** Asks the gate before the wait, so that the check does not delay the delivery. */
   private void holdUntilDue(InFlightRecord record) {
     if (!outcomes.begin(record, RecordState.HELD)) {
       return;
     }
     deliverer.prefetchMetadata(record.message());
-    cancellationCheck.check(
-        record.message(),
-        verdict -> {
-          switch (verdict) {
-            case CancellationCheck.CancelVerdict.NotCancelled() ->
-                timer.schedule(new HeldRecord(record, record.message(), this::deliver));
-            case CancellationCheck.CancelVerdict.Cancelled() ->
-                onDeliveryResult(record, SendOutcome.Dropped.CANCELLED);
-            case CancellationCheck.CancelVerdict.CheckFailed(String cause) ->
-                onDeliveryResult(record, SendOutcome.notApplied(cause));
-          }
-        });
+    deliverer
+        .gate()
+        .admit(
+            record.message(),
+            () -> timer.schedule(new HeldRecord(record, record.message(), this::deliver)),
+            outcome -> onDeliveryResult(record, outcome));
   }
 
   private void deliver(InFlightRecord record) {
@@ -262,16 +228,7 @@ public final class RecordDispatcher {
   }
 
   private void enqueue(List<InFlightRecord> records) {
-    batchRouter.addForQueue(beginBatching(records), wall.instant(), this::waitsForIntake);
-  }
-
-  /**
-   * Under overload, small sends for these messages would take the calls that their cancels need.
-   */
-  private boolean waitsForIntake(DelayedMessage message) {
-    return cancellationCheck.holdsBack(message.dueSecond())
-        && CancellationCheck.canBeCancelled(message)
-        && message.due().isBefore(wall.instant());
+    batchRouter.addForQueue(beginBatching(records), wall.instant(), extension::waitsAnyway);
   }
 
   /** Returns the records that can be batched now. Large records store their payload first. */

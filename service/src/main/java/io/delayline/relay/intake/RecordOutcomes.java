@@ -66,7 +66,7 @@ record RecordOutcomes(
 
   /** Leaves the record to the next owner, which reads it from Kafka again. */
   void drop(InFlightRecord record) {
-    record.abandonIndexOperation();
+    record.step().abandon();
     memory.release(record);
     record.enter(RecordState.WAITING);
     record.enter(RecordState.DROPPED);

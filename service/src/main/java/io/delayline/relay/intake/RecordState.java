@@ -8,11 +8,8 @@ import java.util.Set;
 enum RecordState {
   /** Waits for a retry, a refetch or an executor. The next owner can take over at any time. */
   WAITING,
-  /**
-   * Updates the id index, as every cancellable message for an indexed target does, or decides a
-   * cancel. Repeating this duplicates only result events.
-   */
-  INDEXING_OR_CANCELLING,
+  /** Runs its {@link IntakeStep}. Repeating this duplicates no message. */
+  RUNNING_STEP,
   /** Stores a large payload, to which nothing refers yet. */
   WRITING_PAYLOAD,
   /** Waits in memory for its due time. */
@@ -23,7 +20,7 @@ enum RecordState {
   STORING,
   /** Is being sent to its target or the dead-letter topic. Repeating this duplicates the record. */
   DELIVERING,
-  /** Is acknowledged, and only waits for its result events to be published. */
+  /** Is acknowledged, and only waits for its step to report the result. */
   REPORTING,
   /** Its offset can be committed. */
   SETTLED,
@@ -34,22 +31,9 @@ enum RecordState {
       Map.of(
           WAITING,
               EnumSet.of(
-                  WAITING,
-                  INDEXING_OR_CANCELLING,
-                  WRITING_PAYLOAD,
-                  HELD,
-                  BATCHED,
-                  DELIVERING,
-                  DROPPED),
-          INDEXING_OR_CANCELLING,
-              EnumSet.of(
-                  WAITING,
-                  INDEXING_OR_CANCELLING,
-                  WRITING_PAYLOAD,
-                  HELD,
-                  BATCHED,
-                  REPORTING,
-                  SETTLED),
+                  WAITING, RUNNING_STEP, WRITING_PAYLOAD, HELD, BATCHED, DELIVERING, DROPPED),
+          RUNNING_STEP,
+              EnumSet.of(WAITING, RUNNING_STEP, WRITING_PAYLOAD, HELD, BATCHED, REPORTING, SETTLED),
           WRITING_PAYLOAD, EnumSet.of(WAITING, BATCHED),
           HELD, EnumSet.of(WAITING, WRITING_PAYLOAD, BATCHED, DELIVERING, REPORTING, SETTLED),
           BATCHED, EnumSet.of(WAITING, STORING),

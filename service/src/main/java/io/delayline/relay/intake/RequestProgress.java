@@ -25,12 +25,12 @@ public record RequestProgress(long appliedBelow, long earliestDue, long busyAt) 
   /**
    * Returns whether messages wait, or are about to wait, for polling to reach a deferred record.
    */
-  boolean needsPolling(Instant now) {
+  public boolean needsPolling(Instant now) {
     return earliestDue <= now.plus(SOON).getEpochSecond();
   }
 
   /** Returns the offset that must advance before further messages can be delivered. */
-  long awaitedOffset(long committed, Instant now) {
+  public long awaitedOffset(long committed, Instant now) {
     return needsPolling(now) ? committed : Math.max(committed, appliedBelow);
   }
 }

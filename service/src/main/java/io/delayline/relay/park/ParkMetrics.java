@@ -1,35 +1,34 @@
 package io.delayline.relay.park;
 
-import io.delayline.feature.events.LifecycleEventRecorder;
 import io.delayline.model.SendOutcome;
+import io.delayline.relay.RelayListener;
 import io.delayline.runtime.MeterNames;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 
-/** Records the metrics and lifecycle events of parking. */
+/** Counts what parking does, and reports parked rows to the listener. */
 public final class ParkMetrics {
   final Counter lateWrites;
   private final Counter overflowed;
   private final Counter rows;
   private final Counter records;
   private final Counter possibleDuplicates;
-  private final LifecycleEventRecorder history;
+  private final RelayListener listener;
 
   private final boolean countsRecords;
 
-  public ParkMetrics(MeterRegistry registry, LifecycleEventRecorder history) {
-    this(registry, history, true);
+  public ParkMetrics(MeterRegistry registry, RelayListener listener) {
+    this(registry, listener, true);
   }
 
   /** Returns metrics for the new rows of records that were already counted as parked. */
-  public static ParkMetrics forRegrouping(MeterRegistry registry) {
-    return new ParkMetrics(registry, LifecycleEventRecorder.NONE, false);
+  public static ParkMetrics forRecordsParkedBefore(MeterRegistry registry) {
+    return new ParkMetrics(registry, RelayListener.NONE, false);
   }
 
-  private ParkMetrics(
-      MeterRegistry registry, LifecycleEventRecorder history, boolean countsRecords) {
+  private ParkMetrics(MeterRegistry registry, RelayListener listener, boolean countsRecords) {
     this.countsRecords = countsRecords;
-    this.history = history;
+    this.listener = listener;
     this.overflowed = registry.counter(MeterNames.OVERFLOW);
     this.lateWrites = registry.counter(MeterNames.LANDED);
     this.rows = registry.counter(MeterNames.ROWS_WRITTEN);
@@ -54,6 +53,6 @@ public final class ParkMetrics {
 
   void parked(ParkedRow row) {
     records.increment(countsRecords ? row.count() : 0);
-    history.parked(row.bundle());
+    listener.parked(row.bundle());
   }
 }

@@ -10,7 +10,7 @@ import java.time.Instant;
  *
  * @param key the partition key
  * @param sortKey identical for the same records in the same order; at most 1,024 bytes (DynamoDB)
- * @param due the earliest due time of the records; for a slice reference, when the drain needs it
+ * @param due the earliest due time of the records; for a reference, when the drain needs it
  * @param count the number of records
  * @param expiresAt the DynamoDB TTL, truncated to epoch seconds in the table
  * @param stamp a random identifier of this write, so that its rollback cannot delete a later write
@@ -29,7 +29,7 @@ public record ParkedRow(
   /** An upper bound on the size of an item apart from its bundle. */
   public static final int OVERHEAD_BYTES = 2 * 1024;
 
-  /** Creates a row whose records are not at hand, such as a slice reference. */
+  /** Creates a row whose records are not at hand, such as a reference. */
   public ParkedRow(
       RowPartitionKey key,
       String sortKey,

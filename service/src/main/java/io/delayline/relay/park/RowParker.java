@@ -116,9 +116,9 @@ public final class RowParker {
   }
 
   /**
-   * Sends one batch straight to the delay queue, unless it has slice references: they cost the
-   * table little, and mixed slices are regrouped together only through it. Returns outcomes as
-   * {@link #park} does.
+   * Sends one batch straight to the delay queue, unless it has references: they cost the table
+   * little, and only promotion batches them for their {@link io.delayline.relay.BundleHandler}.
+   * Returns outcomes as {@link #park} does.
    */
   public List<SendOutcome> overflow(List<ParkedRow> batch) {
     return overflow(batch, () -> true);
@@ -211,8 +211,8 @@ public final class RowParker {
   }
 
   /**
-   * Returns whether the row refers to a slice with records that are due after the row's window. A
-   * mixed slice is stored under an early second, regardless of when its records are due.
+   * Returns whether the row refers to records that are due long after the row's second. A {@link
+   * RowPacker} may store a reference under an early second, regardless of when its records are due.
    */
   private boolean reachesBeyondItsWindow(ParkedRow row) {
     Instant end = row.key().start().plus(limits.shortDelayMax().dividedBy(3));

@@ -1,10 +1,9 @@
 package io.delayline.relay.park;
 
-import io.delayline.feature.journal.JournalEntry;
-import io.delayline.feature.journal.JournalStore;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.ThrottledException;
+import io.delayline.relay.RecoveryLog;
 import io.delayline.relay.checkpoint.CheckpointStore;
 import io.delayline.runtime.InFlightBudget;
 import io.delayline.runtime.LoopStep;
@@ -36,7 +35,7 @@ public final class RowRollback implements LoopStep {
 
   private record SentRow(ParkedRow row, Instant sentAfter) {}
 
-  private final JournalStore journal;
+  private final RecoveryLog recovery;
   private final InstantSource wall;
   private final ParkedStore store;
   private final CheckpointStore checkpoints;
@@ -53,13 +52,13 @@ public final class RowRollback implements LoopStep {
   public RowRollback(
       ParkedStore store,
       CheckpointStore checkpoints,
-      JournalStore journal,
+      RecoveryLog recovery,
       InstantSource wall,
       InFlightBudget writeBudget,
       Sleeper sleeper,
       ParkMetrics metrics) {
     this.store = store;
-    this.journal = journal;
+    this.recovery = recovery;
     this.wall = wall;
     this.checkpoints = checkpoints;
     this.writeBudget = writeBudget;
@@ -132,9 +131,9 @@ public final class RowRollback implements LoopStep {
 
   private SendOutcome deleteUnlessQueueWasLost(SentRow sent) {
     try {
-      return journal.read(JournalEntry.QueueLost.class, sent.sentAfter()).isEmpty()
-          ? store.rollBack(sent.row())
-          : SendOutcome.ACKNOWLEDGED;
+      return recovery.wasQueueLostAfter(sent.sentAfter())
+          ? SendOutcome.ACKNOWLEDGED
+          : store.rollBack(sent.row());
     } catch (ThrottledException e) {
       return SendOutcome.notApplied(String.valueOf(e.getMessage()));
     } catch (ServiceUnavailableException e) {

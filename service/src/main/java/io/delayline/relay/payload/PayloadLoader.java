@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 
 /**
  * Loads the payloads of large records with bounded concurrency and memory. Queued requests hold
- * only a reference, so thousands of large records can be due together. The table and S3 have
- * separate limits, and targets take turns within each. Thread-safe.
+ * only a reference, so thousands of large records can be due together. The table and the {@link
+ * PayloadOffloader} have separate limits, and targets take turns within each. Thread-safe.
  */
 public final class PayloadLoader {
   /** Each load reads its chunks sequentially. */
@@ -38,7 +38,8 @@ public final class PayloadLoader {
   public record PayloadMemoryLimit(InFlightBudget drain, long maxBytes) {}
 
   /**
-   * @param pointer the chunks of a payload that is in S3; empty until the table has returned them
+   * @param pointer the chunks of a payload that is offloaded; empty until the table has returned
+   *     them
    */
   private record LoadRequest(
       DelayedMessage reference,
@@ -65,7 +66,7 @@ public final class PayloadLoader {
   private final InstantSource wall;
   private final PayloadMetrics metrics;
   private final LoadQueue fromTable;
-  private final LoadQueue fromS3;
+  private final LoadQueue fromOffloader;
 
   /**
    * @param executor runs each load on a thread of its own
@@ -82,7 +83,8 @@ public final class PayloadLoader {
     this.drainBudget = memory.drain();
     this.payloadBudget = new InFlightBudget(Long.MAX_VALUE, memory.maxBytes());
     this.fromTable = new LoadQueue(Long.MAX_VALUE);
-    this.fromS3 = new LoadQueue(memory.maxBytes() / 2); // Hanging reads leave memory for the table.
+    this.fromOffloader =
+        new LoadQueue(memory.maxBytes() / 2); // Hanging reads leave memory for the table.
     this.executor = executor;
     this.wall = wall;
     this.metrics = metrics;
@@ -110,7 +112,7 @@ public final class PayloadLoader {
   }
 
   private LoadQueue queueOf(LoadRequest load) {
-    return load.pointer().isEmpty() ? fromTable : fromS3;
+    return load.pointer().isEmpty() ? fromTable : fromOffloader;
   }
 
   /** Frees the memory of a loaded message after its send has completed. */
@@ -131,7 +133,7 @@ public final class PayloadLoader {
   }
 
   private synchronized Optional<LoadRequest> admitNext() {
-    return admitFrom(fromS3).or(() -> admitFrom(fromTable));
+    return admitFrom(fromOffloader).or(() -> admitFrom(fromTable));
   }
 
   /** Dequeues the next target's oldest request if a load slot and enough memory are available. */
@@ -185,7 +187,7 @@ public final class PayloadLoader {
     result.ifPresent(load.callback());
   }
 
-  /** Returns empty if the payload is in S3, and the request has moved to that queue. */
+  /** Returns empty if the payload is offloaded, and the request has moved to that queue. */
   private Optional<PayloadLoadResult> read(LoadRequest load) {
     ChunkReference chunks = load.chunks();
     List<byte[]> pieces = new ArrayList<>(load.pointer());

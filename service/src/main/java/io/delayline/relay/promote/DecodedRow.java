@@ -45,7 +45,7 @@ record DecodedRow(RowKey key, Bundle bundle, Instant due, int records, BundleCou
     }
   }
 
-  /** Whether the row holds a slice reference that this replica has decoded. */
+  /** Whether the row holds a reference that this replica has decoded. */
   boolean isReference() {
     return bundle.isReference() && !hasNewerVersion();
   }
@@ -56,7 +56,7 @@ record DecodedRow(RowKey key, Bundle bundle, Instant due, int records, BundleCou
 
   /**
    * Joins adjacent rows of the same due second into bundles of at most {@code bundleBytes} base64
-   * bytes. All slice references form one further bundle, which the caller bounds.
+   * bytes. All references form one further bundle, which the caller bounds.
    */
   static List<JoinedRows> join(List<DecodedRow> rows, int bundleBytes) {
     List<JoinedRows> joined = new ArrayList<>();

@@ -1,9 +1,9 @@
 package io.delayline.relay.promote;
 
 import io.delayline.codec.NewerBundleVersionException;
-import io.delayline.feature.events.LifecycleEventRecorder;
 import io.delayline.model.PrintableText;
 import io.delayline.model.RejectReason;
+import io.delayline.relay.RelayListener;
 import io.delayline.relay.park.RowKey;
 import io.delayline.relay.promote.DecodedRow.JoinedRows;
 import io.delayline.runtime.MeterNames;
@@ -12,7 +12,10 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Instant;
 
-/** Records the metrics, lifecycle events and rate-limited warnings of promotion. */
+/**
+ * Counts what promotion does, logs its warnings with a rate limit, and reports promoted rows to the
+ * listener.
+ */
 public final class PromoteMetrics {
   /** The maximum length of a sort key or a reason in a log line. */
   private static final int MAX_TEXT = 200;
@@ -28,13 +31,13 @@ public final class PromoteMetrics {
   private final Counter deadLetteredRows;
   private final Counter possibleDuplicates;
   private final RateLimitedLogger warnings;
-  private final LifecycleEventRecorder history;
+  private final RelayListener listener;
   private volatile long postedAt;
   private volatile long receivedAt;
 
   public PromoteMetrics(
-      MeterRegistry registry, RateLimitedLogger warnings, LifecycleEventRecorder history) {
-    this.history = history;
+      MeterRegistry registry, RateLimitedLogger warnings, RelayListener listener) {
+    this.listener = listener;
     this.warnings = warnings;
     this.ticksPosted = registry.counter(MeterNames.TICKS_POSTED);
     this.ticksReceived = registry.counter(MeterNames.TICKS_RECEIVED);
@@ -81,10 +84,10 @@ public final class PromoteMetrics {
   void promoted(JoinedRows bundle) {
     rows.increment(bundle.rows().size());
     if (bundle.rows().getFirst().isReference()) {
-      return; // the S3 tier counts the records when it enqueues them
+      return; // the BundleHandler counts the records when it enqueues them
     }
     records.increment(bundle.records());
-    bundle.rows().forEach(row -> history.promoted(row.bundle()));
+    bundle.rows().forEach(row -> listener.promoted(row.bundle()));
   }
 
   /** Counts promoted rows that were deleted, and those left to expire by TTL. */

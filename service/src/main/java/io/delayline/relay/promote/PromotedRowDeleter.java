@@ -83,7 +83,7 @@ public final class PromotedRowDeleter implements LoopStep {
 
   /**
    * Schedules rows that the cursor has just passed for deletion. Rows of a newer bundle version are
-   * kept for newer replicas. Slice references are left to TTL, because storing them costs less than
+   * kept for newer replicas. References are left to TTL, because storing them costs less than
    * deleting them.
    *
    * @param from where the cursor was before

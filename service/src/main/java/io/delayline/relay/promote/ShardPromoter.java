@@ -4,12 +4,10 @@ import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundleCounts;
 import io.delayline.codec.DecodedBundle;
 import io.delayline.codec.NewerBundleVersionException;
-import io.delayline.codec.SliceReferenceCodec;
 import io.delayline.codec.UnreadableBundleException;
-import io.delayline.feature.tier.SliceReferenceBatcher;
 import io.delayline.model.Bundle;
 import io.delayline.model.ServiceUnavailableException;
-import io.delayline.model.SliceReference;
+import io.delayline.relay.BundleHandler;
 import io.delayline.relay.checkpoint.CheckpointStore;
 import io.delayline.relay.checkpoint.Cursor;
 import io.delayline.relay.checkpoint.Frontier;
@@ -35,7 +33,6 @@ import java.util.Optional;
  *
  * @param bundleBytes the maximum base64 size of a bundle joined from several rows
  * @param timeLimit after this long, the remaining rows are left to the next assignment
- * @param sliceJoiner empty without the S3 tier
  */
 public record ShardPromoter(
     CheckpointStore checkpoints,
@@ -49,7 +46,7 @@ public record ShardPromoter(
     PromoteMetrics metrics,
     Host host,
     Duration timeLimit,
-    Optional<SliceReferenceBatcher> sliceJoiner) {
+    Optional<BundleHandler> handler) {
   private static final Backoff RETRY = new Backoff(Duration.ofMillis(20), Duration.ofSeconds(1));
 
   /**
@@ -105,13 +102,13 @@ public record ShardPromoter(
   /**
    * Promotes one page. The cursor normally moves once, but also moves before and after each
    * dead-lettered row, so that a later failure repeats neither the sends nor the dead letter. It
-   * also moves after each message of slice references, which stands for thousands of records.
+   * also moves after each message of references, which stands for thousands of records.
    */
   private final class PagePromotion {
     private final int shard;
     private final TickLease lease;
     private final List<DecodedRow> pendingRows = new ArrayList<>();
-    private final List<SliceReference> pendingSlices = new ArrayList<>();
+    private Optional<BundleHandler.RowBatch> references = handler.map(BundleHandler::newBatch);
     private Cursor position;
 
     PagePromotion(int shard, Cursor from, TickLease lease) {
@@ -137,8 +134,8 @@ public record ShardPromoter(
             deadLetter(key, content, reason);
         case ParkedStore.StoredRow(String any, Bundle bundle) -> {
           try {
-            yield (bundle.isReference() && sliceJoiner.isPresent())
-                ? addReference(key, bundle, sliceJoiner.get())
+            yield (bundle.isReference() && handler.isPresent())
+                ? addReference(key, bundle)
                 : pendingRows.add(inspect(key, bundle));
           } catch (NewerBundleVersionException e) { // a newer replica will decode it from the queue
             metrics.newerVersion(key, e);
@@ -151,25 +148,16 @@ public record ShardPromoter(
       };
     }
 
-    private boolean addReference(RowKey key, Bundle bundle, SliceReferenceBatcher joiner)
+    private boolean addReference(RowKey key, Bundle bundle)
         throws InterruptedException, UnreadableBundleException {
-      List<SliceReference> slices = SliceReferenceCodec.decode(bundle);
-      if (slices.size() > 1) {
-        throw new UnreadableBundleException("The row holds more than one slice reference.");
+      Optional<BundleHandler.BatchedRow> added = references.orElseThrow().tryAdd(bundle);
+      if (added.isEmpty()) {
+        return sendAndAdvance(after(pendingRows.getLast().key()), List.of())
+            && addReference(key, bundle);
       }
-      SliceReference slice = slices.getFirst().withoutFilter();
-      if (!joiner.canJoin(pendingSlices, slice)
-          && !sendAndAdvance(after(pendingRows.getLast().key()), List.of())) {
-        return false;
-      }
-      pendingSlices.add(slice);
+      BundleHandler.BatchedRow row = added.get();
       return pendingRows.add(
-          new DecodedRow(
-              key,
-              SliceReferenceCodec.encode(List.of(slice)),
-              joiner.schedule().queueDue(slice),
-              slice.count(),
-              BundleCounts.NONE));
+          new DecodedRow(key, row.bundle(), row.due(), row.records(), BundleCounts.NONE));
     }
 
     private boolean deadLetter(RowKey key, byte[] content, String reason)
@@ -194,7 +182,7 @@ public record ShardPromoter(
       if (passed) {
         deleter.schedule(position, pendingRows, deadLettered);
         pendingRows.clear();
-        pendingSlices.clear();
+        references = handler.map(BundleHandler::newBatch);
         position = to;
       } else { // the next promoter will resend these rows
         metrics.possibleDuplicates(pendingRows.stream().mapToInt(DecodedRow::records).sum());

@@ -21,7 +21,7 @@ public final class QueueLagTracker {
   /** Older samples are ignored. */
   private static final Duration MAX_SAMPLE_AGE = Duration.ofSeconds(2);
 
-  /** With more lag than this, a waiting occurrence soon makes its series look overdue. */
+  /** With more lag than this, a message that only waits in SQS can soon be taken for lost. */
   private static final Duration BACKLOG_LAG = Duration.ofSeconds(30);
 
   private final InstantSource wall;

@@ -32,7 +32,7 @@ public final class QueueWriter {
   private static final int BEYOND_PREFETCH_SECONDS = Tuning.MAX_PREFETCH_SECONDS + 3;
 
   private final DelayQueue queue;
-  private final Optional<BurstRouter> bursts;
+  private final Optional<QueueRouter> router;
   private final InstantSource wall;
   private final ClockSkewMonitor clock;
   private final Route.Limits limits;
@@ -65,13 +65,13 @@ public final class QueueWriter {
 
   public QueueWriter(
       DelayQueue queue,
-      Optional<BurstRouter> bursts,
+      Optional<QueueRouter> router,
       InstantSource wall,
       ClockSkewMonitor clock,
       Route.Limits limits,
       RandomGenerator random) {
     this.queue = queue;
-    this.bursts = bursts;
+    this.router = router;
     this.wall = wall;
     this.clock = clock;
     this.limits = limits;
@@ -81,7 +81,7 @@ public final class QueueWriter {
 
   private QueueWriter(QueueWriter original, CallPurpose purpose) {
     this.queue = original.queue.withPurpose(purpose);
-    this.bursts = original.bursts.map(router -> router.withPurpose(purpose));
+    this.router = original.router.map(each -> each.withPurpose(purpose));
     this.wall = original.wall;
     this.clock = original.clock;
     this.limits = original.limits;
@@ -171,15 +171,16 @@ public final class QueueWriter {
   /** If the adapter throws in violation of its contract, every outcome is unknown. */
   private List<SendOutcome> sendGuarded(List<ScheduledBundle> bundles) {
     try {
-      return bursts.isPresent()
-          ? bursts.get().send(bundles)
+      return router.isPresent()
+          ? router.get().send(bundles)
           : queue.send(bundles.stream().map(ScheduledBundle::outgoing).toList());
     } catch (RuntimeException e) {
       return Collections.nCopies(bundles.size(), SendOutcome.unknownOutcome(e.toString()));
     }
   }
 
-  static boolean isKnown(SendOutcome outcome) {
+  /** Returns whether the outcome says for certain if the send took effect. */
+  public static boolean isKnown(SendOutcome outcome) {
     return !(outcome instanceof SendOutcome.Retriable later && later.unknown());
   }
 }

@@ -9,10 +9,10 @@ import io.delayline.relay.queue.DelayQueue.OutgoingBundle;
  *
  * @param delaySeconds its SQS delay in the delay queue
  */
-record ScheduledBundle(
+public record ScheduledBundle(
     Bundle bundle, long dueSecond, BundleCounts counts, Intent intent, int delaySeconds) {
   /** Why a bundle is sent. A record can be sent with each intent in turn. */
-  enum Intent {
+  public enum Intent {
     /** It waits in SQS until it is due. Only such a bundle is prefetched. */
     WAIT,
 
@@ -23,7 +23,7 @@ record ScheduledBundle(
     RETRY
   }
 
-  OutgoingBundle outgoing() {
+  public OutgoingBundle outgoing() {
     return new OutgoingBundle(bundle, delaySeconds);
   }
 }

@@ -105,7 +105,7 @@ class PurgeMonitorTest {
     store.failReads(new ServiceUnavailableException("down"));
     awaitRead();
     assertThat(results).containsExactly("kept");
-    assertThat(monitor.covers(MESSAGE)).isTrue();
+    assertThat(monitor.mayDrop(MESSAGE)).isTrue();
   }
 
   @Test
@@ -113,7 +113,7 @@ class PurgeMonitorTest {
     dropAtDueTime(0);
     store.failReads(new InvalidPurgeRulesException("Upgrade it."));
     awaitRead();
-    assertThat(monitor.covers(MESSAGE)).isTrue();
+    assertThat(monitor.mayDrop(MESSAGE)).isTrue();
     assertThat(monitor.problem().orElseThrow()).contains("last copy", "Upgrade it.");
     store.failReads(null);
     awaitRead();

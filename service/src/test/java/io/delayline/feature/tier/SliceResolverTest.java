@@ -15,6 +15,7 @@ import io.delayline.model.Header;
 import io.delayline.model.Route;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.SliceReference;
+import io.delayline.relay.BundleHandler;
 import io.delayline.relay.checkpoint.ShardCountCache;
 import io.delayline.relay.park.AdaptiveRateLimiter;
 import io.delayline.relay.park.RowParker;
@@ -119,7 +120,7 @@ class SliceResolverTest {
         new SliceReader(bucket, codec), forwarder, lag, 50_000_000, _ -> {}, host, metrics);
   }
 
-  private static final class HeldLease implements SliceReferenceLease {
+  private static final class HeldLease implements BundleHandler.Lease {
     @Override
     public boolean begin() {
       return true;

@@ -1,6 +1,5 @@
 package io.delayline.relay.delivery;
 
-import io.delayline.feature.events.LifecycleEventRecorder;
 import io.delayline.feature.purge.FakePurgeStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryPath;
@@ -10,6 +9,7 @@ import io.delayline.model.RecordOrigin;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.SourceRecord;
 import io.delayline.model.TargetRules;
+import io.delayline.relay.RelayListener;
 import io.delayline.runtime.FakeSleeper;
 import io.delayline.runtime.ManualClock;
 import io.delayline.runtime.MeterNames;
@@ -63,7 +63,7 @@ public final class MessageDelivererFixture {
             registry,
             registry.timer(MeterNames.LATENESS)::record,
             List.of("orders"),
-            LifecycleEventRecorder.NONE);
+            RelayListener.NONE);
     return new MessageDeliverer(
         rules,
         new TargetStatusCache(

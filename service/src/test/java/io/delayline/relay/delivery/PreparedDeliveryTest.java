@@ -77,7 +77,7 @@ class PreparedDeliveryTest {
 
   private void deliverWhenDue(PreparedDelivery prepared) {
     fixture.clock.advance(LEAD);
-    fixture.deliverer.deliverUnpurged(prepared, DeliveryPath.QUEUE, false, fixture.outcomes::add);
+    fixture.deliverer.deliverPrepared(prepared, DeliveryPath.QUEUE, false, fixture.outcomes::add);
   }
 
   private static DelayedMessage dueSoon(String topic) {

@@ -6,22 +6,14 @@ import io.delayline.codec.BundleBase64;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
 import io.delayline.codec.SampleMessages;
-import io.delayline.feature.events.EventPublisher;
-import io.delayline.feature.events.FakeEventSink;
-import io.delayline.feature.events.LifecycleEventRecorder;
-import io.delayline.feature.purge.FakePurgeStore;
+import io.delayline.feature.burst.PrefetchBuffer;
 import io.delayline.feature.requests.cancel.CancellationFixture;
-import io.delayline.feature.requests.cancel.WatermarkLimit;
-import io.delayline.feature.requests.index.FakeIdIndexStore;
-import io.delayline.feature.requests.series.OccurrenceHandler;
-import io.delayline.feature.requests.series.SeriesEnder;
-import io.delayline.feature.requests.series.SeriesReporter;
-import io.delayline.feature.requests.series.SeriesStopper;
-import io.delayline.feature.requests.series.SuccessorWriter;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Route;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.TargetRules;
+import io.delayline.relay.DeliveryHold;
+import io.delayline.relay.RelayListener;
 import io.delayline.relay.delivery.ClusterHealthProbe;
 import io.delayline.relay.delivery.DeadLetterPublisher;
 import io.delayline.relay.delivery.DeliveryMetrics;
@@ -60,7 +52,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** A drainer over fakes, at noon; the topic {@code orders} exists. */
-final class DrainFixture {
+public final class DrainFixture {
   static final Duration SEND_TIME = Duration.ofSeconds(9);
   static final LeaseTimes LEASE_TIMES = LeaseTimes.covering(Duration.ofSeconds(2), SEND_TIME);
   static final Duration LEASE = LEASE_TIMES.duration();
@@ -73,12 +65,12 @@ final class DrainFixture {
   final ManualClock clock = new ManualClock(SampleMessages.NOON);
   final ClockSkewMonitor skewMonitor =
       new ClockSkewMonitor(clock, clock::nanos, Duration.ofSeconds(2));
-  final FakeDelayQueue queue = new FakeDelayQueue(clock);
+  public final FakeDelayQueue queue = new FakeDelayQueue(clock);
   final FakeTopicMetadata topics = new FakeTopicMetadata();
   final FakeEmitter emitter = new FakeEmitter(clock);
   final FakeDeadLetterSink deadLetters = new FakeDeadLetterSink();
   final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-  final QueuedExecutor batches = new QueuedExecutor();
+  public final QueuedExecutor batches = new QueuedExecutor();
   final Route.Limits limits = new Route.Limits(Duration.ofSeconds(2), Duration.ofMinutes(15));
   final InFlightBudget budget;
   final InFlightBudget queueBudget;
@@ -89,11 +81,11 @@ final class DrainFixture {
   final FakeChunkStore chunks = new FakeChunkStore();
   final QueuedExecutor loads = new QueuedExecutor();
   final QueuedExecutor deletions = new QueuedExecutor();
-  final QueuedExecutor markerReads = new QueuedExecutor();
-  final CancellationFixture cancels =
+  public final QueuedExecutor markerReads = new QueuedExecutor();
+  public final CancellationFixture cancels =
       new CancellationFixture(clock, skewMonitor, markerReads, registry);
   final PayloadStorage payloads;
-  final DeliveryTimer timer =
+  public final DeliveryTimer timer =
       new DeliveryTimer(clock, clock::nanos, skewMonitor, new FakeSleeper(clock));
   final LeaseManager leases =
       new LeaseManager(
@@ -104,8 +96,8 @@ final class DrainFixture {
           LEASE_TIMES);
   final PostponedBundles postponed =
       new PostponedBundles(
-          queue, WatermarkLimit.none(), skewMonitor, new FakeHost(clock), new FakeSleeper(clock));
-  final QueueDrainer drainer;
+          queue, DeliveryHold.NONE, skewMonitor, new FakeHost(clock), new FakeSleeper(clock));
+  public final QueueDrainer drainer;
   final List<String> warnings = new ArrayList<>();
   final DrainMetrics metrics =
       new DrainMetrics(registry, new RateLimitedLogger(clock::nanos, warnings::add), clock::nanos);
@@ -116,11 +108,11 @@ final class DrainFixture {
   final PrefetchBuffer prefetch;
   private Runnable duringSleeps = () -> {};
 
-  DrainFixture() {
+  public DrainFixture() {
     this(100_000_000, false);
   }
 
-  DrainFixture(long maxBytes, boolean prefetches) {
+  public DrainFixture(long maxBytes, boolean prefetches) {
     this.budget = new InFlightBudget(5_000, maxBytes);
     this.queueBudget = budget.newChild();
     this.prefetch = new PrefetchBuffer(budget, queueBudget, leases, limits, clock, prefetchSleeper);
@@ -131,14 +123,7 @@ final class DrainFixture {
     var codec = new BundleCodec();
     MessageDeliverer deliverer = delivery();
     var sender =
-        new LeasedRecordSender(
-            timer,
-            deliverer,
-            cancels.service.check(),
-            occurrences(deliverer),
-            payloads,
-            limits,
-            SEND_TIME);
+        new LeasedRecordSender(timer, deliverer, Optional.empty(), payloads, limits, SEND_TIME);
     var processor =
         new ReceivedBatchProcessor(
             codec,
@@ -157,7 +142,7 @@ final class DrainFixture {
             batches,
             metrics,
             Optional.empty(),
-            prefetches ? Optional.of(prefetch) : Optional.empty());
+            prefetches ? prefetch : EarlyBundleBuffer.NONE);
     this.drainer =
         new QueueDrainer(
             queue,
@@ -172,24 +157,6 @@ final class DrainFixture {
   /** Lingers on a clock of its own, which leaves the test's times unchanged. */
   static BundleDeleter deleter(FakeDelayQueue queue) {
     return new BundleDeleter(queue, new FakeHost(new ManualClock(SampleMessages.NOON)));
-  }
-
-  private OccurrenceHandler occurrences(MessageDeliverer deliverer) {
-    var host = new FakeHost(clock);
-    var log = new RateLimitedLogger(clock::nanos, warnings::add);
-    var events =
-        new EventPublisher(
-            new FakeEventSink(), Runnable::run, registry.counter(MeterNames.EVENTS_LOST), log);
-    return new OccurrenceHandler(
-        new SeriesEnder(
-            SeriesStopper.of(new FakeIdIndexStore(), clock, Duration.ofDays(7)),
-            new SeriesReporter(registry, events, log, clock)),
-        deliverer,
-        timer,
-        new SuccessorWriter(packer, writer, _ -> {}, host),
-        budget.share(1),
-        skewMonitor,
-        host);
   }
 
   private MessageDeliverer delivery() {
@@ -207,17 +174,14 @@ final class DrainFixture {
     var publisher = new DeadLetterPublisher(deadLetters, Runnable::run, warnings, clock::nanos);
     var metrics =
         new DeliveryMetrics(
-            registry,
-            registry.timer(MeterNames.LATENESS)::record,
-            List.of(),
-            LifecycleEventRecorder.NONE);
+            registry, registry.timer(MeterNames.LATENESS)::record, List.of(), RelayListener.NONE);
     return new MessageDeliverer(
         rules,
         targets,
         emitter,
         publisher,
         cluster,
-        new FakePurgeStore().newMonitor(clock, registry),
+        cancels.service.check(),
         Duration.ofMinutes(5),
         clock,
         Runnable::run,
@@ -225,14 +189,14 @@ final class DrainFixture {
   }
 
   /** Puts bundles of these messages into the queue, to be received now. */
-  void put(DelayedMessage... messages) {
+  public void put(DelayedMessage... messages) {
     packer
         .pack(List.of(messages))
         .forEach(packed -> queue.put(BundleBase64.of(packed.bundle()), Duration.ZERO));
   }
 
   /** A message due {@code millis} after noon. */
-  static DelayedMessage dueAfter(long offset, long millis) {
+  public static DelayedMessage dueAfter(long offset, long millis) {
     return SampleMessages.message(offset, SampleMessages.NOON.plusMillis(millis), 100);
   }
 
@@ -310,7 +274,7 @@ final class DrainFixture {
     return new LeaseContents.Records(messages, due, messages.size(), 0);
   }
 
-  void advance(Duration time) {
+  public void advance(Duration time) {
     clock.advance(time);
   }
 
@@ -323,12 +287,12 @@ final class DrainFixture {
   }
 
   /** Simulates a server response whose date matches the local clock. */
-  void confirmClock() {
+  public void confirmClock() {
     skewMonitor.observe(clock.instant(), skewMonitor.begin());
   }
 
   /** Asserts that the budget is empty and no lease is open. */
-  void assertNothingInFlight() {
+  public void assertNothingInFlight() {
     assertThat(budget.records()).isZero();
     assertThat(budget.bytes()).isZero();
     assertThat(leases.size()).isZero();
@@ -352,7 +316,7 @@ final class DrainFixture {
   }
 
   /** The source offsets of the delivered records, in order. */
-  List<Long> delivered() {
+  public List<Long> delivered() {
     return emitter.delivered().stream().map(e -> e.message().source().origin().offset()).toList();
   }
 }

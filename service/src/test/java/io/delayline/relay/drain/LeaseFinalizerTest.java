@@ -1,5 +1,6 @@
 package io.delayline.relay.drain;
 
+import io.delayline.feature.requests.intake.UnreadRequestHold;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.codec.BundleBase64;
@@ -45,7 +46,7 @@ class LeaseFinalizerTest {
       new QueueWriter(queue, Optional.empty(), clock, skewMonitor, LIMITS, new Random(1));
   private final WatermarkLimit limit = new WatermarkLimit(clock, Duration.ofSeconds(10));
   private final PostponedBundles postponed =
-      new PostponedBundles(queue, limit, skewMonitor, new FakeHost(clock), new FakeSleeper(clock));
+      new PostponedBundles(queue, new UnreadRequestHold(limit), skewMonitor, new FakeHost(clock), new FakeSleeper(clock));
   private final LeaseFinalizer finalizer =
       new LeaseFinalizer(
           queue,

@@ -38,7 +38,7 @@ class LeaseManagerTest {
         new LeaseManager(
             fixture.queue, fixture.skewMonitor, host, sleeper, DrainFixture.LEASE_TIMES);
     for (int second = 0; second < 10; second++) {
-      leases.add(fixture.lease(new LeaseContents.References(List.of()), finished::add));
+      leases.add(fixture.lease(new LeaseContents.References(), finished::add));
       fixture.advance(Duration.ofSeconds(1));
       leases.runOnce();
     }
@@ -81,7 +81,7 @@ class LeaseManagerTest {
 
   @Test
   void aTimedOutLeaseIsNotRenewedEvenIfItIsNeverFinalized() throws Exception {
-    fixture.leases.add(fixture.lease(new LeaseContents.References(List.of()), finished::add));
+    fixture.leases.add(fixture.lease(new LeaseContents.References(), finished::add));
 
     runFor(MAX_AGE_SECONDS);
     assertThat(finished).isEmpty();
@@ -93,9 +93,9 @@ class LeaseManagerTest {
 
   @Test
   void slicesThatAreStillBeingWrittenKeepTheirLease() throws Exception {
-    BundleLease lease = fixture.lease(new LeaseContents.References(List.of()), finished::add);
+    BundleLease lease = fixture.lease(new LeaseContents.References(), finished::add);
     fixture.leases.add(lease);
-    var slices = new ReferenceBundleLease(lease);
+    var slices = new HandledBundleLease(lease);
     assertThat(slices.begin()).isTrue();
 
     for (int attempt = 0; attempt < 3; attempt++) {

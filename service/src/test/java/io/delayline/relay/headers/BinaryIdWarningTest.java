@@ -2,6 +2,7 @@ package io.delayline.relay.headers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.feature.requests.headers.RequestDecoder;
 import io.delayline.model.Header;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
@@ -26,7 +27,8 @@ class BinaryIdWarningTest {
   private static List<String> warnings(byte[] id, String name, String value) {
     var targets = new TargetRules(Set.of("delay"), Set.of("delay.dlt"), List.of("*"));
     var decoder =
-        new RecordDecoder(targets, List.of(), Duration.ofDays(1), Map.of(), true)
+        new RequestDecoder(
+                new MessageDecoder(targets, List.of(), Duration.ofDays(1), Map.of()), true)
             .withIdIndex(TopicPatterns.ALL);
     List<Header> headers =
         List.of(

@@ -7,6 +7,10 @@ import static io.delayline.relay.headers.RecordDecoderFixture.record;
 import static io.delayline.relay.headers.RecordDecoderFixture.rejected;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.feature.requests.headers.CancelRecord;
+import io.delayline.feature.requests.headers.IndexedRecord;
+import io.delayline.feature.requests.headers.RequestDecoder;
+import io.delayline.feature.requests.headers.SeriesHeaderParser;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.model.DelayedMessage;
@@ -75,10 +79,10 @@ class ConnectHeadersTest {
   void cancelsWithTheSameColumns() {
     assertThat(decode("topic=orders id=a until for cancel=true"))
         .isEqualTo(decode("topic=orders id=a cancel=true"))
-        .isInstanceOf(DecodedRecord.Indexed.class);
+        .isInstanceOf(IndexedRecord.class);
     assertThat(decode("topic=orders id=a until=1772359200000 for replaces cancel=true"))
         .isEqualTo(decode("topic=orders id=a until=1772359200000 cancel=true"))
-        .isInstanceOf(DecodedRecord.Cancellation.class);
+        .isInstanceOf(CancelRecord.class);
   }
 
   @Test
@@ -126,11 +130,9 @@ class ConnectHeadersTest {
 
   @Test
   void cancelsAndRetriesAnIdThatIsStoredWithQuotes() {
-    var byId = (DecodedRecord.Indexed) decode("topic=\"orders\" id=\"a\" cancel=true");
-    IndexEntry unquoted = ((DecodedRecord.Indexed) byId.next().orElseThrow()).entry();
-    var byDue =
-        (DecodedRecord.Cancellation)
-            decode("topic=orders id=\"a\" until=1772359200000 cancel=true");
+    var byId = (IndexedRecord) decode("topic=\"orders\" id=\"a\" cancel=true");
+    IndexEntry unquoted = ((IndexedRecord) byId.next().orElseThrow()).entry();
+    var byDue = (CancelRecord) decode("topic=orders id=\"a\" until=1772359200000 cancel=true");
     List<Header> retry =
         RecordDecoderFixture.toOrders(
             "delay-retry", "quick", "delay-id", "\"a\"", "delayed-id", "\"a\"@1");

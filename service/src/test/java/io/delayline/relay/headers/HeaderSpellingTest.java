@@ -10,6 +10,7 @@ import static io.delayline.relay.headers.RecordDecoderFixture.rejected;
 import static io.delayline.relay.headers.RecordDecoderFixture.toOrders;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.feature.requests.headers.CancelRecord;
 import io.delayline.model.DeliveryTarget;
 import io.delayline.model.Header;
 import io.delayline.model.RejectReason;
@@ -47,8 +48,7 @@ class HeaderSpellingTest {
   @CsvSource({"Delay-Cancel, true", "delay_cancel, TRUE", "delay-cancel, ' True '"})
   void recognisesACancel(String name, String value) {
     var headers = toOrders(name, value, "Delay-Id", "a", "delay-until", "1768521600000");
-    assertThat(CANCELLING.decode(record(TIMESTAMP, headers), NOW))
-        .isInstanceOf(DecodedRecord.Cancellation.class);
+    assertThat(CANCELLING.decode(record(TIMESTAMP, headers), NOW)).isInstanceOf(CancelRecord.class);
     assertThat(rejected(headers).detail()).contains("DELAYLINE_CANCEL=on");
   }
 

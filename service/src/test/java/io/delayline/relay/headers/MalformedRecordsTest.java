@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.delayline.Fuzz;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
+import io.delayline.feature.requests.headers.RequestDecoder;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
@@ -29,11 +30,12 @@ class MalformedRecordsTest {
   private static final Duration HORIZON = Duration.ofDays(400);
 
   private final RecordDecoder decoder =
-      new RecordDecoder(
-          new TargetRules(Set.of("delay"), Set.of("delay.dlt"), List.of("t*", "nowhere")),
-          List.of(Duration.ofSeconds(1), Duration.ofSeconds(5)),
-          HORIZON,
-          Map.of("x", new RetryPolicy(List.of(Duration.ofSeconds(1)), 50, Optional.empty())),
+      new RequestDecoder(
+          new MessageDecoder(
+              new TargetRules(Set.of("delay"), Set.of("delay.dlt"), List.of("t*", "nowhere")),
+              List.of(Duration.ofSeconds(1), Duration.ofSeconds(5)),
+              HORIZON,
+              Map.of("x", new RetryPolicy(List.of(Duration.ofSeconds(1)), 50, Optional.empty()))),
           false);
   private final BundleCodec codec = new BundleCodec();
   private final BundlePacker packer = new BundlePacker(codec, 61_440);
@@ -54,8 +56,7 @@ class MalformedRecordsTest {
           accepted++;
           assertAcceptable(record, message, i);
         }
-        case DecodedRecord.Cancellation cancels -> throw new AssertionError(cancels);
-        case DecodedRecord.Indexed indexed -> throw new AssertionError(indexed);
+        case DecodedRecord.NeedsStep request -> throw new AssertionError(request);
         case DecodedRecord.Rejected(Rejection rejection) -> {
           reasons.merge(rejection.reason(), 1, Integer::sum);
           check(rejection.detail().length() > 10 && rejection.detail().length() <= 501, i);

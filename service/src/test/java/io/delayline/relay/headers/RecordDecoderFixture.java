@@ -5,6 +5,7 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.feature.requests.headers.RequestDecoder;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
 import io.delayline.model.RecordOrigin;
@@ -23,46 +24,47 @@ import java.util.Set;
 
 /** Decoders with typical rules, and records built from alternating header names and values. */
 public final class RecordDecoderFixture {
-  static final Instant NOW = Instant.parse("2026-01-15T12:00:00.500Z");
-  static final Instant TIMESTAMP = Instant.parse("2026-01-15T11:59:58.123Z");
-  static final RecordOrigin ORIGIN = new RecordOrigin("delay", 7, 42);
+  public static final Instant NOW = Instant.parse("2026-01-15T12:00:00.500Z");
+  public static final Instant TIMESTAMP = Instant.parse("2026-01-15T11:59:58.123Z");
+  public static final RecordOrigin ORIGIN = new RecordOrigin("delay", 7, 42);
 
-  static final RecordDecoder DECODER = decoder(false);
+  public static final RequestDecoder DECODER = decoder(false);
 
   /** A decoder with cancellation enabled. */
-  public static final RecordDecoder CANCELLING = decoder(true);
+  public static final RequestDecoder CANCELLING = decoder(true);
 
-  private static RecordDecoder decoder(boolean cancels) {
-    return new RecordDecoder(
-        new TargetRules(
-            Set.of("delay"), Set.of("delay.dlt", "orders.dlt"), List.of("orders*", "audit")),
-        List.of(Duration.ofSeconds(1), Duration.ofSeconds(5), Duration.ofHours(2)),
-        Duration.ofDays(400),
-        Map.of(
-            "quick", new RetryPolicy(List.of(ofSeconds(5), ofSeconds(30)), 0, Optional.empty()),
-            "slow",
-                new RetryPolicy(
-                    List.of(Duration.ZERO, ofMinutes(1), ofMinutes(10)),
-                    20,
-                    Optional.of("orders.dlt"))),
+  private static RequestDecoder decoder(boolean cancels) {
+    return new RequestDecoder(
+        new MessageDecoder(
+            new TargetRules(
+                Set.of("delay"), Set.of("delay.dlt", "orders.dlt"), List.of("orders*", "audit")),
+            List.of(Duration.ofSeconds(1), Duration.ofSeconds(5), Duration.ofHours(2)),
+            Duration.ofDays(400),
+            Map.of(
+                "quick", new RetryPolicy(List.of(ofSeconds(5), ofSeconds(30)), 0, Optional.empty()),
+                "slow",
+                    new RetryPolicy(
+                        List.of(Duration.ZERO, ofMinutes(1), ofMinutes(10)),
+                        20,
+                        Optional.of("orders.dlt")))),
         cancels);
   }
 
   private RecordDecoderFixture() {}
 
-  static SourceRecord record(Instant timestamp, List<Header> headers) {
+  public static SourceRecord record(Instant timestamp, List<Header> headers) {
     byte[] value = {-1, 0, 1};
     return new SourceRecord(ORIGIN, timestamp, null, value, headers);
   }
 
   /** The headers of a record to {@code orders}, and further ones. */
-  static List<Header> toOrders(String... namesAndTexts) {
+  public static List<Header> toOrders(String... namesAndTexts) {
     List<Header> headers = new ArrayList<>(headers(namesAndTexts));
     headers.addFirst(header("delay-topic", "orders"));
     return headers;
   }
 
-  static List<Header> headers(String... namesAndTexts) {
+  public static List<Header> headers(String... namesAndTexts) {
     List<Header> headers = new ArrayList<>();
     for (int i = 0; i < namesAndTexts.length; i += 2) {
       headers.add(header(namesAndTexts[i], namesAndTexts[i + 1]));
@@ -70,36 +72,34 @@ public final class RecordDecoderFixture {
     return headers;
   }
 
-  static Header header(String name, String text) {
+  public static Header header(String name, String text) {
     return new Header(name, text.getBytes(UTF_8));
   }
 
-  static DelayedMessage accepted(List<Header> headers) {
+  public static DelayedMessage accepted(List<Header> headers) {
     return accepted(record(TIMESTAMP, headers));
   }
 
-  static DelayedMessage accepted(SourceRecord record) {
+  public static DelayedMessage accepted(SourceRecord record) {
     return switch (DECODER.decode(record, NOW)) {
       case DecodedRecord.Accepted(DelayedMessage message) -> message;
-      case DecodedRecord.Cancellation cancels -> throw new AssertionError(cancels);
-      case DecodedRecord.Indexed indexed -> throw new AssertionError(indexed);
+      case DecodedRecord.NeedsStep request -> throw new AssertionError(request);
       case DecodedRecord.Rejected(Rejection rejection) -> throw new AssertionError(rejection);
     };
   }
 
-  static Rejection rejected(List<Header> headers) {
+  public static Rejection rejected(List<Header> headers) {
     return rejected(record(TIMESTAMP, headers));
   }
 
-  static Rejection rejected(SourceRecord record) {
+  public static Rejection rejected(SourceRecord record) {
     return rejected(DECODER, record);
   }
 
-  static Rejection rejected(RecordDecoder decoder, SourceRecord record) {
+  public static Rejection rejected(RecordDecoder decoder, SourceRecord record) {
     return switch (decoder.decode(record, NOW)) {
       case DecodedRecord.Accepted(DelayedMessage message) -> throw new AssertionError(message);
-      case DecodedRecord.Cancellation cancels -> throw new AssertionError(cancels);
-      case DecodedRecord.Indexed indexed -> throw new AssertionError(indexed);
+      case DecodedRecord.NeedsStep request -> throw new AssertionError(request);
       case DecodedRecord.Rejected(Rejection rejection) -> assertWellFormed(rejection);
     };
   }
@@ -112,7 +112,7 @@ public final class RecordDecoderFixture {
     return rejection;
   }
 
-  static void assertRejected(List<Header> headers, RejectReason reason, String detail) {
+  public static void assertRejected(List<Header> headers, RejectReason reason, String detail) {
     assertThat(rejected(headers)).isEqualTo(new Rejection(reason, detail));
   }
 }

@@ -8,6 +8,8 @@ import static io.delayline.relay.headers.RecordDecoderFixture.toOrders;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.compat.Released;
+import io.delayline.feature.requests.headers.CancelRecord;
+import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
@@ -86,7 +88,7 @@ class ReleasedHeadersTest {
     if (decoded instanceof DecodedRecord.Rejected rejected) {
       throw new AssertionError(headers + " is rejected: " + rejected);
     }
-    if (decoded instanceof DecodedRecord.Indexed indexed) {
+    if (decoded instanceof IndexedRecord indexed) {
       String entry = "indexes a " + indexed.entry().kind().name().toLowerCase(Locale.ROOT);
       return entry
           + indexed.entry().upTo().map(order -> " up to " + describe(order)).orElse("")
@@ -95,7 +97,7 @@ class ReleasedHeadersTest {
               .map(series -> ", due at " + series.allAfter(Instant.EPOCH).limit(4).toList())
               .orElse("");
     }
-    return (decoded instanceof DecodedRecord.Cancellation ? "cancels, " : "")
+    return (decoded instanceof CancelRecord ? "cancels, " : "")
         + decoded
             .messageToDeliver()
             .map(message -> delivery(message, headers))

@@ -10,6 +10,8 @@ import static io.delayline.relay.headers.RecordDecoderFixture.rejected;
 import static io.delayline.relay.headers.RecordDecoderFixture.toOrders;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.feature.requests.headers.CancelRecord;
+import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
 import io.delayline.model.MessageId;
@@ -85,15 +87,13 @@ class SpreadHeaderTest {
     DecodedRecord decoded =
         CANCELLING.withIdIndex(new TopicPatterns(List.of("orders"))).decode(spread(), NOW);
 
-    assertThat(((DecodedRecord.Indexed) decoded).entry().scheduled())
+    assertThat(((IndexedRecord) decoded).entry().scheduled())
         .contains(new MessageId("order-7", DUE));
   }
 
   @Test
   void spreadsAReplacementButNotTheTimeThatItNames() {
-    var decoded =
-        (DecodedRecord.Cancellation)
-            CANCELLING.decode(spread("delay-replaces", BASE.toString()), NOW);
+    var decoded = (CancelRecord) CANCELLING.decode(spread("delay-replaces", BASE.toString()), NOW);
 
     assertThat(decoded.cancel().subject().id().due()).isEqualTo(BASE);
     assertThat(decoded.replacement().orElseThrow().due()).isEqualTo(DUE);

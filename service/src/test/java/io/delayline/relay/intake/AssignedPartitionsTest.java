@@ -1,7 +1,7 @@
 package io.delayline.relay.intake;
 
 import static io.delayline.relay.intake.RecordState.BATCHED;
-import static io.delayline.relay.intake.RecordState.INDEXING_OR_CANCELLING;
+import static io.delayline.relay.intake.RecordState.RUNNING_STEP;
 import static io.delayline.relay.intake.RecordState.STORING;
 import static io.delayline.relay.intake.RecordState.WAITING;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,7 +29,7 @@ class AssignedPartitionsTest {
   private final ManualClock clock = new ManualClock(Instant.EPOCH);
   private final Counter reread = new SimpleMeterRegistry().counter("reread");
   private final AssignedPartitions partitions =
-      new AssignedPartitions(SESSION, clock::nanos, reread);
+      new AssignedPartitions(SESSION, clock::nanos, reread, IntakeExtension.NONE);
 
   private PartitionState polled(SourcePartition partition, long offset) {
     return partitions.track(
@@ -120,8 +120,8 @@ class AssignedPartitionsTest {
   void aRevocationStopsWaitingRecordsFirstAndThenAllOthers() {
     PartitionState assignment = polled(ZERO, 0);
     partitions.enterPhase(List.of(ZERO), AssignmentPhase.REVOKING);
-    assertThat(assignment.tryTransition(0, WAITING, INDEXING_OR_CANCELLING)).isFalse();
-    assertThat(assignment.tryTransition(0, INDEXING_OR_CANCELLING, BATCHED)).isTrue();
+    assertThat(assignment.tryTransition(0, WAITING, RUNNING_STEP)).isFalse();
+    assertThat(assignment.tryTransition(0, RUNNING_STEP, BATCHED)).isTrue();
     assertThat(assignment.tryTransition(0, BATCHED, STORING)).isTrue();
 
     partitions.enterPhase(List.of(ZERO), AssignmentPhase.FENCED);

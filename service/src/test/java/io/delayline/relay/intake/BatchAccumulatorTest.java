@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,10 @@ import org.junit.jupiter.api.Test;
 class BatchAccumulatorTest {
   private final AssignedPartitions partitions =
       new AssignedPartitions(
-          Duration.ofSeconds(10), System::nanoTime, new SimpleMeterRegistry().counter("reread"));
+          Duration.ofSeconds(10),
+          System::nanoTime,
+          new SimpleMeterRegistry().counter("reread"),
+          IntakeExtension.NONE);
 
   /** Packs and sends every message separately. */
   private static final class SingleMessageSink implements BatchSink<Object> {
@@ -73,6 +77,7 @@ class BatchAccumulatorTest {
   private InFlightRecord inFlightRecord(long offset) {
     DelayedMessage message = SampleMessages.message(offset, SampleMessages.NOON, 10);
     PartitionState assignment = partitions.track(message.source().origin(), false);
-    return new InFlightRecord(message.source(), assignment, new DecodedRecord.Accepted(message));
+    return new InFlightRecord(
+        message.source(), assignment, new DecodedRecord.Accepted(message), Optional.empty());
   }
 }

@@ -21,7 +21,10 @@ class IntakeBackPressureTest {
   private boolean indexFull;
   private final AssignedPartitions partitions =
       new AssignedPartitions(
-          Duration.ofSeconds(10), () -> nanos, new SimpleMeterRegistry().counter("reread"));
+          Duration.ofSeconds(10),
+          () -> nanos,
+          new SimpleMeterRegistry().counter("reread"),
+          IntakeExtension.NONE);
   private final IntakeBackPressure backPressure =
       new IntakeBackPressure(
           partitions,

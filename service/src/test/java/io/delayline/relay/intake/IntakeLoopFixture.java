@@ -4,18 +4,20 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
-import io.delayline.feature.events.LifecycleEventRecorder;
-import io.delayline.feature.journal.FakeJournalStore;
-import io.delayline.feature.purge.FakePurgeStore;
 import io.delayline.feature.requests.cancel.CancellationFixture;
+import io.delayline.feature.requests.cancel.WatermarkLimit;
+import io.delayline.feature.requests.headers.RequestDecoder;
 import io.delayline.feature.requests.index.FakeIdIndexStore;
 import io.delayline.feature.requests.index.IdIndexer;
-import io.delayline.feature.requests.series.DefinitionWriter;
+import io.delayline.feature.requests.intake.RequestIntake;
+import io.delayline.feature.requests.intake.RequestSteps;
 import io.delayline.feature.requests.series.Redefinition;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
 import io.delayline.model.Route;
 import io.delayline.model.TargetRules;
+import io.delayline.relay.RecoveryLog;
+import io.delayline.relay.RelayListener;
 import io.delayline.relay.checkpoint.FakeCheckpointStore;
 import io.delayline.relay.checkpoint.Frontier;
 import io.delayline.relay.checkpoint.ShardCountCache;
@@ -28,7 +30,7 @@ import io.delayline.relay.delivery.FakeEmitter;
 import io.delayline.relay.delivery.FakeTopicMetadata;
 import io.delayline.relay.delivery.MessageDeliverer;
 import io.delayline.relay.delivery.TargetStatusCache;
-import io.delayline.relay.headers.RecordDecoder;
+import io.delayline.relay.headers.MessageDecoder;
 import io.delayline.relay.park.AdaptiveRateLimiter;
 import io.delayline.relay.park.FakeParkedStore;
 import io.delayline.relay.park.ParkMetrics;
@@ -63,59 +65,60 @@ import java.util.concurrent.Executor;
 /**
  * Intake and dispatch over fakes, at noon; two partitions of {@code delay}, topic {@code orders}.
  */
-final class IntakeLoopFixture {
-  static final Instant NOON = Instant.parse("2026-06-01T12:00:00Z");
-  static final SourcePartition ZERO = new SourcePartition("delay", 0);
+public final class IntakeLoopFixture {
+  public static final Instant NOON = Instant.parse("2026-06-01T12:00:00Z");
+  public static final SourcePartition ZERO = new SourcePartition("delay", 0);
   static final SourcePartition ONE = new SourcePartition("delay", 1);
 
   /** Larger payloads are stored in chunks. */
   static final int CHUNK_BYTES = 75_000;
 
-  static final int MAX_UNCOMMITTED = 100;
+  public static final int MAX_UNCOMMITTED = 100;
   static final Duration SEND_TIMEOUT = Duration.ofSeconds(8);
 
-  final ManualClock clock = new ManualClock(NOON);
+  public final ManualClock clock = new ManualClock(NOON);
   final ClockSkewMonitor skewMonitor =
       new ClockSkewMonitor(clock, clock::nanos, Duration.ofSeconds(2));
-  final FakeDelayTopics delayTopics = new FakeDelayTopics(2, "delay");
+  public final FakeDelayTopics delayTopics = new FakeDelayTopics(2, "delay");
   final FakeMessageSource source = delayTopics.source();
   final FakeRecordReader reader = new FakeRecordReader(delayTopics);
-  final OffsetRejectingQueue queue = new OffsetRejectingQueue(clock);
+  public final OffsetRejectingQueue queue = new OffsetRejectingQueue(clock);
   final FakeTopicMetadata topics = new FakeTopicMetadata();
-  final FakeEmitter emitter = new FakeEmitter(clock);
+  public final FakeEmitter emitter = new FakeEmitter(clock);
   final FakeDeadLetterSink deadLetters = new FakeDeadLetterSink();
-  final SimpleMeterRegistry registry = new SimpleMeterRegistry();
+  public final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   final QueuedExecutor calls = new QueuedExecutor();
-  final InFlightBudget budget;
+  public final InFlightBudget budget;
   final FakeParkedStore store = new FakeParkedStore(clock);
   final FakeCheckpointStore checkpoints = new FakeCheckpointStore();
   final ShardCountCache shards = new ShardCountCache();
   final InFlightBudget slots = new InFlightBudget(300, 30_000_000);
   final FakeChunkStore chunks = new FakeChunkStore();
-  final DeliveryTimer timer =
+  public final DeliveryTimer timer =
       new DeliveryTimer(clock, clock::nanos, skewMonitor, new FakeSleeper(clock));
   final BundlePacker packer = new BundlePacker(new BundleCodec(), 61_440);
   final TargetRules rules = new TargetRules(Set.of("delay"), Set.of("delay.dlt"), List.of("*"));
   final List<DelayedMessage> accepted = new ArrayList<>();
-  final CancellationFixture cancels = new CancellationFixture(clock, skewMonitor, calls, registry);
+  public final CancellationFixture cancels =
+      new CancellationFixture(clock, skewMonitor, calls, registry);
   private final FakeIdIndexStore index = new FakeIdIndexStore();
   private final IdIndexer indexer = indexer();
   private final Executor lingerTimer;
   final RecordDispatcher dispatcher;
-  final IntakeLoop intake;
+  public final IntakeLoop intake;
 
-  IntakeLoopFixture() {
+  public IntakeLoopFixture() {
     this(100_000_000);
   }
 
   /**
    * @param bytes the in-flight memory budget
    */
-  IntakeLoopFixture(long bytes) {
+  public IntakeLoopFixture(long bytes) {
     this(bytes, true);
   }
 
-  IntakeLoopFixture(long bytes, boolean lingerEnds) {
+  public IntakeLoopFixture(long bytes, boolean lingerEnds) {
     this.lingerTimer = lingerEnds ? calls : _ -> {};
     this.budget = new InFlightBudget(1_000, bytes);
     this.dispatcher = dispatcher(new IntakeMemoryManager(budget, reader));
@@ -138,10 +141,7 @@ final class IntakeLoopFixture {
     var deadLetterPublisher = new DeadLetterPublisher(deadLetters, calls, warnings, clock::nanos);
     var metrics =
         new DeliveryMetrics(
-            registry,
-            registry.timer(MeterNames.LATENESS)::record,
-            List.of(),
-            LifecycleEventRecorder.NONE);
+            registry, registry.timer(MeterNames.LATENESS)::record, List.of(), RelayListener.NONE);
     var delivery =
         new MessageDeliverer(
             rules,
@@ -149,7 +149,7 @@ final class IntakeLoopFixture {
             emitter,
             deadLetterPublisher,
             cluster,
-            new FakePurgeStore().newMonitor(clock, registry),
+            cancels.service.check(),
             Duration.ofMinutes(5),
             clock,
             Runnable::run,
@@ -161,24 +161,18 @@ final class IntakeLoopFixture {
         PayloadStorageFixture.create(
             chunks, PayloadStorageFixture.ampleMemory(), calls, calls, clock, registry);
     var rows = new ParkedRowFactory(packer, 100_000, shards, Duration.ofDays(7), new Random(2));
+    var host = new FakeHost(clock);
+    var steps = new RequestSteps(cancels.service.handler(), indexer, Optional.empty());
     return new RecordDispatcher(
         timer,
-        writer,
-        packer,
-        parker(writer, limits),
-        rows,
-        slots,
-        payloads,
         delivery,
-        cancels.service.check(),
-        cancels.service.handler(),
-        indexer,
-        new DefinitionWriter(index, new BoundedExecutor(calls, Integer.MAX_VALUE), clock),
+        new IntakeWriters(
+            writer, packer, parker(writer, limits), rows, slots, payloads, executors()),
+        new RequestIntake(steps, acceptor(), WatermarkLimit.none(), false, host),
+        Optional.empty(),
         limits,
         memory,
-        clock,
-        clock::nanos,
-        executors());
+        host);
   }
 
   private SendExecutors executors() {
@@ -203,16 +197,10 @@ final class IntakeLoopFixture {
   private RowParker parker(QueueWriter writer, Route.Limits limits) {
     checkpoints.createFrontier(new Frontier(NOON.getEpochSecond(), 4));
     shards.update(checkpoints.frontier().orElseThrow());
-    var metrics = new ParkMetrics(registry, LifecycleEventRecorder.NONE);
+    var metrics = new ParkMetrics(registry, RelayListener.NONE);
     var rollback =
         new RowRollback(
-            store,
-            checkpoints,
-            new FakeJournalStore(),
-            clock,
-            slots,
-            new FakeSleeper(clock),
-            metrics);
+            store, checkpoints, RecoveryLog.NONE, clock, slots, new FakeSleeper(clock), metrics);
     return new RowParker(
         store,
         checkpoints,
@@ -226,22 +214,33 @@ final class IntakeLoopFixture {
         () -> {});
   }
 
+  private RecordAcceptor acceptor() {
+    var messages =
+        new MessageDecoder(rules, List.of(Duration.ofSeconds(1)), Duration.ofDays(400), Map.of());
+    var listener =
+        new RelayListener() {
+          @Override
+          public void accepted(DelayedMessage message) {
+            accepted.add(message);
+          }
+        };
+    return new RecordAcceptor(
+        new RequestDecoder(messages, true),
+        packer,
+        listener,
+        clock,
+        registry,
+        new RateLimitedLogger(clock::nanos, _ -> {}));
+  }
+
   /** An intake that reads from this source. */
   IntakeLoop intake(MessageSource from) {
-    RecordDecoder decoder =
-        new RecordDecoder(
-            rules, List.of(Duration.ofSeconds(1)), Duration.ofDays(400), Map.of(), true);
     return new IntakeLoop(
         from,
-        decoder,
-        packer,
+        acceptor(),
         MAX_UNCOMMITTED,
         SEND_TIMEOUT,
-        _ -> {},
-        accepted::add,
         dispatcher,
-        indexer,
-        false,
         budget,
         new FakeHost(clock, Sleeper::real),
         skewMonitor,
@@ -266,27 +265,29 @@ final class IntakeLoopFixture {
   }
 
   /** Runs one intake iteration and all the calls that it submits. */
-  void runIteration() {
+  public void runIteration() {
     intake.runOnce();
     calls.runAll();
   }
 
   /** Advances by the commit interval and runs one iteration. */
-  void commit() {
+  public void commit() {
     clock.advance(Duration.ofMillis(500));
     runIteration();
   }
 
   /** Joins the group, acquires all partitions and polls once. */
-  void start() {
+  public void start() {
     runIteration();
   }
 
-  void confirmClock() {
+  public void confirmClock() {
     skewMonitor.observe(clock.instant(), skewMonitor.begin());
   }
 
   List<String> rejected() {
     return deadLetters.letters().stream().map(l -> l.rejection().reason().name()).toList();
   }
+
+public int evictedCount() { return dispatcher.evictedCount(); }
 }

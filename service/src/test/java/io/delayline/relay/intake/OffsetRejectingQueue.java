@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 
 /** A queue that permanently rejects bundles containing selected offsets. */
-final class OffsetRejectingQueue extends FakeDelayQueue {
+public final class OffsetRejectingQueue extends FakeDelayQueue {
   private final Set<Long> rejectedOffsets = new HashSet<>();
 
   OffsetRejectingQueue(InstantSource clock) {

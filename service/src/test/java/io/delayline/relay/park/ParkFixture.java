@@ -6,12 +6,12 @@ import io.delayline.codec.BundlePacker;
 import io.delayline.codec.NewerBundleVersionException;
 import io.delayline.codec.SampleMessages;
 import io.delayline.codec.UnreadableBundleException;
-import io.delayline.feature.events.LifecycleEventRecorder;
-import io.delayline.feature.journal.FakeJournalStore;
 import io.delayline.model.Bundle;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Route;
 import io.delayline.model.SendOutcome;
+import io.delayline.relay.RecoveryLog;
+import io.delayline.relay.RelayListener;
 import io.delayline.relay.checkpoint.FakeCheckpointStore;
 import io.delayline.relay.checkpoint.Frontier;
 import io.delayline.relay.checkpoint.ShardCountCache;
@@ -44,7 +44,7 @@ final class ParkFixture {
   final Route.Limits limits = new Route.Limits(Duration.ofSeconds(2), Duration.ofMinutes(15));
   final FakeDelayQueue queue;
   final FakeParkedStore store = new FakeParkedStore(clock);
-  final FakeJournalStore journal = new FakeJournalStore();
+
   final AtomicInteger overflows = new AtomicInteger();
   final FakeCheckpointStore checkpoints = new FakeCheckpointStore();
   final ShardCountCache shards = new ShardCountCache();
@@ -72,7 +72,7 @@ final class ParkFixture {
     this.queue = queues.create(clock);
     this.writer =
         new QueueWriter(queue, Optional.empty(), clock, skewMonitor, limits, new Random(1));
-    var metrics = new ParkMetrics(registry, LifecycleEventRecorder.NONE);
+    var metrics = new ParkMetrics(registry, RelayListener.NONE);
     this.rollback = rollbackFor(store);
     this.lateWriteCheck = new LateWriteCheck(checkpoints, rollback, writer, shards, metrics);
     this.parker = parkerFor(store, rollback);
@@ -90,7 +90,7 @@ final class ParkFixture {
         writer,
         clock,
         limits,
-        new ParkMetrics(registry, LifecycleEventRecorder.NONE),
+        new ParkMetrics(registry, RelayListener.NONE),
         overflows::incrementAndGet);
   }
 
@@ -98,11 +98,11 @@ final class ParkFixture {
     return new RowRollback(
         other,
         checkpoints,
-        journal,
+        RecoveryLog.NONE,
         clock,
         writeBudget,
         new FakeSleeper(clock),
-        new ParkMetrics(registry, LifecycleEventRecorder.NONE));
+        new ParkMetrics(registry, RelayListener.NONE));
   }
 
   /** Runs all pending rollbacks. */

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.delayline.codec.SliceReferenceCodec;
-import io.delayline.feature.events.LifecycleEventRecorder;
 import io.delayline.model.Bundle;
 import io.delayline.model.DelayIdBloomFilter;
 import io.delayline.model.ObjectRange;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.SliceReference;
+import io.delayline.relay.RelayListener;
 import io.delayline.relay.checkpoint.ShardCountCache;
 import io.delayline.relay.park.FakeParkedStore.ParkedStoreCall;
 import io.delayline.relay.queue.FakeDelayQueue;
@@ -139,7 +139,7 @@ class RowParkerTest {
             fixture.writer,
             fixture.clock,
             fixture.limits,
-            new ParkMetrics(fixture.registry, LifecycleEventRecorder.NONE),
+            new ParkMetrics(fixture.registry, RelayListener.NONE),
             () -> {});
     assertThat(parker.park(fixture.anHourAhead(2))).containsOnly(SendOutcome.ACKNOWLEDGED);
     assertThat(fixture.store.calls(ParkedStoreCall.PUT)).isZero();

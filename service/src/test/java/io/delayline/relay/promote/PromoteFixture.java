@@ -6,12 +6,12 @@ import io.delayline.codec.BundlePacker;
 import io.delayline.codec.NewerBundleVersionException;
 import io.delayline.codec.SampleMessages;
 import io.delayline.codec.UnreadableBundleException;
-import io.delayline.feature.events.LifecycleEventRecorder;
 import io.delayline.feature.purge.FakePurgeStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Route;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.model.TargetRules;
+import io.delayline.relay.RelayListener;
 import io.delayline.relay.checkpoint.Cursor;
 import io.delayline.relay.checkpoint.FakeCheckpointStore;
 import io.delayline.relay.checkpoint.Frontier;
@@ -68,9 +68,7 @@ final class PromoteFixture {
   final List<String> warnings = new ArrayList<>();
   final PromoteMetrics metrics =
       new PromoteMetrics(
-          registry,
-          new RateLimitedLogger(clock::nanos, warnings::add),
-          LifecycleEventRecorder.NONE);
+          registry, new RateLimitedLogger(clock::nanos, warnings::add), RelayListener.NONE);
   final ShardCountCache shards = new ShardCountCache();
   final QueueLagTracker lag = new QueueLagTracker(clock, clock::nanos, LEAD);
   final AdaptiveRateLimiter rateLimiter = new AdaptiveRateLimiter(clock::nanos);
@@ -135,10 +133,7 @@ final class PromoteFixture {
     var rejecting = new DeadLetterPublisher(deadLetters, Runnable::run, warnings, clock::nanos);
     var delivered =
         new DeliveryMetrics(
-            registry,
-            registry.timer(MeterNames.LATENESS)::record,
-            List.of(),
-            LifecycleEventRecorder.NONE);
+            registry, registry.timer(MeterNames.LATENESS)::record, List.of(), RelayListener.NONE);
     return new MessageDeliverer(
         new TargetRules(Set.of("delay"), Set.of("delay.dlt"), List.of("*")),
         new TargetStatusCache(

@@ -1,13 +1,21 @@
 package io.delayline.feature.requests.cancel;
 
 import io.delayline.model.DelayedMessage;
+import io.delayline.model.SendOutcome;
+import io.delayline.relay.DeliveryGate;
+import io.delayline.relay.DeliveryGate.Verdict;
 import java.time.Instant;
 import java.util.function.Consumer;
 
-/** Checks whether a message that is about to be delivered was cancelled. */
-public interface CancellationCheck {
+/**
+ * Drops cancelled messages. A message that has passed the check can no longer be cancelled. A
+ * message waits while its markers cannot be read, or may be incomplete.
+ */
+public interface CancellationCheck extends DeliveryGate {
+  Verdict CANCELLED = new Verdict.Drop(SendOutcome.Dropped.CANCELLED);
+
   /** The check to use when cancellation is disabled. */
-  CancellationCheck NONE = (message, callback) -> callback.accept(CancelVerdict.NOT_CANCELLED);
+  CancellationCheck NONE = (message, callback) -> callback.accept(Verdict.DELIVER);
 
   /** Cancelling requires a producer-assigned id, and {@link #allowsCancel enough time}. */
   static boolean canBeCancelled(DelayedMessage message) {
@@ -24,37 +32,13 @@ public interface CancellationCheck {
   }
 
   /**
-   * Calls back exactly once: on this thread if the verdict is known, otherwise after a table read.
-   */
-  void check(DelayedMessage message, Consumer<CancelVerdict> callback);
-
-  /**
    * Like {@link #check}, for an occurrence of a series, which can have been moved before its
    * definition was written.
    */
-  default void checkOccurrence(DelayedMessage occurrence, Consumer<CancelVerdict> callback) {
+  default void checkOccurrence(DelayedMessage occurrence, Consumer<Verdict> callback) {
     check(occurrence, callback);
   }
 
   /** Starts the reads of {@link #checkOccurrence}, so that they overlap with the claim. */
   default void prepare(DelayedMessage occurrence) {}
-
-  /** Returns whether a timely request for this due epoch second may still be unread. */
-  default boolean holdsBack(long second) {
-    return false;
-  }
-
-  sealed interface CancelVerdict {
-    /** The message must be delivered, and can no longer be cancelled. */
-    record NotCancelled() implements CancelVerdict {}
-
-    /** The message must never be delivered. */
-    record Cancelled() implements CancelVerdict {}
-
-    /** The markers could not be read, or may be incomplete, so delivery must wait. */
-    record CheckFailed(String cause) implements CancelVerdict {}
-
-    CancelVerdict NOT_CANCELLED = new NotCancelled();
-    CancelVerdict CANCELLED = new Cancelled();
-  }
 }

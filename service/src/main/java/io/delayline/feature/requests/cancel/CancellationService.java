@@ -47,7 +47,6 @@ public final class CancellationService {
     var reads = new MarkerReadScheduler(shards, watermark, log, executors);
     this.check =
         new MarkerCheck(
-            limit,
             reads,
             resolver,
             new MissedCancelDetector(shards, reads, reporter),

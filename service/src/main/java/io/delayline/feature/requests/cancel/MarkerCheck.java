@@ -1,9 +1,9 @@
 package io.delayline.feature.requests.cancel;
 
-import io.delayline.feature.requests.cancel.CancellationCheck.CancelVerdict;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.model.DelayedMessage;
 import io.delayline.order.RecordPosition;
+import io.delayline.relay.DeliveryGate.Verdict;
 import io.micrometer.core.instrument.Counter;
 import java.util.function.Consumer;
 
@@ -15,7 +15,6 @@ import java.util.function.Consumer;
  * @param suppressed counts suppressed messages, including duplicates
  */
 record MarkerCheck(
-    WatermarkLimit limit,
     MarkerReadScheduler reads,
     CancelMarkerResolver resolver,
     MissedCancelDetector missed,
@@ -24,9 +23,9 @@ record MarkerCheck(
     implements CancellationCheck {
 
   @Override
-  public void check(DelayedMessage message, Consumer<CancelVerdict> callback) {
+  public void check(DelayedMessage message, Consumer<Verdict> callback) {
     if (!CancellationCheck.canBeCancelled(message)) {
-      callback.accept(CancelVerdict.NOT_CANCELLED);
+      callback.accept(Verdict.DELIVER);
       return;
     }
     CancelKey subject = CancelKey.of(message);
@@ -48,7 +47,7 @@ record MarkerCheck(
   }
 
   @Override
-  public void checkOccurrence(DelayedMessage occurrence, Consumer<CancelVerdict> callback) {
+  public void checkOccurrence(DelayedMessage occurrence, Consumer<Verdict> callback) {
     CancelKey subject = CancelKey.of(occurrence);
     RecordPosition definition = RecordPosition.of(occurrence.source());
     Consumer<Boolean> conclude = cancelled -> conclude(subject, definition, cancelled, callback);
@@ -76,25 +75,16 @@ record MarkerCheck(
     reads.lookUp(CancelKey.of(occurrence), _ -> {}, _ -> {}); // only fills the cache
   }
 
-  @Override
-  public boolean holdsBack(long second) {
-    return limit.holdsBack(second);
-  }
-
   private void conclude(
-      CancelKey subject,
-      RecordPosition position,
-      boolean cancelled,
-      Consumer<CancelVerdict> callback) {
+      CancelKey subject, RecordPosition position, boolean cancelled, Consumer<Verdict> callback) {
     suppressed.increment(cancelled ? 1 : 0);
-    callback.accept(cancelled ? CancelVerdict.CANCELLED : CancelVerdict.NOT_CANCELLED);
+    callback.accept(cancelled ? CancellationCheck.CANCELLED : Verdict.DELIVER);
     if (!cancelled) {
       missed.onDelivery(subject, position);
     }
   }
 
-  private static Consumer<String> failing(Consumer<CancelVerdict> callback) {
-    return cause ->
-        callback.accept(new CancelVerdict.CheckFailed("the cancellation check failed: " + cause));
+  private static Consumer<String> failing(Consumer<Verdict> callback) {
+    return cause -> callback.accept(new Verdict.Wait("the cancellation check failed: " + cause));
   }
 }

@@ -1,5 +1,6 @@
 package io.delayline.feature.requests.series;
 
+import io.delayline.feature.requests.headers.SeriesHeaderParser;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
@@ -9,7 +10,6 @@ import io.delayline.model.HeaderProperty;
 import io.delayline.model.MessageId;
 import io.delayline.model.Recurrence;
 import io.delayline.model.SourceRecord;
-import io.delayline.relay.headers.SeriesHeaderParser;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

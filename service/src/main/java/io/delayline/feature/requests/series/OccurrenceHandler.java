@@ -1,5 +1,6 @@
 package io.delayline.feature.requests.series;
 
+import io.delayline.feature.requests.headers.SeriesHeaderParser;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.model.DeadLetter;
 import io.delayline.model.DelayedMessage;
@@ -7,10 +8,10 @@ import io.delayline.model.OnceOnlyCallback;
 import io.delayline.model.Rejection;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.relay.MessageHandler;
 import io.delayline.relay.delivery.DeliveryTimer;
+import io.delayline.relay.delivery.DropTask;
 import io.delayline.relay.delivery.MessageDeliverer;
-import io.delayline.relay.delivery.PurgeTask;
-import io.delayline.relay.headers.SeriesHeaderParser;
 import io.delayline.runtime.BoundedExecutor;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.Host;
@@ -45,11 +46,6 @@ public final class OccurrenceHandler {
 
   /** The budget for background writes is the budget for waiting claims divided by this number. */
   private static final int BACKGROUND_BUDGET_DIVISOR = 4;
-
-  /** Delivers, dead-letters or cancels an occurrence as a single message. */
-  public interface Delivery {
-    void start(DelayedMessage single, Consumer<SendOutcome> callback);
-  }
 
   private final SeriesStore store;
   private final SeriesEnder ender;
@@ -96,7 +92,8 @@ public final class OccurrenceHandler {
    *
    * @param callback receives {@link SendOutcome.Settled} once the series no longer needs this copy
    */
-  public void handle(DelayedMessage message, Delivery delivery, Consumer<SendOutcome> callback) {
+  public void handle(
+      DelayedMessage message, MessageHandler.Delivery delivery, Consumer<SendOutcome> callback) {
     // Retries for a failing target would otherwise take the table calls from punctual occurrences.
     Runnable claim =
         () ->
@@ -110,11 +107,11 @@ public final class OccurrenceHandler {
                         },
                         () ->
                             callTable(message, callback, done -> claim(message, delivery, done))));
-    if (deliverer.purges().covers(message)) {
+    if (deliverer.gate().mayDrop(message)) {
       Consumer<IndexEntry> end =
           definition -> ender.end(definition, message.due(), SeriesReporter.PURGED);
       timer.schedule(
-          new PurgeTask(deliverer.purges(), message, afterDrop(message, end, callback), claim));
+          new DropTask(deliverer.gate(), message, afterDrop(message, end, callback), claim));
     } else {
       claim.run();
     }
@@ -160,7 +157,8 @@ public final class OccurrenceHandler {
     };
   }
 
-  private void claim(DelayedMessage message, Delivery delivery, Consumer<SendOutcome> callback) {
+  private void claim(
+      DelayedMessage message, MessageHandler.Delivery delivery, Consumer<SendOutcome> callback) {
     Instant now = host.wall().instant();
     if (!clock.isTrusted()) { // It may be months away, and a claim cannot be taken back.
       callback.accept(SendOutcome.notApplied("the clock is skewed"));

@@ -1,9 +1,9 @@
 package io.delayline.feature.requests.series;
 
+import io.delayline.feature.requests.headers.SeriesHeaderParser;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Recurrence;
 import io.delayline.model.RejectReason;
-import io.delayline.relay.headers.SeriesHeaderParser;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.feature.events.LifecycleEvent.EventType;
-import io.delayline.feature.requests.cancel.CancellationCheck.CancelVerdict;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.FakeMarkerStore.Call;
 import io.delayline.feature.requests.marker.MarkerState;
@@ -15,6 +14,7 @@ import io.delayline.model.RecordOrigin;
 import io.delayline.model.SendOutcome;
 import io.delayline.order.DelayTopicLog;
 import io.delayline.order.RecordPosition;
+import io.delayline.relay.DeliveryGate.Verdict;
 import io.delayline.relay.queue.FakeDelayQueue.CallFault;
 import io.delayline.runtime.ManualClock;
 import java.time.Duration;
@@ -45,12 +45,11 @@ class CancelDeciderTest {
 
   private void assertResult(EventType expected) {
     assertThat(fixture.lastResult()).isEqualTo(expected);
-    assertVerdict(
-        expected == EventType.CANCELLED ? CancelVerdict.CANCELLED : CancelVerdict.NOT_CANCELLED);
+    assertVerdict(expected == EventType.CANCELLED ? CancellationCheck.CANCELLED : Verdict.DELIVER);
   }
 
   /** Asserts the verdict just before delivery. */
-  private void assertVerdict(CancelVerdict expected) {
+  private void assertVerdict(Verdict expected) {
     if (clock.instant().isBefore(BEFORE_DELIVERY)) {
       advanceTo(BEFORE_DELIVERY);
     }
@@ -71,7 +70,7 @@ class CancelDeciderTest {
     fixture.cancel(message("\"a\"", NOON, DUE));
     advanceTo(BEFORE_DELIVERY);
     assertThat(verdict(fixture.service, message(stored, NOON, DUE)))
-        .isEqualTo(CancelVerdict.CANCELLED);
+        .isEqualTo(CancellationCheck.CANCELLED);
   }
 
   /** A second closes only once the cancel window has begun for all its messages. */
@@ -89,20 +88,20 @@ class CancelDeciderTest {
   @Test
   void keepsLaterOffsetWithSameTimestamp() {
     fixture.cancel(message, new RecordPosition(NOON, new RecordOrigin("delay", 0, 6)));
-    assertVerdict(CancelVerdict.NOT_CANCELLED);
+    assertVerdict(Verdict.DELIVER);
   }
 
   @Test
   void cancelsEarlierOffsetWithSameTimestamp() {
     fixture.cancel(message, new RecordPosition(NOON, new RecordOrigin("delay", 0, 8)));
-    assertVerdict(CancelVerdict.CANCELLED);
+    assertVerdict(CancellationCheck.CANCELLED);
   }
 
   /** Their order is unknown, and a confirmed cancel must hold. */
   @Test
   void cancelsOtherPartitionWithSameTimestamp() {
     fixture.cancel(message, new RecordPosition(NOON, new RecordOrigin("delay", 1, 0)));
-    assertVerdict(CancelVerdict.CANCELLED);
+    assertVerdict(CancellationCheck.CANCELLED);
   }
 
   @Test
@@ -120,11 +119,11 @@ class CancelDeciderTest {
         Call.ASK,
         () -> {
           advanceTo(BEFORE_DELIVERY);
-          assertThat(verdict(other, message)).isEqualTo(CancelVerdict.NOT_CANCELLED);
+          assertThat(verdict(other, message)).isEqualTo(Verdict.DELIVER);
         });
     fixture.cancel(message);
     assertResult(EventType.TOO_LATE);
-    assertThat(verdict(other, message)).isEqualTo(CancelVerdict.NOT_CANCELLED);
+    assertThat(verdict(other, message)).isEqualTo(Verdict.DELIVER);
   }
 
   @Test
@@ -135,7 +134,7 @@ class CancelDeciderTest {
         () -> {
           fixture.store.during(Call.CLOSED, () -> {});
           advanceTo(BEFORE_DELIVERY);
-          assertThat(verdict(other, message)).isEqualTo(CancelVerdict.NOT_CANCELLED);
+          assertThat(verdict(other, message)).isEqualTo(Verdict.DELIVER);
         });
     fixture.cancel(message);
     assertResult(EventType.TOO_LATE);
@@ -154,7 +153,7 @@ class CancelDeciderTest {
     Instant written = clock.instant();
     fixture.cancel(message, written);
     advanceTo(DUE.plusSeconds(5));
-    assertVerdict(CancelVerdict.CANCELLED);
+    assertVerdict(CancellationCheck.CANCELLED);
     fixture.cancel(message, written);
     assertResult(EventType.CANCELLED);
   }
@@ -197,7 +196,7 @@ class CancelDeciderTest {
               CancelKey.of(message), RecordPosition.of(message.source()), request, attempts::add);
     }
     assertThat(attempts.getLast().getAsBoolean()).isTrue();
-    assertVerdict(CancelVerdict.CANCELLED);
+    assertVerdict(CancellationCheck.CANCELLED);
     assertThat(fixture.store.all()).hasSize(3);
     assertThat(fixture.store.calls(Call.DECIDE)).isEqualTo(1);
   }
@@ -216,8 +215,8 @@ class CancelDeciderTest {
     fixture.cancel(message);
     advanceTo(BEFORE_DELIVERY);
     DelayedMessage again = message("a", NOON.plusMillis(1), DUE);
-    assertThat(verdict(fixture.service, again)).isEqualTo(CancelVerdict.NOT_CANCELLED);
-    assertThat(verdict(fixture.service, message)).isEqualTo(CancelVerdict.CANCELLED);
+    assertThat(verdict(fixture.service, again)).isEqualTo(Verdict.DELIVER);
+    assertThat(verdict(fixture.service, message)).isEqualTo(CancellationCheck.CANCELLED);
   }
 
   @Test
@@ -226,7 +225,7 @@ class CancelDeciderTest {
     advanceTo(BEFORE_DELIVERY);
     for (DelayedMessage other :
         new DelayedMessage[] {message("b", NOON, DUE), message("a", NOON, DUE.plusMillis(1))}) {
-      assertThat(verdict(fixture.service, other)).isEqualTo(CancelVerdict.NOT_CANCELLED);
+      assertThat(verdict(fixture.service, other)).isEqualTo(Verdict.DELIVER);
     }
   }
 
@@ -244,7 +243,7 @@ class CancelDeciderTest {
     fixture.store.putTopicLog(new DelayTopicLog("delay", "log", Instant.EPOCH));
     fixture.cancel(message, at(skew, partition, offset));
 
-    assertVerdict(cancelled ? CancelVerdict.CANCELLED : CancelVerdict.NOT_CANCELLED);
+    assertVerdict(cancelled ? CancellationCheck.CANCELLED : Verdict.DELIVER);
   }
 
   @ParameterizedTest
@@ -253,7 +252,7 @@ class CancelDeciderTest {
     fixture.store.putTopicLog(new DelayTopicLog("delay", "log", NOON.plusMillis(recreated)));
     fixture.cancel(message, at(at, 0, offset));
 
-    assertVerdict(cancelled ? CancelVerdict.CANCELLED : CancelVerdict.NOT_CANCELLED);
+    assertVerdict(cancelled ? CancellationCheck.CANCELLED : Verdict.DELIVER);
   }
 
   @Test
@@ -262,7 +261,7 @@ class CancelDeciderTest {
     fixture.cancel(message, at(-1_000, 0, 6));
     fixture.cancel(message, at(-1_000, 0, 8));
 
-    assertVerdict(CancelVerdict.NOT_CANCELLED);
+    assertVerdict(Verdict.DELIVER);
   }
 
   @Test
@@ -276,12 +275,12 @@ class CancelDeciderTest {
     assertThat(decider.cancelMessage(CancelKey.of(byId), position, at(0, 0, 8))).isTrue();
 
     advanceTo(BEFORE_DELIVERY);
-    assertThat(verdict(fixture.service, byDueTime)).isEqualTo(CancelVerdict.CANCELLED);
-    assertThat(verdict(fixture.service, byId)).isEqualTo(CancelVerdict.CANCELLED);
+    assertThat(verdict(fixture.service, byDueTime)).isEqualTo(CancellationCheck.CANCELLED);
+    assertThat(verdict(fixture.service, byId)).isEqualTo(CancellationCheck.CANCELLED);
 
     clock.advance(Duration.ofHours(3));
-    assertThat(verdict(fixture.newReplica(), byDueTime)).isEqualTo(CancelVerdict.CANCELLED);
-    assertThat(verdict(fixture.newReplica(), byId)).isEqualTo(CancelVerdict.CANCELLED);
+    assertThat(verdict(fixture.newReplica(), byDueTime)).isEqualTo(CancellationCheck.CANCELLED);
+    assertThat(verdict(fixture.newReplica(), byId)).isEqualTo(CancellationCheck.CANCELLED);
   }
 
   private static RecordPosition at(long millis, int partition, long offset) {

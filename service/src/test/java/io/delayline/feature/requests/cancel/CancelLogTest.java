@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.feature.events.LifecycleEvent.EventType;
-import io.delayline.feature.requests.cancel.CancellationCheck.CancelVerdict;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.FakeMarkerStore;
@@ -24,6 +23,7 @@ import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.ThrottledException;
 import io.delayline.order.RecordPosition;
+import io.delayline.relay.DeliveryGate.Verdict;
 import io.delayline.relay.queue.FakeDelayQueue.CallFault;
 import io.delayline.runtime.ManualClock;
 import io.delayline.runtime.Sleeper;
@@ -95,7 +95,7 @@ class CancelLogTest {
   }
 
   /** Returns the verdicts of a new replica just before the due time. */
-  private List<CancelVerdict> verdicts() {
+  private List<Verdict> verdicts() {
     advanceTo(DUE.minusSeconds(2));
     CancellationService replica = fixture.newReplica();
     return messages.stream().map(message -> verdict(replica, message)).toList();
@@ -124,7 +124,7 @@ class CancelLogTest {
     advanceTo(DUE.minusSeconds(599));
     tick();
     assertFoundIn(MarkerShard.class);
-    assertThat(verdicts()).containsOnly(CancelVerdict.CANCELLED);
+    assertThat(verdicts()).containsOnly(CancellationCheck.CANCELLED);
   }
 
   /** The cancels were written an hour before the due time. The cancel window is 10 s. */
@@ -136,7 +136,7 @@ class CancelLogTest {
     assertThat(cancel(messages)).containsOnly(SendOutcome.ACKNOWLEDGED);
 
     assertThat(store.packs()).hasSize(packs);
-    assertThat(verdicts()).containsOnly(CancelVerdict.CANCELLED);
+    assertThat(verdicts()).containsOnly(CancellationCheck.CANCELLED);
   }
 
   private void assertFoundIn(Class<?> place) {
@@ -155,7 +155,7 @@ class CancelLogTest {
     IntStream.range(0, ticks).forEach(_ -> tick());
     List<MarkerPack> before = store.packs();
 
-    assertThat(verdicts()).containsOnly(CancelVerdict.CANCELLED);
+    assertThat(verdicts()).containsOnly(CancellationCheck.CANCELLED);
     assertThat(store.packs()).isEqualTo(before);
   }
 
@@ -192,7 +192,7 @@ class CancelLogTest {
     tick();
     advanceTo(DUE.plusSeconds(100));
 
-    assertThat(verdict(fixture.service, later.getFirst())).isEqualTo(CancelVerdict.CANCELLED);
+    assertThat(verdict(fixture.service, later.getFirst())).isEqualTo(CancellationCheck.CANCELLED);
   }
 
   @Test
@@ -208,16 +208,14 @@ class CancelLogTest {
 
   @Test
   void aPackThatArrivesAfterTheClosingDoesNotTakeEffect() {
-    beforeNext(
-        Call.PUT_PACKS, () -> assertThat(verdicts()).containsOnly(CancelVerdict.NOT_CANCELLED));
+    beforeNext(Call.PUT_PACKS, () -> assertThat(verdicts()).containsOnly(Verdict.DELIVER));
 
     assertTooLate(cancel(messages));
   }
 
   @Test
   void theClosingDecidesAPackBeforeItsWriterDoes() {
-    beforeNext(
-        Call.DECIDE_PACK, () -> assertThat(verdicts()).containsOnly(CancelVerdict.NOT_CANCELLED));
+    beforeNext(Call.DECIDE_PACK, () -> assertThat(verdicts()).containsOnly(Verdict.DELIVER));
 
     assertTooLate(cancel(messages));
   }
@@ -228,7 +226,7 @@ class CancelLogTest {
     assertThat(fixture.topic.events())
         .extracting(LifecycleEvent::kind)
         .containsOnly(EventType.TOO_LATE);
-    assertThat(verdicts()).containsOnly(CancelVerdict.NOT_CANCELLED);
+    assertThat(verdicts()).containsOnly(Verdict.DELIVER);
   }
 
   @Test
@@ -236,7 +234,7 @@ class CancelLogTest {
     beforeNext(Call.DECIDE_PACK, this::tick);
 
     assertThat(cancel(messages)).containsOnly(SendOutcome.ACKNOWLEDGED);
-    assertThat(verdicts()).containsOnly(CancelVerdict.CANCELLED);
+    assertThat(verdicts()).containsOnly(CancellationCheck.CANCELLED);
   }
 
   @Test
@@ -265,7 +263,7 @@ class CancelLogTest {
           store.deletePacks(logged);
         });
 
-    assertThat(verdicts()).containsOnly(CancelVerdict.CANCELLED);
+    assertThat(verdicts()).containsOnly(CancellationCheck.CANCELLED);
   }
 
   @ParameterizedTest
@@ -281,7 +279,7 @@ class CancelLogTest {
     store.during(failing, () -> {});
 
     assertThat(places()).contains(MarkerPlace.Log.class);
-    assertThat(verdicts()).containsOnly(CancelVerdict.CANCELLED);
+    assertThat(verdicts()).containsOnly(CancellationCheck.CANCELLED);
   }
 
   @ParameterizedTest
@@ -299,10 +297,10 @@ class CancelLogTest {
   void aFailedClosingHoldsItsMessageBackAndIsContinued(Call failing) {
     cancel(messages);
     store.fail(failing, CallFault.LOST_REQUEST);
-    List<CancelVerdict> verdicts = verdicts();
+    List<Verdict> verdicts = verdicts();
 
-    assertThat(verdicts.getFirst()).isInstanceOf(CancelVerdict.CheckFailed.class);
-    assertThat(verdicts.subList(1, 8)).containsOnly(CancelVerdict.CANCELLED);
+    assertThat(verdicts.getFirst()).isInstanceOf(Verdict.Wait.class);
+    assertThat(verdicts.subList(1, 8)).containsOnly(CancellationCheck.CANCELLED);
   }
 
   /** The other replica has raised the watermark, and crashed before it moved anything. */
@@ -346,7 +344,7 @@ class CancelLogTest {
           Duration.ZERO);
     }
 
-    assertThat(verdicts()).hasOnlyElementsOfType(CancelVerdict.CheckFailed.class);
+    assertThat(verdicts()).hasOnlyElementsOfType(Verdict.Wait.class);
     verdict(fixture.service, messages.getFirst());
     assertThat(fixture.service.log().problem().orElseThrow())
         .contains("pk 'cancel", "cannot be read", "restore the item");
@@ -355,7 +353,8 @@ class CancelLogTest {
         .hasMessageContaining("cannot be read");
 
     store.putPacks(intact, Duration.ZERO);
-    assertThat(verdict(fixture.service, messages.getFirst())).isEqualTo(CancelVerdict.CANCELLED);
+    assertThat(verdict(fixture.service, messages.getFirst()))
+        .isEqualTo(CancellationCheck.CANCELLED);
     clock.advance(Duration.ofMinutes(5));
     assertThat(fixture.service.log().problem()).isEmpty();
   }
@@ -392,8 +391,8 @@ class CancelLogTest {
     fixture.limits = fixture.limits.withoutSkipping();
     CancellationService replica = fixture.newReplica();
 
-    assertThat(verdict(replica, message)).isInstanceOf(CancelVerdict.CheckFailed.class);
-    assertThat(verdict(replica, message)).isEqualTo(CancelVerdict.CANCELLED);
+    assertThat(verdict(replica, message)).isInstanceOf(Verdict.Wait.class);
+    assertThat(verdict(replica, message)).isEqualTo(CancellationCheck.CANCELLED);
     assertThat(store.calls(Call.READ)).isEqualTo(9);
   }
 
@@ -426,10 +425,10 @@ class CancelLogTest {
     verdict(replica, packed);
     int reads = store.calls(Call.READ);
 
-    assertThat(verdict(replica, packed)).isEqualTo(CancelVerdict.CANCELLED);
+    assertThat(verdict(replica, packed)).isEqualTo(CancellationCheck.CANCELLED);
     assertThat(store.calls(Call.READ) - reads).isOne();
-    assertThat(verdict(replica, inShard.get(4))).isEqualTo(CancelVerdict.CANCELLED);
-    assertThat(verdict(replica, inShard.get(5))).isEqualTo(CancelVerdict.NOT_CANCELLED);
+    assertThat(verdict(replica, inShard.get(4))).isEqualTo(CancellationCheck.CANCELLED);
+    assertThat(verdict(replica, inShard.get(5))).isEqualTo(Verdict.DELIVER);
   }
 
   /** Virtual threads are not preempted, so a move must pause for the others on its carrier. */

@@ -3,7 +3,6 @@ package io.delayline.feature.requests.cancel;
 import io.delayline.feature.events.EventPublisher;
 import io.delayline.feature.events.FakeEventSink;
 import io.delayline.feature.events.LifecycleEvent;
-import io.delayline.feature.requests.cancel.CancellationCheck.CancelVerdict;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.FakeMarkerStore;
 import io.delayline.model.DelayedMessage;
@@ -13,6 +12,7 @@ import io.delayline.model.RecordOrigin;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.SourceRecord;
 import io.delayline.order.RecordPosition;
+import io.delayline.relay.DeliveryGate.Verdict;
 import io.delayline.runtime.BoundedExecutor;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.FakeSleeper;
@@ -108,8 +108,8 @@ public final class CancellationFixture {
   }
 
   /** Returns the replica's current verdict on the message. */
-  static CancelVerdict verdict(CancellationService replica, DelayedMessage message) {
-    List<CancelVerdict> verdicts = new ArrayList<>();
+  static Verdict verdict(CancellationService replica, DelayedMessage message) {
+    List<Verdict> verdicts = new ArrayList<>();
     replica.check().check(message, verdicts::add);
     return verdicts.getFirst();
   }

@@ -3,7 +3,6 @@ package io.delayline.feature.requests.cancel;
 import static io.delayline.feature.requests.cancel.CancellationFixture.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.feature.requests.cancel.CancellationCheck.CancelVerdict;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.FakeMarkerStore;
@@ -18,6 +17,7 @@ import io.delayline.model.DeliveryTarget;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ThrottledException;
 import io.delayline.order.RecordPosition;
+import io.delayline.relay.DeliveryGate.Verdict;
 import io.delayline.runtime.ManualClock;
 import io.delayline.runtime.Sleeper;
 import java.time.Duration;
@@ -95,7 +95,9 @@ class CrowdedMarkersTest {
   }
 
   private static void assertCancelled(CancellationService replica, List<DelayedMessage> messages) {
-    assertThat(messages).map(each -> verdict(replica, each)).containsOnly(CancelVerdict.CANCELLED);
+    assertThat(messages)
+        .map(each -> verdict(replica, each))
+        .containsOnly(CancellationCheck.CANCELLED);
   }
 
   /** The names of the other targets sort directly before and after that of the crowd. */
@@ -116,7 +118,7 @@ class CrowdedMarkersTest {
     cancel(crowd, Stored.LOG);
 
     assertThat(verdict(newReplica(1 << 20), message("crowd", 0, DUE.plusSeconds(1))))
-        .isEqualTo(CancelVerdict.NOT_CANCELLED);
+        .isEqualTo(Verdict.DELIVER);
     assertThat(reads()).isLessThan(20);
   }
 
@@ -127,7 +129,7 @@ class CrowdedMarkersTest {
     CancellationService replica = newReplica(1 << 20);
 
     assertCancelled(replica, crowd);
-    assertThat(verdict(replica, kept)).isEqualTo(CancelVerdict.NOT_CANCELLED);
+    assertThat(verdict(replica, kept)).isEqualTo(Verdict.DELIVER);
     assertThat(reads()).isLessThan((store.size() + store.packs().size()) / 2 + 25);
   }
 
@@ -153,7 +155,7 @@ class CrowdedMarkersTest {
       assertCancelled(replica, some);
       assertThat(some).allMatch(query::isCancelled);
       int before = reads();
-      assertThat(verdict(replica, kept)).isEqualTo(CancelVerdict.NOT_CANCELLED);
+      assertThat(verdict(replica, kept)).isEqualTo(Verdict.DELIVER);
       assertThat(reads()).isGreaterThan(before);
       replica.log().onTick();
     }
@@ -178,7 +180,7 @@ class CrowdedMarkersTest {
         });
 
     assertCancelled(replica, crowd);
-    assertThat(results.getFirst()).isEqualTo(CancelVerdict.NOT_CANCELLED);
+    assertThat(results.getFirst()).isEqualTo(Verdict.DELIVER);
     assertThat(results.getLast()).isInstanceOf(SendOutcome.Retriable.class);
   }
 

@@ -4,9 +4,9 @@ import static io.delayline.feature.requests.cancel.CancellationFixture.message;
 import static io.delayline.feature.requests.cancel.CancellationFixture.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.feature.requests.cancel.CancellationCheck.CancelVerdict;
 import io.delayline.feature.requests.marker.FakeMarkerStore.Call;
 import io.delayline.model.SendOutcome;
+import io.delayline.relay.DeliveryGate.Verdict;
 import io.delayline.relay.queue.FakeDelayQueue.CallFault;
 import io.delayline.runtime.ManualClock;
 import java.time.Duration;
@@ -22,15 +22,14 @@ class MarkerCheckTest {
   private final ManualClock clock = new ManualClock(NOON);
   private final CancellationFixture fixture = new CancellationFixture(clock);
 
-  private CancelVerdict check(String id, Instant created, Instant due) {
+  private Verdict check(String id, Instant created, Instant due) {
     return verdict(fixture.service, message(id, created, due));
   }
 
   @Test
   void eachShardOfASecondIsReadOnce() {
     for (int i = 0; i < 1_000; i++) {
-      assertThat(check("id-" + i, EARLIER, NOON.plusMillis(1_000 + i)))
-          .isEqualTo(CancelVerdict.NOT_CANCELLED);
+      assertThat(check("id-" + i, EARLIER, NOON.plusMillis(1_000 + i))).isEqualTo(Verdict.DELIVER);
     }
     assertThat(fixture.store.calls(Call.READ)).isEqualTo(4);
     assertThat(fixture.store.calls(Call.CLOSE)).isEqualTo(1);
@@ -50,7 +49,7 @@ class MarkerCheckTest {
     assertThat(IntStream.range(0, 2 * cancelled))
         .allMatch(i ->
             verdict(sender, message("id-" + i, EARLIER, due))
-                .equals(i < cancelled ? CancelVerdict.CANCELLED : CancelVerdict.NOT_CANCELLED));
+                .equals(i < cancelled ? CancellationCheck.CANCELLED : Verdict.DELIVER));
   }
 
   @Test
@@ -77,9 +76,9 @@ class MarkerCheckTest {
   void doesNotCacheFailures() {
     for (Call call : new Call[] {Call.CLOSE, Call.READ}) {
       fixture.store.fail(call, CallFault.LOST_REQUEST);
-      assertThat(check("id", EARLIER, NOON)).isInstanceOf(CancelVerdict.CheckFailed.class);
+      assertThat(check("id", EARLIER, NOON)).isInstanceOf(Verdict.Wait.class);
     }
-    assertThat(check("id", EARLIER, NOON)).isEqualTo(CancelVerdict.NOT_CANCELLED);
+    assertThat(check("id", EARLIER, NOON)).isEqualTo(Verdict.DELIVER);
   }
 
   /** Otherwise every message would hold its lease and memory until its read timed out. */
@@ -94,34 +93,32 @@ class MarkerCheckTest {
           int before = fixture.store.calls(Call.READ);
           for (int second = 1; second < 10; second++) {
             assertThat(check("id", EARLIER, NOON.plusSeconds(second)))
-                .isInstanceOf(CancelVerdict.CheckFailed.class);
+                .isInstanceOf(Verdict.Wait.class);
           }
           assertThat(fixture.store.calls(Call.READ)).isEqualTo(before);
         });
-    assertThat(check("id", EARLIER, NOON)).isEqualTo(CancelVerdict.NOT_CANCELLED);
-    assertThat(check("id", EARLIER, NOON.plusSeconds(1))).isEqualTo(CancelVerdict.NOT_CANCELLED);
+    assertThat(check("id", EARLIER, NOON)).isEqualTo(Verdict.DELIVER);
+    assertThat(check("id", EARLIER, NOON.plusSeconds(1))).isEqualTo(Verdict.DELIVER);
   }
 
   /** One second's markers can exceed the read throughput of a partition key. */
   @Test
   void throttlingDoesNotOpenBreaker() {
     fixture.store.fail(Call.READ, CallFault.THROTTLED);
-    assertThat(check("id", EARLIER, NOON)).isInstanceOf(CancelVerdict.CheckFailed.class);
+    assertThat(check("id", EARLIER, NOON)).isInstanceOf(Verdict.Wait.class);
     fixture.store.during(
         Call.READ,
         () -> {
           fixture.store.during(Call.READ, () -> {});
-          assertThat(check("id", EARLIER, NOON.plusSeconds(1)))
-              .isEqualTo(CancelVerdict.NOT_CANCELLED);
+          assertThat(check("id", EARLIER, NOON.plusSeconds(1))).isEqualTo(Verdict.DELIVER);
         });
-    assertThat(check("id", EARLIER, NOON)).isEqualTo(CancelVerdict.NOT_CANCELLED);
+    assertThat(check("id", EARLIER, NOON)).isEqualTo(Verdict.DELIVER);
   }
 
   /** The watermark would prevent cancelling any message due before it. */
   @Test
   void aSecondIsNotClosedDaysAhead() {
-    assertThat(check("id", EARLIER, NOON.plusSeconds(86_400)))
-        .isInstanceOf(CancelVerdict.CheckFailed.class);
+    assertThat(check("id", EARLIER, NOON.plusSeconds(86_400))).isInstanceOf(Verdict.Wait.class);
     assertThat(fixture.store.readWatermark()).isLessThan(NOON.plusSeconds(11).getEpochSecond());
     fixture.store.during(
         Call.READ,
@@ -129,16 +126,16 @@ class MarkerCheckTest {
           fixture.store.during(Call.READ, () -> {});
           assertThat(check("id", EARLIER, NOON.plusSeconds(1)))
               .as("the circuit breaker stays closed")
-              .isEqualTo(CancelVerdict.NOT_CANCELLED);
+              .isEqualTo(Verdict.DELIVER);
         });
-    assertThat(check("id", EARLIER, NOON.plusSeconds(2))).isEqualTo(CancelVerdict.NOT_CANCELLED);
+    assertThat(check("id", EARLIER, NOON.plusSeconds(2))).isEqualTo(Verdict.DELIVER);
   }
 
   /** A watermark raised by a wrong clock could never be lowered. */
   @Test
   void doesNotRaiseWatermarkAfterClockJump() {
     clock.step(Duration.ofHours(1));
-    assertThat(check("id", EARLIER, clock.instant())).isInstanceOf(CancelVerdict.CheckFailed.class);
+    assertThat(check("id", EARLIER, clock.instant())).isInstanceOf(Verdict.Wait.class);
     assertThat(fixture.store.readWatermark()).isZero();
   }
 }

@@ -4,13 +4,13 @@ import static io.delayline.feature.requests.cancel.CancellationFixture.message;
 import static io.delayline.feature.requests.cancel.CancellationFixture.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.feature.requests.cancel.CancellationCheck.CancelVerdict;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.FakeMarkerStore.Call;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.order.RecordPosition;
+import io.delayline.relay.DeliveryGate.Verdict;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.ManualClock;
 import io.delayline.runtime.MeterNames;
@@ -39,8 +39,7 @@ class MissedCancelDetectorTest {
 
   private void deliver(String id, Instant due) {
     clock.advance(Duration.between(clock.instant(), due.minusSeconds(2)));
-    assertThat(verdict(fixture.service, message(id, WRITTEN, due)))
-        .isEqualTo(CancelVerdict.NOT_CANCELLED);
+    assertThat(verdict(fixture.service, message(id, WRITTEN, due))).isEqualTo(Verdict.DELIVER);
   }
 
   private double missed() {

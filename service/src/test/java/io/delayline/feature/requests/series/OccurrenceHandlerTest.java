@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.feature.events.EventPublisher;
 import io.delayline.feature.events.FakeEventSink;
+import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
 import io.delayline.model.TopicPatterns;
 import io.delayline.relay.delivery.MessageDelivererFixture;
-import io.delayline.relay.headers.DecodedRecord;
 import io.delayline.relay.headers.RecordDecoderFixture;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.FakeHost;
@@ -36,7 +36,7 @@ class OccurrenceHandlerTest {
   @Test
   void deliversAClaimedOccurrenceWhenAShutdownRefusesItsBackgroundWrite()
       throws InterruptedException {
-    DecodedRecord.Indexed definition = definition();
+    IndexedRecord definition = definition();
     DelayedMessage first = definition.messageToDeliver().orElseThrow();
     store.put(definition.entry(), NOON.plus(Duration.ofDays(1)));
     List<DelayedMessage> delivered = new ArrayList<>();
@@ -74,14 +74,14 @@ class OccurrenceHandlerTest {
         ender, new MessageDelivererFixture().deliverer, null, null, waitingCalls, skew, host);
   }
 
-  private static DecodedRecord.Indexed definition() {
+  private static IndexedRecord definition() {
     List<Header> headers =
         List.of(
             Header.of("delay-topic", "orders"),
             Header.of("delay-id", "report"),
             Header.of("delay-every", "1m"));
     var record = new SourceRecord(new RecordOrigin("delay", 0, 0), NOON, null, null, headers);
-    return (DecodedRecord.Indexed)
+    return (IndexedRecord)
         RecordDecoderFixture.CANCELLING.withIdIndex(TopicPatterns.ALL).decode(record, NOON);
   }
 }

@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.codec.BundleBase64;
 import io.delayline.codec.BundleCodec;
+import io.delayline.feature.requests.headers.IndexedRecord;
+import io.delayline.feature.requests.headers.SeriesHeaderParser;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
 import io.delayline.model.TopicPatterns;
-import io.delayline.relay.headers.DecodedRecord;
 import io.delayline.relay.headers.RecordDecoder;
 import io.delayline.relay.headers.RecordDecoderFixture;
-import io.delayline.relay.headers.SeriesHeaderParser;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -28,7 +28,7 @@ class OccurrenceTest {
   private static final RecordDecoder DECODER =
       RecordDecoderFixture.CANCELLING.withIdIndex(TopicPatterns.ALL);
 
-  private static DecodedRecord.Indexed decode(String... headers) {
+  private static IndexedRecord decode(String... headers) {
     List<Header> all =
         Stream.concat(Stream.of("delay-topic=orders", "delay-id=report"), Stream.of(headers))
             .map(text -> text.split("=", 2))
@@ -41,7 +41,7 @@ class OccurrenceTest {
             "key".getBytes(UTF_8),
             "value".getBytes(UTF_8),
             all);
-    return (DecodedRecord.Indexed) DECODER.decode(record, WRITTEN);
+    return (IndexedRecord) DECODER.decode(record, WRITTEN);
   }
 
   private static Occurrence first(String... headers) {
@@ -56,7 +56,7 @@ class OccurrenceTest {
 
   @Test
   void theIndexEntryGivesTheSameDueTimesAsTheRecord() {
-    DecodedRecord.Indexed definition =
+    IndexedRecord definition =
         decode(
             "delay-cron=0 9 * * MON",
             "delay-zone=Europe/Berlin",
@@ -116,7 +116,7 @@ class OccurrenceTest {
             "delayed-tracestate=a",
             "tenant=7",
             "delay-until=1767232800000");
-    var resent = (DecodedRecord.Indexed) DECODER.decode(single.source(), WRITTEN);
+    var resent = (IndexedRecord) DECODER.decode(single.source(), WRITTEN);
     assertThat(resent.entry().kind()).isEqualTo(IndexEntry.EntryKind.MESSAGE);
     assertThat(resent.entry().scheduled()).contains(single.id());
   }

@@ -3,12 +3,12 @@ package io.delayline.feature.requests.series;
 import static io.delayline.codec.SampleMessages.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.model.Header;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
 import io.delayline.model.TopicPatterns;
 import io.delayline.relay.delivery.MessageDelivererFixture;
-import io.delayline.relay.headers.DecodedRecord;
 import io.delayline.relay.headers.RecordDecoderFixture;
 import io.delayline.runtime.FakeHost;
 import io.delayline.runtime.InFlightBudget;
@@ -44,7 +44,7 @@ class SeriesContinuerTest {
     var host = new FakeHost(new ManualClock(NOON));
     var ender = new SeriesEnder(SeriesStopper.of(store, host.wall(), Duration.ZERO), null);
     var deliverer = new MessageDelivererFixture().deliverer;
-    DecodedRecord.Indexed definition = definition(headers);
+    IndexedRecord definition = definition(headers);
     store.put(definition.entry(), NOON);
     store.putDefinition(definition.messageToDeliver().orElseThrow());
 
@@ -55,13 +55,13 @@ class SeriesContinuerTest {
     assertThat(budget.reservedRecords()).isOne();
   }
 
-  private static DecodedRecord.Indexed definition(int headers) {
+  private static IndexedRecord definition(int headers) {
     List<Header> all = new ArrayList<>(Collections.nCopies(headers, Header.of("a", "")));
     all.add(Header.of("delay-topic", "orders"));
     all.add(Header.of("delay-id", "report"));
     all.add(Header.of("delay-every", "1m"));
     var record = new SourceRecord(new RecordOrigin("delay", 0, 0), NOON, null, null, all);
-    return (DecodedRecord.Indexed)
+    return (IndexedRecord)
         RecordDecoderFixture.CANCELLING.withIdIndex(TopicPatterns.ALL).decode(record, NOON);
   }
 }

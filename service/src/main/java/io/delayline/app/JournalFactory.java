@@ -1,0 +1,68 @@
+package io.delayline.app;
+
+import io.delayline.config.Config;
+import io.delayline.feature.journal.IrregularRecords;
+import io.delayline.feature.journal.JournalRecoveryLog;
+import io.delayline.feature.journal.JournalWriter;
+import io.delayline.feature.journal.QueueSettingsRecorder;
+import io.delayline.relay.RecoveryLog;
+import io.delayline.relay.RelayListener;
+import io.delayline.relay.checkpoint.ShardCountCache;
+import io.delayline.runtime.LoopStep;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Builds the journal, which notes what a recovery needs to know. */
+final class JournalFactory {
+  private final ReplicaContext context;
+  private final JournalWriter writer;
+  private final IrregularRecords irregular;
+
+  JournalFactory(ReplicaContext context, ShardCountCache shards) {
+    this.context = context;
+    writer =
+        new JournalWriter(
+            context.ports().journal(),
+            context.config().recordedValues(),
+            shards::isKnown,
+            context.host());
+    irregular = new IrregularRecords(writer, context.wall());
+  }
+
+  JournalWriter writer() {
+    return writer;
+  }
+
+  RelayListener listener() {
+    return irregular;
+  }
+
+  RecoveryLog recoveryLog() {
+    return new JournalRecoveryLog(context.ports().journal(), writer, context.wall());
+  }
+
+  /** Makes intake's offset commits state the time of the last irregular record. */
+  void reportInCommits() {
+    context.ports().source().reportIrregularRecords(irregular::last, context.wall());
+  }
+
+  /** Returns the step that records the queues' settings and writes the journal's entries. */
+  LoopStep createStep() {
+    Config config = context.config();
+    List<String> queues =
+        new ArrayList<>(List.of(config.shortDelay().delayQueue(), config.parking().tickQueue()));
+    config.burst().queue().ifPresent(queues::add);
+    var recorder =
+        new QueueSettingsRecorder(
+            queues, context.ports().queueSettings(), context.ports().journal(), context.host());
+    return () -> {
+      if (recorder.recordIfDue()) {
+        // Ends the step here, because the timeouts of all its calls together would look like a
+        // stall.
+        return true;
+      }
+      writer.flush();
+      return false;
+    };
+  }
+}

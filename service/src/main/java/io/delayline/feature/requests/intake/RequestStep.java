@@ -1,0 +1,177 @@
+package io.delayline.feature.requests.intake;
+
+import io.delayline.feature.requests.cancel.CancelRequest;
+import io.delayline.feature.requests.headers.CancelRecord;
+import io.delayline.feature.requests.headers.IndexedRecord;
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.index.IndexOperation;
+import io.delayline.feature.requests.series.Occurrence;
+import io.delayline.model.DelayedMessage;
+import io.delayline.model.SendOutcome;
+import io.delayline.relay.headers.DecodedRecord;
+import io.delayline.relay.intake.IntakeStep;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes one record through those of these steps that it needs, in this order:
+ *
+ * <ol>
+ *   <li>An {@link IndexedRecord} updates the id index.
+ *   <li>A {@link CancelRecord} has its cancel decided.
+ *   <li>The first occurrence of a series stores its definition.
+ * </ol>
+ */
+final class RequestStep implements IntakeStep {
+  /**
+   * Knows which requests of the record's partition are applied. Implementations are thread-safe.
+   */
+  interface Tracker {
+    Tracker NONE = new Tracker() {};
+
+    /** Takes a record over from the read-ahead, and reports whether that has applied it. */
+    default void claim(long offset, Consumer<Boolean> wasApplied) {
+      wasApplied.accept(false);
+    }
+
+    /** Notes that the record can cancel no further message. */
+    default void markApplied(long offset) {}
+  }
+
+  private final RequestSteps steps;
+  private final Tracker tracker;
+  private final IntakeStep.Context record;
+  private final long offset;
+  private @Nullable IndexOperation operation;
+  private boolean isDefinitionStored;
+
+  RequestStep(RequestSteps steps, Tracker tracker, IntakeStep.Context record) {
+    this.steps = steps;
+    this.tracker = tracker;
+    this.record = record;
+    this.offset = record.source().origin().offset();
+  }
+
+  @Override
+  public boolean startNext() {
+    switch (record.decoded()) {
+      case IndexedRecord indexed -> index(indexed);
+      case CancelRecord(CancelRequest request, _) -> cancel(request);
+      case DecodedRecord.Accepted(var first) when mustStoreDefinition(first) ->
+          storeDefinition(first);
+      default -> {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  @Override
+  public void abandon() {
+    if (operation != null) {
+      operation.abandon();
+    }
+  }
+
+  /** Returns the record's index operation, which all its attempts share. */
+  IndexOperation operationFor(IndexEntry entry) {
+    if (operation == null) {
+      operation = steps.indexer().newOperation(entry, record.deferSettlement());
+    }
+    return operation;
+  }
+
+  private void index(IndexedRecord indexed) {
+    IndexOperation current = operationFor(indexed.entry());
+    boolean hasFurtherRequest = indexed.next().orElse(null) instanceof DecodedRecord.NeedsStep;
+    Consumer<SendOutcome> onResult =
+        outcome -> {
+          if (!current.mayStillCancel() && !hasFurtherRequest) {
+            tracker.markApplied(offset);
+          }
+          onIndexResult(indexed, outcome);
+        };
+    tracker.claim(
+        offset,
+        wasApplied -> {
+          if (wasApplied
+              && !steps.indexer().unanswered().remove(indexed.entry())
+              && record.tryBegin()) {
+            current.skip();
+            tracker.markApplied(offset);
+            onIndexResult(indexed, SendOutcome.ACKNOWLEDGED);
+            return;
+          }
+          if (wasApplied) {
+            current.markWritten(); // It has found nothing so far, and looks once more.
+          }
+          steps.indexer().submit(current, record::tryBegin, onResult);
+        });
+  }
+
+  private void onIndexResult(IndexedRecord indexed, SendOutcome outcome) {
+    if (outcome instanceof SendOutcome.Acknowledged) {
+      operation = null;
+      record.proceed(indexed.next());
+    } else {
+      onIndexFailure();
+    }
+  }
+
+  /** Evicts only after a failure: in a mere burst, back-pressure is cheaper than refetching. */
+  private void onIndexFailure() {
+    record.markStalled();
+    record.allowEviction();
+    record.retry();
+  }
+
+  private void cancel(CancelRequest request) {
+    record.allowEviction();
+    steps
+        .cancels()
+        .handle(
+            request,
+            record::tryBegin,
+            outcome -> onCancelResult(request, outcome),
+            record.deferSettlement());
+  }
+
+  private void onCancelResult(CancelRequest request, SendOutcome outcome) {
+    boolean isDecided = outcome instanceof SendOutcome.Acknowledged;
+    // A cancel for a closed second only reads its result, which can take minutes.
+    if (isDecided || steps.cancels().decider().isClosed(request.subject())) {
+      tracker.markApplied(offset);
+    }
+    if (outcome instanceof SendOutcome.Retriable) {
+      record.markStalled();
+    }
+    if (isDecided) {
+      record.proceed(record.decoded().messageToDeliver().map(DecodedRecord.Accepted::new));
+    } else {
+      record.retry();
+    }
+  }
+
+  private boolean mustStoreDefinition(DelayedMessage message) {
+    return !isDefinitionStored && steps.definitions().isPresent() && Occurrence.is(message);
+  }
+
+  /** Stores a definition before its first occurrence, so that the series can survive its loss. */
+  private void storeDefinition(DelayedMessage first) {
+    steps
+        .definitions()
+        .orElseThrow()
+        .write(
+            first,
+            record::tryBegin,
+            outcome -> {
+              if (outcome instanceof SendOutcome.Acknowledged) {
+                isDefinitionStored = true;
+                record.proceed(Optional.of(record.decoded()));
+              } else {
+                onIndexFailure();
+              }
+            });
+  }
+}

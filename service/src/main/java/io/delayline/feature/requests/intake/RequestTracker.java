@@ -1,0 +1,182 @@
+package io.delayline.feature.requests.intake;
+
+import io.delayline.feature.requests.cancel.CancelRequest;
+import io.delayline.feature.requests.headers.CancelRecord;
+import io.delayline.feature.requests.headers.IndexedRecord;
+import io.delayline.feature.requests.headers.SeriesHeaderParser;
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.index.IndexOperation;
+import io.delayline.model.HeaderNames;
+import io.delayline.model.HeaderNormalizer;
+import io.delayline.model.RecordOrigin;
+import io.delayline.model.SourceRecord;
+import io.delayline.relay.headers.DecodedRecord;
+import io.delayline.relay.headers.DeferrableRecords;
+import io.delayline.relay.intake.IntakeExtension;
+import io.delayline.relay.intake.IntakeStep;
+import io.delayline.relay.intake.PartitionOffsets;
+import io.delayline.relay.intake.RecordAcceptor;
+import io.delayline.relay.intake.RequestProgress;
+import io.delayline.relay.intake.SourcePartition;
+import io.delayline.runtime.Host;
+import java.time.Instant;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Enters the records of one assigned partition into its {@link PendingRequests}, and reports their
+ * progress in its commits.
+ */
+final class RequestTracker implements IntakeExtension.Assignment, RequestStep.Tracker {
+  private static final Logger log = LoggerFactory.getLogger(RequestTracker.class);
+
+  /**
+   * An epoch second that holds back all messages. Unlike {@code ANY_TIME}, it lets requests pass.
+   */
+  private static final long LONG_AGO = 3_600;
+
+  private final SourcePartition partition;
+  private final BooleanSupplier isActive;
+  private final RequestSteps steps;
+  private final EarlyRequests early;
+  private final RecordAcceptor acceptor;
+  private final Host host;
+  private final PendingRequests pending = new PendingRequests();
+  private final RequestProgressReporter reporter = new RequestProgressReporter(pending);
+
+  RequestTracker(
+      SourcePartition partition,
+      BooleanSupplier isActive,
+      RequestSteps steps,
+      EarlyRequests early,
+      RecordAcceptor acceptor,
+      Host host) {
+    this.partition = partition;
+    this.isActive = isActive;
+    this.steps = steps;
+    this.early = early;
+    this.acceptor = acceptor;
+    this.host = host;
+  }
+
+  PendingRequests pending() {
+    return pending;
+  }
+
+  boolean isActive() {
+    return isActive.getAsBoolean();
+  }
+
+  @Override
+  public IntakeStep onPolled(IntakeStep.Context record, boolean isDeferrable) {
+    long offset = record.source().origin().offset();
+    switch (record.decoded()) {
+      case DecodedRecord.Rejected _ -> reporter.onRejected(offset);
+      case IndexedRecord _, CancelRecord _ when !isDeferrable -> pending.add(offset);
+      case IndexedRecord(IndexEntry entry, _) when isRequest(entry) ->
+          pending.addPolledRequest(offset);
+      case IndexedRecord(IndexEntry entry, _) ->
+          pending.add(
+              offset,
+              entry.movedFrom().filter(entry.due()::isAfter).orElse(entry.due()).getEpochSecond());
+      case CancelRecord(CancelRequest cancel, _) ->
+          pending.add(offset, cancel.subject().due().getEpochSecond());
+      default -> {}
+    }
+    return steps.stepFor(record, this);
+  }
+
+  @Override
+  public IntakeStep onReadAhead(IntakeStep.Context record) {
+    IntakeStep step = onPolled(record, false);
+    if (step instanceof RequestStep request
+        && record.decoded() instanceof IndexedRecord(IndexEntry entry, _)) {
+      // The operations of an id must be created in the order of their offsets.
+      IndexOperation operation = request.operationFor(entry);
+      if (isRequest(entry) && pending.hasDeferred()) {
+        steps.indexer().unanswered().addReadAhead(operation);
+      }
+    }
+    return step;
+  }
+
+  @Override
+  public void onDeferred(SourceRecord record) {
+    if (!HeaderNormalizer.contains(record.headers(), HeaderNames.ID)) {
+      return;
+    }
+    boolean isRequestById =
+        DeferrableRecords.isRequestById(record) || SeriesHeaderParser.isSeries(record.headers());
+    long offset = record.origin().offset();
+    if (isRequestById && (pending.hasDeferredRequestById() || !early.hasRoom())) {
+      // Once a request has found no room, the later ones wait too, which keeps them in order.
+      pending.defer(offset, RequestProgress.ANY_TIME);
+    } else if (isRequestById && !tryApplyEarly(record)) {
+      pending.defer(offset, LONG_AGO);
+    } else {
+      pending.defer(
+          offset,
+          DeferrableRecords.earliestTime(record)
+              .map(Instant::getEpochSecond)
+              .orElse(RequestProgress.NEVER));
+    }
+  }
+
+  /**
+   * Returns false if the request must wait for polling. A definition waits, or the series that it
+   * replaces would end long before the new one starts. A quoted id waits because it needs two
+   * operations.
+   */
+  private boolean tryApplyEarly(SourceRecord request) {
+    try {
+      if (acceptor.peek(request) instanceof IndexedRecord(IndexEntry entry, var next)) {
+        if (!isRequest(entry) || entry.isSeries() || next.orElse(null) instanceof IndexedRecord) {
+          return false;
+        }
+        early.add(this, entry, host.wall().instant());
+      }
+    } catch (RuntimeException e) {
+      log.debug("Failed to decode record {} ahead of its turn", request.origin(), e);
+    }
+    return true; // An invalid request cancels nothing, and is rejected when polling reaches it.
+  }
+
+  @Override
+  public void claim(long offset, Consumer<Boolean> wasApplied) {
+    early.claim(this, offset, wasApplied);
+  }
+
+  @Override
+  public void markApplied(long offset) {
+    pending.remove(offset);
+  }
+
+  @Override
+  public void onPositions(PartitionOffsets positions) {
+    positions
+        .requests()
+        .ifPresent(
+            inherited -> pending.defer(inherited.appliedBelow() - 1, inherited.earliestDue()));
+  }
+
+  @Override
+  public void beforeCommit(long firstUnsettled, PartitionOffsets positions, boolean isFull) {
+    reporter.update(
+        firstUnsettled, positions, isFull, host.wall().instant(), host.nanos().getAsLong());
+    steps
+        .indexer()
+        .unanswered()
+        .reportBelow(new RecordOrigin(partition.topic(), partition.partition(), firstUnsettled));
+  }
+
+  @Override
+  public PartitionOffsets addTo(PartitionOffsets commit) {
+    return reporter.addTo(commit);
+  }
+
+  private static boolean isRequest(IndexEntry entry) {
+    return entry.kind() == IndexEntry.EntryKind.REQUEST;
+  }
+}

@@ -1,0 +1,31 @@
+package io.delayline.feature.requests.intake;
+
+import io.delayline.feature.requests.cancel.CancellationCheck;
+import io.delayline.feature.requests.cancel.WatermarkLimit;
+import io.delayline.feature.requests.series.Occurrence;
+import io.delayline.model.DelayedMessage;
+import io.delayline.relay.DeliveryHold;
+import java.time.Duration;
+
+/** Holds messages back while a timely request for them may still be unread. */
+public record UnreadRequestHold(WatermarkLimit limit) implements DeliveryHold {
+  /** Returns whether a request can prevent the delivery of a message. */
+  public static boolean canBeAffected(DelayedMessage message) {
+    return CancellationCheck.canBeCancelled(message) || Occurrence.is(message);
+  }
+
+  @Override
+  public boolean holdsBack(long dueSecond) {
+    return limit.holdsBack(dueSecond);
+  }
+
+  @Override
+  public boolean appliesTo(DelayedMessage message) {
+    return canBeAffected(message);
+  }
+
+  @Override
+  public Duration waited() {
+    return limit.waited();
+  }
+}

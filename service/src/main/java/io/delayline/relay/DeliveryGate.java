@@ -1,0 +1,73 @@
+package io.delayline.relay;
+
+import io.delayline.model.DelayedMessage;
+import io.delayline.model.SendOutcome;
+import java.util.function.Consumer;
+
+/**
+ * Decides whether a message is delivered, is dropped, or waits. Most gates implement only {@link
+ * #check}. A gate whose answer can change until the due time implements {@link #mayDrop} and {@link
+ * #drop}. The relay calls a gate from many threads, and no method may block or throw.
+ */
+public interface DeliveryGate {
+  /** Lets every message pass. */
+  DeliveryGate OPEN = (_, callback) -> callback.accept(Verdict.DELIVER);
+
+  /** The result of {@link #check}. */
+  sealed interface Verdict {
+    Verdict DELIVER = new Deliver();
+
+    /** The relay delivers the message at its due time. */
+    record Deliver() implements Verdict {}
+
+    /** The relay settles the message without delivering it. */
+    record Drop(SendOutcome.Dropped reason) implements Verdict {}
+
+    /** The gate cannot decide yet. The message waits in SQS, and the relay checks it again. */
+    record Wait(String cause) implements Verdict {}
+  }
+
+  /**
+   * Checks a message a few seconds before it is due, so that a remote call does not make it late.
+   * The payload of a large message may not be loaded yet.
+   *
+   * @param callback must be called exactly once, on any thread
+   */
+  void check(DelayedMessage message, Consumer<Verdict> callback);
+
+  /** Returns whether the relay must call {@link #drop} at the due time. Makes no remote call. */
+  default boolean mayDrop(DelayedMessage message) {
+    return false;
+  }
+
+  /**
+   * Drops a due message, unless {@link #mayDrop} has turned false. Calls exactly one of the
+   * callbacks, on any thread.
+   *
+   * @param callback receives {@link SendOutcome.Dropped}, or a retriable failure if the gate cannot
+   *     decide yet
+   */
+  default void drop(DelayedMessage message, Consumer<SendOutcome> callback, Runnable ifKept) {
+    ifKept.run();
+  }
+
+  /**
+   * Checks a message, and then either runs {@code deliver} or reports why the message is not sent.
+   */
+  default void admit(DelayedMessage message, Runnable deliver, Consumer<SendOutcome> ifUnsent) {
+    check(
+        message,
+        verdict -> {
+          switch (verdict) {
+            case Verdict.Deliver() -> deliver.run();
+            case Verdict.Drop(var reason) -> ifUnsent.accept(reason);
+            case Verdict.Wait(String cause) -> ifUnsent.accept(SendOutcome.notApplied(cause));
+          }
+        });
+  }
+
+  /** Returns a gate that also asks the next gate about each message that this one lets pass. */
+  default DeliveryGate and(DeliveryGate next) {
+    return new CompositeGate(this, next);
+  }
+}

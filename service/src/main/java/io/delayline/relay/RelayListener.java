@@ -1,0 +1,45 @@
+package io.delayline.relay;
+
+import io.delayline.model.Bundle;
+import io.delayline.model.DeadLetter;
+import io.delayline.model.DelayedMessage;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * Observes the relay's steps. The relay calls a listener from many threads, and again for a
+ * duplicate. A listener must neither block nor throw.
+ */
+public interface RelayListener {
+  RelayListener NONE = new RelayListener() {};
+
+  /** Returns a listener that calls these in order. */
+  static RelayListener all(RelayListener... listeners) {
+    return new CompositeListener(List.of(listeners));
+  }
+
+  /** Intake has read a record with this timestamp, whether or not the record is valid. */
+  default void recordRead(Instant timestamp) {}
+
+  /** Intake has accepted a message for delivery. */
+  default void accepted(DelayedMessage message) {}
+
+  /** DynamoDB has acknowledged the bundle's row. */
+  default void parked(Bundle bundle) {}
+
+  /** Records that belong in the table may have been sent to SQS. They are not settled yet. */
+  default void overflowed() {}
+
+  /** This replica has received a tick and scheduled its period. */
+  default void tickHandled() {}
+
+  /** The bundle has moved from DynamoDB to SQS. */
+  default void promoted(Bundle bundle) {}
+
+  /** The target topic has acknowledged the message. */
+  default void delivered(DelayedMessage message, Duration lateness) {}
+
+  /** The dead-letter topic has acknowledged the record. */
+  default void rejected(DeadLetter letter) {}
+}
