@@ -1,7 +1,7 @@
 package io.delayline.loadtest.capacity;
 
-import io.delayline.model.Route;
 import io.delayline.feature.requests.headers.SeriesHeaderParser;
+import io.delayline.model.Route;
 
 /**
  * The occurrences of series, which are spread evenly over the day.
