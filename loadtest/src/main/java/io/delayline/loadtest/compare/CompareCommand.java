@@ -175,8 +175,10 @@ public final class CompareCommand implements Callable<Integer> {
     boolean isTask = taskMemoryMib > 0;
     String heap = isTask ? ImageJvmOptions.forTask(taskMemoryMib) : RelayProcessBuilder.LARGE_HEAP;
     String compiler = isTask || optimizingCompiler ? " -XX:TieredStopAtLevel=4" : "";
-    if (isTask && (name == SystemName.DELAYLINE || name == SystemName.V0_6_0)) {
+    if (isTask && name == SystemName.DELAYLINE) {
       compiler += " " + ImageJvmOptions.forCompilers();
+    } else if (isTask && name == SystemName.V0_6_0) {
+      compiler += " " + ImageJvmOptions.forCompilersOf060();
     }
     return Map.of("_JAVA_OPTIONS", "-XX:AOTMode=off " + heap + compiler);
   }

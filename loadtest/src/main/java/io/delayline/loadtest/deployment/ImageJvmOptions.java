@@ -18,7 +18,9 @@ public final class ImageJvmOptions {
   /** Returns the options, separated by spaces, for a task with this much memory. */
   public static String forTask(int memoryMib) {
     List<String> options =
-        read("java.options").map(option -> withHeapSize(option, memoryMib)).toList();
+        read(directory().resolve("java.options"))
+            .map(option -> withHeapSize(option, memoryMib))
+            .toList();
     // The image's entry point makes this choice.
     String initialHeap =
         memoryMib >= 1_024 ? "-XX:InitialRAMPercentage=100" + hugePages() : "-XX:NewSize=48m";
@@ -30,8 +32,17 @@ public final class ImageJvmOptions {
    * none.
    */
   public static String forCompilers() {
-    return read("compiler.options")
-        .map(option -> "'" + option.replace("/opt/delayline", directory().toString()) + "'")
+    return forCompilers(directory());
+  }
+
+  /** Returns those of the image of 0.6.0, whose directives name that release's packages. */
+  public static String forCompilersOf060() {
+    return forCompilers(directory().resolve("../../loadtest/src/main/image-0.6.0").normalize());
+  }
+
+  private static String forCompilers(Path image) {
+    return read(image.resolve("compiler.options"))
+        .map(option -> "'" + option.replace("/opt/delayline", image.toString()) + "'")
         .collect(Collectors.joining(" "));
   }
 
@@ -49,8 +60,7 @@ public final class ImageJvmOptions {
     return RelayJar.find().resolveSibling("../image").toAbsolutePath().normalize();
   }
 
-  private static Stream<String> read(String name) {
-    Path file = directory().resolve(name);
+  private static Stream<String> read(Path file) {
     try {
       return Files.readAllLines(file).stream().filter(line -> line.startsWith("-XX:"));
     } catch (IOException e) {

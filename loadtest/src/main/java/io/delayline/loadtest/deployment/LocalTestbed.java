@@ -116,9 +116,18 @@ public final class LocalTestbed implements AutoCloseable {
 
   /** Returns the variables that give a relay {@link InMemoryQueues} with typical latency. */
   public Map<String, String> inMemoryQueues() {
+    return serve(new InMemoryQueues(AwsLatencyProxies.TYPICAL));
+  }
+
+  /** An alternative to {@link #inMemoryQueues} for a burst, whose backlog fills every receive. */
+  public Map<String, String> inMemoryQueuesWithFullReceives() {
+    return serve(InMemoryQueues.withFullReceives(AwsLatencyProxies.TYPICAL));
+  }
+
+  private Map<String, String> serve(InMemoryQueues queues) {
     if (inMemoryQueues == null) {
       inMemoryQueues = AwsProxy.ofSqs(world.sqs().endpoint());
-      inMemoryQueues.fault(new InMemoryQueues(AwsLatencyProxies.TYPICAL));
+      inMemoryQueues.fault(queues);
     }
     return inMemoryQueues.environment();
   }

@@ -6,6 +6,7 @@ import io.delayline.loadtest.drill.ReleasedJar;
 import io.delayline.local.image.AotCacheTrainer;
 import io.delayline.local.process.RelayJar;
 import io.delayline.ops.terminal.CommandRunner;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -41,14 +43,16 @@ public final class NewReplicaCommand implements Callable<Integer> {
       paramLabel = "LOAD",
       description =
           "ids: parked messages, 90 %% of them cancelled by id. replacement: the same, and another"
-              + " replica takes over after 45 s. bundles: one record in each SQS message.")
+              + " replica takes over after 45 s. bundles: one record in each SQS message."
+              + " burst: messages that are all due at once, 90 s after the start.")
   private NewReplicaRun.Load load = NewReplicaRun.Load.IDS;
 
   @Option(
       names = "--rate",
       paramLabel = "N",
       description =
-          "Messages per second, not counting cancels. Default: 800 for ids, otherwise 400.")
+          "Messages per second, not counting cancels. Default: 800 for ids, 80,000 for burst,"
+              + " otherwise 400.")
   private @Nullable Integer rate;
 
   @Option(names = "--repeat", paramLabel = "N", description = "Runs per version. Default: 3.")
@@ -63,6 +67,12 @@ public final class NewReplicaCommand implements Callable<Integer> {
 
   @Option(names = "--with-release", description = "The same as --with 0.5.0.")
   private boolean withRelease;
+
+  @Option(
+      names = "--with-jar",
+      paramLabel = "FILE",
+      description = "Alternates this build with a variant of its jar, in a directory of its own.")
+  private List<Path> variants = new ArrayList<>();
 
   @Option(
       names = "--jvm",
@@ -83,26 +93,50 @@ public final class NewReplicaCommand implements Callable<Integer> {
     if (!List.of("0.5.0", "0.6.0").containsAll(releases)) {
       throw new IllegalArgumentException("--with accepts only 0.5.0 and 0.6.0.");
     }
+    for (Path jar : variants) {
+      if (!Files.isRegularFile(jar)) {
+        throw new IllegalArgumentException(
+            "--with-jar: " + jar + " is not a file. Name a delayline.jar.");
+      }
+    }
     SequencedMap<String, NewReplicaRun.Build> builds = new LinkedHashMap<>();
     builds.put("this build", withImageOptions(RelayJar.find(), ImageJvmOptions.forCompilers()));
     if (releases.contains("0.6.0")) {
       builds.put(
-          "0.6.0", withImageOptions(ReleasedJar.V0_6_0.find(), ImageJvmOptions.forCompilers()));
+          "0.6.0",
+          withImageOptions(ReleasedJar.V0_6_0.find(), ImageJvmOptions.forCompilersOf060()));
     }
     if (withRelease || releases.contains("0.5.0")) {
       builds.put("0.5.0", withImageOptions(ReleasedJar.V0_5_0.find(), ""));
     }
-    SequencedMap<String, List<NewReplicaRun.Result>> results = new LinkedHashMap<>();
+    for (Path jar : variants) {
+      builds.put(
+          jar.toString(), withImageOptions(jar.toAbsolutePath(), ImageJvmOptions.forCompilers()));
+    }
     try (LocalTestbed testbed = LocalTestbed.forLoadTests(Duration.ZERO)) {
       System.out.printf("%,d messages a second. Logs: %s%n", perSecond, testbed.directory());
+      if (load == NewReplicaRun.Load.BURST) {
+        try (var run = new FirstBurstRun(testbed, perSecond)) {
+          run.warmUpServices();
+          return alternate(builds, run::measure);
+        }
+      }
       var run = new NewReplicaRun(testbed, load, perSecond);
       run.warmUpServices();
-      for (int i = 0; i < repetitions; i++) {
-        builds.forEach((name, build) -> {
-          System.out.println("A run of " + name);
-          results.computeIfAbsent(name, _ -> new ArrayList<>()).add(run.measure(build));
-        });
-      }
+      return alternate(builds, run::measure);
+    }
+  }
+
+  /** Measures the builds in turn, prints their medians, and returns the exit code. */
+  private int alternate(
+      SequencedMap<String, NewReplicaRun.Build> builds,
+      Function<NewReplicaRun.Build, NewReplicaRun.Result> measure) {
+    SequencedMap<String, List<NewReplicaRun.Result>> results = new LinkedHashMap<>();
+    for (int i = 0; i < repetitions; i++) {
+      builds.forEach((name, build) -> {
+        System.out.println("A run of " + name);
+        results.computeIfAbsent(name, _ -> new ArrayList<>()).add(measure.apply(build));
+      });
     }
     results.forEach(NewReplicaCommand::printMedians);
     return results.firstEntry().getValue().stream().allMatch(NewReplicaRun.Result::isCorrect)

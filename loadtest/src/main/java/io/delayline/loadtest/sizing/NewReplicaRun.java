@@ -40,7 +40,9 @@ final class NewReplicaRun {
     IDS(800, 120, "40s..45s", 90),
     /** The same messages at the manual's planning rate, until those of the handover are due. */
     REPLACEMENT(400, 100, "40s..45s", 90),
-    BUNDLES(400, 30, "5s..8s", 0);
+    BUNDLES(400, 30, "5s..8s", 0),
+    /** For {@link FirstBurstRun}. The delay leaves time for the replica's warm-up. */
+    BURST(80_000, 1, "90s", 0);
 
     private final int defaultRate;
     private final int seconds;
@@ -56,6 +58,10 @@ final class NewReplicaRun {
 
     int defaultRate() {
       return defaultRate;
+    }
+
+    String delays() {
+      return delays;
     }
   }
 
@@ -184,11 +190,11 @@ final class NewReplicaRun {
         () -> traffic.send(workload), task -> Thread.ofPlatform().daemon().start(task));
   }
 
-  private static RelayProcess start(TestDeployment deployment, Build build) {
+  static RelayProcess start(TestDeployment deployment, Build build) {
     return deployment.start(build.jar(), Map.of("_JAVA_OPTIONS", build.jvmOptions()));
   }
 
-  private static ReplicaCpu cpuOf(RelayProcess relay) {
+  static ReplicaCpu cpuOf(RelayProcess relay) {
     return new ReplicaCpu(ProcessHandle.of(relay.pid()).orElseThrow());
   }
 

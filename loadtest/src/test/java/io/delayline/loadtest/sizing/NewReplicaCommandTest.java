@@ -14,4 +14,14 @@ class NewReplicaCommandTest {
         .isThrownBy(command::call)
         .withMessage("--with accepts only 0.5.0 and 0.6.0.");
   }
+
+  @Test
+  void refusesAMissingJar() {
+    var command =
+        CommandLine.populateCommand(new NewReplicaCommand(), "BURST", "--with-jar=no.jar");
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(command::call)
+        .withMessage("--with-jar: no.jar is not a file. Name a delayline.jar.");
+  }
 }

@@ -17,12 +17,13 @@ import java.util.concurrent.Delayed;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the messages of standard SQS queues in the proxy, for benchmarks that need more calls per
  * second than the emulator can answer. Each call has a fixed latency, and a receive returns one to
- * three messages. All other calls go to the emulator.
+ * three messages by default. All other calls go to the emulator.
  */
 public final class InMemoryQueues implements Fault {
   private static final int MAX_RECEIVED = 3;
@@ -47,6 +48,7 @@ public final class InMemoryQueues implements Fault {
   }
 
   private final Duration latency;
+  private final IntSupplier receiveLimit;
 
   /** The current state of each message, by its id, which is also its receipt handle. */
   private final Map<String, Message> messages = new ConcurrentHashMap<>();
@@ -55,7 +57,17 @@ public final class InMemoryQueues implements Fault {
   private final Map<String, DelayQueue<Message>> queues = new ConcurrentHashMap<>();
 
   public InMemoryQueues(Duration latency) {
+    this(latency, () -> 1 + ThreadLocalRandom.current().nextInt(MAX_RECEIVED));
+  }
+
+  private InMemoryQueues(Duration latency, IntSupplier receiveLimit) {
     this.latency = latency;
+    this.receiveLimit = receiveLimit;
+  }
+
+  /** Returns queues whose receives return as many visible messages as the caller asks for. */
+  public static InMemoryQueues withFullReceives(Duration latency) {
+    return new InMemoryQueues(latency, () -> Integer.MAX_VALUE);
   }
 
   @Override
@@ -105,10 +117,7 @@ public final class InMemoryQueues implements Fault {
   }
 
   private Reply receive(DelayQueue<Message> queue, JsonNode request) throws InterruptedException {
-    int limit =
-        Math.min(
-            request.path("MaxNumberOfMessages").asInt(1),
-            1 + ThreadLocalRandom.current().nextInt(MAX_RECEIVED));
+    int limit = Math.min(request.path("MaxNumberOfMessages").asInt(1), receiveLimit.getAsInt());
     int visibility = request.path("VisibilityTimeout").asInt();
     long waitNanos = TimeUnit.SECONDS.toNanos(request.path("WaitTimeSeconds").asInt());
     ObjectNode response = JsonNodeFactory.instance.objectNode();
