@@ -83,16 +83,27 @@ class CapacityPageTest {
       value = {
         "without ids | --indexed 0",
         "with ids | --indexed 100",
-        "with ids, 90 % cancelled by id | --indexed 100 --cancelled 90",
         "with ids, 90 % cancelled by id, `packed` | --indexed 100 --cancelled 90 --cancel-mode"
             + " packed",
         "with ids, 90 % cancelled by due time, `packed` | --cancelled 90 --cancel-mode packed"
       })
   void theSteadyRatesAreThoseOfTheModel(String work, String options) throws IOException {
+    String rate = find(PAGE, "Steady load " + work + " \\| ([\\d,]+)").getFirst().group(1);
+
+    assertIsTheModelsRate(rate, options);
+  }
+
+  @Test
+  void theEstimateWithoutPacksIsThatOfTheModel() throws IOException {
+    String rate = find("docs/measurements.md", "the model estimates (\\d+)").getFirst().group(1);
+
+    assertIsTheModelsRate(rate, "--indexed 100 --cancelled 90");
+  }
+
+  private static void assertIsTheModelsRate(String rate, String options) throws IOException {
     var estimate = CapacityCommand.estimate(("--queued 0 " + HALF_HOUR + " " + options).split(" "));
     SteadyLoad load = estimate.load();
     double tasks = estimate.limits().rates().tasksFor(load, 1, estimate.setup().packed());
-    String rate = find(PAGE, "Steady load " + work + " \\| ([\\d,]+)").getFirst().group(1);
 
     assertThat(Double.parseDouble(rate.replace(",", "")))
         .isCloseTo(load.perSecond() / tasks, withinPercentage(2));
