@@ -34,7 +34,7 @@ class CiRunTest {
       echo 'Tests run: 3, Skipped: 0' >loadtest/target/surefire-reports/BrowserTest.txt
       echo 'Tests run: 3, Failures: 0, Errors: 0, Skipped: 0, Time elapsed: 1 s -- in a.DrillIT'
       echo 'Tests run: 3, Failures: 0, Errors: 0, Skipped: 3, Time elapsed: 1 s -- in a.SkippedIT'
-      echo 'Tests run: 3, Skipped: 0, Time elapsed: 1 s -- in io.delayline.sim.CombinedSimulationTest'
+      echo 'Tests run: 3, Skipped: 0, Time elapsed: 1 s -- in io.delayline.sim.combined.CombinedSimulationTest'
       echo 'recover 9 sent, 0 lost, 0 early, lateness p50/p99/max 10/2400/2500 ms'
       """;
 

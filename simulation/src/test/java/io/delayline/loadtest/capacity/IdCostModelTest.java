@@ -3,9 +3,9 @@ package io.delayline.loadtest.capacity;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import io.delayline.sim.SimulatedIdLoad;
-import io.delayline.sim.SimulatedIdLoad.Cancels;
-import io.delayline.sim.SimulatedIdLoad.Messages;
+import io.delayline.sim.harness.workload.SimulatedIdLoad;
+import io.delayline.sim.harness.workload.SimulatedIdLoad.Cancels;
+import io.delayline.sim.harness.workload.SimulatedIdLoad.Messages;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

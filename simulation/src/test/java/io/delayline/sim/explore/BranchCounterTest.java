@@ -2,7 +2,7 @@ package io.delayline.sim.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.sim.Seeds;
+import io.delayline.sim.harness.engine.Seeds;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,5 +1,6 @@
 package io.delayline.sim.explore;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -52,12 +53,15 @@ record BranchReport(Path sources) {
   }
 
   List<String> packages() throws IOException {
-    return list(sources.resolve("io/delayline")).stream()
-        .filter(Files::isDirectory)
-        .map(directory -> directory.getFileName().toString())
-        .filter(name -> !NO_STAGES.contains(name))
-        .map(name -> "io.delayline." + name)
-        .toList();
+    Path root = sources.resolve("io/delayline");
+    try (Stream<Path> entries = Files.walk(root)) {
+      return entries
+          .filter(entry -> Files.isDirectory(entry) && !entry.equals(root))
+          .map(directory ->
+              sources.relativize(directory).toString().replace(File.separatorChar, '.'))
+          .filter(name -> Stream.of(name.split("\\.")).noneMatch(NO_STAGES::contains))
+          .toList();
+    }
   }
 
   /** Writes the full list to the file, and prints a summary. */

@@ -2,7 +2,7 @@ package io.delayline.sim.explore;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.delayline.sim.Seeds;
+import io.delayline.sim.harness.engine.Seeds;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URISyntaxException;

@@ -2,7 +2,7 @@ package io.delayline.sim.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.sim.Seeds;
+import io.delayline.sim.harness.engine.Seeds;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -135,6 +135,7 @@ class ExploreCommandTest {
     assertThat(TestMethod.ofSimulation())
         .extracting(TestMethod::family)
         .contains(TimeSharingSchedule.GENERATOR, TimeSharingSchedule.RECOVERY_GENERATOR)
+        .contains("SimulatorTest", "ParkingSimulationTest", "CancelSimulationTest")
         .doesNotContain("Sample", "ExploreCommandTest");
   }
 

@@ -1,11 +1,11 @@
 package io.delayline.sim.explore;
 
-import io.delayline.sim.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.engine.discovery.PackageNameFilter;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
@@ -19,25 +19,32 @@ import org.junit.platform.launcher.core.LauncherFactory;
  * @param id JUnit's unique id
  */
 record TestMethod(String family, String name, String id) {
-  /** Finds the tests in the simulation's package, without its subpackages. */
+  private static final String SIMULATION_PACKAGE = "io.delayline.sim";
+
+  /** Finds the tests in all packages of the simulation, except the explorer's own tests. */
   static List<TestMethod> ofSimulation() {
-    String name = Seeds.class.getPackageName();
-    return discover(DiscoverySelectors.selectPackage(name), name);
+    return discover(
+        DiscoverySelectors.selectPackage(SIMULATION_PACKAGE),
+        PackageNameFilter.excludePackageNames(TestMethod.class.getPackageName()));
   }
 
   static List<TestMethod> of(Class<?> family) {
-    return discover(DiscoverySelectors.selectClass(family), family.getPackageName());
+    return discover(DiscoverySelectors.selectClass(family));
   }
 
-  private static List<TestMethod> discover(DiscoverySelector selector, String packageName) {
+  private static List<TestMethod> discover(
+      DiscoverySelector selector, PackageNameFilter... filters) {
     TestPlan plan =
         LauncherFactory.create()
-            .discover(LauncherDiscoveryRequestBuilder.request().selectors(selector).build());
+            .discover(
+                LauncherDiscoveryRequestBuilder.request()
+                    .selectors(selector)
+                    .filters(filters)
+                    .build());
     List<TestMethod> methods = new ArrayList<>();
     for (TestIdentifier engine : plan.getRoots()) {
       for (TestIdentifier test : plan.getDescendants(engine)) {
-        if (test.getSource().orElse(null) instanceof MethodSource source
-            && source.getJavaClass().getPackageName().equals(packageName)) {
+        if (test.getSource().orElse(null) instanceof MethodSource source) {
           methods.add(
               new TestMethod(
                   source.getJavaClass().getSimpleName(),

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.resilience.BulkRetrier;
-import io.delayline.sim.SimThreads;
+import io.delayline.sim.harness.engine.SimThreads;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,0 +1,121 @@
+package io.delayline.sim.combined;
+
+import io.delayline.sim.combined.CombinedSettings.Feature;
+import io.delayline.sim.harness.Scenario;
+import io.delayline.sim.harness.SimEnvironment;
+import io.delayline.sim.harness.oracle.Guarantees;
+import io.delayline.sim.harness.oracle.PurgeOracle;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.SplittableRandom;
+
+/**
+ * Derives a whole run from a seed: the {@link CombinedSettings}, a {@link CombinedWorkload} and the
+ * faults of a {@link RandomFaultInjector}. {@link CombinedOracle} judges it. All times are in
+ * seconds.
+ */
+public final class CombinedRun {
+  /** How long a run goes on while work remains. The oracle checks the lateness of that work. */
+  private static final double OVERTIME = 400;
+
+  /** Payloads and markers outlive rows and index entries by this time; see docs/storage.md. */
+  private static final Duration LONGER_TTL = Duration.ofDays(15);
+
+  private final Random random;
+  private final CombinedSettings settings;
+  private final Scenario scenario;
+  private final SimEnvironment env;
+  private final CombinedWorkload workload;
+  private final RandomFaultInjector faults;
+  private final List<PurgeOracle.PlannedPurge> purges = new ArrayList<>();
+
+  public CombinedRun(long seed) {
+    this.random = new Random(new SplittableRandom(seed).nextLong());
+    this.settings = CombinedSettings.draw(random);
+    this.scenario = new Scenario(random.nextLong(), settings.config());
+    this.env = scenario.env();
+    env.faults().awsLatency(random.nextInt(10, 51));
+    if (settings.has(Feature.HUGE_RECORDS)) {
+      env.catalog().useHugeRecords(11, env.table());
+    } else if (settings.has(Feature.LARGE_RECORDS)) {
+      env.catalog().useLargeRecords(settings.has(Feature.BULK_LOAD) ? 37 : 11, env.table());
+    }
+    this.workload = new CombinedWorkload(scenario, settings, random);
+    this.faults = new RandomFaultInjector(scenario, settings, random);
+    double start =
+        settings.has(Feature.BULK_LOAD) && random.nextBoolean()
+            ? workload.bulk().start() + scenario.between(-2, 3)
+            : scenario.between(0.5, settings.has(Feature.REAL_PERIODS) ? 125 : 50);
+    faults.injectFrom(start);
+    if (random.nextInt(8) == 0) {
+      faults.injectOpenTransaction(start);
+    }
+    workload.continueBeyond(faults.end());
+    workload.writeTimeouts(start, faults.end());
+    drawPurges();
+    if (settings.has(Feature.EXPIRING_ITEMS)) {
+      boolean sweeps = faults.kinds().contains(RandomFaultInjector.FaultKind.LOST_SUCCESSORS);
+      expireItems(
+          Duration.ofSeconds(
+              (long) (1.1 * (faults.end() - start) + 90 + (sweeps ? Guarantees.SWEEP : 0))));
+    }
+  }
+
+  /** Leaves out t0, whose records the consumer and the id index oracle expect to arrive. */
+  private void drawPurges() {
+    for (int i = random.nextInt(3); i > 0; i--) {
+      double from = scenario.between(0, 15);
+      double to = from + scenario.between(3, 15);
+      double at = to + scenario.between(0, 3);
+      purges.add(env.purges().add(at, "t" + (1 + random.nextInt(2)), from, to));
+      if (random.nextBoolean()) {
+        env.purges().undo(at + scenario.between(1, 30), purges.getLast());
+      }
+    }
+  }
+
+  /**
+   * No run lasts for the days of a TTL. The table therefore deletes each item as if its documented
+   * retention were only as long as the run's faults need. An item with a shorter TTL goes at once.
+   */
+  private void expireItems(Duration retention) {
+    Instant rows =
+        env.scheduler()
+            .instant()
+            .plus(settings.replicaConfig().parking().ttlGrace())
+            .minus(retention);
+    Instant others = rows.plus(LONGER_TTL);
+    env.table().rows().deleteExpired(rows);
+    env.table().chunks().sweep(() -> others);
+    env.table().markers().expire(others);
+    env.table().idIndex().expire(rows);
+    env.at(env.now() + 10, () -> expireItems(retention));
+  }
+
+  /** Runs until all work is done or overdue, and returns the violations. */
+  public List<String> run() {
+    var oracle = new CombinedOracle(env, settings, workload, faults.kinds());
+    double end = workload.end() + 5;
+    scenario.run(end);
+    if (env.series().hasLostCopies()) {
+      scenario.run(end + Guarantees.SWEEP);
+    }
+    while (env.now() < end + OVERTIME && !oracle.unfinished().isEmpty()) {
+      scenario.run(env.now() + 5 + (env.now() - end) / 2);
+    }
+    return oracle.violations();
+  }
+
+  public SimEnvironment env() {
+    return env;
+  }
+
+  @Override
+  public String toString() {
+    return "settings: %s%nbulk loads: %s%nfaults: %s%ndisruptions: %s%npurges: %s"
+        .formatted(settings, workload.bulk(), faults, env.disruptions(), purges);
+  }
+}

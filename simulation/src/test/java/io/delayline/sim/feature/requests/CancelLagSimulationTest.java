@@ -1,0 +1,171 @@
+package io.delayline.sim.feature.requests;
+
+import static io.delayline.sim.harness.Scenario.maxLateness;
+import static io.delayline.sim.harness.workload.IdIndexWorkload.Placement.on;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.delayline.feature.events.LifecycleEvent;
+import io.delayline.feature.events.LifecycleEvent.EventType;
+import io.delayline.runtime.MeterNames;
+import io.delayline.sim.harness.Scenario;
+import io.delayline.sim.harness.ScenarioConfig;
+import io.delayline.sim.harness.engine.Seeds;
+import io.delayline.sim.harness.engine.SimulationRunner;
+import io.delayline.sim.harness.oracle.Guarantees;
+import io.delayline.sim.harness.oracle.InvariantChecker;
+import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
+import io.delayline.sim.harness.workload.ShopLoad;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Cancels while intake has more work than it can do. SQS and DynamoDB share a server with a fixed
+ * rate, so that thousands of records take as long as millions do on a real replica.
+ */
+class CancelLagSimulationTest {
+  private static final double START = 20;
+  private static final double DAY = 86_400;
+
+  /** Ten minutes take a minute to simulate. */
+  private static final int OVERLOAD_SECONDS = Integer.getInteger("simulation.overload", 240);
+
+  private static final ScenarioConfig CONFIG =
+      ShopLoad.CONFIG.shards(1).with("MAX_IN_FLIGHT_RECORDS", "4000");
+
+  @BeforeAll
+  static void muteLogs() {
+    SimulationRunner.muteLogs();
+  }
+
+  @AfterAll
+  static void restoreLogs() {
+    SimulationRunner.restoreLogs();
+  }
+
+  /** The shop's cancels are behind the backfill too, and so are their messages. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aBackfillHoldsUpNoOtherMessage(boolean restarts) {
+    Scenario s = scenario(CONFIG, 100);
+    var shop = new ShopLoad(s);
+    writeBackfill(s, shop, 20_000);
+    shop.orders(5, 200, 1, 1_800, 20);
+    shop.orders(5, 200, 0.5, 60, 20);
+    // Unlike a cancel, this request is not deferred with its message.
+    shop.requests.put(
+        shop.ids.message("a", on(0, 100), DAY), shop.ids.replace("a", on(0, 101), 60));
+    shop.ids.replace("first", on(0, 102), 60);
+    List<TrackedRecord> probes = shop.probes(1, 5, 200);
+    if (restarts) {
+      s.at(60, () -> s.env().fleet().stop("a", 5));
+    }
+
+    double lag = runUntilCaughtUp(s, 230) - START;
+
+    System.out.printf(
+        "Beside a backfill of %.0f s, messages with ids are %.1f s late.%n",
+        lag, maxLateness(probes));
+    assertThat(lag).isGreaterThan(220);
+    assertThat(maxLateness(probes)).isLessThan(Guarantees.BESIDE_A_BACKFILL);
+    assertThat(shop.violations()).isEmpty();
+    assertThat(shop.requests.keySet()).allMatch(s.env().cancelResults()::isCancelled);
+    assertThat(s.env().cancelResults().resultsById())
+        .filteredOn(event -> event.kind() == EventType.NOT_FOUND)
+        .extracting(LifecycleEvent::delayId)
+        .containsExactly("first");
+  }
+
+  /** The timeouts are due before polling reaches them, and the probes would close their seconds. */
+  @Test
+  void timeoutsBehindABackfillOf40MinutesAreCancelled() {
+    Scenario s = scenario(CONFIG.replicas(1), 30);
+
+    var shop = new ShopLoad(s);
+    writeBackfill(s, shop, 50_000);
+    shop.orders(5, 300, 1, 1_800, 120);
+    List<TrackedRecord> probes = shop.probes(1, 1_500, 1_700);
+    shop.probes(1, 1_800, 2_100);
+    s.at(1_000, () -> s.env().fleet().kill("a", 1));
+
+    double lag = runUntilCaughtUp(s, 2_200) - START;
+
+    System.out.printf(
+        "After %.0f s of a backfill, messages with ids are %.1f s late.%n",
+        lag, maxLateness(probes));
+    assertThat(lag).isGreaterThan(2_400);
+    assertThat(maxLateness(probes)).isLessThan(Guarantees.BESIDE_A_BACKFILL);
+    assertThat(shop.violations()).isEmpty();
+    assertThat(shop.requests.keySet()).allMatch(s.env().cancelResults()::isCancelled);
+  }
+
+  /**
+   * @param capacity slightly more orders a second than the replica can keep up with
+   */
+  @ParameterizedTest
+  @CsvSource({"40, 5, 13", "600, 20, 50"})
+  void aReplicaKeepsItsRateAtTwiceItsCapacity(double timeout, double paidAfter, double capacity) {
+    double best = rate(timeout, paidAfter, capacity, 180);
+
+    assertThat(best).isLessThan(capacity);
+    assertThat(rate(timeout, paidAfter, 2 * capacity, OVERLOAD_SECONDS)).isGreaterThan(0.9 * best);
+  }
+
+  /**
+   * Returns the orders, of 1.9 records each, that were handled per second once the load had begun
+   * in full.
+   */
+  private static double rate(double timeout, double paidAfter, double orders, double seconds) {
+    Scenario s = scenario(CONFIG.replicas(1), 30);
+    var shop = new ShopLoad(s);
+    shop.orders(START, START + seconds, orders, timeout, paidAfter);
+    double from = START + 60;
+
+    double before = s.run(from).counterSum(MeterNames.INDEXED);
+    double rate =
+        (s.run(START + seconds).counterSum(MeterNames.INDEXED) - before)
+            / (START + seconds - from)
+            / 1.9;
+    runUntilCaughtUp(s, START + seconds + paidAfter);
+    System.out.printf(
+        "With timeouts of %.0f s, a replica handles %.1f of %.0f orders a second.%n",
+        timeout, rate, orders);
+    assertThat(shop.violations()).isEmpty();
+    assertThat(s.env().cancelResults().resultsById())
+        .hasSizeGreaterThanOrEqualTo(shop.requests.size())
+        .allMatch(event -> event.kind() == EventType.CANCELLED);
+    return rate;
+  }
+
+  private static void writeBackfill(Scenario s, ShopLoad shop, int records) {
+    s.env().behavior().withoutPartiQl(); // Each record then takes a call.
+    for (int i = 0; i < records; i++) {
+      shop.ids.message(
+          shop.newId(), on(i % 4, START + 5.0 * i / records), s.between(DAY / 12, 7 * DAY));
+    }
+  }
+
+  /** Returns the time at which all offsets were committed. */
+  private static double runUntilCaughtUp(Scenario s, double earliest) {
+    s.run(earliest);
+    while (!new InvariantChecker(s.env()).uncommittedOffsets().isEmpty()) {
+      assertThat(s.run(s.env().now() + 5).env().now()).isLessThan(earliest + 3_600);
+    }
+    double caughtUp = s.env().now();
+    s.run(caughtUp + 5);
+    return caughtUp;
+  }
+
+  private static Scenario scenario(ScenarioConfig config, int callsPerSecond) {
+    Scenario s = new Scenario(Seeds.exploredOr(0), config);
+    s.at(START - 1, () -> s.env().faults().awsCapacity(callsPerSecond));
+    // Every call of a saturated server is noted as slow, and searching those notes takes long.
+    IntStream.range(0, 1_000).forEach(i -> s.at(5 * i, s.env().disruptions()::clear));
+    return s;
+  }
+}

@@ -1,0 +1,168 @@
+package io.delayline.sim.feature.requests;
+
+import static io.delayline.sim.harness.workload.IdIndexWorkload.Placement.on;
+import static io.delayline.sim.harness.workload.SeriesWorkload.Timetable.every;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.delayline.relay.intake.SourcePartition;
+import io.delayline.sim.harness.Scenario;
+import io.delayline.sim.harness.ScenarioConfig;
+import io.delayline.sim.harness.SimEnvironment;
+import io.delayline.sim.harness.engine.Seeds;
+import io.delayline.sim.harness.engine.SimulationRunner;
+import io.delayline.sim.harness.fault.CallFaultSchedule.CallFault;
+import io.delayline.sim.harness.fault.CallPhase;
+import io.delayline.sim.harness.fault.HangingService;
+import io.delayline.sim.harness.fault.RemoteOperation;
+import io.delayline.sim.harness.oracle.SeriesOracle;
+import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
+import io.delayline.sim.harness.workload.IdIndexWorkload;
+import io.delayline.sim.harness.workload.IdIndexWorkload.Placement;
+import io.delayline.sim.harness.workload.SeriesWorkload.Request;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Simulates definitions that are read after the cancel window of a moved occurrence has begun. */
+class SeriesMoveSimulationTest {
+  private Scenario s = scenario("on");
+  private final List<TrackedRecord> moves = new ArrayList<>();
+
+  private static Scenario scenario(String cancelMode) {
+    var setup =
+        ScenarioConfig.DEFAULT.replicas(1).with("CANCEL", cancelMode).with("ID_INDEX", "on");
+    var scenario = new Scenario(Seeds.exploredOr(0), setup);
+    scenario.skipFirstPromotion();
+    return scenario;
+  }
+
+  private Request defineAt(double time) {
+    return s.env().series().define("a", "t0", on(0, time), every(60, 10));
+  }
+
+  private void move(double at, double from, double to) {
+    moves.add(new IdIndexWorkload(s.env()).move("a", on(0, at), from, to));
+  }
+
+  private void stopBetween(double from, double to) {
+    s.at(from, () -> s.env().fleet().stop("a", 1_000));
+    s.at(to, () -> s.env().fleet().start("a"));
+  }
+
+  /** Ignores 130: after an outage, it arrives only if the old definition has claimed 70. */
+  private void assertOccurrences(Double... expected) {
+    assertResultIsTrue();
+
+    assertThat(s.env().series().requests())
+        .flatMap(Request::delivered)
+        .filteredOn(due -> due != 130)
+        .containsOnly(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"on, 170", "on, 184", "packed, 184"})
+  void aMovedOccurrenceStaysMovedBehindAnOverdueOne(String cancelMode, double restart) {
+    s = scenario(cancelMode);
+    defineAt(5);
+    move(20, 190, 220);
+    stopBetween(30, restart);
+    defineAt(40);
+
+    assertOccurrences(10.0, 70.0, 250.0, 310.0);
+  }
+
+  @Test
+  void severalMovesSurviveSeveralDefinitions() {
+    defineAt(5);
+    move(20, 190, 220);
+    move(21, 250, 225);
+    stopBetween(30, 184);
+    List.of(40, 41, 100, 248).forEach(this::defineAt);
+
+    assertOccurrences(10.0, 70.0, 310.0);
+  }
+
+  @Test
+  void aMoveSurvivesADefinitionThatWaitsForTheTable() {
+    defineAt(5);
+    move(20, 190, 220);
+    HangingService.TABLE.hang(s, 124, 180, "t0");
+    defineAt(125);
+
+    assertOccurrences(10.0, 70.0, 250.0, 310.0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {182, 186, 189.5})
+  void aMoveSurvivesADefinitionJustBeforeTheOldTime(double time) {
+    defineAt(5);
+    move(20, 190, 220);
+    defineAt(time);
+
+    assertOccurrences(10.0, 70.0, 250.0, 310.0);
+  }
+
+  @Test
+  void aMoveThatIsTooLateLeavesTheOccurrence() {
+    defineAt(5);
+    move(182, 190, 220);
+    defineAt(184);
+
+    assertOccurrences(10.0, 70.0, 190.0, 250.0, 310.0);
+  }
+
+  @Test
+  void aDefinitionBringsACancelledOccurrenceBack() {
+    s.env().series().cancel(defineAt(5), on(0, 20), 70);
+    Request again = defineAt(64);
+
+    SimulationRunner.withoutLogs(() -> s.run(80));
+
+    assertThat(again.delivered()).containsOnly(70.0);
+  }
+
+  /** The move has its index entry when its partition is revoked, and is read again very late. */
+  @Test
+  void theResultOfAnInterruptedMoveIsTrue() {
+    defineAt(5);
+    move(20, 190, 220);
+    var partition = new SourcePartition(SimEnvironment.DELAY_TOPIC, 0);
+    s.failCalls(19, 30, RemoteOperation.PUT_MARKER, CallFault.THROTTLE, 1);
+    s.at(25, () -> s.env().topics().withhold(partition));
+    s.env().series().define("a", "t0", on(1, 40), every(60, 10));
+    s.at(184, () -> s.env().topics().offer(partition));
+
+    assertResultIsTrue();
+  }
+
+  /** The move is read after a later definition, and its replica crashes between their markers. */
+  @Test
+  void theResultOfAnInterruptedLateMoveIsTrue() {
+    defineAt(5);
+    defineAt(15);
+    moves.add(new IdIndexWorkload(s.env()).move("a", new Placement(1, 14, 126), 190, 220));
+    var partition = new SourcePartition(SimEnvironment.DELAY_TOPIC, 1);
+    s.on(
+        140,
+        RemoteOperation.DECIDE_MARKER,
+        CallPhase.AFTER_EFFECT,
+        1,
+        process -> {
+          s.env().topics().withhold(partition);
+          return s.env().fleet().kill(process, 1);
+        });
+    s.at(200, () -> s.env().topics().offer(partition));
+
+    assertResultIsTrue();
+  }
+
+  /** The oracle expects the occurrence unless the move has reported success. */
+  private void assertResultIsTrue() {
+    SimulationRunner.withoutLogs(() -> s.run(320));
+    assertThat(moves).allMatch(TrackedRecord::delivered);
+    assertThat(new SeriesOracle(s.env()).violations()).isEmpty();
+  }
+}

@@ -1,0 +1,232 @@
+package io.delayline.sim.feature.requests;
+
+import static io.delayline.sim.harness.Scenario.maxLateness;
+import static io.delayline.sim.harness.workload.IdIndexWorkload.Placement.on;
+import static io.delayline.sim.harness.workload.ShopLoad.partition;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.delayline.relay.intake.FakeDelayTopics;
+import io.delayline.runtime.MeterNames;
+import io.delayline.sim.harness.Scenario;
+import io.delayline.sim.harness.ScenarioConfig;
+import io.delayline.sim.harness.engine.Seeds;
+import io.delayline.sim.harness.engine.SimulationRunner;
+import io.delayline.sim.harness.fault.CallFaultSchedule.CallFault;
+import io.delayline.sim.harness.fault.CallPhase;
+import io.delayline.sim.harness.fault.RemoteOperation;
+import io.delayline.sim.harness.fault.TargetFaultSchedule.TargetFault;
+import io.delayline.sim.harness.oracle.Guarantees;
+import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
+import io.delayline.sim.harness.workload.ShopLoad;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** How long messages wait for partitions that are not read, and what that wait costs. */
+class StuckPartitionSimulationTest {
+  private static final double START = 20;
+
+  enum Cause {
+    OPEN_TRANSACTION,
+    OFFLINE,
+    UNASSIGNED
+  }
+
+  @BeforeAll
+  static void muteLogs() {
+    SimulationRunner.muteLogs();
+  }
+
+  @AfterAll
+  static void restoreLogs() {
+    SimulationRunner.restoreLogs();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theOtherPartitionsAreLateOnlyAtFirst(Cause cause) {
+    Scenario s = scenario(ShopLoad.CONFIG);
+    var shop = new ShopLoad(s);
+    shop.orders(5, 300, 1, 60, 20);
+    List<TrackedRecord> first = shop.probes(1, 5, START + 40);
+    List<TrackedRecord> later = shop.probes(1, START + 40, 350);
+    List<TrackedRecord> withoutIds = shop.probesWithoutIds(1, 5, 350);
+    FakeDelayTopics topics = s.env().topics();
+    s.run(START);
+    switch (cause) {
+      case OPEN_TRANSACTION -> topics.openTransaction(partition(2));
+      case OFFLINE -> topics.takeOffline(partition(2));
+      case UNASSIGNED -> topics.withhold(partition(2));
+    }
+
+    s.run(300);
+    assertThat(shop.problems()).singleElement().asString().contains("delay-2", "cancels may fail");
+    topics.unblock(partition(2));
+    topics.offer(partition(2));
+    s.run(400);
+
+    System.out.printf(
+        "Beside a partition that is stuck (%s), messages are %.1f s late.%n",
+        cause, maxLateness(first));
+    assertThat(maxLateness(first)).isLessThan(Guarantees.STUCK_PARTITION);
+    assertThat(maxLateness(later)).isLessThan(Guarantees.ON_TIME);
+    assertThat(maxLateness(withoutIds)).isLessThan(Guarantees.ON_TIME);
+    assertThat(shop.problems()).isEmpty();
+    shop.requests.keySet().removeIf(message -> message.partition.equals(partition(2)));
+    assertThat(shop.violationsOfResults()).isEmpty();
+  }
+
+  @Test
+  void aRecordThatCannotBeDeadLetteredDelaysNothingUntilItsPartitionIsFull() {
+    Scenario s = scenario(ShopLoad.CONFIG.with("MAX_UNCOMMITTED", "100"));
+    var shop = new ShopLoad(s);
+    s.env().targetFaults().add(0, 1e6, "delay.dlt", TargetFault.RETRIABLE, 1);
+    s.env().produce(partition(2), START, 1, "");
+    shop.probes(2, 5, 500);
+    List<TrackedRecord> before = shop.probes(1, 5, 280);
+    List<TrackedRecord> after = shop.probes(1, 280, 450);
+
+    s.run(500);
+
+    assertThat(maxLateness(before)).isLessThan(Guarantees.ON_TIME);
+    assertThat(maxLateness(after)).isLessThan(Guarantees.STUCK_PARTITION);
+    assertThat(shop.problems()).anyMatch(problem -> problem.contains("stuck in delay-2"));
+  }
+
+  @Test
+  void messagesArriveAfterTheLongestWait() {
+    Scenario s = scenario(ShopLoad.CONFIG.with("CANCEL_MAX_WAIT", "2m"));
+    var shop = new ShopLoad(s);
+    TrackedRecord message = shop.ids.message("a", on(0, 5), 95);
+    blockAllPartitions(s, 1e6);
+
+    s.run(150);
+    assertThat(shop.problems()).singleElement().asString().contains("have been waiting", "delay-0");
+    assertThat(
+            s.env().fleet().all().getLast().registry().get(MeterNames.CANCEL_WAIT).gauge().value())
+        .isBetween(150 - START - Guarantees.TIMELY_REQUEST, 110.0);
+    s.run(250);
+
+    assertThat(maxLateness(List.of(message))).isBetween(120.0, 125.0);
+    assertThat(shop.problems()).singleElement().asString().contains("cancels may fail");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anotherReplicaTakesOverTheWaitingMessages(boolean crashes) {
+    Scenario s = scenario(ShopLoad.CONFIG.replicas(1));
+    TrackedRecord message = new ShopLoad(s).ids.message("a", on(0, 5), 95);
+    blockAllPartitions(s, 900);
+    s.run(890);
+    if (crashes) {
+      s.env().fleet().kill("a", 1);
+    } else {
+      s.env().fleet().stop("a", 1);
+    }
+
+    s.run(crashes ? 890 + Guarantees.ABANDONED_WAIT + Guarantees.ON_TIME : 905);
+
+    assertThat(message.appends).hasSize(1);
+  }
+
+  /** The failing index writes stand for a replica that is slow until its code is compiled. */
+  @Test
+  void aSlowNewReplicaDelaysNoMessageAfterADeployment() {
+    Scenario s = scenario(ShopLoad.CONFIG);
+    var shop = new ShopLoad(s);
+    shop.orders(58, 66, 50, 600, 1);
+    List<TrackedRecord> probes =
+        IntStream.range(30, 60)
+            .mapToObj(at -> shop.ids.message(shop.newId(), on(1, at), ShopLoad.PROBE_DELAY))
+            .toList();
+    s.at(1, () -> s.env().fleet().kill("b", 59));
+    s.run(60.01);
+    while (!s.env().fleet().all().getLast().replica().isReady() && s.env().now() < 70) {
+      s.run(s.env().now() + 0.01);
+    }
+    double readyAt = s.env().now();
+
+    s.env().fleet().stop("a", 1e6);
+    s.failCalls(readyAt, readyAt + 15, RemoteOperation.PUT_INDEX_ENTRY, CallFault.THROTTLE, 1);
+    s.run(120);
+
+    assertThat(readyAt).isLessThan(64);
+    assertThat(maxLateness(probes)).isLessThan(Guarantees.ON_TIME);
+  }
+
+  @Test
+  void aNewReplicaWaitsOnlyBrieflyForALaggingGroup() {
+    Scenario s = scenario(ShopLoad.CONFIG);
+    s.at(1, () -> s.env().fleet().kill("b", 59));
+    blockAllPartitions(s, 1e6);
+
+    s.run(66);
+
+    assertThat(s.env().fleet().all().getLast().replica().isReady()).isTrue();
+    assertThat(s.env().topics().memberCount()).isEqualTo(2);
+  }
+
+  @Test
+  void theFirstReplicaAfterAnOutageJoinsAtOnce() {
+    Scenario s = scenario(ShopLoad.CONFIG.replicas(1));
+    s.at(1, () -> s.env().fleet().kill("a", 59));
+    blockAllPartitions(s, 1e6);
+
+    s.run(61);
+
+    assertThat(s.env().topics().memberCount()).isOne();
+  }
+
+  @Test
+  void messagesThatWaitFor40MinutesDoNotCircleThroughSqs() {
+    int usual = sqsCalls(false);
+    int waiting = sqsCalls(true);
+
+    System.out.printf("A wait of 40 minutes takes %d SQS calls instead of %d.%n", waiting, usual);
+    assertThat(waiting).isLessThan(3 * usual);
+  }
+
+  /** Leaves out the empty receives, which would hide the difference. */
+  private static int sqsCalls(boolean waits) {
+    Scenario s = scenario(ShopLoad.CONFIG);
+    var shop = new ShopLoad(s);
+    double end = START + 2_400;
+    List<TrackedRecord> messages =
+        IntStream.range(60, (int) end)
+            .mapToObj(due -> shop.ids.message(shop.newId(), on(due % 4, 5), due - 5))
+            .toList();
+    var calls = new AtomicInteger();
+    for (RemoteOperation operation : RemoteOperation.RemoteService.QUEUE.operations()) {
+      s.on(
+          0,
+          operation,
+          CallPhase.AFTER_EFFECT,
+          Integer.MAX_VALUE,
+          _ -> calls.incrementAndGet() > 0);
+    }
+    if (waits) {
+      blockAllPartitions(s, end);
+      s.run(end);
+      assertThat(messages).noneMatch(TrackedRecord::delivered);
+    }
+    s.run(end + Guarantees.AFTER_OUTAGE);
+    assertThat(messages).allMatch(message -> message.appends.size() == 1);
+    return calls.get();
+  }
+
+  private static void blockAllPartitions(Scenario s, double end) {
+    FakeDelayTopics topics = s.env().topics();
+    s.at(START, () -> topics.partitions().forEach(topics::openTransaction));
+    s.at(end, () -> topics.partitions().forEach(topics::unblock));
+  }
+
+  private static Scenario scenario(ScenarioConfig config) {
+    return new Scenario(Seeds.exploredOr(0), config).withSteadyServices();
+  }
+}

@@ -1,0 +1,140 @@
+package io.delayline.sim.harness;
+
+import io.delayline.app.ReplicaFixture;
+import io.delayline.config.Config;
+import io.delayline.relay.intake.FakeRecordReader;
+import io.delayline.runtime.ClockSkewMonitor;
+import io.delayline.sim.harness.engine.SimHost;
+import io.delayline.sim.harness.engine.SimProcess;
+import io.delayline.sim.harness.fake.RemoteCallSimulator;
+import io.delayline.sim.harness.fake.SimBacklogStore;
+import io.delayline.sim.harness.fake.SimChunkStore;
+import io.delayline.sim.harness.fake.SimDelayQueue;
+import io.delayline.sim.harness.fake.SimIdIndexStore;
+import io.delayline.sim.harness.fake.SimJournalStore;
+import io.delayline.sim.harness.fake.SimKafkaProducer;
+import io.delayline.sim.harness.fake.SimMarkerStore;
+import io.delayline.sim.harness.fake.SimMessageSource;
+import io.delayline.sim.harness.fake.SimObjectStore;
+import io.delayline.sim.harness.fake.SimPurgeStore;
+import io.delayline.sim.harness.fake.SimQuery;
+import io.delayline.sim.harness.fake.SimTableClient;
+import io.delayline.sim.harness.fake.SimTickQueue;
+import io.delayline.sim.harness.fault.RemoteOperation;
+import io.delayline.sim.harness.oracle.CrashExposureTracker;
+import io.delayline.sim.harness.oracle.ObservedCounts;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.time.InstantSource;
+
+/** Wires the production code of one replica process to simulated ports and a simulated host. */
+public final class SimReplica {
+  private final SimProcess process;
+  private final SimHost host;
+  private final CrashExposureTracker inFlight;
+  private final SimMessageSource source;
+  private final RemoteCallSimulator calls;
+  private final ObservedCounts observed = new ObservedCounts();
+  private final ReplicaFixture replica;
+  private final MeterRegistry registry = new SimpleMeterRegistry();
+  private final Config config;
+  private boolean hasStarted;
+
+  SimReplica(SimEnvironment env, SimProcess process, Config config) {
+    this.process = process;
+    this.config = config;
+    this.host = new SimHost(env.scheduler(), process, env.fleet()::step);
+    this.inFlight = new CrashExposureTracker(env.catalog());
+    this.source = new SimMessageSource(env, process, inFlight, observed);
+    InstantSource watched =
+        env.isDisabled(Safeguard.CLOCK_SKEW_MONITOR) ? env.scheduler()::instant : host.wall();
+    ClockSkewMonitor monitor =
+        new ClockSkewMonitor(watched, host.nanos(), config.service().maxClockSkew());
+    this.calls = new RemoteCallSimulator(env, process, monitor);
+    SimKafkaProducer kafka =
+        new SimKafkaProducer(calls, host, config.kafka().deliveryTimeout(), observed, inFlight);
+    var reader = new FakeRecordReader(env.topics());
+    var queries = new SimQuery(calls, host);
+    SimTableClient table = new SimTableClient(queries, inFlight);
+    var services =
+        new ReplicaFixture.FixturePorts(
+            source,
+            origin -> calls.call(RemoteOperation.REREAD_RECORD, () -> reader.read(origin)),
+            new SimDelayQueue(calls, inFlight, env.queue(), env.queuePolls()),
+            new SimDelayQueue(calls, inFlight, env.burstQueue(), env.burstPolls()),
+            kafka,
+            kafka,
+            kafka,
+            table,
+            new SimChunkStore(queries),
+            new SimObjectStore(calls),
+            new SimMarkerStore(calls),
+            new SimIdIndexStore(queries),
+            kafka::publishEvent,
+            table,
+            new SimBacklogStore(queries),
+            new SimPurgeStore(calls),
+            new SimJournalStore(env),
+            new SimTickQueue(calls),
+            monitor,
+            kafka::flush);
+    this.replica = new ReplicaFixture(config, services, host, registry);
+  }
+
+  /** Like a real replica, first calls SQS to learn the server time. */
+  void start() {
+    host.thread(() -> {
+      if (calls.tryCall(RemoteOperation.PROBE_QUEUE, () -> true).outcomeUnknown()) {
+        start();
+      } else {
+        hasStarted = true;
+        replica.start();
+      }
+    });
+  }
+
+  /** SIGTERM. */
+  void stop(Runnable then) {
+    process.stop();
+    Duration budget = config.service().shutdownBudget();
+    host.thread(() -> {
+      replica.stop(budget);
+      then.run();
+    });
+  }
+
+  /** Whether a call that stores or acknowledges records still waits for its response. */
+  boolean hasUnfinishedWrites() {
+    return calls.hasUnfinishedWrites();
+  }
+
+  public SimProcess process() {
+    return process;
+  }
+
+  CrashExposureTracker inFlight() {
+    return inFlight;
+  }
+
+  public SimMessageSource source() {
+    return source;
+  }
+
+  /** A real replica has no worker loops until SQS has answered. */
+  boolean hasStarted() {
+    return hasStarted;
+  }
+
+  public ReplicaFixture replica() {
+    return replica;
+  }
+
+  public ObservedCounts observed() {
+    return observed;
+  }
+
+  public MeterRegistry registry() {
+    return registry;
+  }
+}

@@ -1,0 +1,97 @@
+package io.delayline.sim.harness.fake;
+
+import io.delayline.sim.harness.SimEnvironment;
+import io.delayline.sim.harness.engine.EventScheduler;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * DynamoDB's throughput limits for one partition. They apply to each partition key, and so to each
+ * item, because DynamoDB does not promise to split a busy key.
+ */
+public final class PartitionThroughput {
+  /** The partition key of the frontier, the cursors and the cancel watermark. */
+  public static final String CONTROL = "control";
+
+  private static final int READ_UNITS_PER_SECOND = 3_000;
+  private static final int WRITE_UNITS_PER_SECOND = 1_000;
+  private static final int READ_UNIT_BYTES = 4_096;
+  private static final int WRITE_UNIT_BYTES = 1_024;
+
+  /** The capacity of each key for reads or for writes. A key saves up at most one second of it. */
+  public final class Capacity {
+    private final Map<String, Long> usedUntil = new HashMap<>();
+    private final Map<String, Integer> throttled = new HashMap<>();
+    private final int unitsPerSecond;
+    private final int unitBytes;
+    private double consumed;
+
+    private Capacity(int unitsPerSecond, int unitBytes) {
+      this.unitsPerSecond = unitsPerSecond;
+      this.unitBytes = unitBytes;
+    }
+
+    /** Whether the key has capacity left. Otherwise counts a throttled request. */
+    boolean admits(String key) {
+      boolean admitted = usedUntil.getOrDefault(key, Long.MIN_VALUE) <= scheduler.now();
+      if (!admitted) {
+        throttled.merge(key, 1, Integer::sum);
+      }
+      return admitted;
+    }
+
+    /** Charges an admitted request, which costs at least one unit. */
+    public void consume(String key, long bytes) {
+      consumeUnits(key, units(bytes));
+    }
+
+    /** Like {@link #consume}, for an eventually consistent read. */
+    void consumeHalf(String key, long bytes) {
+      consumeUnits(key, units(bytes) / 2);
+    }
+
+    private double units(long bytes) {
+      return Math.max(1, Math.ceilDiv(bytes, unitBytes));
+    }
+
+    private void consumeUnits(String key, double units) {
+      consumed += units;
+      long oldest = scheduler.now() - SimEnvironment.nanos(1);
+      long from = Math.max(oldest, usedUntil.getOrDefault(key, oldest));
+      usedUntil.put(key, from + SimEnvironment.nanos(units / unitsPerSecond));
+    }
+
+    boolean tryConsume(String key, long bytes) {
+      boolean admitted = admits(key);
+      if (admitted) {
+        consume(key, bytes);
+      }
+      return admitted;
+    }
+
+    /** The units that all keys have been charged. */
+    public double consumedUnits() {
+      return consumed;
+    }
+
+    public int throttledRequests(String key) {
+      return throttled.getOrDefault(key, 0);
+    }
+  }
+
+  private final EventScheduler scheduler;
+  private final Capacity reads = new Capacity(READ_UNITS_PER_SECOND, READ_UNIT_BYTES);
+  private final Capacity writes = new Capacity(WRITE_UNITS_PER_SECOND, WRITE_UNIT_BYTES);
+
+  PartitionThroughput(EventScheduler scheduler) {
+    this.scheduler = scheduler;
+  }
+
+  public Capacity reads() {
+    return reads;
+  }
+
+  public Capacity writes() {
+    return writes;
+  }
+}

@@ -1,0 +1,118 @@
+package io.delayline.sim.harness.fake;
+
+import io.delayline.model.SendOutcome;
+import io.delayline.relay.promote.TickQueue;
+import io.delayline.sim.harness.Safeguard;
+import io.delayline.sim.harness.SimEnvironment;
+import io.delayline.sim.harness.fault.RemoteOperation;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** One process's tick queue client, with simulated latency and faults. */
+public final class SimTickQueue implements TickQueue {
+  private static final Pattern SHARD = Pattern.compile("\"shard\":(\\d+)");
+
+  /** The queue's retention in seconds, which also applies to messages in flight. */
+  private static final double RETENTION = 3_600;
+
+  private final RemoteCallSimulator calls;
+  private final SimEnvironment env;
+  private final TickQueue queue;
+
+  public SimTickQueue(RemoteCallSimulator calls) {
+    this.calls = calls;
+    this.env = calls.env();
+    this.queue = env.ticks();
+  }
+
+  @Override
+  public SendOutcome send(OutgoingTick posting) {
+    OutgoingTick posted =
+        env.isDisabled(Safeguard.DEDUPLICATION)
+            ? new OutgoingTick(
+                posting.group(), "x" + env.scheduler().random().nextLong(), posting.body())
+            : posting;
+    return callWithOneEntry(RemoteOperation.POST_TICK, posted, queue::send);
+  }
+
+  private <T> SendOutcome callWithOneEntry(
+      RemoteOperation operation, T entry, java.util.function.Function<T, SendOutcome> effect) {
+    UnaryOperator<SendOutcome> wakePoll =
+        outcome -> {
+          env.tickPolls().wakeAt(env.scheduler().now() + 1);
+          return outcome;
+        };
+    return calls
+        .batch(
+            operation,
+            List.of(entry),
+            entries -> entries.stream().map(effect).map(wakePoll).toList())
+        .getFirst();
+  }
+
+  @Override
+  public Optional<ReceivedTick> receive(Duration wait, Duration visibility) {
+    return calls.longPoll(
+        RemoteOperation.RECEIVE_TICK,
+        env.tickPolls(),
+        wait,
+        () -> take(visibility),
+        Optional.<ReceivedTick>empty());
+  }
+
+  private Optional<ReceivedTick> take(Duration visibility) {
+    Optional<ReceivedTick> received = queue.receive(Duration.ZERO, visibility);
+    if (received.isPresent()) {
+      wakePollsAfter(visibility);
+      detectLostShard(received.get());
+    }
+    return received;
+  }
+
+  /**
+   * A redelivered assignment means that the previous promoter lost the shard, so its page may be
+   * sent again.
+   */
+  private void detectLostShard(ReceivedTick received) {
+    Matcher shard = SHARD.matcher(received.body());
+    boolean lost = received.receiveCount() > 1;
+    if (lost) {
+      env.fleet().tookOverTick();
+    }
+    if (lost && shard.find()) {
+      env.fleet().lostShard(Integer.parseInt(shard.group(1)));
+    }
+  }
+
+  /**
+   * Whether an outage has kept assignments so long that they can expire while a promoter has them.
+   */
+  static boolean hasExpiringAssignments(SimEnvironment env) {
+    return env.now() > RETENTION
+        && Stream.concat(env.disruptions().stream(), env.faults().outages())
+            .anyMatch(outage -> outage.to() - outage.from() >= RETENTION);
+  }
+
+  private void wakePollsAfter(Duration visibility) {
+    env.tickPolls().wakeAt(env.scheduler().now() + visibility.toNanos() + 1);
+  }
+
+  @Override
+  public SendOutcome delete(ReceivedTick message) {
+    return callWithOneEntry(RemoteOperation.DELETE_TICK, message, queue::delete);
+  }
+
+  @Override
+  public SendOutcome changeVisibility(ReceivedTick message, Duration visibility) {
+    wakePollsAfter(visibility);
+    return callWithOneEntry(
+        RemoteOperation.CHANGE_TICK_VISIBILITY,
+        message,
+        each -> queue.changeVisibility(each, visibility));
+  }
+}

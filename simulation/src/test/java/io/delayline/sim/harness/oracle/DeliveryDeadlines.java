@@ -1,0 +1,168 @@
+package io.delayline.sim.harness.oracle;
+
+import static io.delayline.sim.harness.SimEnvironment.seconds;
+
+import io.delayline.config.Config;
+import io.delayline.sim.harness.ScenarioConfig;
+import io.delayline.sim.harness.SimEnvironment;
+import io.delayline.sim.harness.SimTimeScale;
+import io.delayline.sim.harness.fault.Disruption;
+import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * Applies the table of failures in docs/guarantees.md to the records of a run. An unavailable or
+ * slow service excuses only the records that need it. All times are in seconds.
+ */
+public final class DeliveryDeadlines {
+  private final SimEnvironment env;
+  private final ScenarioConfig setup;
+  private final Config config;
+  private final FailureTable failures;
+  private final ToDoubleFunction<TrackedRecord> overload;
+
+  /**
+   * @param overload returns the time by which overload may delay a record
+   */
+  public DeliveryDeadlines(
+      SimEnvironment env,
+      ScenarioConfig setup,
+      List<Disruption> disruptions,
+      ToDoubleFunction<TrackedRecord> overload) {
+    this.env = env;
+    this.setup = setup;
+    this.config = setup.scale().config(setup.variables());
+    this.failures = new FailureTable(disruptions);
+    this.overload = overload;
+  }
+
+  /** Describes each delivery that is later than the manual allows. */
+  public List<String> late() {
+    return env.ledger().entries().stream()
+        .filter(record -> record.delivered() && lateness(record) > Guarantees.ON_TIME)
+        .filter(record -> !env.purges().mayBeDuplicateAfterAnUndo(record))
+        .filter(record -> lateness(record) > allowedLateness(record, false))
+        .map(record ->
+            "late: %s by %.2f s, and %.2f s are allowed"
+                .formatted(record, lateness(record), allowedLateness(record, false)))
+        .toList();
+  }
+
+  private static double lateness(TrackedRecord record) {
+    return InvariantChecker.seconds(record.lateness());
+  }
+
+  /**
+   * @param lostCopy whether the record is an occurrence that the sweep has to send again
+   */
+  public double allowedLateness(TrackedRecord record, boolean lostCopy) {
+    double due = seconds(record.deliverableAt());
+    double extra =
+        (lostCopy ? Guarantees.SWEEP : 0)
+            + overload.applyAsDouble(record)
+            + env.ledger().delayBySlowSend(record)
+            + slowestClock();
+    return failures.deadline(
+            due,
+            extra,
+            disruption -> affects(disruption, record),
+            isParked(record),
+            config.cancellation().waitsForIntake() && needsTableAtDelivery(record))
+        - due;
+  }
+
+  /**
+   * The time by which a replica has read a cancel and stored its marker.
+   *
+   * @param heavy whether the records that SQS does not take can fill the limits, which pauses
+   *     polling
+   */
+  public double appliedBy(TrackedRecord request, boolean heavy) {
+    // A request waits behind a burst in the topic, even if the time that it names is far ahead.
+    var dueAtOnce =
+        new TrackedRecord(
+            request.number, request.partition, request.written, request.written, request.target);
+    return failures.deadline(
+        seconds(request.written),
+        Math.max(overload.applyAsDouble(request), overload.applyAsDouble(dueAtOnce)),
+        disruption ->
+            hasTinyLimits()
+                || switch (disruption.cause()) {
+                  case BUCKET_OUTAGE, TARGET_OUTAGE -> false;
+                  case QUEUE_OUTAGE -> heavy || env.fleet().waitedForAStartDuring(disruption);
+                  case HANDOVER,
+                      CRASH,
+                      LOST_RESPONSE,
+                      SLOW_CALLS,
+                      NO_REPLICA,
+                      TABLE_OUTAGE,
+                      BROKER_OUTAGE ->
+                      true;
+                },
+        false);
+  }
+
+  private boolean affects(Disruption disruption, TrackedRecord record) {
+    boolean large = env.catalog().isLarge(record.number);
+    return hasTinyLimits()
+        || switch (disruption.cause()) {
+          case HANDOVER, CRASH, LOST_RESPONSE, NO_REPLICA, QUEUE_OUTAGE, BROKER_OUTAGE -> true;
+          case TARGET_OUTAGE -> env.targetFaults().hasFaults(record.target);
+          case BUCKET_OUTAGE ->
+              config.tier().bucket().isPresent() && (large || mayWaitInTheBucket(record));
+          // Any other record needs only a send, which has its own bound, and a receive.
+          case TABLE_OUTAGE, SLOW_CALLS ->
+              (isParked(record) && !wasPromotedBeforeAnyFault(record))
+                  || large
+                  || needsTableAtDelivery(record);
+        };
+  }
+
+  private boolean hasTinyLimits() {
+    return config.inFlight().recordsPerSide() <= Guarantees.TOO_FEW_IN_FLIGHT;
+  }
+
+  /** With the default settings, long delays are on time for the first 14 minutes of an outage. */
+  private boolean wasPromotedBeforeAnyFault(TrackedRecord record) {
+    return isUndisturbedUntil(
+        seconds(record.due) - setup.scale().shortDelayMax() + setup.scale().tickPeriod());
+  }
+
+  /**
+   * With the default settings, a slice is read about ten minutes before its records are due. The
+   * last to be read is a mixed slice, which waits for the end of a window and then for a tick.
+   */
+  private boolean mayWaitInTheBucket(TrackedRecord record) {
+    SimTimeScale scale = setup.scale();
+    double window = Math.floor(scale.shortDelayMax() / 3);
+    double lastWrite = seconds(record.due) - scale.shortDelayMax();
+    return record.wasInTheBucket
+        && !isUndisturbedUntil(lastWrite + SimTimeScale.LEAD + window + scale.tickPeriod());
+  }
+
+  private boolean isUndisturbedUntil(double step) {
+    double done = step + Guarantees.ON_TIME + slowestClock();
+    return failures.disruptions().stream()
+        .noneMatch(disruption -> disruption.to() > 0 && disruption.from() < done);
+  }
+
+  private boolean needsTableAtDelivery(TrackedRecord record) {
+    double delay = InvariantChecker.seconds(Duration.between(record.created, record.due));
+    boolean cancellable =
+        config.cancellation().mode() != Config.CancelMode.OFF
+            && (delay < 0 || delay + slowestClock() >= Guarantees.UNCANCELLABLE_DELAY);
+    return cancellable || env.requests().includes(record) || env.purges().covers(record);
+  }
+
+  private boolean isParked(TrackedRecord record) {
+    return seconds(record.due) - seconds(record.written) + slowestClock()
+        > setup.scale().shortDelayMax();
+  }
+
+  private double slowestClock() {
+    return Math.max(0, -Collections.min(setup.skews()));
+  }
+}

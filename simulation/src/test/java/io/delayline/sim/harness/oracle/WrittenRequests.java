@@ -1,0 +1,78 @@
+package io.delayline.sim.harness.oracle;
+
+import io.delayline.model.Header;
+import io.delayline.model.HeaderNames;
+import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The cancels, replacements and definitions that producers have written. It knows which messages
+ * they may cancel from their headers alone, without the relay's decoder or its markers.
+ */
+public final class WrittenRequests {
+  private record Subject(String target, String id) {}
+
+  /**
+   * @param due empty for a request by id
+   */
+  private record WrittenRequest(TrackedRecord record, Optional<Instant> due) {}
+
+  private final Map<Subject, List<WrittenRequest>> requests = new HashMap<>();
+
+  private final Set<Integer> numbers = new HashSet<>();
+
+  public void add(TrackedRecord record, List<Header> headers) {
+    Function<String, Optional<String>> header = name -> Header.lastText(headers, name);
+    boolean cancels = header.apply(HeaderNames.CANCEL).isPresent();
+    if (cancels
+        || Stream.of(HeaderNames.REPLACES, HeaderNames.EVERY, HeaderNames.CRON)
+            .map(header)
+            .anyMatch(Optional::isPresent)) {
+      Optional<Instant> due =
+          header
+              .apply(cancels ? HeaderNames.UNTIL : HeaderNames.REPLACES)
+              .filter(value -> !value.startsWith("any"))
+              .map(value -> Instant.ofEpochMilli(Long.parseLong(value.split("\\D", 2)[0])));
+      var subject =
+          new Subject(
+              header.apply(HeaderNames.TOPIC).orElse(""),
+              withoutAttempt(header.apply(HeaderNames.ID).orElse("")));
+      numbers.add(record.number);
+      requests
+          .computeIfAbsent(subject, _ -> new ArrayList<>())
+          .add(new WrittenRequest(record, due));
+    }
+  }
+
+  /** Whether the record is a request, or an occurrence of a definition. */
+  boolean includes(TrackedRecord record) {
+    return numbers.contains(record.number);
+  }
+
+  /** Whether a request names the message, and follows it by its timestamp or by its offset. */
+  boolean mayCancel(TrackedRecord message) {
+    return requests
+        .getOrDefault(new Subject(message.target, withoutAttempt(message.id)), List.of())
+        .stream()
+        .filter(request -> request.due().stream().allMatch(message.due::equals))
+        .map(WrittenRequest::record)
+        .filter(request -> request.number != message.number)
+        .anyMatch(request ->
+            !request.created.isBefore(message.created)
+                || (request.partition.equals(message.partition)
+                    && request.offset > message.offset));
+  }
+
+  private static String withoutAttempt(String id) {
+    return id.split("#", 2)[0];
+  }
+}

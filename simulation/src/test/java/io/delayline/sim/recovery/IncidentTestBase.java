@@ -1,0 +1,75 @@
+package io.delayline.sim.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.delayline.ops.recovery.RecoveryPlan;
+import io.delayline.sim.harness.Scenario;
+import io.delayline.sim.harness.ScenarioConfig;
+import io.delayline.sim.harness.SimEnvironment;
+import io.delayline.sim.harness.engine.Seeds;
+import io.delayline.sim.harness.engine.SimulationRunner;
+import io.delayline.sim.recovery.Incident.Damage;
+import java.util.EnumSet;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+
+/** Sets up a single incident with real periods. */
+@SuppressWarnings("NullAway.Init") // Each test first calls prepare.
+abstract class IncidentTestBase {
+  static final ScenarioConfig SETUP =
+      ScenarioConfig.DEFAULT
+          .replicas(1)
+          .with("CANCEL", "on")
+          .with("ID_INDEX", "on")
+          .with("EVENTS_TOPIC", SimRecoveryKafka.EVENTS_TOPIC);
+
+  /** The replicas create the checkpoint, so the journal has their settings from the beginning. */
+  static final ScenarioConfig NEW_TABLE = SETUP.shards(0);
+
+  Scenario s;
+  Incident incident;
+  RecoveryWorkload workload;
+
+  @BeforeAll
+  static void muteLogs() {
+    SimulationRunner.muteLogs();
+  }
+
+  @AfterAll
+  static void restoreLogs() {
+    SimulationRunner.restoreLogs();
+  }
+
+  void prepare(ScenarioConfig setup, double damagedAt, Damage damage) {
+    s = new Scenario(Seeds.exploredOr(1), setup);
+    s.env().behavior().withoutMissedDeletes(); // The tests count deliveries exactly.
+    incident = new Incident(s, setup, damagedAt, EnumSet.of(damage));
+    workload = new RecoveryWorkload(s, incident);
+  }
+
+  /** Prepares the recovery of a purged queue beside running replicas. */
+  void purge(ScenarioConfig setup, double at, double recoveredAt) {
+    prepare(setup, at, Damage.QUEUES_PURGED);
+    incident.whileRunning(recoveredAt).damagedUntil = at;
+  }
+
+  void deleteAll(SimTableMaintenance.ItemKind kind) {
+    new SimTableMaintenance(s.env().table(), s.random()).delete(kind, 1);
+  }
+
+  RecoveryPlan recoverAndCheck(double until) {
+    RecoveryPlan plan = incident.run();
+    s.run(until);
+    assertThat(workload.violations(plan, true)).isEmpty();
+    return plan;
+  }
+
+  void retainFrom(double seconds) {
+    incident.beforeRecovery = () -> incident.kafka.retainFrom(SimEnvironment.instant(seconds));
+  }
+
+  /** Leaves the table as an earlier release would have. */
+  void forgetJournal() {
+    incident.beforeRecovery = () -> s.env().table().journal().clear();
+  }
+}

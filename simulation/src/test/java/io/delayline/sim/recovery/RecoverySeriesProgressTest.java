@@ -1,0 +1,146 @@
+package io.delayline.sim.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.delayline.model.Header;
+import io.delayline.model.HeaderNames;
+import io.delayline.model.RejectReason;
+import io.delayline.ops.recovery.RecoveryPlan;
+import io.delayline.sim.harness.SimEnvironment;
+import io.delayline.sim.harness.workload.IdIndexWorkload;
+import io.delayline.sim.harness.workload.IdIndexWorkload.Placement;
+import io.delayline.sim.harness.workload.SeriesWorkload.Request;
+import io.delayline.sim.harness.workload.SeriesWorkload.Timetable;
+import io.delayline.sim.recovery.Incident.Copy;
+import io.delayline.sim.recovery.Incident.Damage;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The table is lost at second 1,000, but the operator names second 100. */
+class RecoverySeriesProgressTest extends IncidentTestBase {
+  private static final Timetable TIMES = Timetable.every(300, 150);
+
+  private Request prepareSeries(Header... more) {
+    prepare(NEW_TABLE, 100, Damage.TABLE_EMPTIED);
+    incident.damages.clear();
+    incident.stoppedAt = 960;
+    incident.recoveredAt = 1_100;
+    incident.restartedAt = 1_110;
+    s.at(1_000, new SimTableMaintenance(s.env().table(), s.random())::deleteAll);
+    s.at(1_000, s.env().queue()::purge);
+    return s.env().series().define("s", "t0", Placement.on(0, 10), TIMES, more);
+  }
+
+  private RecoveryPlan recover() {
+    RecoveryPlan plan = incident.run();
+    s.run(1_360);
+    return plan;
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void continuesAfterTheLastOccurrenceInTheTarget(Copy copy) {
+    Request series = prepareSeries();
+    incident.withCopy(copy, 50).interruptions = 2;
+
+    recover();
+
+    assertThat(series.delivered()).containsExactly(150.0, 450.0, 750.0, 1_050.0, 1_350.0);
+  }
+
+  @Test
+  void repeatsNoOccurrenceThatTheCopyHasParked() {
+    prepare(NEW_TABLE, 1_200, Damage.TABLE_EMPTIED);
+    incident.withCopy(Copy.IN_PLACE, 50);
+    Request series =
+        s.env().series().define("s", "t0", Placement.on(0, 10), Timetable.every(450, 1_100));
+
+    incident.run();
+    s.run(1_560);
+
+    assertThat(series.delivered()).containsExactly(1_100.0, 1_550.0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void continuesAfterTheOccurrencesOfAnEarlierDefinition(boolean wasRead) {
+    Request first = prepareSeries();
+    Request second =
+        s.env().series().define("s", "t0", new Placement(1, 500, wasRead ? 0 : 490), TIMES);
+
+    recover();
+
+    assertThat(Stream.concat(first.delivered().stream(), second.delivered().stream()))
+        .containsExactly(150.0, 450.0, 750.0, 1_050.0, 1_350.0);
+  }
+
+  @Test
+  void repeatsNothingOfAStoppedSeries() {
+    Request series = prepareSeries();
+    s.env().series().stop("s", "t0", Placement.on(0, 500));
+
+    recover();
+
+    assertThat(series.delivered()).containsExactly(150.0, 450.0);
+  }
+
+  @Test
+  void continuesAfterACancelledOccurrence() {
+    Request series = prepareSeries();
+    s.env().series().cancel(series, Placement.on(0, 500), 750);
+
+    recover();
+
+    assertThat(series.delivered()).containsExactly(150.0, 450.0, 1_050.0, 1_350.0);
+  }
+
+  @Test
+  void continuesAfterADeadLetter() {
+    Request series = prepareSeries(Header.of(HeaderNames.EXPIRES_AFTER, "150s"));
+    s.env().deadLetters().expect(RejectReason.EXPIRED);
+    s.at(700, () -> s.env().fleet().outage(210));
+
+    recover();
+
+    assertThat(series.outputs).filteredOn(output -> output.deadLetter().isPresent()).hasSize(1);
+    assertThat(series.delivered()).containsExactly(150.0, 450.0, 1_050.0, 1_350.0);
+  }
+
+  /** A new definition would skip everything up to that time. */
+  @Test
+  void passesNoCancelledOccurrenceBeforeItIsDue() {
+    Request series = prepareSeries();
+    s.env().series().cancel(series, Placement.on(0, 500), 1_050);
+    s.env().series().cancel(series, Placement.on(0, 500), 1_350);
+
+    incident.run();
+
+    assertThat(s.env().table().idIndex().items().getFirst().series().orElseThrow().lastClaimed())
+        .isEqualTo(SimEnvironment.instant(1_050));
+  }
+
+  @Test
+  void takesNoOtherMessageOfTheIdForAnOccurrence() {
+    Request series = prepareSeries();
+    s.at(700, s.env().queue()::purge);
+    incident.stoppedAt = 790;
+    new IdIndexWorkload(s.env()).message("s", Placement.on(0, 770), 5);
+
+    recover();
+
+    assertThat(series.delivered()).containsExactly(150.0, 450.0, 750.0, 1_350.0);
+  }
+
+  @Test
+  void continuesFromTheGivenTimeIfTheTargetIsUnreadable() {
+    Request series = prepareSeries();
+    incident.kafka.deny("t0");
+
+    assertThat(recover().unrecoverable()).anyMatch(limit -> limit.contains("occurrences in t0"));
+
+    assertThat(series.delivered()).containsExactly(150.0, 450.0, 750.0, 150.0, 1_350.0);
+  }
+}
