@@ -23,9 +23,9 @@
  *       request, effect and response, so a fault or a crash can fall between any two.
  *   <li>{@code SimLedger} records every delivery in true time. A fault that may legitimately
  *       duplicate a record, such as a lost response, allows that record one duplicate.
- *   <li>{@code InvariantChecker} then verifies that no record was lost, altered, early, late or
- *       duplicated beyond its allowance, and that no work remains. {@code Guarantees} holds the
- *       bounds.
+ *   <li>{@code InvariantChecker} then verifies that no record was lost, altered, early or
+ *       duplicated beyond its allowance, and that no work remains. {@code DeliveryDeadlines}
+ *       verifies that none was late. {@code Guarantees} holds the bounds.
  * </ol>
  *
  * <p>{@code CombinedSimulationTest} derives the features, the workload and the faults from a seed.

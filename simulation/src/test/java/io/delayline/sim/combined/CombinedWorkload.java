@@ -13,7 +13,6 @@ import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.fault.TargetFaultSchedule;
 import io.delayline.sim.harness.oracle.Guarantees;
-import io.delayline.sim.harness.oracle.InvariantChecker;
 import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
 import io.delayline.sim.harness.workload.CancelGenerator;
 import io.delayline.sim.harness.workload.CancelIntent;
@@ -282,7 +281,7 @@ final class CombinedWorkload {
     env.produce(
         new SourcePartition(SimEnvironment.DELAY_TOPIC, random.nextInt(partitions)),
         at,
-        InvariantChecker.seconds(delay.plus(offset)),
+        SimEnvironment.seconds(delay.plus(offset)),
         target,
         record ->
             List.of(

@@ -15,6 +15,7 @@ import io.delayline.sim.harness.fault.RemoteOperation;
 import io.delayline.sim.harness.oracle.DeliveryDeadlines;
 import io.delayline.sim.harness.oracle.Guarantees;
 import io.delayline.sim.harness.oracle.InvariantChecker;
+import io.delayline.sim.harness.oracle.ScriptedBounds;
 import io.delayline.sim.harness.oracle.SimLedger;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -221,7 +222,7 @@ public final class Scenario {
   private static double seconds(
       SimLedger.TrackedRecord entry,
       java.util.function.Function<SimLedger.TrackedRecord, java.time.Instant> time) {
-    return InvariantChecker.seconds(Duration.between(EventScheduler.START, time.apply(entry)));
+    return SimEnvironment.seconds(Duration.between(EventScheduler.START, time.apply(entry)));
   }
 
   /** Runs long enough for all work to complete. */
@@ -248,7 +249,8 @@ public final class Scenario {
   /** Checks all invariants. */
   public List<String> violations() {
     List<String> violations = violationsExceptLateness();
-    violations.addAll(new InvariantChecker(env).late(recovered, catchUp, allowedLateness));
+    violations.addAll(
+        DeliveryDeadlines.late(env, new ScriptedBounds(recovered, catchUp, allowedLateness)));
     return violations;
   }
 
@@ -288,7 +290,7 @@ public final class Scenario {
 
   public static double latenessQuantile(List<SimLedger.TrackedRecord> entries, double share) {
     ToDoubleFunction<SimLedger.TrackedRecord> lateness =
-        entry -> entry.delivered() ? InvariantChecker.seconds(entry.lateness()) : Double.MAX_VALUE;
+        entry -> entry.delivered() ? SimEnvironment.seconds(entry.lateness()) : Double.MAX_VALUE;
     double[] sorted = entries.stream().mapToDouble(lateness).sorted().toArray();
     return sorted[Math.max(0, (int) Math.ceil(sorted.length * share) - 1)];
   }

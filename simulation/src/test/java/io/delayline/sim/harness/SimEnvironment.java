@@ -30,7 +30,6 @@ import io.delayline.sim.harness.fault.TargetFaultSchedule;
 import io.delayline.sim.harness.oracle.CancelResultChecker;
 import io.delayline.sim.harness.oracle.DeadLetterOracle;
 import io.delayline.sim.harness.oracle.ForwardedSliceTracker;
-import io.delayline.sim.harness.oracle.InvariantChecker;
 import io.delayline.sim.harness.oracle.LateWriteTracker;
 import io.delayline.sim.harness.oracle.PurgeOracle;
 import io.delayline.sim.harness.oracle.SimLedger;
@@ -271,7 +270,11 @@ public final class SimEnvironment {
   }
 
   public static double seconds(Instant time) {
-    return InvariantChecker.seconds(Duration.between(EventScheduler.START, time));
+    return seconds(Duration.between(EventScheduler.START, time));
+  }
+
+  public static double seconds(Duration time) {
+    return time.toNanos() / 1e9;
   }
 
   /** Makes SQS permanently reject bundles that contain these records. */

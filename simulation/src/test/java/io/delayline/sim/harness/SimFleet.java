@@ -7,7 +7,6 @@ import io.delayline.sim.harness.engine.SimWallClock;
 import io.delayline.sim.harness.fault.Disruption;
 import io.delayline.sim.harness.fault.Disruption.Cause;
 import io.delayline.sim.harness.oracle.Guarantees;
-import io.delayline.sim.harness.oracle.InvariantChecker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -209,7 +208,7 @@ public final class SimFleet {
   private boolean canWork(SimProcess process) {
     return !process.stopping()
         && process.pausedUntil() <= env.scheduler().now()
-        && InvariantChecker.seconds(process.clock().skew().abs()) <= Guarantees.CLOCK_SKEW;
+        && SimEnvironment.seconds(process.clock().skew().abs()) <= Guarantees.CLOCK_SKEW;
   }
 
   /** Kills the replica that is about to take this step. Steps are counted across all replicas. */

@@ -464,7 +464,7 @@ final class RecoveryWorkload {
    */
   private Optional<String> timingViolation(
       List<TrackedRecord> sources, double due, double first, double later) {
-    if (first < due - InvariantChecker.seconds(env.fleet().fastestClock())) {
+    if (first < due - SimEnvironment.seconds(env.fleet().fastestClock())) {
       return Optional.of("early by %.3f s".formatted(due - first));
     }
     // Without a target, a timestamp from a fast clock sets an expired offset too far back.

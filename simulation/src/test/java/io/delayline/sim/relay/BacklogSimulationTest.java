@@ -13,8 +13,9 @@ import io.delayline.sim.harness.fault.CallFaultSchedule.CallFault;
 import io.delayline.sim.harness.fault.CallPhase;
 import io.delayline.sim.harness.fault.RemoteOperation;
 import io.delayline.sim.harness.fault.TargetFaultSchedule;
+import io.delayline.sim.harness.oracle.DeliveryDeadlines;
 import io.delayline.sim.harness.oracle.Guarantees;
-import io.delayline.sim.harness.oracle.InvariantChecker;
+import io.delayline.sim.harness.oracle.ScriptedBounds;
 import io.delayline.sim.harness.oracle.SimLedger;
 import java.time.Duration;
 import java.time.Instant;
@@ -88,7 +89,8 @@ class BacklogSimulationTest {
     List<String> violations = s.run().violationsExceptLateness();
     List<String> all = new ArrayList<>(oldestFirst(s, backlog));
     all.addAll(
-        new InvariantChecker(s.env()).late(153, Guarantees.AFTER_OUTAGE, Guarantees.ON_TIME));
+        DeliveryDeadlines.late(
+            s.env(), new ScriptedBounds(153, Guarantees.AFTER_OUTAGE, Guarantees.ON_TIME)));
     all.addAll(violations);
     double inOrder = shareInOrder(entries(s, 0, backlog), Duration.ofSeconds(25));
     if (inOrder <= 0.8) {
@@ -132,7 +134,7 @@ class BacklogSimulationTest {
         .filter(which)
         .filter(SimLedger.TrackedRecord::delivered)
         .mapToDouble(e ->
-            InvariantChecker.seconds(Duration.between(EventScheduler.START, e.firstDeliveredAt())))
+            SimEnvironment.seconds(Duration.between(EventScheduler.START, e.firstDeliveredAt())))
         .average()
         .orElse(0);
   }

@@ -1,8 +1,8 @@
 package io.delayline.sim.harness.fault;
 
 import io.delayline.runtime.Tuning;
+import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.oracle.Guarantees;
-import io.delayline.sim.harness.oracle.InvariantChecker;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  */
 public final class SlowCallChains {
   /** Allows for a few ordinary calls and the linger of a send between two slow calls. */
-  private static final double MAX_GAP = 0.25 + InvariantChecker.seconds(Tuning.SHORT_LINGER);
+  private static final double MAX_GAP = 0.25 + SimEnvironment.seconds(Tuning.SHORT_LINGER);
 
   /** The time for passing a response from thread to thread. */
   private static final double DISPATCH = 0.002;
@@ -62,9 +62,9 @@ public final class SlowCallChains {
   /** How long a record that is about to be due waits for others to share the call. */
   private static double linger(RemoteOperation operation) {
     return switch (operation) {
-      case SEND -> InvariantChecker.seconds(Tuning.SHORT_LINGER);
-      case PUT_INDEX_ENTRY -> InvariantChecker.seconds(Tuning.INDEX_LINGER);
-      case PUT_MARKER -> InvariantChecker.seconds(Tuning.MARKER_LINGER);
+      case SEND -> SimEnvironment.seconds(Tuning.SHORT_LINGER);
+      case PUT_INDEX_ENTRY -> SimEnvironment.seconds(Tuning.INDEX_LINGER);
+      case PUT_MARKER -> SimEnvironment.seconds(Tuning.MARKER_LINGER);
       default -> 0;
     };
   }

@@ -14,8 +14,9 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Applies the table of failures in docs/guarantees.md to the records of a run. An unavailable or
- * slow service excuses only the records that need it. All times are in seconds.
+ * Judges whether the records of a run were late, by the table of failures in docs/guarantees.md or
+ * by a scenario's {@link ScriptedBounds}. In the table, an unavailable or slow service excuses only
+ * the records that need it. All times are in seconds.
  */
 public final class DeliveryDeadlines {
   private final SimEnvironment env;
@@ -41,18 +42,32 @@ public final class DeliveryDeadlines {
 
   /** Describes each delivery that is later than the manual allows. */
   public List<String> late() {
+    // Most records are on time, and need no search of the failures.
+    return late(
+        env,
+        record ->
+            lateness(record) <= Guarantees.ON_TIME
+                ? Guarantees.ON_TIME
+                : allowedLateness(record, false));
+  }
+
+  /** Describes each delivery that is later than the scenario allows. */
+  public static List<String> late(SimEnvironment env, ScriptedBounds bounds) {
+    return late(env, bounds::allowedLateness);
+  }
+
+  private static List<String> late(SimEnvironment env, ToDoubleFunction<TrackedRecord> allowed) {
     return env.ledger().entries().stream()
-        .filter(record -> record.delivered() && lateness(record) > Guarantees.ON_TIME)
+        .filter(record -> record.delivered() && lateness(record) > allowed.applyAsDouble(record))
         .filter(record -> !env.purges().mayBeDuplicateAfterAnUndo(record))
-        .filter(record -> lateness(record) > allowedLateness(record, false))
         .map(record ->
             "late: %s by %.2f s, and %.2f s are allowed"
-                .formatted(record, lateness(record), allowedLateness(record, false)))
+                .formatted(record, lateness(record), allowed.applyAsDouble(record)))
         .toList();
   }
 
   private static double lateness(TrackedRecord record) {
-    return InvariantChecker.seconds(record.lateness());
+    return seconds(record.lateness());
   }
 
   /**
@@ -150,7 +165,7 @@ public final class DeliveryDeadlines {
   }
 
   private boolean needsTableAtDelivery(TrackedRecord record) {
-    double delay = InvariantChecker.seconds(Duration.between(record.created, record.due));
+    double delay = seconds(Duration.between(record.created, record.due));
     boolean cancellable =
         config.cancellation().mode() != Config.CancelMode.OFF
             && (delay < 0 || delay + slowestClock() >= Guarantees.UNCANCELLABLE_DELAY);

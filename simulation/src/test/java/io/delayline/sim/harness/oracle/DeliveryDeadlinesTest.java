@@ -152,6 +152,24 @@ class DeliveryDeadlinesTest {
     assertThat(deadlines.late()).hasSize(1);
   }
 
+  @ParameterizedTest
+  @CsvSource({"5, 10, 65", "5, 60, 30", "50, 10, 2"})
+  void aScriptAllowsCatchingUpOnlyForRecordsFromBeforeTheRecovery(
+      double created, double delay, double allowed) {
+    TrackedRecord record = env.produce(created, delay, "t0");
+
+    assertThat(new ScriptedBounds(50, 30, 2).allowedLateness(record)).isEqualTo(allowed);
+  }
+
+  @Test
+  void aScriptCanBeStricterThanTheManual() {
+    var s = new Scenario(0, ScenarioConfig.SCALED.replicas(1));
+    s.produce(0, 5, 0);
+
+    assertThat(s.run(20).violations()).isEmpty();
+    assertThat(s.allowedLateness(0).violations()).singleElement().asString().startsWith("late");
+  }
+
   private double allowedLateness(TrackedRecord record, List<Disruption> disruptions) {
     return new DeliveryDeadlines(env, ScenarioConfig.SCALED, disruptions, _ -> 0)
         .allowedLateness(record, false);

@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The invariants that must hold after every run. Each check returns its violations. */
+/**
+ * The invariants that must hold after every run. Each check returns its violations. {@link
+ * DeliveryDeadlines} judges lateness.
+ */
 public final class InvariantChecker {
   /** A row's TTL grace period, plus the 15 days by which its payload outlives it. */
   private static final Duration MAX_CHUNK_RETENTION = Duration.ofDays(7 + 15);
@@ -79,33 +82,6 @@ public final class InvariantChecker {
                     entry.appends.getFirst().by(),
                     entry.appends.getFirst().skew()))
         .toList();
-  }
-
-  /**
-   * Records written after the recovery are at most {@code bound} seconds late. Others are delivered
-   * within {@code catchUp} seconds of the recovery or their due time, whichever is later.
-   */
-  public List<String> late(double recovered, double catchUp, double bound) {
-    Instant from = SimEnvironment.instant(recovered);
-    List<String> late = new ArrayList<>();
-    for (SimLedger.TrackedRecord entry : env.ledger().entries()) {
-      if (!entry.delivered() || env.purges().mayBeDuplicateAfterAnUndo(entry)) {
-        continue;
-      }
-      Instant basis = entry.deliverableAt().isBefore(from) ? from : entry.deliverableAt();
-      if (!entry.created.isBefore(from) && seconds(entry.lateness()) > bound) {
-        late.add("late: %s by %s".formatted(entry, entry.lateness()));
-      } else if (seconds(Duration.between(basis, entry.firstDeliveredAt())) > catchUp) {
-        late.add(
-            "never caught up: %s, %s after recovery"
-                .formatted(entry, Duration.between(from, entry.firstDeliveredAt())));
-      }
-    }
-    return late;
-  }
-
-  public static double seconds(Duration time) {
-    return time.toNanos() / 1e9;
   }
 
   /** Each duplicate is explained by a fault that occurred while the record was in flight. */

@@ -115,7 +115,7 @@ public record SeriesOracle(SimEnvironment env, Duration clockError) {
     for (Request request : env.series().requests()) {
       firstArrivals(request)
           .forEach((due, at) -> {
-            if (InvariantChecker.seconds(Duration.between(due, at)) > allowed.apply(request, due)) {
+            if (SimEnvironment.seconds(Duration.between(due, at)) > allowed.apply(request, due)) {
               violations.add("late: %s, due at %s, at %s".formatted(request, due, at));
             }
           });
@@ -333,7 +333,7 @@ public record SeriesOracle(SimEnvironment env, Duration clockError) {
     Instant deliverable =
         due.isAfter(definition.tracked.written) ? due : definition.tracked.written;
     return !definition.settled.getOrDefault(due, Instant.MIN).isBefore(earliest)
-        && InvariantChecker.seconds(Duration.between(deliverable, earliest))
+        && SimEnvironment.seconds(Duration.between(deliverable, earliest))
             <= allowed.apply(definition, due);
   }
 }

@@ -10,7 +10,6 @@ import io.delayline.model.Spread;
 import io.delayline.relay.intake.SourcePartition;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.engine.EventScheduler;
-import io.delayline.sim.harness.oracle.InvariantChecker;
 import io.delayline.sim.harness.oracle.SeriesOracle;
 import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
 import io.delayline.sim.harness.workload.IdIndexWorkload.Placement;
@@ -219,7 +218,7 @@ public final class SeriesWorkload {
   }
 
   public static double seconds(Instant time) {
-    return InvariantChecker.seconds(Duration.between(EventScheduler.START, time));
+    return SimEnvironment.seconds(Duration.between(EventScheduler.START, time));
   }
 
   /** Records a delivery if it belongs to a series, and returns whether it does. */
