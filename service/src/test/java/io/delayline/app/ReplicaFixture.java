@@ -66,7 +66,22 @@ public final class ReplicaFixture {
   private final Replica replica;
   private final ReplicaLifecycle lifecycle = new ReplicaLifecycle();
 
+  /** Builds the relay alone. */
+  public static ReplicaFixture withoutFeatures(
+      Config config, FixturePorts services, Host host, MeterRegistry registry) {
+    return new ReplicaFixture(config, services, host, registry, (_, _, _) -> Features.NONE);
+  }
+
   public ReplicaFixture(Config config, FixturePorts services, Host host, MeterRegistry registry) {
+    this(config, services, host, registry, AllFeatures::new);
+  }
+
+  private ReplicaFixture(
+      Config config,
+      FixturePorts services,
+      Host host,
+      MeterRegistry registry,
+      ReplicaFactory.FeatureFactory features) {
     var ports =
         new ServicePorts(
             services.source(),
@@ -98,8 +113,7 @@ public final class ReplicaFixture {
         new ReplicaContext(
             config, DecoratedPorts.of(ports, config, host, calls), host, registry, lifecycle);
     this.replica =
-        ReplicaFactory.create(context, registry.timer("lateness")::record, AllFeatures::new)
-            .replica();
+        ReplicaFactory.create(context, registry.timer("lateness")::record, features).replica();
   }
 
   /** Parses settings whose names omit the {@code DELAYLINE_} prefix. */

@@ -1,16 +1,22 @@
 package io.delayline.sim.combined;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.delayline.sim.combined.CombinedSettings.Feature;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.SimEnvironment;
+import io.delayline.sim.harness.engine.SimulationRunner;
 import io.delayline.sim.harness.oracle.Guarantees;
 import io.delayline.sim.harness.oracle.PurgeOracle;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Derives a whole run from a seed: the {@link CombinedSettings}, a {@link CombinedWorkload} and the
@@ -24,6 +30,7 @@ public final class CombinedRun {
   /** Payloads and markers outlive rows and index entries by this time; see docs/storage.md. */
   private static final Duration LONGER_TTL = Duration.ofDays(15);
 
+  private final long seed;
   private final Random random;
   private final CombinedSettings settings;
   private final Scenario scenario;
@@ -32,9 +39,20 @@ public final class CombinedRun {
   private final RandomFaultInjector faults;
   private final List<PurgeOracle.PlannedPurge> purges = new ArrayList<>();
 
+  /** A run whose replicas are built without features, and which has no requests or purges. */
+  static CombinedRun withoutFeatures(long seed) {
+    return new CombinedRun(seed, false);
+  }
+
   public CombinedRun(long seed) {
+    this(seed, true);
+  }
+
+  private CombinedRun(long seed, boolean withFeatures) {
+    this.seed = seed;
     this.random = new Random(new SplittableRandom(seed).nextLong());
-    this.settings = CombinedSettings.draw(random);
+    this.settings =
+        withFeatures ? CombinedSettings.draw(random) : CombinedSettings.drawForRelayAlone(random);
     this.scenario = new Scenario(random.nextLong(), settings.config());
     this.env = scenario.env();
     env.faults().awsLatency(random.nextInt(10, 51));
@@ -55,7 +73,11 @@ public final class CombinedRun {
     }
     workload.continueBeyond(faults.end());
     workload.writeTimeouts(start, faults.end());
-    drawPurges();
+    if (withFeatures) {
+      drawPurges();
+    } else {
+      env.fleet().omitFeatures();
+    }
     if (settings.has(Feature.EXPIRING_ITEMS)) {
       boolean sweeps = faults.kinds().contains(RandomFaultInjector.FaultKind.LOST_SUCCESSORS);
       expireItems(
@@ -107,6 +129,23 @@ public final class CombinedRun {
       scenario.run(env.now() + 5 + (env.now() - end) / 2);
     }
     return oracle.violations();
+  }
+
+  void assertKeepsTheGuarantees() {
+    List<String> summary = summary(SimulationRunner.withoutLogs(this::run));
+    assertThat(summary)
+        .withFailMessage("%s%nseed: %d%n%s", String.join("\n", summary), seed, this)
+        .isEmpty();
+  }
+
+  /** The number of violations of each kind, with the first as an example. */
+  private static List<String> summary(List<String> violations) {
+    Map<String, List<String>> byKind =
+        violations.stream()
+            .collect(
+                Collectors.groupingBy(
+                    text -> text.split("[:\\d]", 2)[0], TreeMap::new, Collectors.toList()));
+    return byKind.values().stream().map(kind -> kind.size() + " x " + kind.getFirst()).toList();
   }
 
   public SimEnvironment env() {

@@ -8,7 +8,6 @@ import io.delayline.sim.harness.SimMarkerLimits;
 import io.delayline.sim.harness.SimTimeScale;
 import io.delayline.sim.harness.oracle.Guarantees;
 import io.delayline.sim.harness.workload.RetryingConsumer;
-import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Random;
 import java.util.Set;
@@ -50,8 +49,34 @@ public record CombinedSettings(Set<Feature> features, int inFlightRecords, Scena
   }
 
   static CombinedSettings draw(Random random) {
+    return draw(random, EnumSet.allOf(Feature.class));
+  }
+
+  /**
+   * Draws only the loads and conditions that need nothing in the product's package {@code feature}.
+   */
+  static CombinedSettings drawForRelayAlone(Random random) {
+    CombinedSettings drawn =
+        draw(
+            random,
+            EnumSet.of(
+                Feature.LARGE_RECORDS,
+                Feature.PRODUCER_CLOCKS,
+                Feature.REPLICA_CLOCKS,
+                Feature.EXPIRING_ITEMS,
+                Feature.BULK_LOAD,
+                Feature.REAL_PERIODS,
+                Feature.TINY_LIMITS,
+                Feature.HUGE_RECORDS));
+    // The relay must not use a burst queue or an event topic even if they are configured.
+    ScenarioConfig config =
+        enable(Feature.HISTORY, enable(Feature.BURST_QUEUE, drawn.config, random), random);
+    return new CombinedSettings(drawn.features, drawn.inFlightRecords, config);
+  }
+
+  private static CombinedSettings draw(Random random, EnumSet<Feature> candidates) {
     Set<Feature> features = EnumSet.noneOf(Feature.class);
-    Arrays.stream(Feature.values())
+    candidates.stream()
         .filter(feature -> random.nextInt(100) < feature.percent)
         .forEach(features::add);
     if (features.contains(Feature.ID_INDEX) || features.contains(Feature.PACKS)) {

@@ -28,6 +28,7 @@ public final class SimFleet {
   private final List<SimReplica> all = new ArrayList<>();
   private final Set<Integer> killSteps = new TreeSet<>();
   private final List<Double> timesWithoutStartedReplica = new ArrayList<>();
+  private boolean hasFeatures = true;
   private int steps;
   private double lastTickTakeover;
   private long outageUntil;
@@ -36,6 +37,15 @@ public final class SimFleet {
 
   SimFleet(SimEnvironment env) {
     this.env = env;
+  }
+
+  /** Builds all replicas without features. Call this before the run. */
+  public void omitFeatures() {
+    hasFeatures = false;
+  }
+
+  boolean hasFeatures() {
+    return hasFeatures;
   }
 
   /** Registers a replica whose clock is off by {@code skew} seconds. */

@@ -2,7 +2,15 @@ package io.delayline.sim.harness;
 
 import io.delayline.app.ReplicaFixture;
 import io.delayline.config.Config;
+import io.delayline.feature.backlog.BacklogStore;
+import io.delayline.feature.events.EventSink;
+import io.delayline.feature.journal.JournalStore;
+import io.delayline.feature.purge.PurgeStore;
+import io.delayline.feature.requests.marker.MarkerStore;
+import io.delayline.feature.requests.series.SeriesStore;
+import io.delayline.feature.tier.ObjectStore;
 import io.delayline.relay.intake.FakeRecordReader;
+import io.delayline.relay.queue.DelayQueue;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.sim.harness.engine.SimHost;
 import io.delayline.sim.harness.engine.SimProcess;
@@ -25,6 +33,8 @@ import io.delayline.sim.harness.oracle.CrashExposureTracker;
 import io.delayline.sim.harness.oracle.ObservedCounts;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.InstantSource;
 
@@ -62,24 +72,44 @@ public final class SimReplica {
             source,
             origin -> calls.call(RemoteOperation.REREAD_RECORD, () -> reader.read(origin)),
             new SimDelayQueue(calls, inFlight, env.queue(), env.queuePolls()),
-            new SimDelayQueue(calls, inFlight, env.burstQueue(), env.burstPolls()),
+            featurePort(
+                env,
+                DelayQueue.class,
+                new SimDelayQueue(calls, inFlight, env.burstQueue(), env.burstPolls())),
             kafka,
             kafka,
             kafka,
             table,
             new SimChunkStore(queries),
-            new SimObjectStore(calls),
-            new SimMarkerStore(calls),
-            new SimIdIndexStore(queries),
-            kafka::publishEvent,
+            featurePort(env, ObjectStore.class, new SimObjectStore(calls)),
+            featurePort(env, MarkerStore.class, new SimMarkerStore(calls)),
+            featurePort(env, SeriesStore.class, new SimIdIndexStore(queries)),
+            featurePort(env, EventSink.class, kafka::publishEvent),
             table,
-            new SimBacklogStore(queries),
-            new SimPurgeStore(calls),
-            new SimJournalStore(env),
+            featurePort(env, BacklogStore.class, new SimBacklogStore(queries)),
+            featurePort(env, PurgeStore.class, new SimPurgeStore(calls)),
+            featurePort(env, JournalStore.class, new SimJournalStore(env)),
             new SimTickQueue(calls),
             monitor,
             kafka::flush);
-    this.replica = new ReplicaFixture(config, services, host, registry);
+    this.replica =
+        env.fleet().hasFeatures()
+            ? new ReplicaFixture(config, services, host, registry)
+            : ReplicaFixture.withoutFeatures(config, services, host, registry);
+  }
+
+  /** Returns the port, or for a replica without features a substitute that fails the run. */
+  private static <T> T featurePort(SimEnvironment env, Class<T> type, T port) {
+    if (env.fleet().hasFeatures()) {
+      return port;
+    }
+    InvocationHandler failRun =
+        (_, method, _) -> {
+          var failure = new AssertionError("a replica without features called " + method);
+          env.scheduler().fail(failure); // The replica may catch what is thrown.
+          throw failure;
+        };
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, failRun));
   }
 
   /** Like a real replica, first calls SQS to learn the server time. */

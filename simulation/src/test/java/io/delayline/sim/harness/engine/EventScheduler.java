@@ -126,7 +126,7 @@ public final class EventScheduler {
   }
 
   /** Aborts the run because of an error that no injected fault explains. */
-  void fail(Throwable reason) {
+  public void fail(Throwable reason) {
     if (failure == null) {
       failure = reason;
     }
