@@ -6,9 +6,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The requests that cancel what one id selects.
+ * The requests that cancel the messages of one id.
  *
- * @param summarize turns the results of the requests into the id's result
+ * @param summarize combines the results of the requests into one result for the id
  */
 record CancelPlan(
     List<ChangeRequest> requests, Function<List<ChangeResult>, ChangeResult> summarize) {

@@ -41,7 +41,9 @@ record ChangeCandidates(
     List<IndexedMessage> cancelled,
     Optional<StoredSeries> series) {
 
-  /** Bounds the reads for the result. The request itself applies to every message. */
+  /**
+   * The maximum number of messages whose result is read. The request still applies to all messages.
+   */
   static final int MAX_REPORTED = IdStateReader.MAX_MESSAGES;
 
   private static final Duration SCAN_TIME = Duration.ofSeconds(20);
@@ -95,7 +97,7 @@ record ChangeCandidates(
                     ? new MessageContentReader(client)
                         .identify(each.topic(), each.messageId().orElseThrow()).stream().toList()
                     : scans.messages(each));
-    // Without the id index, only a meaning with a due time can be requested.
+    // Without the id index, a request must name a due time.
     return state.isKnown() || reader.indexedTargets().matches(state.selector().topic())
         ? state
         : reader.read(withDue, _ -> List.of());
@@ -164,7 +166,9 @@ record ChangeCandidates(
         .orElse(now);
   }
 
-  /** Prefers the message's own delay topic, which also selects its dead-letter topic. */
+  /**
+   * Returns the delay topic for the request. The message's own topic is preferred, because the delay topic also determines the dead-letter topic.
+   */
   String delayTopic() {
     var topics = new DelayTopicSelector(client.config());
     return active().stream()

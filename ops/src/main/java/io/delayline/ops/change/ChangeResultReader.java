@@ -26,8 +26,7 @@ import org.jspecify.annotations.Nullable;
 record ChangeResultReader(ChangeCandidates before) {
 
   /**
-   * Returns empty while a message is undecided. The relay closes a second before it refuses a
-   * cancel, so that holds for any message in an open second, even an overdue one.
+   * Reads the result, or returns empty while a message is undecided. The relay closes a second before it refuses a cancel. A message without a marker is therefore undecided while its second is open, even if it is overdue.
    */
   Optional<ChangeResult> read(
       RecordPosition request, RecordPosition upTo, @Nullable Instant movedTo) {

@@ -77,7 +77,7 @@ final class IdListReader {
         && HEADER.matcher(ids.getFirst()).matches()
         && !isKnown.test(ids.getFirst())) {
       String header = ids.getFirst();
-      ids.removeIf(header::equals); // Concatenated exports repeat it.
+      ids.removeIf(header::equals); // Concatenated exports repeat the header.
       warnings.add(
           "Line %d was skipped as a header, because no message has the id %s."
               .formatted(lines.getFirst().number(), PrintableText.quoted(header)));
@@ -98,7 +98,8 @@ final class IdListReader {
         if (!EMPTY_ROW.matcher(text).matches()) {
           lines.add(new Line(reader.number(), text));
         }
-        if (lines.size() > MAX_IDS + 1) { // One line can be a header.
+        if (lines.size() > MAX_IDS + 1) {
+          // The limit allows one extra line for a header.
           throw invalid(reader.number(), "The list has more than " + MAX_IDS + " ids. Split it.");
         }
       }

@@ -18,7 +18,10 @@ public record ListCancelResult(
     String topic, boolean dryRun, int duplicates, List<String> warnings, List<IdResult> results) {
   /** In JSON, this is the result of a single cancel with an additional {@code id}. */
   public record IdResult(String id, @JsonUnwrapped ChangeResult result) {
-    /** An earlier cancel counts, so that the repetition of an interrupted command succeeds. */
+    /**
+     * Also returns true for an id that was cancelled earlier, so that an interrupted command can be
+     * repeated.
+     */
     public boolean succeeded() {
       return result.outcome().isSuccess() || result.alreadyCancelled();
     }

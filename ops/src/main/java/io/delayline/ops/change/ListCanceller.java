@@ -23,7 +23,9 @@ import java.util.stream.Gatherers;
  * waits for a result, so that lag in the replicas makes no request late.
  */
 record ListCanceller(ChangeRequestSender sender, String topic) {
-  /** The first requests are written while the rest of the list has still to be looked up. */
+  /**
+   * The number of ids that are looked up before their requests are written.
+   */
   private static final int BATCH_SIZE = 1_000;
 
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
@@ -86,7 +88,9 @@ record ListCanceller(ChangeRequestSender sender, String topic) {
     }
   }
 
-  /** The earlier requests of the list can overload the table for a while. */
+  /**
+   * Looks up an id, and retries until the timeout, because the list's earlier requests can overload the table.
+   */
   private ChangeCandidates find(String id) {
     Deadline deadline = Deadline.after(sender.timeout());
     while (true) {

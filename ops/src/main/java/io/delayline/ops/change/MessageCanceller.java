@@ -70,7 +70,9 @@ record MessageCanceller(DeploymentClient client, ChangeRequestSender sender) {
     return new CancelPlan(List.of(cancel), List::getFirst);
   }
 
-  /** Several pending retries can have the same attempt number, and each needs its own request. */
+  /**
+   * Plans one request for each pending due time, because several retries can have the same attempt number.
+   */
   private CancelPlan cancelByDueTimes(ChangeCandidates found, DelayedRecordFactory records) {
     Instant now = Instant.now();
     IndexedMessage latest = found.active().getFirst();

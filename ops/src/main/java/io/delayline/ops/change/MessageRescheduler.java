@@ -130,7 +130,9 @@ record MessageRescheduler(DeploymentClient client, ChangeRequestSender sender) {
         request -> new ChangeResultReader(found).read(request, upTo.orElse(request), movedTo));
   }
 
-  /** The client removes these headers, from which the relay derives a retry's id and history. */
+  /**
+   * Copies the headers from which the relay derives a retry's id and history. The client has removed them from the copy.
+   */
   private static void keepAttempt(DelayedMessage original, ProducerRecord<byte[], byte[]> copy) {
     HeaderNormalizer.effective(original.source().headers()).stream()
         .filter(header -> Set.of(HeaderNames.RETRY, HeaderNames.FAILURE).contains(header.name()))

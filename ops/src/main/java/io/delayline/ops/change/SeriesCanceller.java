@@ -40,14 +40,16 @@ record SeriesCanceller(DeploymentClient client, ChangeRequestSender sender) {
     return stopInTable(series);
   }
 
-  /** Needs write permission on the table, which operators have and producers do not. */
+  /**
+   * Stops the series without a request. This needs write permission on the table, which operators have and producers do not.
+   */
   private ChangeResult stopInTable(StoredSeries series) {
     SeriesStore table = client.table().idIndex();
     IndexEntry definition = series.state().definition();
     Duration ttlGrace = client.config().parking().ttlGrace();
     Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
     Instant endsAt = Collections.max(List.of(now, series.position().timestamp().plusMillis(1)));
-    // The stop has no record, so its entry borrows the definition's origin.
+    // No Kafka record exists for this stop, so its entry uses the origin of the definition.
     var position = new RecordPosition(endsAt, series.position().origin());
     table.put(
         new IndexEntry(definition.key(), definition.kind(), position, Optional.empty()),

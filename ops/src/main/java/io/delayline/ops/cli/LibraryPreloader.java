@@ -17,7 +17,8 @@ final class LibraryPreloader {
   /** Does nothing for a command that may not need the libraries. */
   static void startFor(String command) {
     if (Set.of("send", "find", "cancel", "reschedule").contains(command)) {
-      // The task keeps a failure to itself. The command reports it when it uses the library.
+      // FutureTask swallows a failure. The command fails again when it uses the library, and
+      // reports the error then.
       Thread.ofPlatform()
           .daemon()
           .name("preloader")

@@ -9,7 +9,7 @@ import java.util.logging.Logger;
  * needs no key, because it is sent to the partition of its message.
  */
 public final class OperatorRecords {
-  /** A logger keeps its level only while something refers to it. */
+  /** Held in a field, because a logger loses its level when it is garbage collected. */
   private static final Logger CLIENT_LOG = Logger.getLogger(DelayedRecordFactory.class.getName());
 
   private OperatorRecords() {}

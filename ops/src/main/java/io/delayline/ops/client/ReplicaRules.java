@@ -49,7 +49,10 @@ public record ReplicaRules(
     }
   }
 
-  /** The table may be that of another installation, if the command has only the default name. */
+  /**
+   * Reads the rules from the journal. They count as unknown if the table belongs to another
+   * installation, which can happen if the command uses the default table name.
+   */
   public static ReplicaRules from(
       JournalStore journal, DeploymentClient own, Set<String> delayTopics) {
     String table = own.config().parking().table();
@@ -84,11 +87,15 @@ public record ReplicaRules(
                 + cause));
   }
 
-  /** Returns a command's settings, with the entry's in place of all that replicas record. */
+  /**
+   * Returns the command's settings, with every setting that replicas record taken from the journal
+   * entry.
+   */
   public static Map<String, String> replace(Map<String, String> own, JournalEntry.Settings entry) {
     Map<String, String> values = new HashMap<>(own);
     values.keySet().removeIf(RecordedSettings::includes);
-    // A later release may record more, and no item may change how this command connects.
+    // Only known settings are copied, so that a journal entry cannot change how this command
+    // connects.
     values.putAll(RecordedSettings.select(entry.values()));
     return values;
   }

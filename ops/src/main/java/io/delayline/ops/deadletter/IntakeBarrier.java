@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.errors.InterruptException;
 
 /**
- * Waits once for the replicas to apply the requests that the delay topics have. Until then, the
- * table does not show whether a stored message is cancelled, and its copy would escape the request.
- * Not thread-safe.
+ * Waits once until the replicas have applied the requests that are in the delay topics. Before
+ * that, the table does not show whether a message is cancelled, so a resend could revive a
+ * cancelled message. Not thread-safe.
  */
 final class IntakeBarrier {
 
@@ -32,7 +32,10 @@ final class IntakeBarrier {
     this.sleeper = sleeper;
   }
 
-  /** Returns a partition that the replicas have not committed up to its end at the first call. */
+  /**
+   * Returns a partition whose committed offset is still below the end offset that it had at the
+   * first call of this method.
+   */
   Optional<String> laggingPartition() {
     if (!hasWaited) {
       List<PartitionLag> first = offsets.get();

@@ -48,7 +48,10 @@ record PositionLookup(RecordReader originals) {
     });
   }
 
-  /** Like {@link #of}, but faster in offset order, and skips a partition that it cannot read. */
+  /**
+   * Returns a lookup that skips the partitions that it cannot read. It is fastest if records are
+   * looked up in offset order.
+   */
   static PositionLookup bestEffort(RecordReader reader, Set<String> delayTopics) {
     Set<TopicPartition> unreadable = new HashSet<>();
     return new PositionLookup(origin -> {
@@ -64,7 +67,7 @@ record PositionLookup(RecordReader originals) {
     });
   }
 
-  /** Returns a lookup that stops reading originals after a time from now. */
+  /** Returns a lookup that stops reading original records once the given time has elapsed. */
   PositionLookup within(Duration time) {
     Deadline deadline = Deadline.after(time);
     return new PositionLookup(

@@ -7,7 +7,7 @@ import java.util.Optional;
 /** The kind of request that has cancelled a message. */
 public sealed interface CancelCause {
 
-  /** A request that has scheduled nothing in its place. */
+  /** A request that cancelled the message without replacing it. */
   record Cancel() implements CancelCause {}
 
   /**

@@ -43,14 +43,20 @@ record CancelCauseLookup(
         .or(() -> requests.find(subject, markers, message.isPresent()));
   }
 
-  /** The first replacement is delivered even if another request cancels its original as well. */
+  /**
+   * Ranks causes so that the first replacement wins. That replacement is delivered even if another
+   * request also cancels its original.
+   */
   private int rank(CancelCause cause) {
     return cause instanceof CancelCause.Replacement(_, var position)
         ? entries.stream().map(IndexEntry::position).toList().indexOf(position.orElseThrow())
         : entries.size();
   }
 
-  /** The move of an occurrence can precede a definition that was sent again. */
+  /**
+   * Searches the index entries for a replacement by due time. For an occurrence, the replacement
+   * can be older than the definition, if the definition was sent again.
+   */
   private Optional<CancelCause> replacementByDueTime(
       CancelKey subject, Optional<RecordPosition> message) {
     Optional<IndexEntry> own =
@@ -66,7 +72,10 @@ record CancelCauseLookup(
         .map(next -> CancelCause.replacedBy(next.subject().id(), next.position()));
   }
 
-  /** The first request by id after a message has cancelled it. */
+  /**
+   * Returns the cause from the first request by id after the message, which is the request that
+   * cancelled it.
+   */
   private Optional<CancelCause> firstRequestAfter(RecordPosition message) {
     List<IndexEntry> fromRequest =
         entries.stream()

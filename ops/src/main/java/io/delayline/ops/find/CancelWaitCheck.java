@@ -64,7 +64,10 @@ record CancelWaitCheck(
     }
   }
 
-  /** A message without a {@code delay-id} has its origin as its id. */
+  /**
+   * Returns whether the relay checks this message for cancels. An id that is a position in a delay
+   * topic was generated, and such a message is not checked.
+   */
   private boolean canBeCancelled(MessageId id, Optional<RecordPosition> record) {
     return RecordOrigin.parse(id.delayId()).filter(at -> delayTopics.contains(at.topic())).isEmpty()
         && record.stream().allMatch(at -> CancellationCheck.allowsCancel(at.timestamp(), id.due()));

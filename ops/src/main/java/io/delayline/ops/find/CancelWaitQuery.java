@@ -46,7 +46,10 @@ final class CancelWaitQuery {
         .exceptionally(_ -> Reply.UNKNOWN);
   }
 
-  /** Replicas up to 0.6.0 lack the field, and never wait. */
+  /**
+   * Parses a replica's status. Replicas up to 0.6.0 never wait, and their status has no field for
+   * it.
+   */
   private static Reply parse(HttpResponse<String> response) {
     if (response.statusCode() != 200) {
       return Reply.UNKNOWN;

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One meaning of an id that a user has given.
+ * One interpretation of an id that a user has entered.
  *
  * @param retry selects one attempt; empty for the application's messages and all their retries
  * @param due selects the messages of one second; null for all
@@ -80,12 +80,12 @@ public record IdSelector(
     return Optional.ofNullable(due).map(time -> new MessageId(delayId(), time));
   }
 
-  /** Returns the position of the record that has this id if it has no {@code delay-id}. */
+  /** Returns the record position that this id names, if it has the form of a generated id. */
   public Optional<RecordOrigin> generatedFrom(Set<String> delayTopics) {
     return RecordOrigin.parse(delayId()).filter(origin -> delayTopics.contains(origin.topic()));
   }
 
-  /** Returns whether this selects what a request by id applies to. */
+  /** Returns whether this selector covers all messages of the id, as a request by id does. */
   public boolean isWholeId() {
     return due == null && retry.isEmpty();
   }

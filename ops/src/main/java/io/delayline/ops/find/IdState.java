@@ -27,7 +27,9 @@ import org.apache.kafka.common.KafkaException;
  */
 public final class IdState {
 
-  /** Without the id index, each move takes a scan of Kafka. */
+  /**
+   * Limits the time for following moves. Without the id index, each move needs a scan of Kafka.
+   */
   private static final Duration MAX_FOLLOW_TIME = Duration.ofSeconds(30);
 
   private final IdSelector selector;
@@ -54,7 +56,9 @@ public final class IdState {
     return new IdState(selector, found, definitions, cancels, causes);
   }
 
-  /** Returns the state with a definition that may be too old to be among the recent ones. */
+  /**
+   * Returns a copy with the given series, whose definition may be older than the index entries that were read.
+   */
   IdState withSeries(StoredSeries series) {
     return new IdState(selector, messages, List.of(series), cancels, causes);
   }
@@ -67,7 +71,9 @@ public final class IdState {
     return !messages.isEmpty();
   }
 
-  /** Returns the selected messages, latest first. A whole id includes its latest definition. */
+  /**
+   * Returns the selected messages, latest first. If the whole id is selected, they include its latest series definition.
+   */
   List<IndexedMessage> messages() {
     return messages;
   }
@@ -142,7 +148,9 @@ public final class IdState {
     return selector.isWholeId() ? new IdSummary.Cancelled(id) : summaryOfCancelled(id);
   }
 
-  /** Without the id index, a marker can be all that is left of a message. */
+  /**
+   * Summarizes a message that was not found from its cancel marker. Without the id index, the marker can be the only trace of the message.
+   */
   private Optional<IdSummary> summaryOfUnseen(MessageId id) {
     return cancels
         .latestCancel(selector.topic(), id)

@@ -25,7 +25,7 @@ public record IdStateReader(
     TopicPatterns indexedTargets,
     RequestSearch requests) {
 
-  /** Bounds the reads of an id that is used again and again. */
+  /** The maximum number of messages that are read for an id that is reused often. */
   public static final int MAX_MESSAGES = 200;
 
   /** Creates a reader that scans each Kafka topic for at most {@code scanTime}. */

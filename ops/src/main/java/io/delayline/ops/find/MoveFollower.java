@@ -69,7 +69,10 @@ record MoveFollower(IdState state, Function<CancelCause.Replacement, FindResult>
     return found.messages().getFirst();
   }
 
-  /** A message that was moved back has the due time of a cancelled one, but another position. */
+  /**
+   * Finds a replacement among the listed messages. Positions are compared too, because a message
+   * that was moved back has the same due time as its cancelled original.
+   */
   private static Optional<MessageStatus> find(
       List<MessageStatus> messages, CancelCause.Replacement wanted) {
     return messages.reversed().stream()

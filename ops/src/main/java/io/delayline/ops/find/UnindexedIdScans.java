@@ -16,7 +16,8 @@ import org.apache.kafka.common.KafkaException;
 public final class UnindexedIdScans {
 
   /**
-   * A {@code delayed-id} needs no scan, so the scan for an application's id of that form is short.
+   * The scan time for a text that can also be a {@code delayed-id}. It is short, because a {@code
+   * delayed-id} is found without a scan.
    */
   private static final Duration BEFORE_DELAYED_ID = Duration.ofSeconds(2);
 

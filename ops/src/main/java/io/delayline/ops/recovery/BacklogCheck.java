@@ -28,7 +28,10 @@ final class BacklogCheck {
     this.to = context.damagedAt().plus(context.queueRange()).getEpochSecond();
   }
 
-  /** Call it before the search, which then sees every message that was counted. */
+  /**
+   * Reads the backlog counts. Call it before the search, so that the search sees every counted
+   * message.
+   */
   void readCounts(BacklogStore store) {
     counted =
         store.read(from, to).stream()

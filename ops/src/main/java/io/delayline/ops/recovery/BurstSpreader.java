@@ -15,11 +15,11 @@ import java.util.stream.Collectors;
  * the other commands look for them.
  */
 record BurstSpreader(Config config, InstantSource wall) {
-  /** One key takes a quarter of a second for this much. */
+  /** The amount of data that DynamoDB writes to one key in a quarter of a second. */
   private static final long BURST_BYTES = 256 << 10;
 
   /**
-   * @param rows those that are written together
+   * @param rows the rows that are written together
    */
   List<ParkedRow> spread(List<ParkedRow> rows, int shards) {
     Instant endOfRange = wall.instant().plus(config.shortDelay().shortDelayMax());

@@ -22,14 +22,17 @@ import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 
 /**
- * How far each series had got, according to its target and the dead-letter topics. This replaces
- * the claims that a table has lost. Thread-safe.
+ * The latest occurrence of each series that is in its target or in a dead-letter topic. A recovery
+ * uses it in place of the claims that the table has lost. Thread-safe.
  */
 final class DeliveredOccurrences {
   private static final BinaryOperator<Instant> LATER =
       BinaryOperator.maxBy(Comparator.naturalOrder());
 
-  /** The origin alone is not enough, because a recreated or truncated topic reuses offsets. */
+  /**
+   * Identifies a definition by its origin and its id, because a recreated or truncated topic reuses
+   * offsets.
+   */
   private record DefinitionName(String origin, String delayId) {
     static DefinitionName of(IndexEntry definition) {
       return new DefinitionName(
@@ -45,7 +48,7 @@ final class DeliveredOccurrences {
     this.context = context;
   }
 
-  /** Reads the topics since the cutoff, and none if there are no definitions. */
+  /** Reads the topics from the cutoff on. Reads nothing if there are no definitions. */
   static DeliveredOccurrences read(
       RecoveryContext context, PastResults results, Collection<IndexEntry> definitions) {
     var found = new DeliveredOccurrences(context);

@@ -24,9 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the missing messages that will not arrive, because the {@link RequestReplay} applies a
- * cancel that the table has lost. It only corrects the plan's count: the messages are restored
- * anyway. It leaves out every unclear case, and finds fewer once its memory is full. Thread-safe.
+ * Predicts which missing messages will not arrive, because {@link RequestReplay} applies a cancel that the table has lost. The prediction only corrects the count in the plan, and the messages are restored anyway. It omits unclear cases, and further records once its memory is full. Thread-safe.
  */
 final class LostCancels {
   private static final int MAX_RECORDS = 50_000;

@@ -42,7 +42,7 @@ final class LostOccurrences {
   private static final int PAGE_SIZE = 100;
 
   /**
-   * @param token that of its claim, if it has one
+   * @param token the token of the occurrence's claim; empty if it is unclaimed
    */
   private record NextOccurrence(IndexEntry definition, Instant due, Optional<String> token) {}
 
@@ -140,7 +140,7 @@ final class LostOccurrences {
   }
 
   /**
-   * Returns whether the record is settled. If a definition is not, a replica is still storing it.
+   * Returns whether intake has finished the record. A replica may still be storing an unsettled definition.
    */
   private boolean isSettled(RecordPosition position) {
     return context

@@ -9,12 +9,18 @@ import java.util.stream.Stream;
 final class MessageEvidence {
   /** What the evidence shows of a single message that is not stored. */
   enum Verdict {
-    /** It was delivered, rejected or cancelled, or it was due before the operator's time. */
+    /**
+     * The message was delivered, rejected or cancelled, or it was due before the cutoff.
+     */
     FINISHED,
     MISSING,
-    /** It is missing, unless its target has received it and deleted it again. */
+    /**
+     * The message is not in its target, but the target may have deleted it after its delivery.
+     */
     UNVERIFIED,
-    /** It is missing, and so are its chunks. */
+    /**
+     * The message and its chunks are missing.
+     */
     WITHOUT_CONTENT
   }
 

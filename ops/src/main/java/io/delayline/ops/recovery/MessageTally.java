@@ -71,7 +71,10 @@ final class MessageTally {
     return purges.find(message).isPresent();
   }
 
-  /** A scan can reach the row that holds a message, or its marker, after the message. */
+  /**
+   * Removes messages that turned out to be stored or cancelled. A scan can reach the row or marker
+   * that shows this after it has counted the message as missing.
+   */
   void remove(PositionSet safe) {
     missing.removeAll(safe);
     unverified.removeAll(safe);

@@ -18,11 +18,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The results in the events topic that a request's timestamp does not imply. A recovery does not
- * contradict them. Immutable once it is read.
- *
- * <p>A replica that reads a cancel again on a damaged table can report {@code too-late} after
- * {@code cancelled}. The first result holds, because the application may have acted on it.
+ * The cancel results that replicas have reported in the events topic. Only results that do not follow from the request's timestamp are kept. A recovery must not contradict them. Immutable once it is read.
+ * 
+ * <p>A replica that reads a cancel again on a damaged table can report {@code too-late} after {@code cancelled}. The first result holds, because the application may have acted on it.
  */
 final class PastCancelResults {
   /**

@@ -4,8 +4,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * SQS goes on deleting for a minute after a purge. A recovery that started earlier would miss the
- * messages of that minute, and could lose those that it has restored.
+ * Computes how long a recovery must wait after a queue was purged. SQS keeps deleting messages for
+ * a minute. A recovery that started earlier would miss those messages, and could lose the ones that
+ * it has restored.
  */
 public final class PurgeWait {
   private PurgeWait() {}

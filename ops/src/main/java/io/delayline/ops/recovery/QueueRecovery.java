@@ -12,12 +12,9 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 
 /**
- * Recovers a purged or deleted queue while the replicas run. The table is intact, so it still has
- * the cancels, the purges and the series.
- *
- * <p>The first search reads only what a queue normally holds. Unless that is known to be all, a
- * further one compares the whole delay topic with the whole table. It needs no promoted row, so it
- * may take any time.
+ * Recovers a purged or deleted queue while the replicas run. The table is intact, so it still has the cancels, the purges and the series.
+ * 
+ * <p>The first search covers only the due times that a queue normally holds. If the queue may have held other messages, a second search compares the whole delay topic with the whole table. The second search has no deadline, because it does not depend on promoted rows.
  */
 public final class QueueRecovery implements Recovery {
   /** The longest time from a replica's read of the journal until it has rolled a row back. */

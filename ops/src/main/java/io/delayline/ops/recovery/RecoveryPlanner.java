@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Computes the plan from a survey, without any call. Each of its texts names what to do. */
+/**
+ * Computes the plan from a survey, without remote calls. Each warning and gap tells the operator
+ * what to do.
+ */
 final class RecoveryPlanner {
 
   private final RecoverySurvey survey;

@@ -35,7 +35,10 @@ final class RepeatedDeliveries {
     }
   }
 
-  /** The replicas may have read beyond the last record that is known to be handled. */
+  /**
+   * Counts a record that is read again after the offsets have expired. A replica may have handled
+   * it already.
+   */
   void onRecord(SourceReader.TopicRecord record) {
     if (context.kafka().haveOffsetsExpired()
         && !record.settled()

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Makes series skip the occurrences whose claims the table has lost. Thread-safe. */
+/**
+ * Advances each series past the occurrences that were delivered, but whose claims the table has
+ * lost. Thread-safe.
+ */
 final class SeriesProgress {
   private final RecoveryContext context;
   private final SeriesStore index;
@@ -24,7 +27,7 @@ final class SeriesProgress {
   private final RequestSurvey requests;
   private final PositionSet unsettledDefinitions = new PositionSet();
 
-  /** The messages that a cancel names, so that the markers of other occurrences need no lookup. */
+  /** The messages that a cancel record names. Markers are looked up only for these. */
   private final Set<CancelKey> requestedCancels = ConcurrentHashMap.newKeySet();
 
   SeriesProgress(
@@ -49,7 +52,10 @@ final class SeriesProgress {
     }
   }
 
-  /** Call it after all markers are stored. */
+  /**
+   * Advances a series past its delivered and cancelled occurrences. Call it after all markers are
+   * stored.
+   */
   void restore(IndexEntry definition) {
     Instant delivered =
         Collections.max(
@@ -76,8 +82,9 @@ final class SeriesProgress {
   }
 
   /**
-   * The occurrences before the cutoff count as delivered, unless one still waits in the table, the
-   * table shows that one is unclaimed, or the series has yet to start.
+   * Returns the time up to which occurrences are presumed delivered. That is normally the cutoff.
+   * It is earlier if an occurrence still waits in the table or is unclaimed, or if the series has
+   * not started.
    */
   private Instant presumedDelivered(IndexEntry definition) {
     if (unsettledDefinitions.contains(definition.position()) && !hasPredecessor(definition)) {
@@ -106,7 +113,10 @@ final class SeriesProgress {
             : copied.lastClaimed());
   }
 
-  /** Writes only if the series would otherwise deliver an occurrence that is due by this time. */
+  /**
+   * Makes the series skip the occurrences up to the given time. Writes nothing if the series has
+   * already passed them.
+   */
   private void skipUpTo(IndexEntry definition, Instant delivered) {
     index
         .state(definition)

@@ -9,8 +9,7 @@ import io.delayline.runtime.Sleeper;
 import java.util.function.Supplier;
 
 /**
- * The messages that need no recovery, because the table shows that they are cancelled. It can miss
- * some (see {@link MarkerSnapshot}), which the replicas then drop at their due time. Thread-safe.
+ * Queries the table's markers to learn whether a message is cancelled, and so needs no recovery. The lookup can miss a cancel (see {@link MarkerSnapshot}). That message is then restored, and a replica drops it at its due time. Thread-safe.
  */
 final class StoredCancels {
   /** The markers get an eighth of the heap, which is about a million of them for each GiB. */
@@ -34,7 +33,9 @@ final class StoredCancels {
         new MarkerSnapshot(store::read, store::readTopicLogs, heapBytes / HEAP_DIVISOR, sleepers);
   }
 
-  /** Never true for an occurrence, because even a cancelled one continues its series. */
+  /**
+   * Returns whether a marker cancels the message. Returns false for an occurrence, because even a cancelled occurrence must be restored to continue its series.
+   */
   boolean contains(DelayedMessage message) {
     return honoursCancels && !Occurrence.is(message) && markers.cancels(message);
   }

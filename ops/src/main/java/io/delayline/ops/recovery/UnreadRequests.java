@@ -15,9 +15,7 @@ import java.util.function.BinaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * The requests that a replica has yet to read and to answer. A recovery applies them by their
- * timestamps. It must leave out one whose message has arrived meanwhile, or the answer would be
- * {@code cancelled}. Thread-safe.
+ * The requests that no replica has read yet. A recovery applies them according to their timestamps. It must skip a request whose message was delivered meanwhile, because a replica would otherwise report that message as {@code cancelled}. Thread-safe.
  */
 final class UnreadRequests {
   private static final int BITS = 1 << 24;
@@ -25,7 +23,9 @@ final class UnreadRequests {
 
   private final PastResults results;
 
-  /** The hashes of the requests' ids, which limit the deliveries that are kept. */
+  /**
+   * The hashes of the requested ids. Only deliveries with one of these hashes are kept in memory.
+   */
   private final BitSet ids = new BitSet();
 
   private final Map<String, Instant> firstByTarget = new HashMap<>();

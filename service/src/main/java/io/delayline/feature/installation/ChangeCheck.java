@@ -13,8 +13,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Finds the messages that a change of the settings strands, repeats or revives. Each problem names
- * the way back, and ends when no such message is left. The check changes nothing.
+ * Finds the messages that a change of the settings would leave undelivered, deliver twice, or
+ * deliver despite a cancel. Each problem says how to undo the change, and ends when no such message
+ * is left. The check changes nothing.
  */
 public record ChangeCheck(Installation own, InstantSource wall) {
   /** A former queue or delay topic is examined for as long as SQS can keep a message. */
@@ -29,7 +30,10 @@ public record ChangeCheck(Installation own, InstantSource wall) {
     return findings;
   }
 
-  /** A move looks the same as another environment that starts while the table's owner is down. */
+  /**
+   * Warns if the table was last used with another Kafka cluster. The check cannot tell a planned
+   * move from another environment that starts while the table's owner is down.
+   */
   private void checkFormerCluster(Findings findings) {
     own.formerCluster()
         .ifPresent(former ->
@@ -120,7 +124,10 @@ public record ChangeCheck(Installation own, InstantSource wall) {
     }
   }
 
-  /** Without a journal, only the watermark shows that replicas have honoured cancels. */
+  /**
+   * Reports the cancels that the new settings would ignore. If the table has no journal, only the
+   * watermark shows that cancellation was on.
+   */
   private void checkCancels(List<RecordedPeriod> history, Findings findings) {
     Optional<InstallationSettings> then = latest(history, InstallationSettings::readsMarkers);
     if (then.isPresent() || own.table().markers().readWatermark() > 0) {
@@ -163,7 +170,10 @@ public record ChangeCheck(Installation own, InstantSource wall) {
     }
   }
 
-  /** Counts the parked messages of another table, unless this installation's is a copy of it. */
+  /**
+   * Counts the parked messages in another table. Returns 0 if this installation's table is a copy
+   * of that table.
+   */
   long strandedIn(InstallationTable other) {
     return other
         .checkpoints()

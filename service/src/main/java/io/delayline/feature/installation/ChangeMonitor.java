@@ -18,7 +18,7 @@ public final class ChangeMonitor {
 
   private static final Backoff PAUSES = new Backoff(Duration.ofSeconds(30), Duration.ofMinutes(10));
 
-  /** The pauses before these checks add up to about 15 minutes. */
+  /** The number of checks after a change of the settings. They span about 15 minutes. */
   private static final int CHECKS_DURING_DEPLOYMENT = 5;
 
   private final Supplier<Findings> check;
@@ -65,7 +65,7 @@ public final class ChangeMonitor {
     }
   }
 
-  /** Thread-safe. */
+  /** Returns the problems that the latest check has found. Thread-safe. */
   public List<String> problems() {
     return latest.problems();
   }

@@ -40,7 +40,8 @@ public final class Findings {
   void attempt(String ifFailed, Runnable action) {
     try {
       action.run();
-    } catch (RuntimeException e) { // No item that another program has written may stop a start.
+    } catch (RuntimeException e) {
+      // A malformed item from another program must not prevent the replica from starting.
       failure(ifFailed, e);
     }
   }
@@ -51,7 +52,10 @@ public final class Findings {
     hasTransientFailure |= isTransient(cause);
   }
 
-  /** Whether a reading can succeed later without an operator, unlike a denied or malformed one. */
+  /**
+   * Returns whether a failed read can succeed later by itself. A denied call or a malformed item
+   * needs an operator.
+   */
   static boolean isTransient(RuntimeException failure) {
     return switch (failure) {
       case CallRefusedException _,
@@ -86,7 +90,10 @@ public final class Findings {
     return isChange;
   }
 
-  /** The checks that could not be made, without their causes, which have request ids. */
+  /**
+   * Returns the checks that could not be made. The causes are omitted, because their request ids
+   * differ in every run.
+   */
   Set<String> failedChecks() {
     return Set.copyOf(failures.keySet());
   }
@@ -99,7 +106,10 @@ public final class Findings {
     warnings.add(printable(message));
   }
 
-  /** Names come from tags, groups and items, which others can write. */
+  /**
+   * Sanitizes a message, because it can contain names from tags, groups and items that others can
+   * write.
+   */
   static String printable(String message) {
     return PrintableText.sanitize(message, 2_000);
   }

@@ -45,7 +45,7 @@ public record InstallationTable(
    */
   record RecordedPeriod(InstallationSettings settings, Instant until) {}
 
-  /** Oldest first. Releases before 0.5.0 have recorded nothing. */
+  /** Returns the recorded settings, oldest first. Releases before 0.5.0 recorded none. */
   List<RecordedPeriod> history() {
     List<JournalEntry.Settings> entries = entries();
     return IntStream.range(0, entries.size())
@@ -74,10 +74,11 @@ public record InstallationTable(
   }
 
   /**
-   * Returns the Kafka cluster whose delay topics were read last, if the table knows it.
+   * Returns the Kafka cluster whose delay topics were read last, if the table has recorded it.
    *
-   * @param cluster is preferred if the logs do not show which of two clusters came later
-   * @param topics count besides the recorded ones. The log of a removed topic is out of date.
+   * @param cluster the cluster to prefer if the logs do not show which of two was used later
+   * @param topics the topics to consider besides those in the recorded settings. Other topics were
+   *     removed, so their logs are out of date.
    */
   Optional<String> cluster(String cluster, Set<String> topics) {
     Optional<Set<String>> recorded = latestSettings().map(InstallationSettings::delayTopics);
@@ -98,7 +99,10 @@ public record InstallationTable(
         .toList();
   }
 
-  /** The epoch seconds from this one on in which the counts have messages, in order. */
+  /**
+   * Returns the epoch seconds in which messages are due according to the backlog counts, in
+   * ascending order from the given second.
+   */
   LongStream dueSecondsFrom(long second) {
     return waitingFrom(second).stream()
         .flatMapToLong(BacklogMinute::dueSeconds)

@@ -20,10 +20,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Names the series and messages that go on after their delay topic was removed. They are a problem
- * if the topic had a list of targets, or the other topics have lists, because no list limits them
- * any more. Otherwise they are a warning, because the topic may only have been renamed. The check
- * changes nothing.
+ * Reports the series and messages that are still delivered after their delay topic was removed.
+ * They are a problem if that topic or the remaining topics have allow-lists of targets, because no
+ * list restricts them any more. Otherwise they are a warning, because the topic may only have been
+ * renamed. The check changes nothing.
  */
 public record RemovedTopicCheck(
     Installation own, ObjectStore objects, InstantSource wall, Supplier<Sleeper> sleepers) {
@@ -47,7 +47,10 @@ public record RemovedTopicCheck(
     return findings;
   }
 
-  /** Returns each topic with the last period in which it was read. A series can outlast any age. */
+  /**
+   * Returns each removed topic with the last period in which it was read. There is no age limit,
+   * because a series can run forever.
+   */
   private Map<String, RecordedPeriod> removedTopics() {
     Map<String, RecordedPeriod> removed = new TreeMap<>();
     for (RecordedPeriod period : own.table().history()) {
@@ -113,7 +116,7 @@ public record RemovedTopicCheck(
     }
   }
 
-  /** Words the findings for one topic. */
+  /** Formats the findings for one topic. */
   private record TopicReport(String topic, boolean hasLists, Findings findings) {
     String question(String kind) {
       return "the removed delay topic '%s' has %s".formatted(topic, kind);

@@ -11,7 +11,8 @@ import java.util.Set;
  * Marks the table and the queues as this installation's, before a replica starts to use them. Call
  * it only after a {@link SharingCheck} has found no problem.
  *
- * @param abandonedTables from that check. The mark of any other table stays.
+ * @param abandonedTables the tables that the check found abandoned. A mark that names any other
+ *     table is not replaced.
  */
 public record ResourceClaim(Installation own, Set<String> abandonedTables, InstantSource wall) {
   /** Returns a warning for each mark that could not be set. */
@@ -26,8 +27,9 @@ public record ResourceClaim(Installation own, Set<String> abandonedTables, Insta
   }
 
   /**
-   * The other replicas of this installation would otherwise take this one's ticks for those of the
-   * former cluster. The replica stores each log's id when it reads the topic.
+   * Records in the table that it has moved to this Kafka cluster. Otherwise the other new replicas
+   * would mistake this replica's ticks for activity of the former cluster. The id of each log is
+   * stored later, when the replica reads the topic.
    */
   private void claimTable() {
     if (abandonedTables.contains(own.table().name()) && own.formerCluster().isPresent()) {
@@ -47,7 +49,10 @@ public record ResourceClaim(Installation own, Set<String> abandonedTables, Insta
     }
   }
 
-  /** The tag keeps naming a former table while {@link ChangeCheck} reports its messages. */
+  /**
+   * Returns whether a queue's tag may be overwritten. The tag must keep naming a former table while
+   * {@link ChangeCheck} reports messages in that table.
+   */
   private boolean mayReplace(String owner) {
     return abandonedTables.contains(owner)
         && !owner.equals(own.table().name())

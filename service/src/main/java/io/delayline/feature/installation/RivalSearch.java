@@ -26,12 +26,15 @@ final class RivalSearch {
   private static final Logger log = LoggerFactory.getLogger(RivalSearch.class);
 
   /**
-   * How long members or ticks must be seen. Kafka drops a killed member within 10 s, and a replica
-   * of this installation that has just started has then recorded its settings.
+   * How long group members or ticks must be observed before they count as another installation. By
+   * then, Kafka has dropped a killed member (after 10 s), and a new replica of this installation
+   * has recorded its settings.
    */
   private static final Duration CONFIRMATION_TIME = Duration.ofSeconds(15);
 
-  /** What one reading has shown. A reading that fails leaves what it had seen until then. */
+  /**
+   * The result of examining one resource. If a call fails, the findings up to that call are kept.
+   */
   static final class Evidence {
     final List<String> problems = new ArrayList<>();
 
@@ -41,7 +44,10 @@ final class RivalSearch {
     boolean isSuspicious;
     boolean isUndecided;
 
-    /** The sign of another installation is probably a trace of this one's former settings. */
+    /**
+     * Whether this installation's former settings probably explain what looks like another
+     * installation.
+     */
     boolean isExplained;
   }
 
@@ -83,7 +89,10 @@ final class RivalSearch {
         && own.groups().members(own.groupId()).isEmpty();
   }
 
-  /** The table decides, because the group may have moved to another one, or be hidden by an ACL. */
+  /**
+   * Returns whether another group runs on this table. The table's activity decides, because the
+   * group may have moved to another table, or an ACL may hide it.
+   */
   private State stateOfGroupOnTable(String group) {
     try {
       if (own.groups().members(group).isEmpty()) {
@@ -95,7 +104,10 @@ final class RivalSearch {
     return confirmedActivity();
   }
 
-  /** The ticks may be those of a replica of this installation that has only just started. */
+  /**
+   * Returns the table's activity. Ticks count only after the confirmation time, because they may
+   * come from a replica of this installation that has just started.
+   */
   private State confirmedActivity() {
     State state = activity.of(own.table(), own.settings());
     return state == State.RUNNING ? afterConfirmationTime("ticks") : state;

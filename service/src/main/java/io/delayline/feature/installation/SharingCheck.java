@@ -32,7 +32,10 @@ public final class SharingCheck {
   /** How long one run repeats a reading that keeps failing. */
   private static final Duration FAILURE_TIMEOUT = Duration.ofMinutes(1);
 
-  /** Which delay topics are searched for other readers, which examines all groups of a cluster. */
+  /**
+   * Selects the delay topics that are searched for other readers. Such a search examines all groups
+   * of the cluster.
+   */
   public enum Scope {
     UNREAD_TOPICS,
     ALL_TOPICS
@@ -60,7 +63,8 @@ public final class SharingCheck {
     questions.add(new Question("uses the consumer group", search::checkGroup));
     questions.add(
         new Question("reads the delay topics", seen -> search.checkTopics(topics.get(), seen)));
-    if (scope == Scope.ALL_TOPICS) { // At every start, a denied call would fill the audit log.
+    if (scope == Scope.ALL_TOPICS) {
+      // This call is not made at every start, because its denials would fill the audit log.
       questions.add(new Question("reads the delay topics", _ -> own.groups().requireAllVisible()));
     }
     for (QueueSetting queue : own.settings().queues()) {
@@ -96,8 +100,8 @@ public final class SharingCheck {
   }
 
   /**
-   * Returns the tables whose resources a replica may claim. After a failed reading, that is at most
-   * its own table.
+   * Returns the tables whose resources this replica may claim. If any read has failed, the result
+   * contains at most the replica's own table.
    */
   public Set<String> abandonedTables() {
     boolean isComplete = questions.stream().allMatch(question -> question.failure.isEmpty());

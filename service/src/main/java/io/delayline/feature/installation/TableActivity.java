@@ -22,7 +22,10 @@ final class TableActivity {
     UNDECIDED
   }
 
-  /** How late a tick may be. A move to another cluster waits for a period and this time at most. */
+  /**
+   * How late a tick may be. After a move to another cluster, a replica waits for at most one tick
+   * period plus this time.
+   */
   private static final Duration TICK_DELAY = Duration.ofSeconds(20);
 
   private record Reading(long frontier, Instant at) {}
@@ -39,7 +42,8 @@ final class TableActivity {
    * @param assumed the settings of the table's replicas, unless they have recorded theirs
    */
   State of(InstallationTable table, InstallationSettings assumed) {
-    Instant now = wall.instant(); // A slow reading says nothing about the time after its start.
+    // The time is taken first, because a slow read may miss a tick that happens during the call.
+    Instant now = wall.instant();
     Optional<Long> frontier = table.checkpoints().frontier().map(Frontier::second);
     if (frontier.isEmpty()) {
       return State.STOPPED;
@@ -59,7 +63,10 @@ final class TableActivity {
     return now.isAfter(nextTick.plus(TICK_DELAY)) ? State.STOPPED : State.UNDECIDED;
   }
 
-  /** An outage may have stopped the other replicas' ticks too, so they get a new period. */
+  /**
+   * Restarts the wait for a tick, because the outage may have stopped the ticks of the other
+   * replicas too.
+   */
   void noteOutage() {
     lastOutage = wall.instant();
   }

@@ -49,7 +49,9 @@ record TableSearch(InstallationTable table, InstallationSettings settings, Insta
     return search(places, place -> hasCancel(place, from));
   }
 
-  /** The present epoch second, or an earlier one if no replica has run since then. */
+  /**
+   * Returns the first epoch second whose messages may be undelivered. It is the current second, or an earlier one if the replicas have been stopped.
+   */
   long firstWaitingSecond() {
     Instant now = wall.instant();
     return table

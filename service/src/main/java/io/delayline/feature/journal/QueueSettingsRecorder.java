@@ -34,7 +34,9 @@ public final class QueueSettingsRecorder {
     this.dueNanos = host.nanos().getAsLong();
   }
 
-  /** Returns whether it was time to compare the queues with the journal. */
+  /**
+   * Records the attributes that have changed, if a comparison is due. Returns whether it was due.
+   */
   public boolean recordIfDue() {
     if (host.nanos().getAsLong() - dueNanos < 0) {
       return false;

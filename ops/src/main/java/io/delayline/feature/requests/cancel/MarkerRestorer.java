@@ -8,8 +8,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Stores the markers that a table lacks: first those of its copy, and then those of the cancels by
- * due time. They take effect only after {@link #flush}. No replica may run. Thread-safe.
+ * Stores the markers that a damaged table lacks: first the markers from the table's restored copy, and then the markers of the cancels by due time. They take effect only after {@link #flush}. All replicas must be stopped. Thread-safe.
  */
 public final class MarkerRestorer implements MarkerWriter {
   private final ReplayedMarkerWriter singles;

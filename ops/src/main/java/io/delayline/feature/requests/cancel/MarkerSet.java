@@ -20,7 +20,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * looking any up, because a lookup sorts them. Thread-safe.
  */
 public final class MarkerSet {
-  /** The most that a marker takes, including the room for growth. */
+  /**
+   * The maximum memory for one marker, including the unused part of its array.
+   */
   public static final int BYTES_PER_MARKER = 10;
 
   private final Map<Long, WindowHashes> windows = new ConcurrentHashMap<>();

@@ -28,9 +28,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks up the cancels of many messages, in any order. It reads each {@link MarkerPlace} at most
- * once, and so misses later cancels. It evicts nothing, because messages in random order would then
- * need a read each: a place that no longer fits stays unknown. Read-only and thread-safe.
+ * Looks up the cancels of many messages, in any order. The snapshot reads each {@link MarkerPlace} at most once, so it misses later cancels. It evicts nothing, because messages in random order would then need one read each. Once its memory is full, further places remain unknown. Read-only and thread-safe.
  */
 public final class MarkerSnapshot {
   /** An estimate of the memory for a place, apart from its markers. */
@@ -54,7 +52,7 @@ public final class MarkerSnapshot {
   /**
    * @param pages see {@link MarkerStore#read}
    * @param logs see {@link MarkerStore#readTopicLogs}
-   * @param maxBytes each running read can exceed it by one page
+   * @param maxBytes the memory limit, which each running read can exceed by one page
    */
   public MarkerSnapshot(
       Function<MarkerRange, MarkerPage> pages,

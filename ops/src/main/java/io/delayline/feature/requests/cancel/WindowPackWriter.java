@@ -48,7 +48,9 @@ final class WindowPackWriter {
     }
   }
 
-  /** After a failure, the markers stay in the buffer. */
+  /**
+   * Writes the buffered markers. If a write fails, they stay in the buffer.
+   */
   synchronized void flush() {
     bytes = 0;
     List<MarkerPack> packs = new ArrayList<>();

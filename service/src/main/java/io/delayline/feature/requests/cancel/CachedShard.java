@@ -16,9 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The markers of one shard, wherever they are stored. It reads the log and the window before the
- * shard's own key. That is the direction in which markers move, so it misses no marker that a tick
- * is moving. Thread-safe.
+ * The markers of one shard, wherever they are stored. The shard's own key is the last {@link MarkerLevel}, so it is read after the {@link UnmovedMarkers} of the earlier levels. Thread-safe.
  */
 final class CachedShard {
   /**
@@ -119,7 +117,9 @@ final class CachedShard {
         });
   }
 
-  /** Returns the markers for a subject that has no next read, unless they were evicted. */
+  /**
+   * Returns the cached markers of a subject, or empty if they were evicted. Call it once {@link #nextRead} returns empty.
+   */
   Optional<List<MarkerIndex>> cached(CancelKey subject) {
     List<MarkerIndex> indexes = new ArrayList<>();
     for (MarkerCache cache : cachesOf(subject)) {
@@ -132,7 +132,9 @@ final class CachedShard {
     return Optional.of(indexes);
   }
 
-  /** Like {@link #cached}, but blocks to scan for evicted markers. The subjects have one target. */
+  /**
+   * Returns the markers of subjects that have the same target. Blocks to scan the table if their markers were evicted.
+   */
   List<MarkerIndex> read(List<CancelKey> subjects) {
     return MarkerCache.read(cachesOf(subjects.getFirst()), subjects);
   }

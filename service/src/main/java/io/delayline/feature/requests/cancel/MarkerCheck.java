@@ -8,10 +8,8 @@ import io.micrometer.core.instrument.Counter;
 import java.util.function.Consumer;
 
 /**
- * Decides from the markers of its due second whether a message is cancelled. Only {@link
- * CancelDecider#extendToDefinition} adds a marker after that second is closed, so an occurrence
- * that is cancelled for another definition needs a read of its own. Thread-safe.
- *
+ * Decides whether a message is cancelled, from the cached markers of its due second. Only {@link CancelDecider#extendToDefinition} adds a marker after a second is closed, and the cache can lack that marker. An occurrence that was cancelled under another definition therefore needs a separate read. Thread-safe.
+ * 
  * @param suppressed counts suppressed messages, including duplicates
  */
 record MarkerCheck(

@@ -11,7 +11,10 @@ import java.util.Set;
  * Thread-safe.
  */
 final class MarkerMemory {
-  /** Longer than the read of the largest second, during which its other caches are not used. */
+  /**
+   * A cache is evicted after this idle time. It must exceed the time to read the largest second,
+   * because that second's other caches are idle during the read.
+   */
   private static final Duration MAX_IDLE = Duration.ofMinutes(10);
 
   private static final class Usage {

@@ -29,10 +29,15 @@ import java.util.function.Supplier;
  * read. Thread-safe.
  */
 final class MarkerReadScheduler {
-  /** Each holds up to four pages of 1 MB. */
+  /**
+   * The maximum number of concurrent reads of past windows. Each holds up to four pages of 1 MB.
+   */
   private static final int PAST_WINDOW_READS = 4;
 
-  /** Enough for all shards of three crowded seconds. */
+  /**
+   * The maximum number of concurrent reads of large groups, which covers all shards of three
+   * seconds.
+   */
   private static final int GROUP_READS = 3 * MarkerPlace.SHARDS;
 
   private record Lookup(
@@ -51,7 +56,7 @@ final class MarkerReadScheduler {
   private final Executor groupReads;
   private final CircuitBreaker breaker = new CircuitBreaker();
 
-  /** A read or scan has an entry while it is scheduled or running. */
+  /** The lookups that wait for each scheduled or running read. */
   private final Map<Object, List<Lookup>> waiting = new HashMap<>();
 
   MarkerReadScheduler(
@@ -64,7 +69,10 @@ final class MarkerReadScheduler {
     this.groupReads = new BoundedExecutor(executors.longReads(), GROUP_READS);
   }
 
-  /** Calls one of the callbacks once: on this thread if the markers are cached. */
+  /**
+   * Looks up a subject's markers, and calls exactly one of the callbacks. The callback runs on this
+   * thread if the markers are cached.
+   */
   void lookUp(CancelKey subject, Consumer<CancelledMessages> onResult, Consumer<String> onFailure) {
     advance(new Lookup(shards.get(subject.shard()), subject, onResult, onFailure));
   }
@@ -161,7 +169,8 @@ final class MarkerReadScheduler {
           read.run();
           return true;
         };
-    // As the breaker's probe, the read of a group would block all other reads for too long.
+    // The read of a group bypasses the circuit breaker. If it became the breaker's probe, it would
+    // block all other reads for too long.
     Supplier<Boolean> guarded = reads.equals(groupReads) ? call : () -> withCircuitBreaker(call);
     execute(reads, guarded, _ -> lookups.get().forEach(onSuccess), fail);
   }

@@ -20,7 +20,8 @@ import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /**
- * What the {@link MarkerCache caches} of one replica or query share. Thread-safe.
+ * The store, limits and threads that the {@link MarkerCache caches} of one replica or query share.
+ * Thread-safe.
  *
  * @param decide returns a page without the single markers that are not in effect
  */
@@ -36,7 +37,7 @@ record MarkerSource(
   private static final Backoff BULK_BACKOFF =
       new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(2));
 
-  /** After this many throttled calls for one page, a bulk read competes like any other. */
+  /** After this many throttled calls for one page, a bulk read falls back to the normal retries. */
   private static final int MAX_BULK_CALLS = 10;
 
   /** The usual size of a single marker's item. */

@@ -15,7 +15,10 @@ public interface MarkerWriter {
    */
   boolean tryWrite(CancelMarker marker, Instant requested);
 
-  /** Returns the effective markers of a subject for which a marker did not take effect. */
+  /**
+   * Returns the effective markers of a subject. Call it after {@link #tryWrite} has returned false
+   * for that subject.
+   */
   CancelledMessages cancelsOf(CancelKey subject);
 
   /**

@@ -10,10 +10,11 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Finds the delivered messages for which a later cancel names another millisecond of their due
- * second. Such a marker can be in any shard of that second. One read at a time loads the missing
- * shards, and no delivery waits for it. A message is not examined if that read fails, if too many
- * wait for it, or if its target has a large group of markers that is not cached. Thread-safe.
+ * Detects cancels that missed their message because they name the right due second but the wrong
+ * millisecond. The marker of such a cancel can be in any shard of that second. Uncached shards are
+ * read one at a time in the background, so no delivery waits for them. A message is skipped if that
+ * read fails, if too many messages wait for it, or if its target has a large group of markers that
+ * is not cached. Thread-safe.
  */
 final class MissedCancelDetector {
 
@@ -25,7 +26,7 @@ final class MissedCancelDetector {
   private final MarkerReadScheduler reads;
   private final CancelReporter reporter;
 
-  /** By due second. */
+  /** The delivered messages that wait for a read, by their due epoch second. */
   private final NavigableMap<Long, List<Delivery>> waiting = new TreeMap<>();
 
   private int waitingCount;

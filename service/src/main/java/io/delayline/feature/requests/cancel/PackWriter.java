@@ -26,10 +26,13 @@ final class PackWriter {
   /** A move uses at most half the write capacity of a key, which is 1,000 KB a second. */
   private static final long BYTES_PER_MILLI = 500;
 
-  /** A key may get this far ahead of its rate, so that copies and deletes overlap. */
+  /**
+   * The writes to a key may run this far ahead of the rate limit, so that copies and deletes can
+   * overlap.
+   */
   private static final long CREDIT_MILLIS = 500;
 
-  /** Limits the effect of a clock that is set back. A full batch needs less. */
+  /** Caps a pause in case the clock is set back. The pause after a full batch is shorter. */
   private static final long MAX_PAUSE_MILLIS = 4_000;
 
   private static final int MAX_CALLS_WITHOUT_PROGRESS = 3;
@@ -38,7 +41,7 @@ final class PackWriter {
   private final Supplier<Sleeper> sleepers;
   private final BooleanSupplier isStopping;
 
-  /** The epoch millisecond until which the rate of a key is used up. */
+  /** For each key, the epoch millisecond until which earlier writes have used up its rate limit. */
   private final Map<MarkerPlace, Long> busyUntil = new HashMap<>();
 
   PackWriter(InstantSource wall, Supplier<Sleeper> sleepers, BooleanSupplier isStopping) {

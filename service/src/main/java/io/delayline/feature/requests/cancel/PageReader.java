@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
  * time.
  */
 final class PageReader {
-  /** The most rounds without a page while the table throttles. Each retries for about a second. */
+  /**
+   * A read fails after this many consecutive throttled rounds without progress. Each round retries
+   * for about a second.
+   */
   private static final int MAX_THROTTLED_ROUNDS = 4;
 
   /** Consumes a page. */
@@ -95,7 +98,10 @@ final class PageReader {
     }
   }
 
-  /** A returned supplier throws if its read failed. */
+  /**
+   * Reads one page of each range. Each returned supplier gives its page, or throws the failure of
+   * its read.
+   */
   private List<Supplier<MarkerPage>> readInParallel(List<MarkerRange> ranges) {
     if (ranges.size() == 1) {
       return List.of(read(ranges.getFirst()));

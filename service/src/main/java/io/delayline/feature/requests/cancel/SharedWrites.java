@@ -19,7 +19,7 @@ interface SharedWrites {
     /** Nothing remains, because the marker is in effect. */
     record InEffect() implements Result {}
 
-    /** This marker has the same effect and was stored in time, but must still be decided. */
+    /** An equivalent marker was stored in time, and the caller must still decide it. */
     record Undecided(CancelMarker written) implements Result {}
 
     /** The {@link MarkerWriter} must write the marker. */

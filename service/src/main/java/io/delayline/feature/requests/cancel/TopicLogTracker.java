@@ -57,13 +57,16 @@ public final class TopicLogTracker {
     }
   }
 
-  /** Returns false if brokers have set all the timestamps that this replica has read. */
+  /**
+   * Returns whether timestamps may come from the clocks of producers. Returns false if brokers have
+   * set all the timestamps that this replica has read.
+   */
   public boolean mayBeSkewed() {
     return hasCreateTime || sightings.isEmpty();
   }
 
   /**
-   * Returns the order. Calls the table only at first, and after a log was observed.
+   * Returns the write order. Calls the table only on first use, and after a log was observed.
    *
    * @throws ServiceUnavailableException if the table is unavailable
    */

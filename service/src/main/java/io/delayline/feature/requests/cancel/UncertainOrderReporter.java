@@ -14,7 +14,7 @@ import java.util.SequencedSet;
 import java.util.Set;
 
 /**
- * Reports the requests whose result rests on a guess. If a request and its message are written to
+ * Reports the requests whose order relative to their message is unknown. If both are written to
  * different partitions at the same time, nothing shows which one the application sent first.
  * Thread-safe.
  */
@@ -34,7 +34,10 @@ public final class UncertainOrderReporter {
   private final RateLimitedLogger warnings;
   private final InstantSource wall;
 
-  /** The lookups of both records can find a pair, and a lookup can be repeated. */
+  /**
+   * The recently reported pairs. They prevent a second report when the other record's lookup, or a
+   * repeated lookup, finds the same pair.
+   */
   private final SequencedSet<Set<RecordPosition>> recentPairs = new LinkedHashSet<>();
 
   // The latest ids with each result, and until when the problem names them.

@@ -27,7 +27,9 @@ final class UnmovedMarkers {
   private final SingleFlight reads;
   private volatile Progress done;
 
-  /** What is being read. A failed read leaves it to the next one. */
+  /**
+   * The read in progress. If it fails, the next call continues it.
+   */
   private @Nullable Progress next;
 
   /**
@@ -47,7 +49,9 @@ final class UnmovedMarkers {
     return second < known.end() ? Optional.of(known.caches()) : Optional.empty();
   }
 
-  /** Closes an epoch second, and reads the log and then the window, but for their large groups. */
+  /**
+   * Closes an epoch second, and reads the log and the window. Large groups are skipped.
+   */
   void read(long second) {
     reads.runUntil(() -> second < done.end(), () -> advance(second));
   }

@@ -24,10 +24,16 @@ record WritePathChooser(
     CancelPolicy policy)
     implements SharedWrites {
 
-  /** With a margin of this many tick periods, a tick moves a packed marker before it is read. */
+  /**
+   * A marker is packed only with a margin of this many tick periods, so that a tick moves it before
+   * it is read.
+   */
   private static final int MIN_TICKS = 2;
 
-  /** A marker with less time than this must not wait for others, or make their pack too late. */
+  /**
+   * The time that the write of a pack may take. A marker with less time left is not packed, because
+   * it could make the whole pack too late.
+   */
   private static final Duration PACK_WRITE_TIME = Duration.ofSeconds(2);
 
   @Override
@@ -67,9 +73,9 @@ record WritePathChooser(
   }
 
   /**
-   * The margin counts from the request's timestamp, because the other writes take a call for each
-   * marker. A lagging replica that changed to them would fall further behind. Readers find its
-   * markers in the log if no tick has moved them.
+   * Returns whether a marker may be packed. The margin counts from the request's timestamp, so that
+   * a lagging replica keeps packing. The other write paths take one call for each marker, and would
+   * increase the lag. If no tick moves the pack in time, readers find it in the log.
    */
   private boolean hasTimeForPack(Instant requestedAt, Instant now, Instant windowStart) {
     Instant marginStart = windowStart.minus(policy.tickPeriod().multipliedBy(MIN_TICKS));

@@ -18,13 +18,22 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class SharedIndexReads {
   private static final int MIN_IDS = 2;
 
-  /** DynamoDB returns up to ten items in a page, and a full page can need a further call. */
+  /**
+   * The number of entries that one call is planned to return. DynamoDB returns up to ten items in a
+   * page, and a full page can need a further call.
+   */
   private static final int EXPECTED_ENTRIES = 9;
 
-  /** Beyond this, separate queries take fewer calls, because they read only the latest entries. */
+  /**
+   * The maximum number of entries in a shared read. For more, separate queries take fewer calls,
+   * because they read only the latest entries.
+   */
   static final int MAX_ENTRIES = 30;
 
-  /** A useless read is followed by this many that are skipped, which limits the wasted units. */
+  /**
+   * The number of shared reads that are skipped after one gave no result. This limits the wasted
+   * read units.
+   */
   static final int SKIPPED_AFTER_MISS = 20;
 
   private static final int MAX_LONG_HISTORIES = 1_000;
@@ -32,7 +41,10 @@ final class SharedIndexReads {
   private final IdIndexStore store;
   private final AtomicInteger readsToSkip = new AtomicInteger();
 
-  /** The ids that have filled a page. One busy id must not spoil the reads of all others. */
+  /**
+   * The ids whose entries have filled a page. They are queried separately, so that they do not push
+   * shared reads over the limit.
+   */
   private final SequencedSet<IndexKey> longHistories = new LinkedHashSet<>();
 
   SharedIndexReads(IdIndexStore store) {

@@ -11,12 +11,15 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * The requests that have overtaken unread messages of their partition, and have no result yet. They
- * do not report "not found", because one of those messages may be theirs. That message then reports
- * the result when it is indexed. Thread-safe.
+ * The requests that were applied ahead of unread messages of their partition, and have no result
+ * yet. Such a request does not report "not found", because its message may be among the unread
+ * ones. The result is reported when that message is indexed. Thread-safe.
  */
 public final class UnansweredRequests {
-  /** Each takes about 400 bytes. Further requests that find nothing get no event. */
+  /**
+   * The maximum number of tracked requests, at about 400 bytes each. A further request gets no
+   * event if it finds no message.
+   */
   private static final int MAX_ENTRIES = 20_000;
 
   private static final Comparator<RecordOrigin> BY_OFFSET =
@@ -33,14 +36,15 @@ public final class UnansweredRequests {
   }
 
   /**
-   * Adds a request that polling will read again, before it starts. The caller limits their number.
+   * Adds a request that intake will read again. Call it before the request starts. The caller
+   * limits the number of such requests.
    */
   public synchronized void addDeferred(IndexOperation request) {
     request.withholdNotFound();
     deferred.add(request.entry().position().origin());
   }
 
-  /** Adds a request that polling will skip, before it starts. */
+  /** Adds a request that intake will not read again. Call it before the request starts. */
   public synchronized void addReadAhead(IndexOperation request) {
     request.withholdNotFound();
     if (readAhead.size() < MAX_ENTRIES) {

@@ -9,7 +9,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The records that this replica has read, but not yet stored in the index. Failed writes can
- * reorder the records of one id and partition, which matters in the two cases below. Thread-safe.
+ * reorder the records of one id and partition. {@link #originalOf} and {@link #messageBefore} find
+ * the earlier records that a request depends on. Thread-safe.
  */
 final class UnwrittenEntries {
   private final Map<IdInPartition, NavigableMap<Long, IndexOperation>> byOffset = new HashMap<>();
@@ -58,7 +59,8 @@ final class UnwrittenEntries {
   }
 
   /**
-   * Returns the last message before a request. Without it, the request would report "not found".
+   * Returns the last unwritten message before a request. The request would report "not found" if it
+   * ran before that message is stored.
    */
   synchronized Optional<IndexOperation> messageBefore(IndexEntry request) {
     return Optional.ofNullable(byOffset.get(IdInPartition.of(request)))

@@ -38,7 +38,7 @@ public record MarkerPack(MarkerPlace place, String sortKey, MarkerState state, b
   /**
    * Returns undecided packs under new keys, which no other write can have.
    *
-   * @param groupMarkers the fewest markers that form a {@link MarkerGroup}
+   * @param groupMarkers the minimum number of markers in a {@link MarkerGroup}
    */
   public static List<MarkerPack> forLog(
       List<CancelMarker> markers, RandomGenerator random, int groupMarkers) {
@@ -69,7 +69,11 @@ public record MarkerPack(MarkerPlace place, String sortKey, MarkerState state, b
     return copies(place, markers, GROUP_MARKERS);
   }
 
-  /** Like the other {@code copies}, with the fewest markers that form a {@link MarkerGroup}. */
+  /**
+   * Returns cancelled packs for a window or a second, with a custom threshold for groups.
+   *
+   * @param groupMarkers a target with at least this many markers gets its own {@link MarkerGroup}
+   */
   public static List<MarkerPack> copies(
       MarkerPlace place, List<CancelMarker> markers, int groupMarkers) {
     List<MarkerPack> packs = new ArrayList<>();

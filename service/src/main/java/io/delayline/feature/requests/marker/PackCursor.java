@@ -62,7 +62,7 @@ final class PackCursor {
     return index + 1;
   }
 
-  /** Returns -1 if the range has another character. */
+  /** Parses a decimal number. Returns -1 if the range contains a character that is not a digit. */
   private long digits(int from, int to) {
     long number = 0;
     for (int i = from; i < to; i++) {

@@ -33,8 +33,8 @@ public record StoredMarker(String subject, RecordPosition upTo) {
   }
 
   /**
-   * Returns at most 530 bytes. The id is length-prefixed because it can contain any character, and
-   * no subject may be a prefix of another.
+   * Encodes a key in at most 530 bytes. The id is length-prefixed because it can contain any
+   * character, and no subject may be a prefix of another.
    */
   static String subjectOf(CancelKey key) {
     return key.due().toEpochMilli() + " " + targetAndIdOf(key);
