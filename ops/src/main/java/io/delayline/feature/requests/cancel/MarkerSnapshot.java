@@ -1,5 +1,6 @@
 package io.delayline.feature.requests.cancel;
 
+import io.delayline.feature.requests.marker.MarkerLevel;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.MarkerIndex;
@@ -76,7 +77,8 @@ public final class MarkerSnapshot {
   /** Returns empty if the answer depends on a place that is unknown. */
   Optional<Boolean> isCancelled(CancelKey subject, RecordPosition position) {
     List<CancelMarker> markers = new ArrayList<>();
-    for (MarkerPlace place : inOrderOfMoves(subject.shard())) {
+    MarkerShard shard = subject.shard();
+for (MarkerPlace place : MarkerLevel.inReadOrder(level -> level.placesOf(shard))) {
       Optional<MarkerIndex> index = indexOf(place);
       if (index.isEmpty()) {
         // A marker that could not be read might show that a known marker is only a repeat.
@@ -94,13 +96,7 @@ public final class MarkerSnapshot {
         !markers.isEmpty() && new CancelledMessages(subject, markers, order()).contains(position));
   }
 
-  /** Reading in this order finds a marker that a replica moves meanwhile. */
-  private static List<MarkerPlace> inOrderOfMoves(MarkerShard key) {
-    List<MarkerPlace> ordered = new ArrayList<>(MarkerPlace.Log.all());
-    ordered.addAll(MarkerPlace.Window.allOf(key.second()));
-    ordered.add(key);
-    return ordered;
-  }
+  
 
   WriteOrder order() {
     orderRead.runUntil(() -> order != null, () -> order = new WriteOrder(logs.get()));

@@ -1,5 +1,6 @@
 package io.delayline.feature.requests.cancel;
 
+import io.delayline.feature.requests.marker.MovingMarker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -103,17 +104,10 @@ class MarkerSnapshotTest {
     assertThat(snapshot(Long.MAX_VALUE).cancels(message(1, 0))).isFalse();
   }
 
-  @Test
-  void findsAMarkerThatIsMovedMeanwhile() {
-    CancelMarker marker = marker(message(1, 0));
-    List<MarkerPack> packs = MarkerPack.copies(window(marker), List.of(marker));
-    put(packs);
-    store.during(
-        Call.READ_WINDOW,
-        () -> {
-          put(MarkerPack.copies(marker.shard(), List.of(marker)));
-          store.deletePacks(packs);
-        });
+    @ParameterizedTest
+  @EnumSource(MovingMarker.class)
+void findsAMarkerThatIsMovedMeanwhile(MovingMarker marker) {
+marker.cancel(store, message(1, 0));
 
     assertThat(snapshot.cancels(message(1, 0))).isTrue();
   }

@@ -3,6 +3,7 @@ package io.delayline.feature.requests.cancel;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.MarkerIndex;
+import io.delayline.feature.requests.marker.MarkerLevel;
 import io.delayline.feature.requests.marker.MarkerRange;
 import io.delayline.feature.requests.marker.MarkerShard;
 import io.delayline.order.WriteOrder;
@@ -16,7 +17,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The markers of one shard, wherever they are stored. The shard's own key is the last {@link MarkerLevel}, so it is read after the {@link UnmovedMarkers} of the earlier levels. Thread-safe.
+ * The markers of one shard, wherever they are stored. The shard's own key is the last {@link
+ * MarkerLevel}, so it is read after the {@link UnmovedMarkers} of the earlier levels. Thread-safe.
  */
 final class CachedShard {
   /**
@@ -118,7 +120,8 @@ final class CachedShard {
   }
 
   /**
-   * Returns the cached markers of a subject, or empty if they were evicted. Call it once {@link #nextRead} returns empty.
+   * Returns the cached markers of a subject, or empty if they were evicted. Call it once {@link
+   * #nextRead} returns empty.
    */
   Optional<List<MarkerIndex>> cached(CancelKey subject) {
     List<MarkerIndex> indexes = new ArrayList<>();
@@ -133,7 +136,8 @@ final class CachedShard {
   }
 
   /**
-   * Returns the markers of subjects that have the same target. Blocks to scan the table if their markers were evicted.
+   * Returns the markers of subjects that have the same target. Blocks to scan the table if their
+   * markers were evicted.
    */
   List<MarkerIndex> read(List<CancelKey> subjects) {
     return MarkerCache.read(cachesOf(subjects.getFirst()), subjects);

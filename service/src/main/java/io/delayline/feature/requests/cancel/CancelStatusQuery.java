@@ -1,5 +1,6 @@
 package io.delayline.feature.requests.cancel;
 
+import io.delayline.feature.requests.marker.MarkerLevel;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.MarkerPage;
@@ -35,12 +36,7 @@ import org.jspecify.annotations.Nullable;
 public class CancelStatusQuery {
   private static final int HEAP_DIVISOR = 3;
 
-  /**
-   * The packs of a window and of its seconds. They are discarded together, because a marker that is
-   * being moved is found only if its window is read before its second.
-   */
-  private record WindowPacks(
-      long start, MarkerCache log, MarkerCache window, Map<MarkerShard, MarkerCache> shards) {}
+  
 
   /**
    * An effective cancel.
@@ -60,7 +56,12 @@ public class CancelStatusQuery {
 
   private final MarkerStore store;
   private final MarkerSource source;
-  private @Nullable WindowPacks latest;
+  
+  /** The packs of the log, of one window and of that window's seconds. */
+  private final Map<List<MarkerPlace>, MarkerCache> cachedPacks = new HashMap<>();
+
+  /** The first epoch second of the cached window. */
+  private long windowStart;
 
   public CancelStatusQuery(MarkerStore store, Supplier<Sleeper> sleepers) {
     this(store, sleepers, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
@@ -152,18 +153,18 @@ public class CancelStatusQuery {
 
   private synchronized List<MarkerCache> cachesOf(MarkerShard key) {
     long start = MarkerPlace.Window.startOf(key.second());
-    WindowPacks packs = latest;
-    if (packs == null || packs.start() != start) {
-      MarkerCache log = packs == null ? newCache(MarkerPlace.Log.all()) : packs.log();
-      packs =
-          new WindowPacks(start, log, newCache(MarkerPlace.Window.allOf(start)), new HashMap<>());
-      latest = packs;
+    if (start != windowStart) {
+      // The seconds are discarded with their window, because they must be read after it.
+      MarkerCache log = cacheOf(MarkerPlace.Log.all());
+      cachedPacks.values().retainAll(List.of(log));
       source.memory().forgetAllBut(log);
+      windowStart = start;
     }
-    return List.of(
-        packs.log(),
-        packs.window(),
-        packs.shards().computeIfAbsent(key, _ -> newCache(List.of(key))));
+    return MarkerLevel.inReadOrder(level -> List.of(cacheOf(level.placesOf(key))));
+  }
+
+  private MarkerCache cacheOf(List<MarkerPlace> places) {
+    return cachedPacks.computeIfAbsent(places, this::newCache);
   }
 
   private MarkerCache newCache(List<MarkerPlace> places) {

@@ -1,5 +1,6 @@
 package io.delayline.feature.requests.cancel;
 
+import io.delayline.feature.requests.marker.MarkerLevel;
 import io.delayline.feature.requests.marker.MarkerPlace;
 import io.delayline.feature.requests.marker.MarkerRange;
 import java.util.List;
@@ -27,9 +28,7 @@ final class UnmovedMarkers {
   private final SingleFlight reads;
   private volatile Progress done;
 
-  /**
-   * The read in progress. If it fails, the next call continues it.
-   */
+  /** The read in progress. If it fails, the next call continues it. */
   private @Nullable Progress next;
 
   /**
@@ -49,9 +48,7 @@ final class UnmovedMarkers {
     return second < known.end() ? Optional.of(known.caches()) : Optional.empty();
   }
 
-  /**
-   * Closes an epoch second, and reads the log and the window. Large groups are skipped.
-   */
+  /** Closes an epoch second, and reads the log and the window. Large groups are skipped. */
   void read(long second) {
     reads.runUntil(() -> second < done.end(), () -> advance(second));
   }
@@ -70,22 +67,32 @@ final class UnmovedMarkers {
   }
 
   private Progress plan(long closedBefore) {
-    long from = done.end();
     long end = Math.min(closedBefore, start + MarkerPlace.Window.SECONDS);
-    List<MarkerPlace> log = MarkerPlace.Log.all();
-    return new Progress(
-        end,
-        from == start
-            ? List.of(
-                newCache(log, place -> MarkerRange.dueBefore(place, end)),
-                newCache(MarkerPlace.Window.allOf(start), MarkerRange::all))
-            : List.of(newCache(log, place -> MarkerRange.dueBetween(place, from, end))));
+    return new Progress(end, MarkerLevel.inReadOrder(level -> unreadCaches(level, end)));
   }
 
-  private MarkerCache newCache(List<MarkerPlace> places, Function<MarkerPlace, MarkerRange> range) {
+  /** Returns what must still be read at one level for the epoch seconds before {@code end}. */
+  private List<MarkerCache> unreadCaches(MarkerLevel level, long end) {
+    long from = done.end();
+    boolean isFirstRead = from == start;
+    return switch (level) {
+      case LOG ->
+          List.of(
+              newCache(
+                  level,
+                  log ->
+                      isFirstRead
+                          ? MarkerRange.dueBefore(log, end)
+                          : MarkerRange.dueBetween(log, from, end)));
+      case WINDOW -> isFirstRead ? List.of(newCache(level, MarkerRange::all)) : List.of();
+      case SECOND -> List.of(); // Each CachedShard reads its own key afterwards.
+    };
+  }
+
+  private MarkerCache newCache(MarkerLevel level, Function<MarkerPlace, MarkerRange> range) {
     return new MarkerCache(
         source,
-        places.stream().map(range).toList(),
+        level.placesOf(start).stream().map(range).toList(),
         second -> MarkerPlace.Window.startOf(second) == start);
   }
 

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * A partition key under which markers are stored. A packed marker moves in one direction: from the
@@ -23,9 +22,7 @@ public sealed interface MarkerPlace permits MarkerPlace.Log, MarkerPlace.Window,
 
   /** Returns every place that can have a marker of this epoch second, in the order of reading. */
   static List<MarkerPlace> allOf(long second) {
-    return Stream.of(Log.all(), Window.allOf(second), MarkerShard.allOf(second))
-        .<MarkerPlace>flatMap(List::stream)
-        .toList();
+    return MarkerLevel.inReadOrder(level -> level.placesOf(second));
   }
 
   static Optional<MarkerPlace> parse(String partitionKey) {
