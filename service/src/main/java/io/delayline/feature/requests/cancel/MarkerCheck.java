@@ -8,8 +8,11 @@ import io.micrometer.core.instrument.Counter;
 import java.util.function.Consumer;
 
 /**
- * Decides whether a message is cancelled, from the cached markers of its due second. Only {@link CancelDecider#extendToDefinition} adds a marker after a second is closed, and the cache can lack that marker. An occurrence that was cancelled under another definition therefore needs a separate read. Thread-safe.
- * 
+ * Decides whether a message is cancelled, from the cached markers of its due second. Only {@link
+ * CancelDecider#extendToDefinition} adds a marker after a second is closed, and the cache can lack
+ * that marker. An occurrence that was cancelled under another definition therefore needs a separate
+ * read. Thread-safe.
+ *
  * @param suppressed counts suppressed messages, including duplicates
  */
 record MarkerCheck(
@@ -31,17 +34,24 @@ record MarkerCheck(
     reads.lookUp(
         subject,
         cancels -> {
-          for (RecordPosition cancel : cancels.cancelRecords()) {
-            uncertainOrder.check(
-                subject.topic(),
-                subject.id().delayId(),
-                cancel,
-                position,
-                !cancels.order().isAfter(position, cancel));
+          if (!cancels.markers().isEmpty()) {
+            reportUncertainOrder(cancels, position);
           }
           conclude(subject, position, cancels.contains(position), callback);
         },
         failing(callback));
+  }
+
+  private void reportUncertainOrder(CancelledMessages cancels, RecordPosition message) {
+    CancelKey subject = cancels.subject();
+    for (RecordPosition cancel : cancels.cancelRecords()) {
+      uncertainOrder.check(
+          subject.topic(),
+          subject.id().delayId(),
+          cancel,
+          message,
+          !cancels.order().isAfter(message, cancel));
+    }
   }
 
   @Override
