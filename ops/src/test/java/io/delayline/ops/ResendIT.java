@@ -190,7 +190,7 @@ class ResendIT {
         .atMost(TIMEOUT)
         .untilAsserted(() ->
             assertThat(index.latest(target, id, 10))
-                .filteredOn(message -> !index.cancelled().test(message) && daysAhead(message) > 0)
+                .filteredOn(message -> !message.isCancelled(index.client().cancels()) && daysAhead(message) > 0)
                 .map(ResendIT::daysAhead)
                 .containsExactlyInAnyOrder(days));
   }

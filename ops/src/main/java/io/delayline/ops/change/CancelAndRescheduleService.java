@@ -43,7 +43,7 @@ public record CancelAndRescheduleService(
    *     index
    */
   public ChangeResult cancel(String topic, String id, @Nullable Instant due) {
-    return new MessageCanceller(client, sender(client)).cancel(topic, id, due);
+    return new MessageCanceller(sender(client)).cancel(topic, id, due);
   }
 
   /**
@@ -51,7 +51,7 @@ public record CancelAndRescheduleService(
    * relay no longer accepts requests for the target, this stops the series in the table.
    */
   public ChangeResult stopSeries(String topic, String id) {
-    return new SeriesCanceller(client, sender(client)).stop(topic, id);
+    return new SeriesCanceller(sender(client)).stop(topic, id);
   }
 
   /**
@@ -60,7 +60,7 @@ public record CancelAndRescheduleService(
    * @param due as for {@link #cancel}
    */
   public ChangeResult reschedule(String topic, String id, @Nullable Instant due, Instant newDue) {
-    return new MessageRescheduler(client, sender(client)).reschedule(topic, id, due, newDue);
+    return new MessageRescheduler(sender(client)).reschedule(topic, id, due, newDue);
   }
 
   /**

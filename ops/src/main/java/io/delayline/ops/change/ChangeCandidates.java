@@ -111,6 +111,11 @@ record ChangeCandidates(
     return selector.delayId();
   }
 
+  /** Returns whether a request at this time comes before the message's cancel window. */
+  boolean isInTimeFor(IndexedMessage message, Instant requestedAt) {
+    return message.due().isAfter(requestedAt.plus(client.config().cancellation().window()));
+  }
+
   /** Whether the request names no due time. A single retry is named by its due time. */
   boolean byId() {
     return selector.isWholeId();
@@ -167,7 +172,8 @@ record ChangeCandidates(
   }
 
   /**
-   * Returns the delay topic for the request. The message's own topic is preferred, because the delay topic also determines the dead-letter topic.
+   * Returns the delay topic for the request. The message's own topic is preferred, because the
+   * delay topic also determines the dead-letter topic.
    */
   String delayTopic() {
     var topics = new DelayTopicSelector(client.config());

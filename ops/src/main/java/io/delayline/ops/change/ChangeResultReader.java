@@ -1,5 +1,6 @@
 package io.delayline.ops.change;
 
+import io.delayline.feature.requests.cancel.CancelStatusQuery;
 import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.model.ApplicationId;
 import io.delayline.ops.change.ChangeResult.AffectedMessage;
@@ -26,7 +27,9 @@ import org.jspecify.annotations.Nullable;
 record ChangeResultReader(ChangeCandidates before) {
 
   /**
-   * Reads the result, or returns empty while a message is undecided. The relay closes a second before it refuses a cancel. A message without a marker is therefore undecided while its second is open, even if it is overdue.
+   * Reads the result, or returns empty while a message is undecided. The relay closes a second
+   * before it refuses a cancel. A message without a marker is therefore undecided while its second
+   * is open, even if it is overdue.
    */
   Optional<ChangeResult> read(
       RecordPosition request, RecordPosition upTo, @Nullable Instant movedTo) {
@@ -77,8 +80,9 @@ record ChangeResultReader(ChangeCandidates before) {
                 order.isAfter(upTo, message.position()) && !before.cancelled().contains(message))
             .toList();
     long closedBefore = client.cancelWatermark();
+    CancelStatusQuery cancels = client.cancels();
     Iterator<Boolean> cancelled =
-        ConcurrentReads.map(covered, new IndexedMessageLookup(client).cancelled()::test).iterator();
+        ConcurrentReads.map(covered, message -> message.isCancelled(cancels)).iterator();
     ChangeOutcome success = movedTo == null ? ChangeOutcome.CANCELLED : ChangeOutcome.MOVED;
     List<AffectedMessage> affected = new ArrayList<>();
     for (IndexedMessage message : covered) {
@@ -108,8 +112,8 @@ record ChangeResultReader(ChangeCandidates before) {
 
   /** Whether a message cannot be cancelled although the request was in time. */
   private boolean hasLateTimestamp(List<IndexedMessage> messages, RecordPosition request) {
-    Instant earliest = request.timestamp().plus(before.client().config().cancellation().window());
     return messages.stream()
-        .anyMatch(message -> !message.canBeCancelled() && message.due().isAfter(earliest));
+        .anyMatch(message ->
+            !message.canBeCancelled() && before.isInTimeFor(message, request.timestamp()));
   }
 }

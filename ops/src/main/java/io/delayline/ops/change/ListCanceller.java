@@ -23,9 +23,7 @@ import java.util.stream.Gatherers;
  * waits for a result, so that lag in the replicas makes no request late.
  */
 record ListCanceller(ChangeRequestSender sender, String topic) {
-  /**
-   * The number of ids that are looked up before their requests are written.
-   */
+  /** The number of ids that are looked up before their requests are written. */
   private static final int BATCH_SIZE = 1_000;
 
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
@@ -77,8 +75,7 @@ record ListCanceller(ChangeRequestSender sender, String topic) {
   private CancelPlan plan(String id, boolean dryRun, ConcurrentWrites writes) {
     try {
       ChangeCandidates found = find(id);
-      CancelPlan plan =
-          new MessageCanceller(sender.client(), sender).plan(found, writes::mayInclude);
+      CancelPlan plan = new MessageCanceller(sender).plan(found, writes::mayInclude);
       return dryRun && !plan.requests().isEmpty()
           ? CancelPlan.withoutRequest(predict(found))
           : plan;
@@ -89,7 +86,8 @@ record ListCanceller(ChangeRequestSender sender, String topic) {
   }
 
   /**
-   * Looks up an id, and retries until the timeout, because the list's earlier requests can overload the table.
+   * Looks up an id, and retries until the timeout, because the list's earlier requests can overload
+   * the table.
    */
   private ChangeCandidates find(String id) {
     Deadline deadline = Deadline.after(sender.timeout());
@@ -114,10 +112,9 @@ record ListCanceller(ChangeRequestSender sender, String topic) {
       return found.nothingPending(null);
     }
     Instant now = Instant.now();
-    Instant earliest = now.plus(sender.client().config().cancellation().window());
     return found.active().stream()
             .filter(message -> message.due().isAfter(now))
-            .allMatch(message -> message.canBeCancelled() && message.due().isAfter(earliest))
+            .allMatch(message -> message.canBeCancelled() && found.isInTimeFor(message, now))
         ? ChangeResult.of(ChangeOutcome.CANCELLED, null, "The message would be cancelled.")
         : ChangeResult.of(
             ChangeOutcome.TOO_LATE,

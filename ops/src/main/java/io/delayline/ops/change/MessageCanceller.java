@@ -5,7 +5,6 @@ import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.model.ApplicationId;
 import io.delayline.model.MessageId;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.OperatorRecords;
 import io.delayline.ops.find.IdSummary;
 import io.delayline.order.RecordPosition;
@@ -18,10 +17,10 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.jspecify.annotations.Nullable;
 
 /** Cancels messages with the same records as any producer, and waits for the result. */
-record MessageCanceller(DeploymentClient client, ChangeRequestSender sender) {
+record MessageCanceller(ChangeRequestSender sender) {
 
   ChangeResult cancel(String topic, String id, @Nullable Instant due) {
-    CancelPlan plan = plan(ChangeCandidates.find(client, topic, id, due), _ -> true);
+    CancelPlan plan = plan(ChangeCandidates.find(sender.client(), topic, id, due), _ -> true);
     return plan.resultFrom(sender.await(sender.write(plan.requests())).iterator());
   }
 
@@ -34,7 +33,7 @@ record MessageCanceller(DeploymentClient client, ChangeRequestSender sender) {
   CancelPlan plan(ChangeCandidates found, Predicate<ApplicationId> mayHaveNewMessages) {
     CancelPlan plan = uncheckedPlan(found, mayHaveNewMessages);
     return plan.requests().stream()
-        .flatMap(request -> request.rejectionBy(client.config().recordDecoder()).stream())
+        .flatMap(request -> request.rejectionBy(sender.client().config().recordDecoder()).stream())
         .findFirst()
         .map(CancelPlan::withoutRequest)
         .orElse(plan);
@@ -71,7 +70,8 @@ record MessageCanceller(DeploymentClient client, ChangeRequestSender sender) {
   }
 
   /**
-   * Plans one request for each pending due time, because several retries can have the same attempt number.
+   * Plans one request for each pending due time, because several retries can have the same attempt
+   * number.
    */
   private CancelPlan cancelByDueTimes(ChangeCandidates found, DelayedRecordFactory records) {
     Instant now = Instant.now();
@@ -113,8 +113,12 @@ record MessageCanceller(DeploymentClient client, ChangeRequestSender sender) {
   /** Whether a message that is not in the table may have been promoted to SQS. */
   private boolean mayBeQueued(Instant due) {
     long rowSecond =
-        client.slices().map(slices -> slices.schedule().windowOf(due)).orElse(due.getEpochSecond());
-    return client.progress().stream()
+        sender
+            .client()
+            .slices()
+            .map(slices -> slices.schedule().windowOf(due))
+            .orElse(due.getEpochSecond());
+    return sender.client().progress().stream()
         .anyMatch(progress -> rowSecond < progress.snapshot().frontier().second());
   }
 
@@ -122,8 +126,8 @@ record MessageCanceller(DeploymentClient client, ChangeRequestSender sender) {
     Instant due = subject.id().due();
     // The marker of a late request has an earlier timestamp, so it does not cover the request.
     boolean isInEffect =
-        client.cancels().isCancelled(subject, request)
-            || client.cancels().markersOf(subject, Optional.empty()).stream()
+        sender.client().cancels().isCancelled(subject, request)
+            || sender.client().cancels().markersOf(subject, Optional.empty()).stream()
                 .anyMatch(marker -> marker.position().origin().equals(request.origin()));
     return isInEffect
         ? ChangeResult.of(

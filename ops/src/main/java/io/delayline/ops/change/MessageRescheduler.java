@@ -12,14 +12,13 @@ import io.delayline.model.HeaderNames;
 import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.HeaderProperty;
 import io.delayline.model.SourceRecord;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.OperatorRecords;
 import io.delayline.ops.find.MessageContentReader;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.UpToParameter;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -27,7 +26,7 @@ import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
 
 /** Replaces a pending message with a copy that has another due time, and waits for the result. */
-record MessageRescheduler(DeploymentClient client, ChangeRequestSender sender) {
+record MessageRescheduler(ChangeRequestSender sender) {
 
   private static final ChangeResult SERIES_NOT_MOVED =
       ChangeResult.of(
@@ -38,43 +37,37 @@ record MessageRescheduler(DeploymentClient client, ChangeRequestSender sender) {
               + " message with another id.");
 
   ChangeResult reschedule(String topic, String id, @Nullable Instant due, Instant newDue) {
-    ChangeCandidates found = ChangeCandidates.find(client, topic, id, due);
+    ChangeCandidates found = ChangeCandidates.find(sender.client(), topic, id, due);
     if (found.series().isPresent() || found.active().stream().anyMatch(IndexedMessage::series)) {
       return SERIES_NOT_MOVED;
     }
 
-    Duration window = client.config().cancellation().window();
-    Instant earliest = Instant.now().plus(window);
-    Optional<IndexedMessage> pending =
-        found.active().stream().filter(message -> message.due().isAfter(earliest)).findFirst();
+    Instant now = Instant.now();
+    List<IndexedMessage> movable =
+        found.active().stream().filter(message -> found.isInTimeFor(message, now)).toList();
     // It is too late to cancel, so a replacement would be delivered in addition to the original.
-    if (pending.isEmpty()) {
+    if (movable.isEmpty()) {
       return found.nothingPending(null);
     }
-    if (!found.byId()
-        && found.active().stream()
-                .map(IndexedMessage::due)
-                .filter(earliest::isBefore)
-                .distinct()
-                .count()
-            > 1) {
+    if (!found.byId() && movable.stream().map(IndexedMessage::due).distinct().count() > 1) {
       throw new IllegalArgumentException(
           "Several pending retries have this id. Give the due time of the one to move.");
     }
-    if (!pending.get().canBeCancelled()) {
+    IndexedMessage pending = movable.getFirst();
+    if (!pending.canBeCancelled()) {
       return ChangeResult.of(
           ChangeOutcome.TOO_LATE, null, ChangeResult.LATE_TIMESTAMP + " Nothing was changed.");
     }
-    Instant written = pending.get().position().timestamp();
-    if (client.table().purges().read().rules().stream()
-        .anyMatch(rule -> rule.covers(topic, written, pending.get().due()))) {
+    Instant written = pending.position().timestamp();
+    if (sender.client().table().purges().read().rules().stream()
+        .anyMatch(rule -> rule.covers(topic, written, pending.due()))) {
       return ChangeResult.of(
           ChangeOutcome.REJECTED,
           null,
           "The message is purged, but its copy would be delivered, so nothing was changed. Undo the"
               + " purge first, or send the message again.");
     }
-    Optional<DelayedMessage> original = new MessageContentReader(client).read(pending.get());
+    Optional<DelayedMessage> original = new MessageContentReader(sender.client()).read(pending);
     if (original.isEmpty()) {
       return ChangeResult.of(
           ChangeOutcome.REJECTED,
@@ -86,7 +79,7 @@ record MessageRescheduler(DeploymentClient client, ChangeRequestSender sender) {
       return SERIES_NOT_MOVED; // This command's settings may lack the id index.
     }
     return replace(
-        found.byId() ? found : found.only(pending.get().subject()),
+        found.byId() ? found : found.only(pending.subject()),
         original.get(),
         newDue.plusNanos(999_999).truncatedTo(ChronoUnit.MILLIS));
   }
@@ -100,7 +93,7 @@ record MessageRescheduler(DeploymentClient client, ChangeRequestSender sender) {
     IndexedMessage latest = found.active().getFirst();
     // The relay's parser rejects the request for a message with a generated id.
     ApplicationId id = ApplicationId.of(original.source()).orElse(found.selector().application());
-    var later = LaterRecords.after(latest, new IndexKey(found.topic(), id), client);
+    var later = LaterRecords.after(latest, new IndexKey(found.topic(), id), sender.client());
     if (later.unprocessedRequest().isPresent()) {
       return ChangeResult.of(
           ChangeOutcome.REJECTED,
@@ -110,7 +103,7 @@ record MessageRescheduler(DeploymentClient client, ChangeRequestSender sender) {
     }
     // A copy sent through another delay topic would bypass the allow-list of the original's topic.
     String origin = original.source().origin().topic();
-    boolean isConsumed = client.config().topics().delayTopics().contains(origin);
+    boolean isConsumed = sender.client().config().topics().delayTopics().contains(origin);
     var records = OperatorRecords.forDelayTopic(isConsumed ? origin : found.delayTopic());
     Schedule schedule = Schedule.at(movedTo).withId(id.text());
     ProducerRecord<byte[], byte[]> record =
@@ -131,7 +124,8 @@ record MessageRescheduler(DeploymentClient client, ChangeRequestSender sender) {
   }
 
   /**
-   * Copies the headers from which the relay derives a retry's id and history. The client has removed them from the copy.
+   * Copies the headers from which the relay derives a retry's id and history. The client has
+   * removed them from the copy.
    */
   private static void keepAttempt(DelayedMessage original, ProducerRecord<byte[], byte[]> copy) {
     HeaderNormalizer.effective(original.source().headers()).stream()

@@ -4,7 +4,6 @@ import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexOrder;
 import io.delayline.feature.requests.series.SeriesStopper;
 import io.delayline.feature.requests.series.SeriesStore;
-import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.find.IndexedMessageLookup;
 import io.delayline.ops.series.SeriesQuery;
 import io.delayline.ops.series.StoredSeries;
@@ -18,20 +17,21 @@ import java.util.List;
 import java.util.Optional;
 
 /** Stops a series with a cancel by id, or in the table if the relay accepts no such request. */
-record SeriesCanceller(DeploymentClient client, ChangeRequestSender sender) {
+record SeriesCanceller(ChangeRequestSender sender) {
 
   ChangeResult stop(String topic, String id) {
-    StoredSeries series = new IndexedMessageLookup(client).latestSeries(topic, id).orElse(null);
+    StoredSeries series =
+        new IndexedMessageLookup(sender.client()).latestSeries(topic, id).orElse(null);
     if (series == null) {
       return ChangeResult.of(ChangeOutcome.NOT_FOUND, null, SeriesQuery.NOT_FOUND);
     }
     if (!series.isStoppable(Instant.now())) {
       return ChangeResult.endedEarlier(null, series.lastDue());
     }
-    if (new IndexedMessageLookup(client).isIndexed(topic)
-        && client.config().cancellation().mode().acceptsCancels()) {
+    if (new IndexedMessageLookup(sender.client()).isIndexed(topic)
+        && sender.client().config().cancellation().mode().acceptsCancels()) {
       ChangeResult result =
-          new MessageCanceller(client, sender)
+          new MessageCanceller(sender)
               .cancel(topic, series.state().definition().key().delayId(), null);
       if (result.outcome() != ChangeOutcome.REJECTED) {
         return result;
@@ -41,12 +41,13 @@ record SeriesCanceller(DeploymentClient client, ChangeRequestSender sender) {
   }
 
   /**
-   * Stops the series without a request. This needs write permission on the table, which operators have and producers do not.
+   * Stops the series without a request. This needs write permission on the table, which operators
+   * have and producers do not.
    */
   private ChangeResult stopInTable(StoredSeries series) {
-    SeriesStore table = client.table().idIndex();
+    SeriesStore table = sender.client().table().idIndex();
     IndexEntry definition = series.state().definition();
-    Duration ttlGrace = client.config().parking().ttlGrace();
+    Duration ttlGrace = sender.client().config().parking().ttlGrace();
     Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
     Instant endsAt = Collections.max(List.of(now, series.position().timestamp().plusMillis(1)));
     // No Kafka record exists for this stop, so its entry uses the origin of the definition.

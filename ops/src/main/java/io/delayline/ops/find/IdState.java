@@ -27,9 +27,7 @@ import org.apache.kafka.common.KafkaException;
  */
 public final class IdState {
 
-  /**
-   * Limits the time for following moves. Without the id index, each move needs a scan of Kafka.
-   */
+  /** Limits the time for following moves. Without the id index, each move needs a scan of Kafka. */
   private static final Duration MAX_FOLLOW_TIME = Duration.ofSeconds(30);
 
   private final IdSelector selector;
@@ -57,7 +55,8 @@ public final class IdState {
   }
 
   /**
-   * Returns a copy with the given series, whose definition may be older than the index entries that were read.
+   * Returns a copy with the given series, whose definition may be older than the index entries that
+   * were read.
    */
   IdState withSeries(StoredSeries series) {
     return new IdState(selector, messages, List.of(series), cancels, causes);
@@ -72,7 +71,8 @@ public final class IdState {
   }
 
   /**
-   * Returns the selected messages, latest first. If the whole id is selected, they include its latest series definition.
+   * Returns the selected messages, latest first. If the whole id is selected, they include its
+   * latest series definition.
    */
   List<IndexedMessage> messages() {
     return messages;
@@ -115,8 +115,7 @@ public final class IdState {
           definitions.stream()
                   .anyMatch(each ->
                       each.position().equals(message.position()) && each.endedBefore(message.due()))
-              || (message.canBeCancelled()
-                  && cancels.isCancelled(message.subject(), message.position()));
+              || message.isCancelled(cancels);
       isCancelled.put(message, known);
     }
     return known;
@@ -149,7 +148,8 @@ public final class IdState {
   }
 
   /**
-   * Summarizes a message that was not found from its cancel marker. Without the id index, the marker can be the only trace of the message.
+   * Summarizes a message that was not found from its cancel marker. Without the id index, the
+   * marker can be the only trace of the message.
    */
   private Optional<IdSummary> summaryOfUnseen(MessageId id) {
     return cancels

@@ -1,6 +1,5 @@
 package io.delayline.ops.find;
 
-import io.delayline.feature.requests.cancel.CancelStatusQuery;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.model.ApplicationId;
@@ -14,7 +13,6 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /** Resolves a target topic and an id to messages in the id index. */
 public record IndexedMessageLookup(DeploymentClient client) {
@@ -56,13 +54,6 @@ public record IndexedMessageLookup(DeploymentClient client) {
           "The id index is off for the target %s. Give the message's due time, or add the target to DELAYLINE_ID_INDEX."
               .formatted(PrintableText.quoted(topic)));
     }
-  }
-
-  /** Returns a test for a page of messages. It reads the cancel log once. */
-  public Predicate<IndexedMessage> cancelled() {
-    CancelStatusQuery cancels = client.cancels();
-    return message ->
-        message.canBeCancelled() && cancels.isCancelled(message.subject(), message.position());
   }
 
   public boolean isIndexed(String topic) {

@@ -1,5 +1,6 @@
 package io.delayline.feature.requests.index;
 
+import io.delayline.feature.requests.cancel.CancelStatusQuery;
 import io.delayline.feature.requests.cancel.CancellationCheck;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.order.RecordPosition;
@@ -22,5 +23,10 @@ public record IndexedMessage(CancelKey subject, RecordPosition position, boolean
   /** Returns whether the relay looks for a cancel before it delivers this message. */
   public boolean canBeCancelled() {
     return series || CancellationCheck.allowsCancel(position.timestamp(), due());
+  }
+
+  /** Returns whether a cancel marker suppresses this message. */
+  public boolean isCancelled(CancelStatusQuery cancels) {
+    return canBeCancelled() && cancels.isCancelled(subject, position);
   }
 }
