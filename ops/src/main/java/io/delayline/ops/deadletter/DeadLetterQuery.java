@@ -96,7 +96,7 @@ public record DeadLetterQuery(DeploymentClient client) {
       var positions = PositionLookup.of(consumer, client.config().topics().delayTopics());
       var warnings =
           new ArrayList<>(
-              PurgeCheck.warnings(open, () -> client.table().purges().read(), positions));
+              PurgedOriginalCheck.warnings(open, () -> client.table().purges().read(), positions));
       warnings.addAll(new NewerRecordCheck(rules.client(), overrides).warnings(open, positions));
       return warnings;
     }

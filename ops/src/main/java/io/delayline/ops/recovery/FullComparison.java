@@ -2,7 +2,7 @@ package io.delayline.ops.recovery;
 
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
 import io.delayline.feature.journal.JournalEntry;
-import io.delayline.feature.requests.cancel.ScannedCancels;
+import io.delayline.feature.requests.cancel.ScannedMarkerMatcher;
 import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.model.DelayedMessage;
@@ -32,8 +32,8 @@ public final class FullComparison implements Recovery {
   private final PromotionStart start;
   private final PurgeRecovery purges;
   private final RepeatedDeliveries repeats;
-  private final ScannedCancels cancels = new ScannedCancels();
-  private final LostCancels lostCancels;
+  private final ScannedMarkerMatcher cancels = new ScannedMarkerMatcher();
+  private final ReplayedCancelForecast lostCancels;
   private final MessageTally tally;
   private final MissingMessages search;
   private final WriteOrder order;
@@ -48,7 +48,7 @@ public final class FullComparison implements Recovery {
       PromotionStart start,
       PurgeRecovery purges,
       PastResults results,
-      PastCancelResults reported) {
+      ReportedCancelResults reported) {
     this.tally =
         new MessageTally(
             context, purges.isComplete() ? purges.rules() : List.of(), cancels::onMessage);
@@ -63,7 +63,7 @@ public final class FullComparison implements Recovery {
     this.order = new WriteOrder(context.topicLogs(table));
     this.series = new SeriesSurvey(context, order);
     this.requests = new RequestSurvey(context, search.inventory, start, results, reported);
-    this.lostCancels = new LostCancels(context, search.inventory, tally, reported);
+    this.lostCancels = new ReplayedCancelForecast(context, search.inventory, tally, reported);
   }
 
   static FullComparison survey(
@@ -73,7 +73,7 @@ public final class FullComparison implements Recovery {
     PastResults results = PastResults.read(context, Optional.empty());
     var comparison =
         new FullComparison(
-            context, table, start, purges, results, PastCancelResults.read(context, results));
+            context, table, start, purges, results, ReportedCancelResults.read(context, results));
     comparison.readTableAndTopics();
     return comparison;
   }

@@ -9,18 +9,12 @@ import java.util.stream.Stream;
 final class MessageEvidence {
   /** What the evidence shows of a single message that is not stored. */
   enum Verdict {
-    /**
-     * The message was delivered, rejected or cancelled, or it was due before the cutoff.
-     */
+    /** The message was delivered, rejected or cancelled, or it was due before the cutoff. */
     FINISHED,
     MISSING,
-    /**
-     * The message is not in its target, but the target may have deleted it after its delivery.
-     */
+    /** The message is not in its target, but the target may have deleted it after its delivery. */
     UNVERIFIED,
-    /**
-     * The message and its chunks are missing.
-     */
+    /** The message and its chunks are missing. */
     WITHOUT_CONTENT
   }
 
@@ -28,7 +22,7 @@ final class MessageEvidence {
   private final RecoveryContext context;
   private final RowContents contents;
   private final PastResults results;
-  private final List<StoredCancels> cancels;
+  private final List<TableMarkerLookup> cancels;
 
   MessageEvidence(
       RecoveryContext context,
@@ -42,7 +36,7 @@ final class MessageEvidence {
     this.results = results;
     this.cancels =
         Stream.concat(table.stream(), context.copy().stream())
-            .map(each -> new StoredCancels(context, each))
+            .map(each -> new TableMarkerLookup(context, each))
             .toList();
   }
 
@@ -76,6 +70,6 @@ final class MessageEvidence {
   }
 
   boolean isCancelled(DelayedMessage message) {
-    return cancels.stream().anyMatch(table -> table.contains(message));
+    return cancels.stream().anyMatch(table -> table.isCancelled(message));
   }
 }

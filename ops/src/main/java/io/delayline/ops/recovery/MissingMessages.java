@@ -209,7 +209,7 @@ final class MissingMessages {
     requireChoice();
     restoreFromRows(table, rows);
     // The recovery may have restored cancels since the search, under times that no replica checks.
-    var cancelled = new StoredCancels(context, table);
+    var cancelled = new TableMarkerLookup(context, table);
     Optional<Instant> waitingFrom = tally.waitingFrom();
     if (waitingFrom.isPresent()) {
       reader.readTopics(RESTORING, waitingFrom, record -> restore(record, cancelled, rows));
@@ -254,7 +254,7 @@ final class MissingMessages {
     }
   }
 
-  private void restore(SourceReader.TopicRecord record, StoredCancels cancelled, RowWriter rows) {
+  private void restore(SourceReader.TopicRecord record, TableMarkerLookup cancelled, RowWriter rows) {
     RecordPosition position = RecordPosition.of(record.source());
     Optional<DelayedMessage> message = record.decoded().messageToDeliver();
     if (message.isPresent()

@@ -36,7 +36,7 @@ final class RequestSurvey {
 
   final CancellableIds cancellable;
   final MarkerSet tableMarkers;
-  private final PastCancelResults reported;
+  private final ReportedCancelResults reported;
   private final UnreadRequests unread;
 
   private final RecoveryContext context;
@@ -55,7 +55,7 @@ final class RequestSurvey {
       TableInventory inventory,
       PromotionStart start,
       PastResults results,
-      PastCancelResults reported) {
+      ReportedCancelResults reported) {
     this.unread = new UnreadRequests(results);
     this.context = context;
     this.results = results;

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-class PurgeCheckTest {
+class PurgedOriginalCheckTest {
   private static final Instant FROM = NOON.minusSeconds(120);
   private static final Instant TO = NOON.minusSeconds(60);
   private static final PurgeRules RULES =
@@ -30,7 +30,7 @@ class PurgeCheckTest {
   private final Map<RecordOrigin, SourceRecord> originals = new HashMap<>();
 
   private List<String> warnings(Supplier<PurgeRules> rules) {
-    return PurgeCheck.warnings(
+    return PurgedOriginalCheck.warnings(
         letters, rules, new PositionLookup(origin -> Optional.ofNullable(originals.get(origin))));
   }
 

@@ -17,13 +17,13 @@ import java.util.function.Supplier;
 /**
  * Warns of dead letters whose original a purge covers. A copy has a new timestamp and escapes it.
  */
-final class PurgeCheck {
+final class PurgedOriginalCheck {
   private static final Duration LOOKUP_TIME = Duration.ofSeconds(3);
   private static final String UNKNOWN =
       "A purge may cover the originals of these dead letters, which are gone or were not read"
           + " within 3 s";
 
-  private PurgeCheck() {}
+  private PurgedOriginalCheck() {}
 
   static List<String> warnings(
       List<DeadLetterMetadata> letters, Supplier<PurgeRules> store, PositionLookup positions) {

@@ -11,14 +11,14 @@ import java.util.function.Supplier;
 /**
  * Queries the table's markers to learn whether a message is cancelled, and so needs no recovery. The lookup can miss a cancel (see {@link MarkerSnapshot}). That message is then restored, and a replica drops it at its due time. Thread-safe.
  */
-final class StoredCancels {
+final class TableMarkerLookup {
   /** The markers get an eighth of the heap, which is about a million of them for each GiB. */
   private static final int HEAP_DIVISOR = 8;
 
   private final boolean honoursCancels;
   private final MarkerSnapshot markers;
 
-  StoredCancels(RecoveryContext context, RecoveryTable table) {
+  TableMarkerLookup(RecoveryContext context, RecoveryTable table) {
     this(
         context.config().cancellation().mode(),
         table.stores().markerStore(),
@@ -26,7 +26,7 @@ final class StoredCancels {
         context.host()::newSleeper);
   }
 
-  StoredCancels(
+  TableMarkerLookup(
       Config.CancelMode mode, MarkerStore store, long heapBytes, Supplier<Sleeper> sleepers) {
     this.honoursCancels = mode != Config.CancelMode.OFF;
     this.markers =

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-class StoredCancelsTest {
+class TableMarkerLookupTest {
   private static final Instant NOON = Instant.parse("2026-06-01T12:00:00Z");
   private static final RecordOrigin ORIGIN = new RecordOrigin("delay", 0, 7);
 
@@ -30,7 +30,7 @@ class StoredCancelsTest {
             new DeliveryTarget("orders", null),
             new MessageId(id, NOON.plusSeconds(60)));
     store.cancel(message);
-    return new StoredCancels(mode, store, Long.MAX_VALUE, Sleeper::real).contains(message);
+    return new TableMarkerLookup(mode, store, Long.MAX_VALUE, Sleeper::real).isCancelled(message);
   }
 
   @ParameterizedTest

@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * own. Messages and markers may arrive in any order. Once its memory is full, it finds fewer
  * cancels or none. Thread-safe.
  */
-public final class ScannedCancels {
+public final class ScannedMarkerMatcher {
   private static final int MAX_MESSAGES = 50_000;
   private static final int MAX_MARKER_BYTES = 16 << 20;
 

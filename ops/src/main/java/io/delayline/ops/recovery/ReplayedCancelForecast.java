@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /**
  * Predicts which missing messages will not arrive, because {@link RequestReplay} applies a cancel that the table has lost. The prediction only corrects the count in the plan, and the messages are restored anyway. It omits unclear cases, and further records once its memory is full. Thread-safe.
  */
-final class LostCancels {
+final class ReplayedCancelForecast {
   private static final int MAX_RECORDS = 50_000;
 
   /**
@@ -42,16 +42,16 @@ final class LostCancels {
   private final Duration window;
   private final TableInventory inventory;
   private final MessageTally tally;
-  private final PastCancelResults reported;
+  private final ReportedCancelResults reported;
   private final PositionSet tooLate = new PositionSet();
   private final Queue<Message> messages = new LinkedBlockingQueue<>(MAX_RECORDS);
   private final Queue<Request> requests = new LinkedBlockingQueue<>(MAX_RECORDS);
 
-  LostCancels(
+  ReplayedCancelForecast(
       RecoveryContext context,
       TableInventory inventory,
       MessageTally tally,
-      PastCancelResults reported) {
+      ReportedCancelResults reported) {
     this.window = context.config().cancellation().window();
     this.inventory = inventory;
     this.reported = reported;

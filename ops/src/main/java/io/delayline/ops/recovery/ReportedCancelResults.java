@@ -18,11 +18,14 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The cancel results that replicas have reported in the events topic. Only results that do not follow from the request's timestamp are kept. A recovery must not contradict them. Immutable once it is read.
- * 
- * <p>A replica that reads a cancel again on a damaged table can report {@code too-late} after {@code cancelled}. The first result holds, because the application may have acted on it.
+ * The cancel results that replicas have reported in the events topic. Only results that do not
+ * follow from the request's timestamp are kept. A recovery must not contradict them. Immutable once
+ * it is read.
+ *
+ * <p>A replica that reads a cancel again on a damaged table can report {@code too-late} after
+ * {@code cancelled}. The first result holds, because the application may have acted on it.
  */
-final class PastCancelResults {
+final class ReportedCancelResults {
   /**
    * @param origin the origin of the message for a request by id; empty for a request by due time
    */
@@ -41,7 +44,7 @@ final class PastCancelResults {
   /** The timestamp of the latest request that was in time, in epoch milliseconds. */
   private final Map<Subject, Long> cancelledUpTo = new HashMap<>();
 
-  private PastCancelResults(Duration window) {
+  private ReportedCancelResults(Duration window) {
     this.window = window;
   }
 
@@ -49,8 +52,8 @@ final class PastCancelResults {
    * Reads the results from the events topic. Most cancels succeed, so a second pass keeps only the
    * successes of cancels that were also reported as too late.
    */
-  static PastCancelResults read(RecoveryContext context, PastResults topics) {
-    var results = new PastCancelResults(context.config().cancellation().window());
+  static ReportedCancelResults read(RecoveryContext context, PastResults topics) {
+    var results = new ReportedCancelResults(context.config().cancellation().window());
     Optional<Instant> since = Optional.of(context.waitingFrom().minus(results.window));
     Optional<String> events = context.config().cancellation().eventsTopic();
     events.ifPresent(topic -> topics.read(topic, since, parsing(results::onFirstReading)));
