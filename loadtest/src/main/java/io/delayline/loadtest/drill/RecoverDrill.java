@@ -103,7 +103,7 @@ record RecoverDrill(String name, String description) implements Drill {
 
   /** Cancels one message by its due time and two by their ids. */
   private static void cancel(DrillContext context, Instant due) {
-    var results = new CancelResults(context);
+    var results = new CancelResultReader(context);
     results.expect("by-due", due.toEpochMilli());
     send(context, "by-due", due, Map.of(HeaderNames.CANCEL, "true"));
     for (String id : List.of("by-id", "new")) {

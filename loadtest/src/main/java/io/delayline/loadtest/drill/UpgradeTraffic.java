@@ -34,7 +34,7 @@ final class UpgradeTraffic implements AutoCloseable {
   private final DrillContext context;
   private final boolean cancelsById;
   private final Runnable further;
-  private final CancelResults results;
+  private final CancelResultReader results;
   private final Random random = new Random(23);
   private final AtomicLong ids = new AtomicLong();
   private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor();
@@ -47,7 +47,7 @@ final class UpgradeTraffic implements AutoCloseable {
     this.cancelsById = cancelsById;
     this.context = context;
     this.further = further;
-    this.results = new CancelResults(context);
+    this.results = new CancelResultReader(context);
     this.sending =
         executor.scheduleWithFixedDelay(this::sendMix, 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
   }

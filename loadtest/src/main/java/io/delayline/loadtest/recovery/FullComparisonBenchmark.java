@@ -1,6 +1,6 @@
 package io.delayline.loadtest.recovery;
 
-import static io.delayline.loadtest.recovery.Installation.secondsBetween;
+import static io.delayline.loadtest.recovery.RecoveryTestbed.secondsBetween;
 
 import io.delayline.loadtest.deployment.RunningScript;
 import io.delayline.local.RelayProcess;
@@ -82,7 +82,7 @@ final class FullComparisonBenchmark implements Callable<Integer> {
     List<Result> intact = new ArrayList<>();
     List<Result> deleted = new ArrayList<>();
     for (int count : counts) {
-      try (var installation = new Installation()) {
+      try (var installation = new RecoveryTestbed()) {
         fill(installation, count);
         Instant damagedAt = Instant.now();
         intact.add(measure(installation, damagedAt, "intact", count));
@@ -98,24 +98,24 @@ final class FullComparisonBenchmark implements Callable<Integer> {
     return passed ? 0 : 1;
   }
 
-  private static void fill(Installation installation, int count) {
+  private static void fill(RecoveryTestbed installation, int count) {
     installation.enableTier();
     RelayProcess replica = installation.startReplica(Map.of());
     installation.sendDistant(count);
-    Installation.await("the queue is empty", () -> installation.site().queue().messages() == 0);
+    RecoveryTestbed.await("the queue is empty", () -> installation.site().queue().messages() == 0);
     replica.stop();
   }
 
   private static Result measure(
-      Installation installation, Instant damagedAt, String table, int count) throws IOException {
+      RecoveryTestbed installation, Instant damagedAt, String table, int count) throws IOException {
     Path gcLog = installation.testbed().directory().resolve("gc-" + table + ".log");
     Map<String, String> options = Map.of("JDK_JAVA_OPTIONS", GC_OPTIONS + gcLog.getFileName());
     long start = System.nanoTime();
     try (var _ = ProgressReporter.start("Recovering the " + table + " table");
         RunningScript command = installation.recover(damagedAt, options)) {
-      command.awaitOutput("Start the replicas now", Installation.TIMEOUT);
+      command.awaitOutput("Start the replicas now", RecoveryTestbed.TIMEOUT);
       double stopSeconds = secondsBetween(start, System.nanoTime());
-      String output = command.awaitExit(Installation.TIMEOUT);
+      String output = command.awaitExit(RecoveryTestbed.TIMEOUT);
       double seconds = secondsBetween(start, System.nanoTime());
       long liveMib = largest(LIVE_MIB, Files.readString(gcLog));
       long stored = largest(STORED, output);

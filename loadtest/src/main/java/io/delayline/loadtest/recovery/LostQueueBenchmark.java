@@ -1,6 +1,6 @@
 package io.delayline.loadtest.recovery;
 
-import static io.delayline.loadtest.recovery.Installation.secondsBetween;
+import static io.delayline.loadtest.recovery.RecoveryTestbed.secondsBetween;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.delayline.loadtest.deployment.RunningScript;
@@ -93,7 +93,7 @@ final class LostQueueBenchmark implements Callable<Integer> {
   }
 
   private Result run(int distant) {
-    try (var installation = new Installation();
+    try (var installation = new RecoveryTestbed();
         AwsProxy replicaSqs = installation.site().sqsProxy()) {
       installation.startReplica(replicaSqs.environment());
       installation.sendDistant(distant);
@@ -125,7 +125,7 @@ final class LostQueueBenchmark implements Callable<Integer> {
     }
   }
 
-  private void fillQueue(Installation installation, String target, Ledger ledger) {
+  private void fillQueue(RecoveryTestbed installation, String target, Ledger ledger) {
     int promoted = lost / PROMOTED_DIVISOR;
     double promotedBefore = installation.counters().promoted();
     double parkedBefore = installation.counters().parked();
@@ -136,13 +136,13 @@ final class LostQueueBenchmark implements Callable<Integer> {
     }
     double parked = installation.counters().parked() - parkedBefore;
     try (var _ = ProgressReporter.start("Promoting %,.0f records".formatted(parked))) {
-      Installation.await(
+      RecoveryTestbed.await(
           "the rows are promoted",
           () -> installation.counters().promoted() - promotedBefore >= parked);
     }
   }
 
-  private static CallCounter recover(Installation installation, Instant damagedAt) {
+  private static CallCounter recover(RecoveryTestbed installation, Instant damagedAt) {
     var calls = new CallCounter();
     try (AwsProxy sqs = installation.site().sqsProxy().withExactResponses();
         AwsProxy dynamo = installation.site().dynamoProxy().withExactResponses()) {
@@ -152,7 +152,7 @@ final class LostQueueBenchmark implements Callable<Integer> {
         proxies.putAll(proxy.environment());
       }
       try (RunningScript command = installation.recover(damagedAt, proxies)) {
-        command.awaitExit(Installation.TIMEOUT);
+        command.awaitExit(RecoveryTestbed.TIMEOUT);
       }
     }
     return calls;

@@ -58,7 +58,7 @@ import picocli.CommandLine.TypeConversionException;
       "Exit codes: 0 passed; 1 a record was lost, early or altered, a limit was exceeded, or the"
           + " run failed; 2 invalid option."
     })
-public final class RunCommand implements Callable<Integer> {
+public final class LoadTestCommand implements Callable<Integer> {
   @Spec private @Nullable CommandSpec spec;
 
   @Option(
@@ -119,7 +119,7 @@ public final class RunCommand implements Callable<Integer> {
       description = "The result file. Default: loadtest/target/run.json.")
   private Path out = ResultsWriter.defaultFile();
 
-  private RunCommand() {}
+  private LoadTestCommand() {}
 
   public static void main(String[] arguments) {
     System.exit(commandLine().execute(arguments));
@@ -128,8 +128,8 @@ public final class RunCommand implements Callable<Integer> {
   /** The command line, whose help names the workloads of the suite. */
   static CommandLine commandLine() {
     CommandLine line =
-        WorkloadOptions.configure(CommandRunner.create(new RunCommand()))
-            .registerConverter(AwsPrices.class, RunCommand::prices);
+        WorkloadOptions.configure(CommandRunner.create(new LoadTestCommand()))
+            .registerConverter(AwsPrices.class, LoadTestCommand::prices);
     List<String> footer = new ArrayList<>(List.of("", "Workloads of --suite:"));
     Benchmarks.ALL.forEach(benchmark ->
         footer.add(

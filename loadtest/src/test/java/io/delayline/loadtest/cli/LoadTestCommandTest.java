@@ -19,11 +19,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-class RunCommandTest {
+class LoadTestCommandTest {
   @Test
   void helpListsAllBenchmarks() {
     String help =
-        RunCommand.commandLine().getUsageMessage(CommandLine.Help.Ansi.OFF).replaceAll("\\s+", " ");
+        LoadTestCommand.commandLine()
+            .getUsageMessage(CommandLine.Help.Ansi.OFF)
+            .replaceAll("\\s+", " ");
     assertThat(Benchmarks.ALL)
         .hasSize(21)
         .allSatisfy(benchmark ->
@@ -44,7 +46,7 @@ class RunCommandTest {
   }
 
   private static void assertUsageError(String message, String... arguments) {
-    CommandLine line = RunCommand.commandLine();
+    CommandLine line = LoadTestCommand.commandLine();
     StringWriter errors = new StringWriter();
     line.setErr(new PrintWriter(errors));
     assertThat(line.execute(arguments)).isEqualTo(CommandLine.ExitCode.USAGE);

@@ -21,7 +21,7 @@ import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
 
 /** One replica with the default periods and the id index, on emulators of its own. */
-final class Installation implements AutoCloseable {
+final class RecoveryTestbed implements AutoCloseable {
   static final Duration TIMEOUT = Duration.ofHours(1);
 
   private static final int VALUE_BYTES = 200;

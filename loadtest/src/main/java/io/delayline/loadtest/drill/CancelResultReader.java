@@ -14,14 +14,14 @@ import java.util.concurrent.ConcurrentHashMap;
  * it fails the drill. A busy replica may answer a cancel with too-late, and must then deliver the
  * record.
  */
-final class CancelResults {
+final class CancelResultReader {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
   private final DrillContext context;
   private final Set<String> unanswered = ConcurrentHashMap.newKeySet();
 
-  CancelResults(DrillContext context) {
+  CancelResultReader(DrillContext context) {
     this.context = context;
   }
 
