@@ -94,6 +94,11 @@ public enum ReleasedJar {
    * first two releases have the same version.
    */
   private static ReleasedJar releaseOf(ZipFile jar) {
+    if (jar.stream().anyMatch(entry -> entry.getName().startsWith("io/delayline/relay/"))) {
+      throw new IllegalStateException(
+          "%s names %s, which is newer than %s. Name the jar of a release, or unset it to build the jars."
+              .formatted(OVERRIDE, jar.getName(), V0_6_0.version));
+    }
     if (jar.getEntry("io/delayline/installation/SharingCheck.class") != null) {
       return V0_6_0;
     }
