@@ -6,7 +6,7 @@ import io.delayline.health.ExternalCall;
 import java.util.List;
 
 /** Retries and monitors the calls for the backlog counts. */
-public record ResilientBacklogStore(BacklogStore delegate, ResourceCaller table)
+public record ResilientBacklogStore(BacklogStore delegate, StoreCaller table)
     implements BacklogStore {
   /** A write whose response was lost counts twice. The counts are estimates. */
   @Override

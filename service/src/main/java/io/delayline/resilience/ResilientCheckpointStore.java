@@ -17,10 +17,10 @@ import java.util.function.Supplier;
  */
 public final class ResilientCheckpointStore implements CheckpointStore {
   private final CheckpointStore delegate;
-  private final ResourceCaller table;
+  private final StoreCaller table;
   private final Supplier<Optional<Frontier>> frontier;
 
-  public ResilientCheckpointStore(CheckpointStore delegate, ResourceCaller table) {
+  public ResilientCheckpointStore(CheckpointStore delegate, StoreCaller table) {
     this.delegate = delegate;
     this.table = table;
     this.frontier = table.shared(delegate::frontier);

@@ -7,7 +7,7 @@ import io.delayline.resilience.CallRetrier.Policy;
 import java.util.Optional;
 
 /** Retries and monitors the calls for the chunks of large records. */
-public record ResilientChunkStore(ChunkStore delegate, ResourceCaller table) implements ChunkStore {
+public record ResilientChunkStore(ChunkStore delegate, StoreCaller table) implements ChunkStore {
   @Override
   public int chunkBytes() {
     return delegate.chunkBytes();

@@ -14,11 +14,14 @@ import java.util.List;
 import java.util.Optional;
 
 /** Retries and monitors the calls for the id index. */
-public record ResilientIdIndexStore(SeriesStore delegate, ResourceCaller table)
+public record ResilientIdIndexStore(SeriesStore delegate, StoreCaller table)
     implements SeriesStore {
   @Override
   public SeriesStore withBreaker() {
-    return new ResilientIdIndexStore(delegate.withBreaker(), table.withBreaker());
+    StoreCaller guarded = table.withBreaker();
+    return guarded.equals(table)
+        ? this
+        : new ResilientIdIndexStore(delegate.withBreaker(), guarded);
   }
 
   @Override

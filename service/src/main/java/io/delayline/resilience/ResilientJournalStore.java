@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.List;
 
 /** Retries and monitors the calls for the journal. */
-public record ResilientJournalStore(JournalStore delegate, ResourceCaller table)
+public record ResilientJournalStore(JournalStore delegate, StoreCaller table)
     implements JournalStore {
   @Override
   public void put(JournalEntry entry) {

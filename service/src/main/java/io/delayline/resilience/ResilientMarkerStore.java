@@ -18,11 +18,11 @@ import java.util.function.Supplier;
 /** Retries and monitors the calls for cancel markers. */
 public final class ResilientMarkerStore implements MarkerStore {
   private final MarkerStore delegate;
-  private final ResourceCaller table;
+  private final StoreCaller table;
   private final Supplier<Long> watermark;
   private final Supplier<List<DelayTopicLog>> logs;
 
-  public ResilientMarkerStore(MarkerStore delegate, ResourceCaller table) {
+  public ResilientMarkerStore(MarkerStore delegate, StoreCaller table) {
     this.delegate = delegate;
     this.table = table;
     this.watermark = table.shared(delegate::readWatermark);

@@ -11,8 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Retries and monitors the calls for parked rows. */
-public record ResilientParkedStore(ParkedStore delegate, ResourceCaller table)
-    implements ParkedStore {
+public record ResilientParkedStore(ParkedStore delegate, StoreCaller table) implements ParkedStore {
   /** Rows that an overloaded table rejects must overflow to SQS without much delay. */
   @Override
   public List<SendOutcome> put(List<ParkedRow> rows) {

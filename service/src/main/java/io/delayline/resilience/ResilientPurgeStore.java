@@ -8,7 +8,7 @@ import io.delayline.health.ExternalCall;
  * Retries and monitors the calls for the purge rules. A write returns {@code false} if an earlier
  * attempt took effect without a response.
  */
-public record ResilientPurgeStore(PurgeStore delegate, ResourceCaller table) implements PurgeStore {
+public record ResilientPurgeStore(PurgeStore delegate, StoreCaller table) implements PurgeStore {
   @Override
   public PurgeRules read() {
     return table.get(ExternalCall.READ_PURGES, delegate::read);

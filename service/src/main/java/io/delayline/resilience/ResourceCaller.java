@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * monitor sees only the result of the last attempt, so a failure that a retry fixes is not
  * reported. An optional circuit breaker likewise counts a call and its retries once.
  */
-public final class ResourceCaller {
+public final class ResourceCaller implements StoreCaller {
   private static final String BLOCKED = "DynamoDB is unavailable (circuit breaker open)";
 
   /** Calls of one API action and policy fail together, so they share their outage detection. */
@@ -63,22 +63,18 @@ public final class ResourceCaller {
   }
 
   /** Returns a view of a table's caller that fails at once while its own breaker is blocked. */
-  ResourceCaller withBreaker() {
+  @Override
+  public ResourceCaller withBreaker() {
     return new ResourceCaller(this, new CircuitBreaker());
   }
 
-  /** Returns a read of one item that concurrent callers share. */
-  <T> Supplier<T> shared(Supplier<T> read) {
+  @Override
+  public <T> Supplier<T> shared(Supplier<T> read) {
     return new SharedRead<>(host, read);
   }
 
-  /** Makes an idempotent call that returns a value, with the standard retries. */
-  <T> T get(ExternalCall call, Supplier<T> action) {
-    return get(call, Policy.STANDARD, action);
-  }
-
-  /** Makes a call that returns a value, and throws if it fails. */
-  <T> T get(ExternalCall call, Policy policy, Supplier<T> action) {
+  @Override
+  public <T> T get(ExternalCall call, Policy policy, Supplier<T> action) {
     Supplier<T> retried = () -> retrier(call, policy).get(action);
     return guarded(
         () -> resource == null ? retried.get() : resource.get(call, retried),
@@ -88,28 +84,9 @@ public final class ResourceCaller {
         });
   }
 
-  /** Makes an idempotent call with the standard retries. */
-  void run(ExternalCall call, Runnable action) {
-    run(call, Policy.STANDARD, action);
-  }
-
-  /** Makes a call that throws if it fails. */
-  void run(ExternalCall call, Policy policy, Runnable action) {
-    var _ =
-        get(
-            call,
-            policy,
-            () -> {
-              action.run();
-              return true;
-            });
-  }
-
-  /**
-   * Makes a batch call and retries only its failed entries. Returns the outcomes in order. For the
-   * breaker, the call has failed only if no entry was acknowledged.
-   */
-  <T> List<SendOutcome> batch(
+  /** For the breaker, the call has failed only if no entry was acknowledged. */
+  @Override
+  public <T> List<SendOutcome> batch(
       ExternalCall call,
       Policy policy,
       List<T> entries,
@@ -119,13 +96,6 @@ public final class ResourceCaller {
         () -> resource == null ? retried.get() : resource.batch(call, retried),
         outcomes -> outcomes.contains(SendOutcome.ACKNOWLEDGED),
         () -> Collections.nCopies(entries.size(), SendOutcome.notApplied(BLOCKED)));
-  }
-
-  /** Like {@link #batch}, for a call with a single entry. */
-  <T> SendOutcome single(
-      ExternalCall call, Policy policy, T entry, Function<T, SendOutcome> action) {
-    return batch(call, policy, Collections.singletonList(entry), _ -> List.of(action.apply(entry)))
-        .getFirst();
   }
 
   private <T> T guarded(Supplier<T> call, Predicate<T> isSuccess, Supplier<T> ifBlocked) {

@@ -1,5 +1,6 @@
 package io.delayline.ops.recovery;
 
+import io.delayline.resilience.BulkRetrier;
 import io.delayline.feature.tier.ObjectStore;
 import io.delayline.model.ObjectRange;
 import io.delayline.runtime.CallPurpose;
@@ -20,6 +21,6 @@ public record RecoveryBucket(ObjectStore store, Optional<String> deleted) implem
   public Optional<byte[]> read(ObjectRange range, CallPurpose purpose) {
     return deleted.equals(Optional.of(range.bucket()))
         ? Optional.empty()
-        : RetryingPort.of(ObjectStore.class, store).read(range, purpose);
+        : BulkRetrier.SHARED.get(() -> store.read(range, purpose));
   }
 }

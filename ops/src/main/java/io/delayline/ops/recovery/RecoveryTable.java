@@ -1,5 +1,6 @@
 package io.delayline.ops.recovery;
 
+import io.delayline.resilience.BulkRetrier;
 import io.delayline.adapter.aws.dynamodb.DynamoStores;
 import io.delayline.adapter.aws.dynamodb.TableMaintenance;
 import io.delayline.feature.backlog.BacklogStore;
@@ -16,17 +17,7 @@ public record RecoveryTable(DynamoStores stores, TableMaintenance maintenance) {
   /** Returns the table as a recovery needs it: each call succeeds or throws, after long retries. */
   public static RecoveryTable retrying(DynamoStores stores, TableMaintenance maintenance) {
     return new RecoveryTable(
-        new DynamoStores(
-            stores.name(),
-            RetryingPort.of(ParkedStore.class, stores.parkedStore()),
-            RetryingPort.of(ChunkStore.class, stores.chunkStore()),
-            RetryingPort.of(MarkerStore.class, stores.markerStore()),
-            RetryingPort.of(SeriesStore.class, stores.idIndex()),
-            RetryingPort.of(CheckpointStore.class, stores.checkpoints()),
-            RetryingPort.of(BacklogStore.class, stores.backlog()),
-            RetryingPort.of(PurgeStore.class, stores.purges()),
-            RetryingPort.of(JournalStore.class, stores.journal()),
-            stores.warnings()),
+        stores.through(() -> new BulkCaller(BulkRetrier.SHARED)),
         maintenance);
   }
 }

@@ -238,7 +238,7 @@ final class RequestReplay {
       IndexOperation operation = indexer.newOperation(entry, () -> {});
       var outcome = new CompletableFuture<SendOutcome>();
       indexer.submit(operation, () -> true, outcome::complete);
-      RetryingPort.requireSuccess(outcome.join());
+      BulkCaller.requireSuccess(outcome.join());
     }
     if (entry.isSeries()) {
       progress.restore(entry);

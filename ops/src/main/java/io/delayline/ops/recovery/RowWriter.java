@@ -111,7 +111,7 @@ final class RowWriter {
 
   private DelayedMessage storePayload(DelayedMessage message) {
     PayloadWriter.PayloadWriteResult result = payloads.store(message);
-    RetryingPort.requireSuccess(result.outcome());
+    BulkCaller.requireSuccess(result.outcome());
     return result.message();
   }
 

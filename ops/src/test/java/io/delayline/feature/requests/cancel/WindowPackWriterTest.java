@@ -1,5 +1,7 @@
 package io.delayline.feature.requests.cancel;
 
+import io.delayline.resilience.ResilientMarkerStore;
+import io.delayline.resilience.BulkRetrier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.feature.requests.marker.CancelKey;
@@ -12,7 +14,7 @@ import io.delayline.feature.requests.marker.MarkerStore;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SendOutcome;
-import io.delayline.ops.recovery.RetryingPort;
+import io.delayline.ops.recovery.BulkCaller;
 import io.delayline.order.RecordPosition;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,7 +56,7 @@ class WindowPackWriterTest {
           }
         };
     var writer =
-        new WindowPackWriter(RetryingPort.of(MarkerStore.class, store), Duration.ofDays(1));
+        new WindowPackWriter(new ResilientMarkerStore(store, new BulkCaller(BulkRetrier.SHARED)), Duration.ofDays(1));
 
     add(writer, 30);
     writer.flush();

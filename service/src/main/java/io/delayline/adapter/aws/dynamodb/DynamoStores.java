@@ -18,11 +18,13 @@ import io.delayline.resilience.ResilientMarkerStore;
 import io.delayline.resilience.ResilientParkedStore;
 import io.delayline.resilience.ResilientPurgeStore;
 import io.delayline.resilience.ResourceCaller;
+import io.delayline.resilience.StoreCaller;
 import io.delayline.runtime.ConfigurationException;
 import io.delayline.runtime.Host;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The stores that share the DynamoDB table: rows, payload chunks, cancel markers, the id index, the
@@ -93,16 +95,21 @@ public record DynamoStores(
   /** Returns the table with retries around every call, for command-line tools. */
   public DynamoStores withRetries() {
     Host host = Host.real();
+    return through(() -> ResourceCaller.unmonitored(host));
+  }
+
+  /** Returns the table with each store's calls made by a caller from the supplier. */
+  public DynamoStores through(Supplier<StoreCaller> callers) {
     return new DynamoStores(
         name,
-        new ResilientParkedStore(parkedStore, ResourceCaller.unmonitored(host)),
-        new ResilientChunkStore(chunkStore, ResourceCaller.unmonitored(host)),
-        new ResilientMarkerStore(markerStore, ResourceCaller.unmonitored(host)),
-        new ResilientIdIndexStore(idIndex, ResourceCaller.unmonitored(host)),
-        new ResilientCheckpointStore(checkpoints, ResourceCaller.unmonitored(host)),
-        new ResilientBacklogStore(backlog, ResourceCaller.unmonitored(host)),
-        new ResilientPurgeStore(purges, ResourceCaller.unmonitored(host)),
-        new ResilientJournalStore(journal, ResourceCaller.unmonitored(host)),
+        new ResilientParkedStore(parkedStore, callers.get()),
+        new ResilientChunkStore(chunkStore, callers.get()),
+        new ResilientMarkerStore(markerStore, callers.get()),
+        new ResilientIdIndexStore(idIndex, callers.get()),
+        new ResilientCheckpointStore(checkpoints, callers.get()),
+        new ResilientBacklogStore(backlog, callers.get()),
+        new ResilientPurgeStore(purges, callers.get()),
+        new ResilientJournalStore(journal, callers.get()),
         warnings);
   }
 }

@@ -1,0 +1,60 @@
+package io.delayline.ops.recovery;
+
+import java.util.List;
+import io.delayline.feature.requests.marker.FakeMarkerStore;
+import io.delayline.feature.requests.series.InMemoryIdIndexStore;
+import io.delayline.relay.payload.FakeChunkStore;
+import io.delayline.adapter.aws.dynamodb.ScannedItem;
+import io.delayline.adapter.aws.dynamodb.DynamoStores;
+import io.delayline.feature.purge.FakePurgeStore;
+import java.util.concurrent.atomic.AtomicInteger;
+import io.delayline.model.ServiceUnavailableException;
+import io.delayline.feature.backlog.FakeBacklogStore;
+import io.delayline.feature.requests.series.SeriesStore;
+import io.delayline.relay.park.FakeParkedStore;
+import io.delayline.adapter.aws.dynamodb.TableMaintenance;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import io.delayline.relay.checkpoint.FakeCheckpointStore;
+import io.delayline.feature.journal.FakeJournalStore;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+class RecoveryTableTest {
+  private final FakeMarkerStore markers = new FakeMarkerStore();
+  private final DynamoStores stores = new DynamoStores("copy", new FakeParkedStore(), new FakeChunkStore(), markers, new InMemoryIdIndexStore(), new FakeCheckpointStore(), new FakeBacklogStore(), new FakePurgeStore(), new FakeJournalStore(), List.of());
+  private final AtomicInteger attempts = new AtomicInteger();
+
+  @Test
+  void repeatsAReadThatHasTimedOut() {
+    markers.raiseWatermark(7);
+    markers.during(FakeMarkerStore.Call.CLOSED, this::timeOutOnce);
+
+    assertThat(RecoveryTable.retrying(stores, new NoMaintenance()).stores().markerStore().readWatermark()).isEqualTo(7);
+    assertThat(attempts).hasValue(2);
+  }
+
+  @Test
+  void addsNoCircuitBreaker() {
+    SeriesStore index = RecoveryTable.retrying(stores.withRetries(), new NoMaintenance()).stores().idIndex();
+
+    assertThat(index.withBreaker()).isSameAs(index);
+  }
+
+  private void timeOutOnce() {
+    if (attempts.incrementAndGet() == 1) {
+      throw new ServiceUnavailableException("The table 'copy' is unavailable: Read timed out");
+    }
+  }
+
+  private record NoMaintenance() implements TableMaintenance {
+    @Override
+    public void scan(int segment, Consumer<ScannedItem> visitor) {}
+
+    @Override
+    public void deleteCheckpoint() {}
+
+    @Override
+    public void deletePurgeRules() {}
+  }
+}
