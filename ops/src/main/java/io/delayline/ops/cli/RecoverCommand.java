@@ -296,7 +296,7 @@ final class RecoverCommand implements Callable<Integer> {
   }
 
   private static RecoveryTable open(DeploymentClient client, String name) {
-    return RecoveryTable.retrying(client.table(name), client.maintenance(name));
+    return RecoveryTable.open(() -> client.table(name), client.maintenance(name));
   }
 
   private static RecoveryTable openCopy(DeploymentClient client, String name) {

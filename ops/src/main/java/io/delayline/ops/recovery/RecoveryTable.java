@@ -1,5 +1,6 @@
 package io.delayline.ops.recovery;
 
+import java.util.function.Supplier;
 import io.delayline.resilience.BulkRetrier;
 import io.delayline.adapter.aws.dynamodb.DynamoStores;
 import io.delayline.adapter.aws.dynamodb.TableMaintenance;
@@ -14,7 +15,12 @@ import io.delayline.relay.payload.ChunkStore;
 
 /** The installation's table, or a restored copy of it. */
 public record RecoveryTable(DynamoStores stores, TableMaintenance maintenance) {
-  /** Returns the table as a recovery needs it: each call succeeds or throws, after long retries. */
+  /** Opens a table with the same long retries that its calls get. */
+public static RecoveryTable open(Supplier<DynamoStores> opener, TableMaintenance maintenance) {
+return retrying(BulkRetrier.SHARED.get(opener), maintenance);
+}
+
+/** Returns the table as a recovery needs it: each call succeeds or throws, after long retries. */
   public static RecoveryTable retrying(DynamoStores stores, TableMaintenance maintenance) {
     return new RecoveryTable(
         stores.through(() -> new BulkCaller(BulkRetrier.SHARED)),

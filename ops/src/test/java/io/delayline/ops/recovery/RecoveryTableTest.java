@@ -1,5 +1,7 @@
 package io.delayline.ops.recovery;
 
+import io.delayline.runtime.ConfigurationException;
+import java.util.function.Supplier;
 import java.util.List;
 import io.delayline.feature.requests.marker.FakeMarkerStore;
 import io.delayline.feature.requests.series.InMemoryIdIndexStore;
@@ -41,7 +43,28 @@ class RecoveryTableTest {
     assertThat(index.withBreaker()).isSameAs(index);
   }
 
-  private void timeOutOnce() {
+  @Test
+void opensTheTableAgainAfterATimeout() {
+Supplier<DynamoStores> slow = () -> {
+timeOutOnce();
+return stores;
+};
+
+assertThat(RecoveryTable.open(slow, new NoMaintenance()).stores().name()).isEqualTo("copy");
+}
+
+@Test
+void reportsAMissingTableAtOnce() {
+Supplier<DynamoStores> missing = () -> {
+attempts.incrementAndGet();
+throw new ConfigurationException("There is no table 'copy'.");
+};
+
+assertThatThrownBy(() -> RecoveryTable.open(missing, new NoMaintenance())).isInstanceOf(ConfigurationException.class);
+assertThat(attempts).hasValue(1);
+}
+
+private void timeOutOnce() {
     if (attempts.incrementAndGet() == 1) {
       throw new ServiceUnavailableException("The table 'copy' is unavailable: Read timed out");
     }
