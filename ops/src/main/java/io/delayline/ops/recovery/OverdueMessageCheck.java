@@ -1,9 +1,8 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.feature.requests.cancel.CancellationCheck;
-import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.series.Occurrence;
-import io.delayline.model.ApplicationId;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
@@ -30,15 +29,12 @@ final class OverdueMessageCheck {
 
   private static final int SAMPLES_PER_MINUTE = 100;
 
-  /** Ids that share a slot only make the sample smaller. */
-  private static final int REQUEST_SLOTS = 1 << 20;
-
   private final RecoveryContext context;
   private final PastResults targets;
   private final Map<Instant, List<DelayedMessage>> samples = new HashMap<>();
 
-  /** The latest timestamp of a request in epoch milliseconds, by the hash of its id. */
-  private final long[] lastRequests = new long[REQUEST_SLOTS];
+  /** A false match only makes the sample smaller. */
+  private final LatestRequestTimes requests = new LatestRequestTimes();
 
   OverdueMessageCheck(RecoveryContext context) {
     this.context = context;
@@ -49,12 +45,8 @@ final class OverdueMessageCheck {
   void onRecord(SourceReader.TopicRecord record) {
     Instant written = record.source().timestamp();
     if (written.isBefore(context.damagedAt())) {
-      record.requestedIds().forEach(id -> onRequest(id, written));
+      record.requestedIds().forEach(id -> requests.add(id, written));
     }
-  }
-
-  private synchronized void onRequest(IndexKey id, Instant written) {
-    lastRequests[slot(id)] = Math.max(lastRequests[slot(id)], written.toEpochMilli());
   }
 
   boolean mayHaveWaited(DelayedMessage message) {
@@ -94,12 +86,6 @@ final class OverdueMessageCheck {
   }
 
   private boolean hasRequest(DelayedMessage message) {
-    var id = new IndexKey(message.target().topic(), new ApplicationId(message.id().delayId()));
-    return lastRequests[slot(id)] > message.source().timestamp().toEpochMilli();
-  }
-
-  /** A request by id also cancels the retries of that id. */
-  private static int slot(IndexKey id) {
-    return Math.floorMod(id.topic().hashCode() + UnreadRequests.hash(id.delayId()), REQUEST_SLOTS);
+    return requests.mayCancel(CancelKey.of(message), message.source().timestamp());
   }
 }

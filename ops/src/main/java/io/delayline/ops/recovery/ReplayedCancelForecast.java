@@ -5,7 +5,6 @@ import io.delayline.feature.requests.cancel.CancellationCheck;
 import io.delayline.feature.requests.headers.CancelRecord;
 import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.index.IndexEntry;
-import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.MarkerState;
@@ -30,14 +29,14 @@ final class ReplayedCancelForecast {
   private static final int MAX_RECORDS = 50_000;
 
   /**
-   * @param indexKey empty if the id index does not have the message
+   * @param indexedId empty if the id index does not have the message
    */
-  private record Message(CancelKey subject, RecordPosition position, Optional<IndexKey> indexKey) {}
+  private record Message(CancelKey subject, RecordPosition position, Optional<RequestedId> indexedId) {}
 
   /**
    * @param due empty for a cancel by id
    */
-  private record Request(IndexKey id, Optional<Instant> due, RecordPosition position) {}
+  private record Request(RequestedId id, Optional<Instant> due, RecordPosition position) {}
 
   private final Duration window;
   private final TableInventory inventory;
@@ -68,9 +67,9 @@ final class ReplayedCancelForecast {
   void onRecord(SourceReader.TopicRecord record) {
     RecordPosition position = RecordPosition.of(record.source());
     DecodedRecord decoded = record.decoded();
-    Optional<IndexKey> indexKey =
+    Optional<RequestedId> indexedId =
         decoded instanceof IndexedRecord indexed
-            ? Optional.of(indexed.entry().key())
+            ? Optional.of(RequestedId.byId(indexed.entry().key()))
             : Optional.empty();
     decoded
         .messageToDeliver()
@@ -78,12 +77,12 @@ final class ReplayedCancelForecast {
         .ifPresent(message ->
             messages.offer(
                 new Message(
-                    new CancelKey(message.target().topic(), message.id()), position, indexKey)));
+                    new CancelKey(message.target().topic(), message.id()), position, indexedId)));
     if (decoded instanceof IndexedRecord(IndexEntry entry, var next)) {
       if (entry.kind() == IndexEntry.EntryKind.REQUEST
           && !entry.isDefinition()
           && !inventory.indexEntries.contains(position)) {
-        requests.offer(new Request(entry.key(), Optional.empty(), entry.tombstone().position()));
+        requests.offer(new Request(RequestedId.byId(entry.key()), Optional.empty(), entry.tombstone().position()));
       }
       decoded = next.orElse(decoded);
     }
@@ -91,21 +90,19 @@ final class ReplayedCancelForecast {
         && !inventory.markers.contains(cancel.position())) {
       CancelKey subject = cancel.subject();
       requests.offer(
-          new Request(idOf(subject), Optional.of(subject.id().due()), cancel.position()));
+          new Request(RequestedId.byDueTime(subject), Optional.of(subject.id().due()), cancel.position()));
     }
   }
 
-  private static IndexKey idOf(CancelKey subject) {
-    return new IndexKey(subject.topic(), new ApplicationId(subject.id().delayId()));
-  }
+  
 
   /** Returns the positions of the cancelled messages. */
   Stream<RecordPosition> cancelled(WriteOrder order) {
-    Map<IndexKey, List<Request>> byId =
+    Map<RequestedId, List<Request>> byId =
         requests.stream().collect(Collectors.groupingBy(Request::id));
     return messages.stream()
         .filter(message ->
-            Stream.concat(Stream.of(idOf(message.subject())), message.indexKey().stream())
+            Stream.concat(Stream.of(RequestedId.byDueTime(message.subject())), message.indexedId().stream())
                 .distinct()
                 .flatMap(id -> byId.getOrDefault(id, List.of()).stream())
                 .anyMatch(request -> names(request, message, order) && isInTime(request, message)))
@@ -121,9 +118,9 @@ final class ReplayedCancelForecast {
     RecordPosition written = message.position();
     boolean isNamed =
         request.due().isPresent()
-            ? request.id().equals(idOf(message.subject()))
+            ? request.id().equals(RequestedId.byDueTime(message.subject()))
                 && request.due().get().equals(message.subject().due())
-            : message.indexKey().equals(Optional.of(request.id()));
+            : message.indexedId().equals(Optional.of(request.id()));
     return isNamed
         && WriteOrder.BY_TIMESTAMP.isAfter(asked, written)
         && order.isAfter(asked, written);

@@ -52,19 +52,18 @@ final class SourceReader {
       SourceRecord source, DecodedRecord decoded, boolean settled, List<DelayedMessage> earlier) {
 
     /** Returns the ids that the record cancels or replaces. */
-    List<IndexKey> requestedIds() {
-      List<IndexKey> ids = new ArrayList<>();
+    List<RequestedId> requestedIds() {
+      List<RequestedId> ids = new ArrayList<>();
       DecodedRecord rest = decoded;
       while (rest instanceof IndexedRecord(IndexEntry entry, var next)) {
         if (entry.kind() == IndexEntry.EntryKind.REQUEST) {
-          ids.add(entry.key());
+          ids.add(RequestedId.byId(entry.key()));
         }
         rest = next.orElse(null);
       }
       if (rest instanceof CancelRecord(CancelRequest cancel, _)) {
         ids.add(
-            new IndexKey(
-                cancel.subject().topic(), new ApplicationId(cancel.subject().id().delayId())));
+            RequestedId.byDueTime(cancel.subject()));
       }
       return ids;
     }

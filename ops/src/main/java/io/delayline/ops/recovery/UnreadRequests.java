@@ -15,7 +15,9 @@ import java.util.function.BinaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * The requests that no replica has read yet. A recovery applies them according to their timestamps. It must skip a request whose message was delivered meanwhile, because a replica would otherwise report that message as {@code cancelled}. Thread-safe.
+ * The requests that no replica has read yet. A recovery applies them according to their timestamps.
+ * It must skip a request whose message was delivered meanwhile, because a replica would otherwise
+ * report that message as {@code cancelled}. Thread-safe.
  */
 final class UnreadRequests {
   private static final int BITS = 1 << 24;
@@ -72,7 +74,7 @@ final class UnreadRequests {
   }
 
   /** Hashes an id without its attempt and its due time. */
-  static int hash(String delayedId) {
+  private static int hash(String delayedId) {
     return Math.floorMod(ATTEMPT_AND_DUE.matcher(delayedId).replaceFirst("").hashCode(), BITS);
   }
 }
