@@ -170,6 +170,10 @@ class ArchitectureTest {
         .containsExactlyInAnyOrder(
             // The test relay's stores, which the fakes of this module's tests extend.
             "feature/requests/series/InMemoryIdIndexStore",
+            // These give ops access to the table, so that the item mappers stay package-private.
+            "adapter/aws/dynamodb/RawItemParser",
+            "adapter/aws/dynamodb/RawTable",
+            "adapter/aws/dynamodb/ScannedItem",
             // Both ops and localstack use these, and neither depends on the other.
             "cli/PrometheusSamples",
             "cli/RelayHttpClient",

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
-import io.delayline.adapter.aws.dynamodb.TableMaintenance;
+import io.delayline.ops.table.TableMaintenance;
 import io.delayline.client.DelayedRecordFactory;
 import io.delayline.client.Schedule;
 import io.delayline.feature.backlog.BacklogMinute;

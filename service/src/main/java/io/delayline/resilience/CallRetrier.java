@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
  * outage nor delay the caller's fallback. Thread-safe.
  */
 public final class CallRetrier {
-  static final Backoff BACKOFF = new Backoff(Duration.ofMillis(10), Duration.ofMillis(160));
+  public static final Backoff BACKOFF = new Backoff(Duration.ofMillis(10), Duration.ofMillis(160));
   private static final int OUTAGE_CALLS = 5;
 
   /** How often and for how long a call is retried. */
@@ -106,7 +106,7 @@ public final class CallRetrier {
   }
 
   /** Returns whether the failure is a malformed item, which a retry cannot fix. */
-  static boolean isPermanent(ServiceUnavailableException failure) {
+  public static boolean isPermanent(ServiceUnavailableException failure) {
     return failure instanceof InvalidCheckpointException
         || failure instanceof InvalidPurgeRulesException;
   }

@@ -2,8 +2,6 @@ package io.delayline.ops.inspect;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.delayline.adapter.aws.dynamodb.AwsCliItemParser;
-import io.delayline.adapter.aws.dynamodb.AwsCliItemParser.ParsedItem;
 import io.delayline.codec.BundleBase64;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.NewerBundleVersionException;
@@ -15,6 +13,7 @@ import io.delayline.model.SliceReference;
 import io.delayline.ops.client.MessageView;
 import io.delayline.ops.client.ParkedRowReader;
 import io.delayline.ops.client.QueryJson;
+import io.delayline.ops.inspect.AwsCliItemParser.ParsedItem;
 import io.delayline.relay.park.ParkedStore.MalformedItem;
 import io.delayline.relay.park.ParkedStore.StoredItem;
 import io.delayline.relay.park.ParkedStore.StoredRow;

@@ -5,7 +5,6 @@ import static io.delayline.ops.overview.HealthVerdict.Level.CRITICAL;
 import static io.delayline.ops.overview.HealthVerdict.Level.HEALTHY;
 import static io.delayline.ops.overview.HealthVerdict.Level.WARNING;
 
-import io.delayline.adapter.aws.sqs.QueueDepth;
 import io.delayline.ops.overview.HealthVerdict.Level;
 import io.delayline.ops.overview.HealthVerdict.Reason;
 import io.delayline.runtime.MeterNames;

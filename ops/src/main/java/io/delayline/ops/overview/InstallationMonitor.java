@@ -1,6 +1,5 @@
 package io.delayline.ops.overview;
 
-import io.delayline.adapter.aws.sqs.QueueDepth;
 import io.delayline.adapter.kafka.admin.ConsumerGroupLag;
 import io.delayline.adapter.kafka.admin.ConsumerGroupMembers;
 import io.delayline.config.Config;

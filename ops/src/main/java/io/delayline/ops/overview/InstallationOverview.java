@@ -1,6 +1,5 @@
 package io.delayline.ops.overview;
 
-import io.delayline.adapter.aws.sqs.QueueDepth;
 import io.delayline.feature.backlog.BacklogSummary;
 import io.delayline.runtime.AwsPrices;
 import io.delayline.runtime.MeterNames;

@@ -1,6 +1,5 @@
 package io.delayline.ops.overview;
 
-import io.delayline.adapter.aws.sqs.QueueDepth;
 import io.delayline.adapter.aws.sqs.SqsClients;
 import io.delayline.config.Config;
 import org.jspecify.annotations.Nullable;

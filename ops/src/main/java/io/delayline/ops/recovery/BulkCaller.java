@@ -1,21 +1,22 @@
 package io.delayline.ops.recovery;
 
-import java.util.Collections;
 import io.delayline.health.ExternalCall;
-import java.util.stream.IntStream;
 import io.delayline.model.Rejection;
-import java.util.List;
-import io.delayline.model.ServiceUnavailableException;
-import io.delayline.resilience.BulkRetrier;
-import java.util.function.Function;
 import io.delayline.model.SendOutcome;
-import io.delayline.runtime.ConfigurationException;
-import io.delayline.resilience.StoreCaller;
-import java.util.function.Supplier;
+import io.delayline.model.ServiceUnavailableException;
+import io.delayline.ops.table.BulkRetrier;
 import io.delayline.resilience.CallRetrier.Policy;
+import io.delayline.resilience.StoreCaller;
+import io.delayline.runtime.ConfigurationException;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
- * Makes every call of a store through a {@link BulkRetrier}, whatever the call's policy. A write either succeeds for all its entries or throws, so its caller can ignore the outcomes.
+ * Makes every call of a store through a {@link BulkRetrier}, whatever the call's policy. A write
+ * either succeeds for all its entries or throws, so its caller can ignore the outcomes.
  */
 public record BulkCaller(BulkRetrier retrier) implements StoreCaller {
   /** Adds no circuit breaker, because a recovery must wait for the table. */
@@ -35,7 +36,11 @@ public record BulkCaller(BulkRetrier retrier) implements StoreCaller {
   }
 
   @Override
-  public <T> List<SendOutcome> batch(ExternalCall call, Policy policy, List<T> entries, Function<List<T>, List<SendOutcome>> action) {
+  public <T> List<SendOutcome> batch(
+      ExternalCall call,
+      Policy policy,
+      List<T> entries,
+      Function<List<T>, List<SendOutcome>> action) {
     List<T> remaining = entries;
     while (!remaining.isEmpty()) {
       List<T> attempt = remaining;
@@ -45,19 +50,26 @@ public record BulkCaller(BulkRetrier retrier) implements StoreCaller {
   }
 
   @Override
-  public <T> SendOutcome single(ExternalCall call, Policy policy, T entry, Function<T, SendOutcome> action) {
+  public <T> SendOutcome single(
+      ExternalCall call, Policy policy, T entry, Function<T, SendOutcome> action) {
     return retrier.get(() -> requireSuccess(action.apply(entry)));
   }
 
-  /** Returns the entries to write again. Throws only if none was written, because a partly processed batch counts as progress. */
+  /**
+   * Returns the entries to write again. Throws only if none was written, because a partly processed
+   * batch counts as progress.
+   */
   private static <T> List<T> unprocessed(List<T> entries, List<SendOutcome> outcomes) {
     if (!outcomes.contains(SendOutcome.ACKNOWLEDGED)) {
       requireSuccess(outcomes.getFirst());
     }
-    return IntStream.range(0, entries.size()).filter(i -> !outcomes.get(i).equals(SendOutcome.ACKNOWLEDGED)).mapToObj(entries::get).toList();
+    return IntStream.range(0, entries.size())
+        .filter(i -> !outcomes.get(i).equals(SendOutcome.ACKNOWLEDGED))
+        .mapToObj(entries::get)
+        .toList();
   }
 
-static SendOutcome requireSuccess(SendOutcome outcome) {
+  static SendOutcome requireSuccess(SendOutcome outcome) {
     return switch (outcome) {
       case SendOutcome.Retriable failure ->
           throw new ServiceUnavailableException("Writing to the table failed: " + failure.cause());

@@ -2,7 +2,6 @@ package io.delayline.ops.recovery;
 
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
 import io.delayline.feature.journal.JournalEntry;
-import io.delayline.feature.requests.cancel.ScannedMarkerMatcher;
 import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.model.DelayedMessage;

@@ -11,11 +11,11 @@ import io.delayline.model.DelayedMessage;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
+import io.delayline.ops.table.BulkRetrier;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.queue.DelayQueue;
 import io.delayline.relay.queue.QueueWriter;
 import io.delayline.relay.queue.QueueWriter.QueueEntry;
-import io.delayline.resilience.BulkRetrier;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -140,7 +140,8 @@ final class LostOccurrences {
   }
 
   /**
-   * Returns whether intake has finished the record. A replica may still be storing an unsettled definition.
+   * Returns whether intake has finished the record. A replica may still be storing an unsettled
+   * definition.
    */
   private boolean isSettled(RecordPosition position) {
     return context

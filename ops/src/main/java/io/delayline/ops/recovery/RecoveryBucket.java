@@ -1,8 +1,8 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.resilience.BulkRetrier;
 import io.delayline.feature.tier.ObjectStore;
 import io.delayline.model.ObjectRange;
+import io.delayline.ops.table.BulkRetrier;
 import io.delayline.runtime.CallPurpose;
 import java.util.Optional;
 

@@ -2,9 +2,9 @@ package io.delayline.ops.recovery;
 
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
 import io.delayline.feature.requests.cancel.CancelRequest;
-import io.delayline.feature.requests.cancel.MarkerSet;
 import io.delayline.feature.requests.headers.CancelRecord;
 import io.delayline.feature.requests.headers.IndexedRecord;
+import io.delayline.ops.marker.MarkerSet;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.marker.CancelKey;

@@ -1,15 +1,12 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
-import io.delayline.adapter.aws.dynamodb.TableMaintenance;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
 import io.delayline.feature.requests.cancel.CancelRequest;
 import io.delayline.feature.requests.headers.CancelRecord;
 import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.index.IndexEntry;
-import io.delayline.feature.requests.index.IndexKey;
-import io.delayline.model.ApplicationId;
 import io.delayline.model.Bundle;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.HeaderNames;
@@ -17,6 +14,7 @@ import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.Rejection;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.model.SourceRecord;
+import io.delayline.ops.table.TableMaintenance;
 import io.delayline.ops.terminal.ProgressReporter;
 import io.delayline.relay.headers.DecodedRecord;
 import io.delayline.relay.park.ParkedStore;
@@ -62,8 +60,7 @@ final class SourceReader {
         rest = next.orElse(null);
       }
       if (rest instanceof CancelRecord(CancelRequest cancel, _)) {
-        ids.add(
-            RequestedId.byDueTime(cancel.subject()));
+        ids.add(RequestedId.byDueTime(cancel.subject()));
       }
       return ids;
     }

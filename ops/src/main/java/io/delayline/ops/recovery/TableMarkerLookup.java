@@ -1,15 +1,17 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.config.Config;
-import io.delayline.feature.requests.cancel.MarkerSnapshot;
 import io.delayline.feature.requests.marker.MarkerStore;
 import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.model.DelayedMessage;
+import io.delayline.ops.marker.MarkerSnapshot;
 import io.delayline.runtime.Sleeper;
 import java.util.function.Supplier;
 
 /**
- * Queries the table's markers to learn whether a message is cancelled, and so needs no recovery. The lookup can miss a cancel (see {@link MarkerSnapshot}). That message is then restored, and a replica drops it at its due time. Thread-safe.
+ * Queries the table's markers to learn whether a message is cancelled, and so needs no recovery.
+ * The lookup can miss a cancel (see {@link MarkerSnapshot}). That message is then restored, and a
+ * replica drops it at its due time. Thread-safe.
  */
 final class TableMarkerLookup {
   /** The markers get an eighth of the heap, which is about a million of them for each GiB. */
@@ -34,9 +36,10 @@ final class TableMarkerLookup {
   }
 
   /**
-   * Returns whether a marker cancels the message. Returns false for an occurrence, because even a cancelled occurrence must be restored to continue its series.
+   * Returns whether a marker cancels the message. Returns false for an occurrence, because even a
+   * cancelled occurrence must be restored to continue its series.
    */
-  boolean contains(DelayedMessage message) {
+  boolean isCancelled(DelayedMessage message) {
     return honoursCancels && !Occurrence.is(message) && markers.cancels(message);
   }
 }

@@ -5,7 +5,6 @@ import static io.delayline.ops.overview.ReplicaSamples.running;
 import static io.delayline.ops.overview.ReplicaSamples.unreachable;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.adapter.aws.sqs.QueueDepth;
 import io.delayline.ops.overview.HealthVerdict.Level;
 import io.delayline.runtime.MeterNames;
 import java.nio.file.Path;

@@ -1,30 +1,44 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.runtime.ConfigurationException;
-import java.util.function.Supplier;
-import java.util.List;
-import io.delayline.feature.requests.marker.FakeMarkerStore;
-import io.delayline.feature.requests.series.InMemoryIdIndexStore;
-import io.delayline.relay.payload.FakeChunkStore;
-import io.delayline.adapter.aws.dynamodb.ScannedItem;
-import io.delayline.adapter.aws.dynamodb.DynamoStores;
-import io.delayline.feature.purge.FakePurgeStore;
-import java.util.concurrent.atomic.AtomicInteger;
-import io.delayline.model.ServiceUnavailableException;
-import io.delayline.feature.backlog.FakeBacklogStore;
-import io.delayline.feature.requests.series.SeriesStore;
-import io.delayline.relay.park.FakeParkedStore;
-import io.delayline.adapter.aws.dynamodb.TableMaintenance;
-import java.util.function.Consumer;
-import org.junit.jupiter.api.Test;
-import io.delayline.relay.checkpoint.FakeCheckpointStore;
-import io.delayline.feature.journal.FakeJournalStore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.delayline.adapter.aws.dynamodb.DynamoStores;
+import io.delayline.adapter.aws.dynamodb.ScannedItem;
+import io.delayline.feature.backlog.FakeBacklogStore;
+import io.delayline.feature.journal.FakeJournalStore;
+import io.delayline.feature.purge.FakePurgeStore;
+import io.delayline.feature.requests.marker.FakeMarkerStore;
+import io.delayline.feature.requests.series.InMemoryIdIndexStore;
+import io.delayline.feature.requests.series.SeriesStore;
+import io.delayline.model.ServiceUnavailableException;
+import io.delayline.ops.table.TableMaintenance;
+import io.delayline.relay.checkpoint.FakeCheckpointStore;
+import io.delayline.relay.park.FakeParkedStore;
+import io.delayline.relay.payload.FakeChunkStore;
+import io.delayline.runtime.ConfigurationException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+
 class RecoveryTableTest {
   private final FakeMarkerStore markers = new FakeMarkerStore();
-  private final DynamoStores stores = new DynamoStores("copy", new FakeParkedStore(), new FakeChunkStore(), markers, new InMemoryIdIndexStore(), new FakeCheckpointStore(), new FakeBacklogStore(), new FakePurgeStore(), new FakeJournalStore(), List.of());
+  private final DynamoStores stores =
+      new DynamoStores(
+          "copy",
+          new FakeParkedStore(InstantSource.fixed(Instant.EPOCH)),
+          new FakeChunkStore(),
+          markers,
+          new InMemoryIdIndexStore(),
+          new FakeCheckpointStore(),
+          new FakeBacklogStore(),
+          new FakePurgeStore(),
+          new FakeJournalStore(),
+          List.of());
   private final AtomicInteger attempts = new AtomicInteger();
 
   @Test
@@ -32,39 +46,48 @@ class RecoveryTableTest {
     markers.raiseWatermark(7);
     markers.during(FakeMarkerStore.Call.CLOSED, this::timeOutOnce);
 
-    assertThat(RecoveryTable.retrying(stores, new NoMaintenance()).stores().markerStore().readWatermark()).isEqualTo(7);
+    assertThat(
+            RecoveryTable.retrying(stores, new NoMaintenance())
+                .stores()
+                .markerStore()
+                .readWatermark())
+        .isEqualTo(7);
     assertThat(attempts).hasValue(2);
   }
 
   @Test
   void addsNoCircuitBreaker() {
-    SeriesStore index = RecoveryTable.retrying(stores.withRetries(), new NoMaintenance()).stores().idIndex();
+    SeriesStore index =
+        RecoveryTable.retrying(stores.withRetries(), new NoMaintenance()).stores().idIndex();
 
     assertThat(index.withBreaker()).isSameAs(index);
   }
 
   @Test
-void opensTheTableAgainAfterATimeout() {
-Supplier<DynamoStores> slow = () -> {
-timeOutOnce();
-return stores;
-};
+  void opensTheTableAgainAfterATimeout() {
+    Supplier<DynamoStores> slow =
+        () -> {
+          timeOutOnce();
+          return stores;
+        };
 
-assertThat(RecoveryTable.open(slow, new NoMaintenance()).stores().name()).isEqualTo("copy");
-}
+    assertThat(RecoveryTable.open(slow, new NoMaintenance()).stores().name()).isEqualTo("copy");
+  }
 
-@Test
-void reportsAMissingTableAtOnce() {
-Supplier<DynamoStores> missing = () -> {
-attempts.incrementAndGet();
-throw new ConfigurationException("There is no table 'copy'.");
-};
+  @Test
+  void reportsAMissingTableAtOnce() {
+    Supplier<DynamoStores> missing =
+        () -> {
+          attempts.incrementAndGet();
+          throw new ConfigurationException("There is no table 'copy'.");
+        };
 
-assertThatThrownBy(() -> RecoveryTable.open(missing, new NoMaintenance())).isInstanceOf(ConfigurationException.class);
-assertThat(attempts).hasValue(1);
-}
+    assertThatThrownBy(() -> RecoveryTable.open(missing, new NoMaintenance()))
+        .isInstanceOf(ConfigurationException.class);
+    assertThat(attempts).hasValue(1);
+  }
 
-private void timeOutOnce() {
+  private void timeOutOnce() {
     if (attempts.incrementAndGet() == 1) {
       throw new ServiceUnavailableException("The table 'copy' is unavailable: Read timed out");
     }

@@ -7,12 +7,12 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
  * The table's attribute names and reserved keys, with factories for attribute values. No reserved
  * partition key or prefix can collide with a row's due key. See docs/storage.md.
  */
-final class TableAttributes {
+public final class TableAttributes {
   /** The partition key (S): a row's due key, or a reserved key such as {@link #CONTROL}. */
-  static final String PK = "pk";
+  public static final String PK = "pk";
 
   /** The sort key (S). */
-  static final String SK = "sk";
+  public static final String SK = "sk";
 
   /** Row and index attribute (N): the earliest due time, in epoch milliseconds. */
   static final String DUE = "due";
@@ -24,7 +24,7 @@ final class TableAttributes {
   static final String COUNT = "count";
 
   /** Row attribute (B): the encoded bundle. */
-  static final String BUNDLE = "bundle";
+  public static final String BUNDLE = "bundle";
 
   /** Chunk attribute (B): the bytes. Also every chunk's sort key and partition key prefix. */
   static final String CHUNK = "chunk";

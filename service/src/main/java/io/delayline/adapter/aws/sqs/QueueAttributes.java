@@ -5,6 +5,7 @@ import io.delayline.adapter.aws.AwsErrorClassifier;
 import io.delayline.adapter.aws.AwsResourceProbe;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.runtime.ConfigurationException;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
@@ -17,8 +18,8 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
  *
  * @param name the configured queue name or URL
  */
-record QueueAttributes(String name, String url, Map<QueueAttributeName, String> attributes) {
-  QueueAttributes {
+public record QueueAttributes(String name, String url, Map<QueueAttributeName, String> attributes) {
+  public QueueAttributes {
     attributes = Map.copyOf(attributes);
   }
 
@@ -29,6 +30,10 @@ record QueueAttributes(String name, String url, Map<QueueAttributeName, String> 
    * @throws ConfigurationException if the queue is missing or access is denied
    * @throws ServiceUnavailableException if SQS is unavailable
    */
+  public static QueueAttributes fetch(SqsClients clients, MeterRegistry registry, String queue) {
+    return fetch(clients, new SqsMetrics(registry), queue);
+  }
+
   static QueueAttributes fetch(SqsClients clients, SqsMetrics metrics, String queue) {
     SqsClient sqs = clients.calls();
     AwsResourceProbe probe =
@@ -95,7 +100,7 @@ record QueueAttributes(String name, String url, Map<QueueAttributeName, String> 
   }
 
   /** A numeric attribute, or empty if the queue does not report it. */
-  OptionalInt number(QueueAttributeName attribute) {
+  public OptionalInt number(QueueAttributeName attribute) {
     String value = attributes.get(attribute);
     return value == null ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(value));
   }

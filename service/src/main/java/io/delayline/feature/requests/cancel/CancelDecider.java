@@ -30,6 +30,11 @@ public final class CancelDecider {
   private final MarkerWriter writer;
   private final SharedWrites shared;
 
+  /** Creates a decider that writes each marker on its own. */
+  public CancelDecider(MarkerStore store, MarkerWriter writer) {
+    this(store, writer, SharedWrites.NONE);
+  }
+
   CancelDecider(MarkerStore store, MarkerWriter writer, SharedWrites shared) {
     this.store = store;
     this.writer = writer;
@@ -184,7 +189,7 @@ public final class CancelDecider {
    * time, or later. A single message with a timestamp after its own due time is exempt: its
    * producer's clock may be fast, so delivery checks such a message for cancels.
    */
-  static boolean isPastDeadline(CancelMarker marker) {
+  public static boolean isPastDeadline(CancelMarker marker) {
     Instant written = marker.position().timestamp();
     Instant due = marker.subject().due();
     return written.isAfter(deadlineOf(marker.subject()))

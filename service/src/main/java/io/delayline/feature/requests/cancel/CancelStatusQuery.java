@@ -1,8 +1,8 @@
 package io.delayline.feature.requests.cancel;
 
-import io.delayline.feature.requests.marker.MarkerLevel;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
+import io.delayline.feature.requests.marker.MarkerLevel;
 import io.delayline.feature.requests.marker.MarkerPage;
 import io.delayline.feature.requests.marker.MarkerPlace;
 import io.delayline.feature.requests.marker.MarkerRange;
@@ -26,7 +26,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Read-only lookup of cancellations for operator tools. Never decides or moves a marker. It reads
@@ -35,8 +34,6 @@ import org.jspecify.annotations.Nullable;
  */
 public class CancelStatusQuery {
   private static final int HEAP_DIVISOR = 3;
-
-  
 
   /**
    * An effective cancel.
@@ -56,7 +53,7 @@ public class CancelStatusQuery {
 
   private final MarkerStore store;
   private final MarkerSource source;
-  
+
   /** The packs of the log, of one window and of that window's seconds. */
   private final Map<List<MarkerPlace>, MarkerCache> cachedPacks = new HashMap<>();
 
@@ -141,7 +138,8 @@ public class CancelStatusQuery {
         .toList();
   }
 
-  CancelledMessages cancelsOf(CancelKey subject) {
+  /** Reads the effective markers of all messages with this key. */
+  public CancelledMessages cancelsOf(CancelKey subject) {
     List<MarkerCache> caches = cachesOf(subject.shard());
     caches.forEach(cache -> cache.common().read());
     List<CancelMarker> found = new ArrayList<>();

@@ -25,7 +25,7 @@ public record CancelledMessages(CancelKey subject, List<CancelMarker> markers, W
         markers.isEmpty() ? WriteOrder.BY_TIMESTAMP : new WriteOrder(store.readTopicLogs()));
   }
 
-  boolean contains(RecordPosition message) {
+  public boolean contains(RecordPosition message) {
     return markers.stream().anyMatch(marker -> covers(marker, message));
   }
 

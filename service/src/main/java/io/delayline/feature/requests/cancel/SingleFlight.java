@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Lets one thread at a time do blocking work that several threads need. The other threads wait for
  * that work and share its failure, so that an outage costs them one timeout in total. Thread-safe.
  */
-final class SingleFlight {
+public final class SingleFlight {
   /** Arbitrary: the end of the work always ends the sleep. */
   private static final Duration MAX_SLEEP = Duration.ofSeconds(10);
 
@@ -25,12 +25,12 @@ final class SingleFlight {
   private final Supplier<Sleeper> sleepers;
   private volatile @Nullable Flight running;
 
-  SingleFlight(Supplier<Sleeper> sleepers) {
+  public SingleFlight(Supplier<Sleeper> sleepers) {
     this.sleepers = sleepers;
   }
 
   /** Runs the work, or waits for another thread's work, until the condition holds. */
-  void runUntil(BooleanSupplier isDone, Runnable work) {
+  public void runUntil(BooleanSupplier isDone, Runnable work) {
     while (!isDone.getAsBoolean()) {
       Sleeper sleeper = sleepers.get();
       Flight flight;

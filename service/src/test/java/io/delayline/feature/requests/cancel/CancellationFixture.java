@@ -101,7 +101,7 @@ public final class CancellationFixture {
   }
 
   /** A message for {@code orders}. */
-  static DelayedMessage message(String id, Instant created, Instant due) {
+  public static DelayedMessage message(String id, Instant created, Instant due) {
     SourceRecord source =
         new SourceRecord(new RecordOrigin("delay", 0, 7), created, null, null, List.of());
     return new DelayedMessage(source, new DeliveryTarget("orders", null), new MessageId(id, due));

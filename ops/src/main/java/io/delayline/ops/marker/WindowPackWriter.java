@@ -1,4 +1,4 @@
-package io.delayline.feature.requests.cancel;
+package io.delayline.ops.marker;
 
 import io.delayline.codec.BatchSplitter;
 import io.delayline.feature.requests.marker.CancelMarker;
@@ -48,9 +48,7 @@ final class WindowPackWriter {
     }
   }
 
-  /**
-   * Writes the buffered markers. If a write fails, they stay in the buffer.
-   */
+  /** Writes the buffered markers. If a write fails, they stay in the buffer. */
   synchronized void flush() {
     bytes = 0;
     List<MarkerPack> packs = new ArrayList<>();

@@ -1,5 +1,7 @@
-package io.delayline.adapter.aws.sqs;
+package io.delayline.ops.overview;
 
+import io.delayline.adapter.aws.sqs.QueueAttributes;
+import io.delayline.adapter.aws.sqs.SqsClients;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
@@ -19,9 +21,8 @@ public record QueueDepth(int delayed, int visible, int inFlight) {
    * @throws io.delayline.runtime.ConfigurationException if the queue is missing or access is denied
    * @throws io.delayline.model.ServiceUnavailableException if SQS is unavailable
    */
-  public static QueueDepth read(SqsClients clients, String queue) {
-    var attributes =
-        QueueAttributes.fetch(clients, new SqsMetrics(new SimpleMeterRegistry()), queue);
+  static QueueDepth read(SqsClients clients, String queue) {
+    var attributes = QueueAttributes.fetch(clients, new SimpleMeterRegistry(), queue);
     return new QueueDepth(
         attributes.number(QueueAttributeName.APPROXIMATE_NUMBER_OF_MESSAGES_DELAYED).orElse(0),
         attributes.number(QueueAttributeName.APPROXIMATE_NUMBER_OF_MESSAGES).orElse(0),

@@ -1,5 +1,10 @@
-package io.delayline.feature.requests.cancel;
+package io.delayline.ops.marker;
 
+import io.delayline.feature.requests.cancel.CancelDecider;
+import io.delayline.feature.requests.cancel.CancelPolicy;
+import io.delayline.feature.requests.cancel.CancelStatusQuery;
+import io.delayline.feature.requests.cancel.CancelledMessages;
+import io.delayline.feature.requests.cancel.MarkerWriter;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.MarkerState;

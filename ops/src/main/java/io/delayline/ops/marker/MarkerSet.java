@@ -1,4 +1,4 @@
-package io.delayline.feature.requests.cancel;
+package io.delayline.ops.marker;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -20,9 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * looking any up, because a lookup sorts them. Thread-safe.
  */
 public final class MarkerSet {
-  /**
-   * The maximum memory for one marker, including the unused part of its array.
-   */
+  /** The maximum memory for one marker, including the unused part of its array. */
   public static final int BYTES_PER_MARKER = 10;
 
   private final Map<Long, WindowHashes> windows = new ConcurrentHashMap<>();

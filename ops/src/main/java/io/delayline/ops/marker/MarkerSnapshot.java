@@ -1,9 +1,12 @@
-package io.delayline.feature.requests.cancel;
+package io.delayline.ops.marker;
 
-import io.delayline.feature.requests.marker.MarkerLevel;
+import io.delayline.feature.requests.cancel.CancellationCheck;
+import io.delayline.feature.requests.cancel.CancelledMessages;
+import io.delayline.feature.requests.cancel.SingleFlight;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.MarkerIndex;
+import io.delayline.feature.requests.marker.MarkerLevel;
 import io.delayline.feature.requests.marker.MarkerPage;
 import io.delayline.feature.requests.marker.MarkerPlace;
 import io.delayline.feature.requests.marker.MarkerRange;
@@ -29,7 +32,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks up the cancels of many messages, in any order. The snapshot reads each {@link MarkerPlace} at most once, so it misses later cancels. It evicts nothing, because messages in random order would then need one read each. Once its memory is full, further places remain unknown. Read-only and thread-safe.
+ * Looks up the cancels of many messages, in any order. The snapshot reads each {@link MarkerPlace}
+ * at most once, so it misses later cancels. It evicts nothing, because messages in random order
+ * would then need one read each. Once its memory is full, further places remain unknown. Read-only
+ * and thread-safe.
  */
 public final class MarkerSnapshot {
   /** An estimate of the memory for a place, apart from its markers. */
@@ -78,7 +84,7 @@ public final class MarkerSnapshot {
   Optional<Boolean> isCancelled(CancelKey subject, RecordPosition position) {
     List<CancelMarker> markers = new ArrayList<>();
     MarkerShard shard = subject.shard();
-for (MarkerPlace place : MarkerLevel.inReadOrder(level -> level.placesOf(shard))) {
+    for (MarkerPlace place : MarkerLevel.inReadOrder(level -> level.placesOf(shard))) {
       Optional<MarkerIndex> index = indexOf(place);
       if (index.isEmpty()) {
         // A marker that could not be read might show that a known marker is only a repeat.
@@ -95,8 +101,6 @@ for (MarkerPlace place : MarkerLevel.inReadOrder(level -> level.placesOf(shard))
     return Optional.of(
         !markers.isEmpty() && new CancelledMessages(subject, markers, order()).contains(position));
   }
-
-  
 
   WriteOrder order() {
     orderRead.runUntil(() -> order != null, () -> order = new WriteOrder(logs.get()));

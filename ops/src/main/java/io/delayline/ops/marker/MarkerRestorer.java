@@ -1,5 +1,9 @@
-package io.delayline.feature.requests.cancel;
+package io.delayline.ops.marker;
 
+import io.delayline.feature.requests.cancel.CancelDecider;
+import io.delayline.feature.requests.cancel.CancelRequest;
+import io.delayline.feature.requests.cancel.CancelledMessages;
+import io.delayline.feature.requests.cancel.MarkerWriter;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.MarkerState;
@@ -8,7 +12,9 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Stores the markers that a damaged table lacks: first the markers from the table's restored copy, and then the markers of the cancels by due time. They take effect only after {@link #flush}. All replicas must be stopped. Thread-safe.
+ * Stores the markers that a damaged table lacks: first the markers from the table's restored copy,
+ * and then the markers of the cancels by due time. They take effect only after {@link #flush}. All
+ * replicas must be stopped. Thread-safe.
  */
 public final class MarkerRestorer implements MarkerWriter {
   private final ReplayedMarkerWriter singles;
@@ -39,8 +45,7 @@ public final class MarkerRestorer implements MarkerWriter {
 
   /** Stores the marker of a cancel that was in time, unless it is already decided. */
   public void cancel(CancelRequest request) {
-    new CancelDecider(singles.store(), this, SharedWrites.NONE)
-        .cancel(request.subject(), request.position());
+    new CancelDecider(singles.store(), this).cancel(request.subject(), request.position());
   }
 
   @Override

@@ -1,7 +1,8 @@
-package io.delayline.resilience;
+package io.delayline.ops.table;
 
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.ThrottledException;
+import io.delayline.resilience.CallRetrier;
 import io.delayline.runtime.Host;
 import java.time.Duration;
 import java.util.function.Supplier;

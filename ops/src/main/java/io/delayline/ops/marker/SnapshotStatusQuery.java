@@ -1,5 +1,6 @@
-package io.delayline.feature.requests.cancel;
+package io.delayline.ops.marker;
 
+import io.delayline.feature.requests.cancel.CancelStatusQuery;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.MarkerStore;
 import io.delayline.order.RecordPosition;

@@ -1,8 +1,8 @@
-package io.delayline.adapter.aws.dynamodb;
+package io.delayline.ops.inspect;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.delayline.feature.purge.PurgeStore;
-import io.delayline.feature.requests.marker.MarkerPlace;
+import io.delayline.adapter.aws.dynamodb.RawItemParser;
+import io.delayline.adapter.aws.dynamodb.TableAttributes;
 import io.delayline.relay.park.ParkedStore.StoredItem;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -13,7 +13,7 @@ import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
 /** Parses table items from AWS CLI JSON output, with the same rules as the relay. */
-public final class AwsCliItemParser {
+final class AwsCliItemParser {
   private AwsCliItemParser() {}
 
   /**
@@ -22,14 +22,14 @@ public final class AwsCliItemParser {
    * @param partitionKey empty if the item has none
    * @param isRow false for checkpoint, backlog, purge, journal, chunk and marker items
    */
-  public record ParsedItem(String partitionKey, boolean isRow, StoredItem stored) {}
+  record ParsedItem(String partitionKey, boolean isRow, StoredItem stored) {}
 
   /**
    * Parses {@code {"Item": …}}, {@code {"Items": […]}} or a bare item. Other JSON yields no items.
    *
    * @throws IllegalArgumentException if a binary attribute is not base64
    */
-  public static List<ParsedItem> parse(JsonNode json) {
+  static List<ParsedItem> parse(JsonNode json) {
     List<ParsedItem> items = new ArrayList<>();
     if (json.path("Items").isArray()) {
       json.path("Items").forEach(item -> items.addAll(parse(item)));
@@ -46,14 +46,7 @@ public final class AwsCliItemParser {
     Map<String, AttributeValue> item = new HashMap<>();
     json.properties().forEach(field -> item.put(field.getKey(), value(field.getValue())));
     String key = json.path(TableAttributes.PK).path("S").asText();
-    boolean reserved =
-        key.equals(TableAttributes.CONTROL)
-            || key.equals(TableAttributes.BACKLOG)
-            || key.equals(PurgeStore.PARTITION_KEY)
-            || key.startsWith(TableAttributes.CHUNK + "#")
-            || key.startsWith(TableAttributes.JOURNAL)
-            || MarkerPlace.parse(key).isPresent();
-    return new ParsedItem(key, !reserved, ParkedRowItemMapper.parse(item));
+    return new ParsedItem(key, !RawItemParser.isReserved(key), RawItemParser.parseRow(item));
   }
 
   /** Attribute types that rows do not use are kept as JSON text. */
@@ -64,6 +57,6 @@ public final class AwsCliItemParser {
     }
     return value.has("N")
         ? AttributeValue.fromN(value.path("N").asText())
-        : TableAttributes.text(value.path("S").asText(value.toString()));
+        : AttributeValue.fromS(value.path("S").asText(value.toString()));
   }
 }

@@ -1,9 +1,9 @@
-package io.delayline.feature.requests.cancel;
+package io.delayline.ops.marker;
 
-import io.delayline.feature.requests.marker.MovingMarker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.delayline.feature.requests.cancel.CancellationFixture;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.FakeMarkerStore;
@@ -13,6 +13,7 @@ import io.delayline.feature.requests.marker.InMemoryMarkerStore;
 import io.delayline.feature.requests.marker.MarkerPack;
 import io.delayline.feature.requests.marker.MarkerPlace;
 import io.delayline.feature.requests.marker.MarkerState;
+import io.delayline.feature.requests.marker.MovingMarker;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
@@ -104,10 +105,10 @@ class MarkerSnapshotTest {
     assertThat(snapshot(Long.MAX_VALUE).cancels(message(1, 0))).isFalse();
   }
 
-    @ParameterizedTest
+  @ParameterizedTest
   @EnumSource(MovingMarker.class)
-void findsAMarkerThatIsMovedMeanwhile(MovingMarker marker) {
-marker.cancel(store, message(1, 0));
+  void findsAMarkerThatIsMovedMeanwhile(MovingMarker marker) {
+    marker.cancel(store, message(1, 0));
 
     assertThat(snapshot.cancels(message(1, 0))).isTrue();
   }

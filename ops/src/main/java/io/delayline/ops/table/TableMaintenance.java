@@ -1,5 +1,6 @@
-package io.delayline.adapter.aws.dynamodb;
+package io.delayline.ops.table;
 
+import io.delayline.adapter.aws.dynamodb.ScannedItem;
 import java.util.function.Consumer;
 
 /**

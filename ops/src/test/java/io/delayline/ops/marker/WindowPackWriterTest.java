@@ -1,7 +1,5 @@
-package io.delayline.feature.requests.cancel;
+package io.delayline.ops.marker;
 
-import io.delayline.resilience.ResilientMarkerStore;
-import io.delayline.resilience.BulkRetrier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.feature.requests.marker.CancelKey;
@@ -10,12 +8,13 @@ import io.delayline.feature.requests.marker.FakeMarkerStore;
 import io.delayline.feature.requests.marker.InMemoryMarkerStore;
 import io.delayline.feature.requests.marker.MarkerPack;
 import io.delayline.feature.requests.marker.MarkerPlace;
-import io.delayline.feature.requests.marker.MarkerStore;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SendOutcome;
 import io.delayline.ops.recovery.BulkCaller;
+import io.delayline.ops.table.BulkRetrier;
 import io.delayline.order.RecordPosition;
+import io.delayline.resilience.ResilientMarkerStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -56,7 +55,9 @@ class WindowPackWriterTest {
           }
         };
     var writer =
-        new WindowPackWriter(new ResilientMarkerStore(store, new BulkCaller(BulkRetrier.SHARED)), Duration.ofDays(1));
+        new WindowPackWriter(
+            new ResilientMarkerStore(store, new BulkCaller(BulkRetrier.SHARED)),
+            Duration.ofDays(1));
 
     add(writer, 30);
     writer.flush();

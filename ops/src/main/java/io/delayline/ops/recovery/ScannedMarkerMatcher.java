@@ -1,5 +1,7 @@
-package io.delayline.feature.requests.cancel;
+package io.delayline.ops.recovery;
 
+import io.delayline.feature.requests.cancel.CancellationCheck;
+import io.delayline.feature.requests.cancel.CancelledMessages;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.MarkerIndex;
@@ -16,20 +18,20 @@ import java.util.concurrent.ConcurrentHashMap;
  * own. Messages and markers may arrive in any order. Once its memory is full, it finds fewer
  * cancels or none. Thread-safe.
  */
-public final class ScannedMarkerMatcher {
+final class ScannedMarkerMatcher {
   private static final int MAX_MESSAGES = 50_000;
   private static final int MAX_MARKER_BYTES = 16 << 20;
 
   private final MarkerIndex markers = new MarkerIndex();
   private final Map<RecordPosition, CancelKey> messages = new ConcurrentHashMap<>();
 
-  public void onMarker(CancelMarker marker, MarkerState state) {
+  void onMarker(CancelMarker marker, MarkerState state) {
     if (state == MarkerState.CANCELLED && hasAllMarkers()) {
       markers.add(marker);
     }
   }
 
-  public void onMessage(DelayedMessage message) {
+  void onMessage(DelayedMessage message) {
     if (CancellationCheck.canBeCancelled(message) && messages.size() < MAX_MESSAGES) {
       messages.putIfAbsent(RecordPosition.of(message.source()), CancelKey.of(message));
     }
@@ -44,7 +46,7 @@ public final class ScannedMarkerMatcher {
   }
 
   /** Returns the positions of the cancelled messages. */
-  public List<RecordPosition> cancelled(WriteOrder order) {
+  List<RecordPosition> cancelled(WriteOrder order) {
     return messages.entrySet().stream()
         .filter(each ->
             hasAllMarkers()

@@ -1,8 +1,7 @@
-package io.delayline.adapter.aws.dynamodb;
+package io.delayline.ops.table;
 
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.ThrottledException;
-import io.delayline.resilience.BulkRetrier;
 import io.delayline.runtime.Host;
 import io.delayline.runtime.Sleeper;
 import java.time.Duration;
