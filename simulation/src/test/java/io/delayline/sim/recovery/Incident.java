@@ -1,7 +1,6 @@
 package io.delayline.sim.recovery;
 
 import io.delayline.adapter.aws.dynamodb.DynamoStores;
-import io.delayline.adapter.aws.dynamodb.TableMaintenance;
 import io.delayline.feature.backlog.BacklogStore;
 import io.delayline.feature.journal.JournalStore;
 import io.delayline.feature.purge.PurgeStore;
@@ -15,6 +14,7 @@ import io.delayline.ops.recovery.RecoveryOptions;
 import io.delayline.ops.recovery.RecoveryPlan;
 import io.delayline.ops.recovery.RecoveryTable;
 import io.delayline.ops.recovery.ReplicaSettings;
+import io.delayline.ops.table.TableMaintenance;
 import io.delayline.relay.checkpoint.CheckpointStore;
 import io.delayline.relay.intake.SourcePartition;
 import io.delayline.relay.park.ParkedStore;

@@ -3,13 +3,13 @@ package io.delayline.sim.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.delayline.adapter.aws.dynamodb.TableMaintenance;
 import io.delayline.feature.backlog.BacklogMinute;
 import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.feature.purge.PurgeRule;
 import io.delayline.model.Header;
 import io.delayline.ops.recovery.Recovery;
 import io.delayline.ops.recovery.RecoveryPlan;
+import io.delayline.ops.table.TableMaintenance;
 import io.delayline.relay.intake.SourcePartition;
 import io.delayline.relay.park.FakeParkedStore;
 import io.delayline.relay.queue.FakeDelayQueue;

@@ -2,11 +2,11 @@ package io.delayline.sim.recovery;
 
 import io.delayline.adapter.aws.dynamodb.DynamoStores;
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
-import io.delayline.adapter.aws.dynamodb.TableMaintenance;
 import io.delayline.feature.journal.JournalEntry;
 import io.delayline.feature.purge.PurgeRules;
 import io.delayline.feature.requests.marker.MarkerPage;
 import io.delayline.ops.recovery.RecoveryTable;
+import io.delayline.ops.table.TableMaintenance;
 import io.delayline.relay.park.ParkedRow;
 import io.delayline.relay.park.ParkedStore;
 import io.delayline.relay.park.RowKey;

@@ -1,11 +1,13 @@
-package io.delayline.adapter.aws.dynamodb;
+package io.delayline.ops.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.delayline.adapter.aws.dynamodb.RawTable;
+import io.delayline.adapter.aws.dynamodb.ScannedItem;
+import io.delayline.adapter.aws.dynamodb.TableAttributes;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.model.ServiceUnavailableException;
-import io.delayline.resilience.BulkRetrier;
 import io.delayline.sim.harness.engine.SimThreads;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
@@ -154,7 +156,7 @@ class SlowTableTest {
     var client = new Table(items / TableMaintenance.SEGMENTS, itemBytes, transfer);
     var table =
         new DynamoTableMaintenance(
-            client, "copy", new SimpleMeterRegistry(), threads.host(), retrier);
+            new RawTable(client, "copy", new SimpleMeterRegistry()), threads.host(), retrier);
     List<Object> keys = new ArrayList<>();
 
     threads.run(
@@ -177,20 +179,29 @@ class SlowTableTest {
       int from =
           request.exclusiveStartKey().isEmpty()
               ? 0
-              : Integer.parseInt(ParkedRowItemMapper.sortKey(request.exclusiveStartKey())) + 1;
+              : Integer.parseInt(request.exclusiveStartKey().get(TableAttributes.SK).s()) + 1;
       int limit = request.limit() == null ? Integer.MAX_VALUE : request.limit();
       int to = Math.min(segmentItems, from + Math.min(limit, MIB / itemBytes));
       transfer.accept((to - from) * itemBytes);
       var rows = IntStream.range(from, to).mapToObj(i -> row(request.segment(), i)).toList();
       return ScanResponse.builder()
           .items(rows)
-          .lastEvaluatedKey(to < segmentItems ? ParkedRowItemMapper.keyOf(rows.getLast()) : null)
+          .lastEvaluatedKey(
+              to < segmentItems
+                  ? Map.of(
+                      TableAttributes.PK,
+                      rows.getLast().get(TableAttributes.PK),
+                      TableAttributes.SK,
+                      rows.getLast().get(TableAttributes.SK))
+                  : null)
           .build();
     }
 
     private static Map<String, AttributeValue> row(int segment, int number) {
       String partition = new RowPartitionKey(1_800_000_000L + segment, 0).toString();
-      var row = new HashMap<>(TableAttributes.key(partition, String.valueOf(number)));
+      Map<String, AttributeValue> row = new HashMap<>();
+      row.put(TableAttributes.PK, AttributeValue.fromS(partition));
+      row.put(TableAttributes.SK, AttributeValue.fromS(String.valueOf(number)));
       row.put(TableAttributes.BUNDLE, AttributeValue.fromB(SdkBytes.fromByteArray(new byte[2])));
       return row;
     }
