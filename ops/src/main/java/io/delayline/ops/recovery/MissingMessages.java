@@ -25,11 +25,10 @@ import java.util.stream.Collectors;
 final class MissingMessages {
   private static final String RESTORING = "Restoring the missing messages";
 
-  final TableInventory inventory;
-  final PastResults results;
-  final SourceReader reader;
-  final TopicCoverage coverage;
-
+  private final TableInventory inventory;
+  private final PastResults results;
+  private final SourceReader reader;
+  private final TopicCoverage coverage;
   private final RecoveryContext context;
   private final SearchScope scope;
   private final MessageTally tally;
@@ -65,6 +64,21 @@ final class MissingMessages {
     this.evidence = new MessageEvidence(context, table, scope, contents, results);
     this.settings = new SettingsCheck(context, inventory, results);
     this.overdue = new OverdueMessageCheck(context);
+  }
+
+  /** Returns what the table's items have shown so far. */
+  TableInventory inventory() {
+    return inventory;
+  }
+
+  /** See {@link TopicCoverage#completeSince}. */
+  Optional<Instant> completeSince() {
+    return coverage.completeSince();
+  }
+
+  /** Passes the records of the delay topics to {@link #onRecord}. */
+  void readTopics() {
+    reader.readTopics("Looking for missing messages", scope.writtenFrom(), this::onRecord);
   }
 
   /** Returns the messages of a row that promotion has passed. */
@@ -205,7 +219,8 @@ final class MissingMessages {
    * Stores the waiting messages, and counts those that no source has any longer. Rows come before
    * the topics, because they have the due time that a replica has computed.
    */
-  void restore(RecoveryTable table, RowWriter rows) {
+  void restore(RecoveryTable table) {
+    var rows = new RowWriter(context, table, inventory);
     requireChoice();
     restoreFromRows(table, rows);
     // The recovery may have restored cancels since the search, under times that no replica checks.
@@ -254,13 +269,14 @@ final class MissingMessages {
     }
   }
 
-  private void restore(SourceReader.TopicRecord record, TableMarkerLookup cancelled, RowWriter rows) {
+  private void restore(
+      SourceReader.TopicRecord record, TableMarkerLookup cancelled, RowWriter rows) {
     RecordPosition position = RecordPosition.of(record.source());
     Optional<DelayedMessage> message = record.decoded().messageToDeliver();
     if (message.isPresent()
         && tally.isWaiting(position)
         && tally.markDone(position)
-        && record.earlier().stream().noneMatch(cancelled::contains)) {
+        && record.earlier().stream().noneMatch(cancelled::isCancelled)) {
       rows.add(message.get());
     }
   }

@@ -12,9 +12,12 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
 
 /**
- * Recovers a purged or deleted queue while the replicas run. The table is intact, so it still has the cancels, the purges and the series.
- * 
- * <p>The first search covers only the due times that a queue normally holds. If the queue may have held other messages, a second search compares the whole delay topic with the whole table. The second search has no deadline, because it does not depend on promoted rows.
+ * Recovers a purged or deleted queue while the replicas run. The table is intact, so it still has
+ * the cancels, the purges and the series.
+ *
+ * <p>The first search covers only the due times that a queue normally holds. If the queue may have
+ * held other messages, a second search compares the whole delay topic with the whole table. The
+ * second search has no deadline, because it does not depend on promoted rows.
  */
 public final class QueueRecovery implements Recovery {
   /** The longest time from a replica's read of the journal until it has rolled a row back. */
@@ -68,7 +71,7 @@ public final class QueueRecovery implements Recovery {
     MissingMessages search = newSearch(scope, results);
     context.reader().query("Listing the messages", table, loss.partitions(), search::onTableItem);
     search.endTable();
-    searchTopics(search, scope.writtenFrom());
+    searchTopics(search);
     foundFirst = backlog.found();
   }
 
@@ -86,7 +89,7 @@ public final class QueueRecovery implements Recovery {
               new SearchScope.Running(loss, Instant.MAX, Optional.empty()),
               PastResults.read(context, Optional.empty()));
       context.reader().scan("Listing the messages", table, search::onTableItemAgain);
-      searchTopics(search, Optional.empty());
+      searchTopics(search);
     }
   }
 
@@ -103,16 +106,12 @@ public final class QueueRecovery implements Recovery {
         });
   }
 
-  private void searchTopics(MissingMessages search, Optional<Instant> writtenFrom) {
-    search.reader.readTopics("Looking for missing messages", writtenFrom, search::onRecord);
+  private void searchTopics(MissingMessages search) {
+    search.readTopics();
     search.confirmLostContent();
     searches.add(search);
     topicSince =
-        context
-            .kafka()
-            .completeSince()
-            .map(this::allowForIdlePartitions)
-            .or(search.coverage::completeSince);
+        context.kafka().completeSince().map(this::allowForIdlePartitions).or(search::completeSince);
   }
 
   /**
@@ -190,8 +189,7 @@ public final class QueueRecovery implements Recovery {
               .formatted(obstacle.get()));
     }
     occurrences.restore(); // A further search can find more definitions.
-    MissingMessages search = searches.getLast();
-    search.restore(own, new RowWriter(context, own, search.inventory));
+    searches.getLast().restore(own);
     loss.noteRestoredSlices();
     if (searches.size() == 1) {
       endedSeriesGap =

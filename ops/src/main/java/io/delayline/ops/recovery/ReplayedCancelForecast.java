@@ -8,7 +8,6 @@ import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.MarkerState;
-import io.delayline.model.ApplicationId;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
 import io.delayline.relay.headers.DecodedRecord;
@@ -23,7 +22,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Predicts which missing messages will not arrive, because {@link RequestReplay} applies a cancel that the table has lost. The prediction only corrects the count in the plan, and the messages are restored anyway. It omits unclear cases, and further records once its memory is full. Thread-safe.
+ * Predicts which missing messages will not arrive, because {@link RequestReplay} applies a cancel
+ * that the table has lost. The prediction only corrects the count in the plan, and the messages are
+ * restored anyway. It omits unclear cases, and further records once its memory is full.
+ * Thread-safe.
  */
 final class ReplayedCancelForecast {
   private static final int MAX_RECORDS = 50_000;
@@ -31,7 +33,8 @@ final class ReplayedCancelForecast {
   /**
    * @param indexedId empty if the id index does not have the message
    */
-  private record Message(CancelKey subject, RecordPosition position, Optional<RequestedId> indexedId) {}
+  private record Message(
+      CancelKey subject, RecordPosition position, Optional<RequestedId> indexedId) {}
 
   /**
    * @param due empty for a cancel by id
@@ -40,21 +43,17 @@ final class ReplayedCancelForecast {
 
   private final Duration window;
   private final TableInventory inventory;
-  private final MessageTally tally;
   private final ReportedCancelResults reported;
   private final PositionSet tooLate = new PositionSet();
   private final Queue<Message> messages = new LinkedBlockingQueue<>(MAX_RECORDS);
   private final Queue<Request> requests = new LinkedBlockingQueue<>(MAX_RECORDS);
 
   ReplayedCancelForecast(
-      RecoveryContext context,
-      TableInventory inventory,
-      MessageTally tally,
-      ReportedCancelResults reported) {
+      RecoveryContext context, TableInventory inventory, ReportedCancelResults reported) {
+
     this.window = context.config().cancellation().window();
     this.inventory = inventory;
     this.reported = reported;
-    this.tally = tally;
   }
 
   void onMarker(CancelMarker marker, MarkerState state) {
@@ -63,8 +62,12 @@ final class ReplayedCancelForecast {
     }
   }
 
-  /** Takes a record that was not rejected, after the search has seen it. */
-  void onRecord(SourceReader.TopicRecord record) {
+  /**
+   * Notes a record that was not rejected.
+   *
+   * @param isMissing whether the record has a message that must be restored
+   */
+  void onRecord(SourceReader.TopicRecord record, boolean isMissing) {
     RecordPosition position = RecordPosition.of(record.source());
     DecodedRecord decoded = record.decoded();
     Optional<RequestedId> indexedId =
@@ -73,7 +76,7 @@ final class ReplayedCancelForecast {
             : Optional.empty();
     decoded
         .messageToDeliver()
-        .filter(message -> tally.contains(position) && CancellationCheck.canBeCancelled(message))
+        .filter(message -> isMissing && CancellationCheck.canBeCancelled(message))
         .ifPresent(message ->
             messages.offer(
                 new Message(
@@ -82,7 +85,9 @@ final class ReplayedCancelForecast {
       if (entry.kind() == IndexEntry.EntryKind.REQUEST
           && !entry.isDefinition()
           && !inventory.indexEntries.contains(position)) {
-        requests.offer(new Request(RequestedId.byId(entry.key()), Optional.empty(), entry.tombstone().position()));
+        requests.offer(
+            new Request(
+                RequestedId.byId(entry.key()), Optional.empty(), entry.tombstone().position()));
       }
       decoded = next.orElse(decoded);
     }
@@ -90,11 +95,10 @@ final class ReplayedCancelForecast {
         && !inventory.markers.contains(cancel.position())) {
       CancelKey subject = cancel.subject();
       requests.offer(
-          new Request(RequestedId.byDueTime(subject), Optional.of(subject.id().due()), cancel.position()));
+          new Request(
+              RequestedId.byDueTime(subject), Optional.of(subject.id().due()), cancel.position()));
     }
   }
-
-  
 
   /** Returns the positions of the cancelled messages. */
   Stream<RecordPosition> cancelled(WriteOrder order) {
@@ -102,7 +106,9 @@ final class ReplayedCancelForecast {
         requests.stream().collect(Collectors.groupingBy(Request::id));
     return messages.stream()
         .filter(message ->
-            Stream.concat(Stream.of(RequestedId.byDueTime(message.subject())), message.indexedId().stream())
+            Stream.concat(
+                    Stream.of(RequestedId.byDueTime(message.subject())),
+                    message.indexedId().stream())
                 .distinct()
                 .flatMap(id -> byId.getOrDefault(id, List.of()).stream())
                 .anyMatch(request -> names(request, message, order) && isInTime(request, message)))

@@ -10,8 +10,6 @@ import io.delayline.feature.requests.cancel.CancelRequest;
 import io.delayline.feature.requests.cancel.CancelStatusQuery;
 import io.delayline.feature.requests.headers.CancelRecord;
 import io.delayline.feature.requests.headers.IndexedRecord;
-import io.delayline.ops.marker.MarkerRestorer;
-import io.delayline.ops.marker.ReplayedMarkerWriter;
 import io.delayline.feature.requests.index.IdIndexer;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexOperation;
@@ -23,6 +21,8 @@ import io.delayline.feature.requests.series.SeriesStopper;
 import io.delayline.feature.requests.series.SeriesStore;
 import io.delayline.model.MessageId;
 import io.delayline.model.SendOutcome;
+import io.delayline.ops.marker.MarkerRestorer;
+import io.delayline.ops.marker.ReplayedMarkerWriter;
 import io.delayline.order.DelayTopicLog;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.headers.DecodedRecord;
@@ -88,7 +88,7 @@ final class RequestReplay {
             config.cancelPolicy(),
             requests::wasCancelInTime);
     boolean packs = config.cancellation().mode() == Config.CancelMode.PACKED;
-    this.markers = new MarkerRestorer(singles, requests.tableMarkers, packs);
+    this.markers = new MarkerRestorer(singles, requests.tableMarkers(), packs);
     var wiring =
         CancellationWiring.onCallingThread(
             config, store, index.withBreaker(), wall, registry, reporter);
@@ -229,8 +229,7 @@ final class RequestReplay {
   }
 
   private boolean mayHaveLostEffect(IndexEntry entry) {
-    return entry.kind() == IndexEntry.EntryKind.REQUEST
-        && requests.cancellable.mayContain(entry.key());
+    return entry.kind() == IndexEntry.EntryKind.REQUEST && requests.mayBeCancellable(entry.key());
   }
 
   private void replay(IndexEntry entry) {

@@ -4,12 +4,12 @@ import io.delayline.adapter.aws.dynamodb.ScannedItem;
 import io.delayline.feature.requests.cancel.CancelRequest;
 import io.delayline.feature.requests.headers.CancelRecord;
 import io.delayline.feature.requests.headers.IndexedRecord;
-import io.delayline.ops.marker.MarkerSet;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.feature.requests.series.SeriesState;
+import io.delayline.ops.marker.MarkerSet;
 import io.delayline.order.RecordPosition;
 import java.time.Instant;
 import java.util.Collections;
@@ -34,8 +34,8 @@ final class RequestSurvey {
    */
   private static final int MAX_OLD_REQUESTS = 100_000;
 
-  final CancellableIds cancellable;
-  final MarkerSet tableMarkers;
+  private final CancellableIds cancellable;
+  private final MarkerSet tableMarkers;
   private final ReportedCancelResults reported;
   private final UnreadRequests unread;
 
@@ -100,6 +100,11 @@ final class RequestSurvey {
     }
   }
 
+  /** Call it after the last item of each table. */
+  void endScan() {
+    cancellable.endScan();
+  }
+
   void onRecord(SourceReader.TopicRecord record) {
     cancellable.onRecord(record);
     unread.onRecord(record);
@@ -142,6 +147,16 @@ final class RequestSurvey {
     return reported
         .wasInTime(subject, upTo)
         .or(() -> unread.hasMissed(subject) ? Optional.of(false) : Optional.empty());
+  }
+
+  /** Returns the markers of the installation's table. */
+  MarkerSet tableMarkers() {
+    return tableMarkers;
+  }
+
+  /** Returns false if the id has neither an uncancelled waiting message nor a running series. */
+  boolean mayBeCancellable(IndexKey id) {
+    return cancellable.mayContain(id);
   }
 
   boolean hasSeries(IndexKey id) {

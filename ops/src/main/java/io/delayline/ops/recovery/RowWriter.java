@@ -101,7 +101,7 @@ final class RowWriter {
 
   /** Blocks while a full buffer is written. */
   void add(DelayedMessage message) {
-    inventory.backlog.add(message);
+    inventory.backlog().add(message);
     boolean fits =
         Occurrence.is(message)
             || message.chunks().isPresent()

@@ -1,6 +1,7 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
+import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.series.Occurrence;
@@ -52,7 +53,15 @@ final class SeriesSurvey {
     }
   }
 
-  void onDefinition(IndexEntry entry) {
+  /** Includes an unsettled definition, because its first occurrence may be long past. */
+  void onRecord(SourceReader.TopicRecord record) {
+    record.decoded().messageToDeliver().ifPresent(this::onMessage);
+    if (record.decoded() instanceof IndexedRecord(IndexEntry entry, _) && entry.isSeries()) {
+      onDefinition(entry);
+    }
+  }
+
+  private void onDefinition(IndexEntry entry) {
     definitions.merge(entry.key(), entry, order.laterBy(IndexEntry::position));
   }
 

@@ -43,7 +43,7 @@ final class TableInventory {
   /** The rows ahead of the cursors whose slice is missing or corrupt. */
   final Set<RowKey> lostRows = ConcurrentHashMap.newKeySet();
 
-  final BacklogTotals backlog = new BacklogTotals();
+  private final BacklogTotals backlog = new BacklogTotals();
 
   /** The waiting messages whose chunks are missing or corrupt. */
   final Queue<DelayedMessage> withoutContent =
@@ -57,6 +57,10 @@ final class TableInventory {
     this.scope = scope;
     this.contents = contents;
     this.onSeen = onSeen;
+  }
+
+  BacklogTotals backlog() {
+    return backlog;
   }
 
   void add(ScannedItem item) {
