@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.delayline.feature.requests.marker.MarkerStore;
 import io.delayline.feature.requests.marker.MarkerStoreContract;
-import io.delayline.local.drill.InMemoryTable;
+import io.delayline.testkit.InMemoryTable;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

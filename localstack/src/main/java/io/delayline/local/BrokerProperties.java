@@ -3,13 +3,13 @@ package io.delayline.local;
 import java.util.Map;
 
 /** Properties of the local broker: one node, little memory, few threads and fast restarts. */
-final class BrokerProperties {
-  static final String NODE_ID_KEY = "node.id";
-  static final int NODE_ID = 1;
-  static final String CONTROLLER = "CONTROLLER";
+public final class BrokerProperties {
+  public static final String NODE_ID_KEY = "node.id";
+  public static final int NODE_ID = 1;
+  public static final String CONTROLLER = "CONTROLLER";
 
   /** The properties that do not depend on ports or directories. */
-  static final Map<String, String> DEFAULTS =
+  public static final Map<String, String> DEFAULTS =
       Map.ofEntries(
           Map.entry("process.roles", "broker,controller"),
           Map.entry(NODE_ID_KEY, String.valueOf(NODE_ID)),

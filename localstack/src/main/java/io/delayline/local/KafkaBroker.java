@@ -134,7 +134,7 @@ public final class KafkaBroker implements AutoCloseable {
         "Kafka tried to exit the JVM (status " + code + "): " + message);
   }
 
-  String clusterId() {
+  public String clusterId() {
     Properties written = new Properties();
     try (InputStream in = Files.newInputStream(dataDir.resolve(META_PROPERTIES))) {
       written.load(in);
@@ -152,7 +152,7 @@ public final class KafkaBroker implements AutoCloseable {
   }
 
   /** Creates and formats a node's data directory, unless it exists. */
-  static void format(Path dataDir, int nodeId, String clusterId) {
+  public static void format(Path dataDir, int nodeId, String clusterId) {
     if (Files.exists(dataDir.resolve(META_PROPERTIES))) {
       return;
     }

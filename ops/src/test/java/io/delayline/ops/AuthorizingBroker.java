@@ -2,7 +2,7 @@ package io.delayline.ops;
 
 import io.delayline.local.BrokerOptions;
 import io.delayline.local.Ports;
-import io.delayline.local.SecureCluster;
+import io.delayline.testkit.SecureCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

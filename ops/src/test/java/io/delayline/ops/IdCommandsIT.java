@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.client.DelayedRecordFactory;
-import io.delayline.local.drill.PromotedSite;
 import io.delayline.local.drill.Site;
 import io.delayline.model.RecordOrigin;
 import io.delayline.ops.client.DeploymentClient;
@@ -13,6 +12,7 @@ import io.delayline.ops.client.TopicScanner;
 import io.delayline.ops.console.ConsoleOptions;
 import io.delayline.ops.console.ConsoleServer;
 import io.delayline.ops.terminal.TerminalText;
+import io.delayline.testkit.PromotedSite;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.local.RelayProcess;
 import io.delayline.local.Topics;
-import io.delayline.local.drill.ScaledTimes;
 import io.delayline.local.drill.Site;
+import io.delayline.testkit.ScaledTimes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.delayline.local.RelayProcess;
-import io.delayline.local.drill.ScaledTimes;
 import io.delayline.local.drill.Site;
+import io.delayline.testkit.ScaledTimes;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

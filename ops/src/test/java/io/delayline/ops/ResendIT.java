@@ -8,7 +8,6 @@ import io.delayline.client.DelayedRecordFactory;
 import io.delayline.client.Schedule;
 import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.local.RelayProcess;
-import io.delayline.local.drill.PromotedSite;
 import io.delayline.local.drill.Site;
 import io.delayline.model.RecordOrigin;
 import io.delayline.ops.change.CancelAndRescheduleService;
@@ -21,6 +20,7 @@ import io.delayline.ops.deadletter.DeadLetterQuery;
 import io.delayline.ops.deadletter.HeaderOverrides;
 import io.delayline.ops.deadletter.ResendResult;
 import io.delayline.ops.find.IndexedMessageLookup;
+import io.delayline.testkit.PromotedSite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -190,7 +190,8 @@ class ResendIT {
         .atMost(TIMEOUT)
         .untilAsserted(() ->
             assertThat(index.latest(target, id, 10))
-                .filteredOn(message -> !message.isCancelled(index.client().cancels()) && daysAhead(message) > 0)
+                .filteredOn(message ->
+                    !message.isCancelled(index.client().cancels()) && daysAhead(message) > 0)
                 .map(ResendIT::daysAhead)
                 .containsExactlyInAnyOrder(days));
   }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.local.RelayProcess;
 import io.delayline.local.World;
-import io.delayline.local.drill.ScaledTimes;
 import io.delayline.local.drill.Site;
 import io.delayline.local.process.RelayJar;
+import io.delayline.testkit.ScaledTimes;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -3,8 +3,8 @@ package io.delayline.local.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.local.World;
-import io.delayline.local.drill.PromotedSite;
 import io.delayline.local.drill.Site;
+import io.delayline.testkit.PromotedSite;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -4,15 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.local.RelayProcess;
-import io.delayline.local.SecureCluster;
 import io.delayline.local.World;
 import io.delayline.local.WorldOptions;
 import io.delayline.local.drill.Ledger;
-import io.delayline.local.drill.PromotedSite;
 import io.delayline.local.drill.Sender;
 import io.delayline.local.drill.Site;
-import io.delayline.local.drill.Sleep;
 import io.delayline.local.drill.TargetTopicReader;
+import io.delayline.testkit.PromotedSite;
+import io.delayline.testkit.SecureCluster;
+import io.delayline.testkit.Sleep;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;

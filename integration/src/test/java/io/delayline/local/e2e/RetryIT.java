@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.local.World;
-import io.delayline.local.drill.PromotedSite;
 import io.delayline.local.drill.Site;
+import io.delayline.testkit.PromotedSite;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

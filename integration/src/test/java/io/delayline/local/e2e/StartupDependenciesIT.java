@@ -7,7 +7,7 @@ import io.delayline.local.RelayProcess;
 import io.delayline.local.Timing;
 import io.delayline.local.World;
 import io.delayline.local.drill.Site;
-import io.delayline.local.drill.Sleep;
+import io.delayline.testkit.Sleep;
 import java.time.Duration;
 import java.util.Map;
 import org.awaitility.Awaitility;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.local.Timing;
 import io.delayline.local.World;
-import io.delayline.local.drill.ScaledTimes;
 import io.delayline.local.drill.Site;
+import io.delayline.testkit.ScaledTimes;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.delayline.loadtest.compare;
 import io.delayline.loadtest.workload.DelayDistribution;
 import io.delayline.loadtest.workload.RecordGenerator;
 import io.delayline.loadtest.workload.Workload;
-import io.delayline.local.drill.ScaledTimes;
+import io.delayline.testkit.ScaledTimes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.delayline.loadtest.deployment;
 
 import io.delayline.local.Ports;
 import io.delayline.local.World;
-import io.delayline.local.drill.TcpProxy;
+import io.delayline.testkit.TcpProxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;

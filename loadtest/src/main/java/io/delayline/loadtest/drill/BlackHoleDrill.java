@@ -2,7 +2,7 @@ package io.delayline.loadtest.drill;
 
 import io.delayline.local.drill.Fault;
 import io.delayline.local.drill.Faults;
-import io.delayline.local.drill.Sleep;
+import io.delayline.testkit.Sleep;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.delayline.loadtest.drill;
 
 import io.delayline.loadtest.deployment.LocalTestbed;
-import io.delayline.local.BrokerProcess;
-import io.delayline.local.SecureCluster;
-import io.delayline.local.drill.Sleep;
 import io.delayline.local.drill.Verdict;
+import io.delayline.testkit.BrokerProcess;
+import io.delayline.testkit.SecureCluster;
+import io.delayline.testkit.Sleep;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

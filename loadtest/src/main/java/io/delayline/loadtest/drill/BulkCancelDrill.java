@@ -3,8 +3,8 @@ package io.delayline.loadtest.drill;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.delayline.local.drill.Faults;
-import io.delayline.local.drill.Sleep;
 import io.delayline.model.HeaderNames;
+import io.delayline.testkit.Sleep;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

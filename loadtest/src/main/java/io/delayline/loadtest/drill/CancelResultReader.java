@@ -1,7 +1,7 @@
 package io.delayline.loadtest.drill;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.delayline.local.drill.Sleep;
+import io.delayline.testkit.Sleep;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

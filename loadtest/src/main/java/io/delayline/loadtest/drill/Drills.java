@@ -1,7 +1,7 @@
 package io.delayline.loadtest.drill;
 
 import io.delayline.feature.tier.ReferenceRowFactory;
-import io.delayline.local.drill.RequestBreakpoint;
+import io.delayline.testkit.RequestBreakpoint;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package io.delayline.loadtest.drill;
 
 import io.delayline.local.drill.AwsProxy;
-import io.delayline.local.drill.ScaledTimes;
-import io.delayline.local.drill.Sleep;
+import io.delayline.testkit.ScaledTimes;
+import io.delayline.testkit.Sleep;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -1,7 +1,7 @@
 package io.delayline.loadtest.drill;
 
-import io.delayline.local.drill.Sleep;
 import io.delayline.local.drill.Verdict;
+import io.delayline.testkit.Sleep;
 import java.util.Map;
 
 /** Kills one of two replicas under steady load, with default settings and no replacement. */

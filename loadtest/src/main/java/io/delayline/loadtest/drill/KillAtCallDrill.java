@@ -1,9 +1,9 @@
 package io.delayline.loadtest.drill;
 
 import io.delayline.local.drill.Fault;
-import io.delayline.local.drill.RequestBreakpoint;
-import io.delayline.local.drill.ScaledTimes;
-import io.delayline.local.drill.WrittenRecordCounter;
+import io.delayline.testkit.RequestBreakpoint;
+import io.delayline.testkit.ScaledTimes;
+import io.delayline.testkit.WrittenRecordCounter;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.delayline.loadtest.drill;
 
-import io.delayline.local.drill.ScaledTimes;
+import io.delayline.testkit.ScaledTimes;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.delayline.local.drill.Arrival;
 import io.delayline.local.drill.Fault;
-import io.delayline.local.drill.Sleep;
 import io.delayline.model.HeaderNames;
+import io.delayline.testkit.Sleep;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.delayline.loadtest.drill;
 
 import io.delayline.loadtest.deployment.StorageDamage;
 import io.delayline.local.drill.Arrival;
-import io.delayline.local.drill.ScaledTimes;
-import io.delayline.local.drill.Sleep;
 import io.delayline.model.HeaderNames;
+import io.delayline.testkit.ScaledTimes;
+import io.delayline.testkit.Sleep;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

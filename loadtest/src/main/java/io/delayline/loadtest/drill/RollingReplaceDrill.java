@@ -1,7 +1,7 @@
 package io.delayline.loadtest.drill;
 
-import io.delayline.local.drill.ScaledTimes;
-import io.delayline.local.drill.Sleep;
+import io.delayline.testkit.ScaledTimes;
+import io.delayline.testkit.Sleep;
 import java.time.Duration;
 
 /**

@@ -1,6 +1,6 @@
 package io.delayline.loadtest.drill;
 
-import io.delayline.local.drill.Sleep;
+import io.delayline.testkit.Sleep;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

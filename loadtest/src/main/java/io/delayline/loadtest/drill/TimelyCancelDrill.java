@@ -1,7 +1,7 @@
 package io.delayline.loadtest.drill;
 
-import io.delayline.local.drill.PromotedSite;
-import io.delayline.local.drill.Sleep;
+import io.delayline.testkit.PromotedSite;
+import io.delayline.testkit.Sleep;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package io.delayline.loadtest.drill;
 
 import io.delayline.local.drill.Counters;
-import io.delayline.local.drill.ScaledTimes;
-import io.delayline.local.drill.Sleep;
 import io.delayline.local.process.RelayJar;
+import io.delayline.testkit.ScaledTimes;
+import io.delayline.testkit.Sleep;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

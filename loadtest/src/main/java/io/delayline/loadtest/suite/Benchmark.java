@@ -6,7 +6,7 @@ import io.delayline.loadtest.deployment.LocalTestbed;
 import io.delayline.loadtest.workload.DelayDistribution;
 import io.delayline.loadtest.workload.RecordGenerator;
 import io.delayline.loadtest.workload.Workload;
-import io.delayline.local.drill.ScaledTimes;
+import io.delayline.testkit.ScaledTimes;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

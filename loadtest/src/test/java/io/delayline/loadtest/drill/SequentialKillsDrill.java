@@ -1,6 +1,6 @@
 package io.delayline.loadtest.drill;
 
-import io.delayline.local.drill.ScaledTimes;
+import io.delayline.testkit.ScaledTimes;
 import java.util.List;
 
 /** Kills replicas of one deployment at several points in sequence. */

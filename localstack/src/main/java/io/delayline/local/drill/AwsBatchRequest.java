@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** A parsed SQS or DynamoDB batch request whose entries can be failed individually. */
-final class AwsBatchRequest {
+public final class AwsBatchRequest {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int OK = 200;
   static final Reply EMPTY_RESPONSE =
@@ -35,7 +35,7 @@ final class AwsBatchRequest {
   private final ArrayNode failed = JSON.createArrayNode();
 
   /** The call must satisfy {@link #isBatch}. */
-  AwsBatchRequest(Call call) {
+  public AwsBatchRequest(Call call) {
     this.call = call;
     this.request = json(call.body());
     this.table = call.isToSqs() ? "" : request.path("RequestItems").fieldNames().next();
@@ -45,12 +45,12 @@ final class AwsBatchRequest {
             : request.withArray("/RequestItems/" + table.replace("/", "~1"));
   }
 
-  static boolean isBatch(Call call) {
+  public static boolean isBatch(Call call) {
     return ACTIONS.contains(call.action());
   }
 
   /** The entries that have not been failed. */
-  JsonNode entries() {
+  public JsonNode entries() {
     return entries;
   }
 
@@ -99,7 +99,7 @@ final class AwsBatchRequest {
     return reply.with(bytes(body));
   }
 
-  static ObjectNode json(byte[] body) {
+  public static ObjectNode json(byte[] body) {
     try {
       return (ObjectNode) JSON.readTree(body);
     } catch (IOException e) {

@@ -57,7 +57,7 @@ public final class AwsProxy implements AwsApi {
   private static final String DYNAMO = "AWS_ENDPOINT_URL_DYNAMODB";
 
   /** The header that names API and action. */
-  static final String TARGET_HEADER = "x-amz-target";
+  public static final String TARGET_HEADER = "x-amz-target";
 
   private final URI api;
   private final String endpointVariable;

@@ -1,7 +1,5 @@
 package io.delayline.local.drill;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,7 +8,6 @@ import io.delayline.local.drill.Fault.Reply;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 
@@ -128,13 +125,6 @@ public final class Faults {
   }
 
   private static Reply error(int status, String code) {
-    return error(status, code, "Fault injected by the proxy.");
-  }
-
-  /** Builds an AWS error response. The code and message must not need JSON escaping. */
-  static Reply error(int status, String code, String message) {
-    String body = "{\"__type\":\"" + code + "\",\"message\":\"" + message + "\"}";
-    return new Reply(
-        status, Map.of("content-type", "application/x-amz-json-1.0"), body.getBytes(UTF_8));
+    return AwsReplies.error(status, code, "Fault injected by the proxy.");
   }
 }

@@ -42,6 +42,6 @@ final class LimitViolationLog {
   /** Records a violation by a whole request and returns the AWS error response. */
   Reply reject(Call call, LimitViolation violation) {
     add(call, violation);
-    return Faults.error(BAD_REQUEST, violation.code(), violation.reason());
+    return AwsReplies.error(BAD_REQUEST, violation.code(), violation.reason());
   }
 }

@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
  * PartiQL. As the DynamoDB documentation allows, a page has at most ten items, and a full page has
  * a token even if no item remains.
  */
-final class PartiQlSelect {
-  static final String ACTION = "ExecuteStatement";
+public final class PartiQlSelect {
+  public static final String ACTION = "ExecuteStatement";
 
   private static final int PAGE_ITEMS = 10;
   private static final int BAD_REQUEST = 400;
@@ -27,7 +27,7 @@ final class PartiQlSelect {
       Pattern.compile(
           "SELECT \\* FROM \"(.+)\" WHERE pk IN \\[\\?(, \\?){0,49}] ORDER BY pk DESC, sk DESC");
 
-  interface Table {
+  public interface Table {
     /** Returns the body of the response, which may describe an error. */
     ObjectNode query(ObjectNode request) throws InterruptedException;
   }
@@ -48,10 +48,10 @@ final class PartiQlSelect {
             AwsBatchRequest.json(api.answer(query.with(AwsBatchRequest.bytes(request))).body()));
   }
 
-  static Reply answer(ObjectNode request, Table table) throws InterruptedException {
+  public static Reply answer(ObjectNode request, Table table) throws InterruptedException {
     Matcher statement = STATEMENT.matcher(request.path("Statement").asText());
     if (!statement.matches()) {
-      return Faults.error(BAD_REQUEST, "ValidationException", "Not supported: this statement");
+      return AwsReplies.error(BAD_REQUEST, "ValidationException", "Not supported: this statement");
     }
     ObjectNode start =
         AwsBatchRequest.json(
@@ -79,7 +79,7 @@ final class PartiQlSelect {
       }
     }
     response.putObject("ConsumedCapacity").put("CapacityUnits", units);
-    return AwsBatchRequest.EMPTY_RESPONSE.with(AwsBatchRequest.bytes(response));
+    return AwsReplies.success(response);
   }
 
   private static ObjectNode query(ObjectNode statement, String table, String key) {

@@ -1,9 +1,10 @@
-package io.delayline.local.drill;
+package io.delayline.testkit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.delayline.local.drill.Fault;
 import io.delayline.local.drill.Fault.Call;
 import io.delayline.local.drill.Fault.Reply;
 import java.time.Duration;

@@ -1,5 +1,6 @@
-package io.delayline.local.drill;
+package io.delayline.testkit;
 
+import io.delayline.local.drill.Fault;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

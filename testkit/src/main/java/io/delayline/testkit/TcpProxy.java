@@ -1,4 +1,4 @@
-package io.delayline.local.drill;
+package io.delayline.testkit;
 
 import io.delayline.local.Ports;
 import java.io.IOException;

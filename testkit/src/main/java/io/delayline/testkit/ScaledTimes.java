@@ -1,4 +1,4 @@
-package io.delayline.local.drill;
+package io.delayline.testkit;
 
 import java.util.Map;
 

@@ -1,11 +1,13 @@
-package io.delayline.local.drill;
+package io.delayline.testkit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.codec.BundleBase64;
+import io.delayline.local.drill.AwsProxy;
 import io.delayline.local.drill.Fault.Call;
 import io.delayline.local.drill.Fault.Reply;
+import io.delayline.local.drill.InjectedBundles;
 import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

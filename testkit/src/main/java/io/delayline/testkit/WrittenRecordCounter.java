@@ -1,4 +1,4 @@
-package io.delayline.local.drill;
+package io.delayline.testkit;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.delayline.codec.BundleBase64;
@@ -6,6 +6,8 @@ import io.delayline.codec.BundleCodec;
 import io.delayline.codec.NewerBundleVersionException;
 import io.delayline.codec.SliceReferenceCodec;
 import io.delayline.codec.UnreadableBundleException;
+import io.delayline.local.drill.AwsBatchRequest;
+import io.delayline.local.drill.Fault;
 import io.delayline.model.Bundle;
 import io.delayline.model.SliceReference;
 import java.util.ArrayList;

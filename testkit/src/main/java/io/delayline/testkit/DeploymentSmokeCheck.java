@@ -1,4 +1,4 @@
-package io.delayline.local.drill;
+package io.delayline.testkit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -7,6 +7,11 @@ import io.delayline.local.Directories;
 import io.delayline.local.KafkaBroker;
 import io.delayline.local.RelayProcess;
 import io.delayline.local.Topics;
+import io.delayline.local.drill.Counters;
+import io.delayline.local.drill.KafkaClients;
+import io.delayline.local.drill.Ledger;
+import io.delayline.local.drill.Sender;
+import io.delayline.local.drill.TargetTopicReader;
 import io.delayline.local.process.RelayJar;
 import io.delayline.local.process.RelayProcessBuilder;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.delayline.local.drill;
+package io.delayline.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.delayline.local;
+package io.delayline.testkit;
 
 import io.delayline.local.process.InheritedJvmOptions;
 import io.delayline.local.process.ProcessReaper;

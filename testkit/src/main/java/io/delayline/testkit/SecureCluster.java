@@ -1,5 +1,11 @@
-package io.delayline.local;
+package io.delayline.testkit;
 
+import io.delayline.local.BrokerOptions;
+import io.delayline.local.BrokerProperties;
+import io.delayline.local.Directories;
+import io.delayline.local.KafkaBroker;
+import io.delayline.local.Ports;
+import io.delayline.local.World;
 import io.delayline.local.process.ProcessReaper;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,4 +1,4 @@
-package io.delayline.local.drill;
+package io.delayline.testkit;
 
 import static io.delayline.local.Tables.PARTITION_KEY;
 import static io.delayline.local.Tables.SORT_KEY;
@@ -6,6 +6,12 @@ import static io.delayline.local.Tables.SORT_KEY;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.delayline.feature.requests.marker.FakeMarkerStore.Call;
+import io.delayline.local.drill.AwsBatchRequest;
+import io.delayline.local.drill.AwsReplies;
+import io.delayline.local.drill.DynamoDbLimitEnforcer;
+import io.delayline.local.drill.Fault;
+import io.delayline.local.drill.PartiQlSelect;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -48,7 +54,8 @@ public final class InMemoryTable implements Fault {
           ? PartiQlSelect.answer(request, this::readPage)
           : execute(call.action(), request);
     } catch (UnsupportedOperationException e) {
-      return Faults.error(BAD_REQUEST, "ValidationException", "Not supported: " + e.getMessage());
+      return AwsReplies.error(
+          BAD_REQUEST, "ValidationException", "Not supported: " + e.getMessage());
     }
   }
 
@@ -63,7 +70,7 @@ public final class InMemoryTable implements Fault {
     ObjectNode old = partition(key).getOrDefault(text(key, SORT_KEY), request.objectNode());
     String condition = request.path("ConditionExpression").asText();
     if (!condition.isEmpty() && !holds(condition, old, request)) {
-      return Faults.error(BAD_REQUEST, FAILED_CONDITION, "The conditional request failed");
+      return AwsReplies.error(BAD_REQUEST, FAILED_CONDITION, "The conditional request failed");
     }
     ObjectNode response = request.objectNode();
     int units =
@@ -80,7 +87,7 @@ public final class InMemoryTable implements Fault {
             ? response.putArray("ConsumedCapacity").addObject()
             : response.putObject("ConsumedCapacity"))
         .put("CapacityUnits", units);
-    return AwsBatchRequest.EMPTY_RESPONSE.with(AwsBatchRequest.bytes(response));
+    return AwsReplies.success(response);
   }
 
   private static int get(ObjectNode item, ObjectNode response) {

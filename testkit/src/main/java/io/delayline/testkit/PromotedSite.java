@@ -1,6 +1,7 @@
-package io.delayline.local.drill;
+package io.delayline.testkit;
 
 import io.delayline.local.World;
+import io.delayline.local.drill.Site;
 import java.time.Instant;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 

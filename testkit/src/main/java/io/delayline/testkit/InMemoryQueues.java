@@ -1,10 +1,14 @@
-package io.delayline.local.drill;
+package io.delayline.testkit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.delayline.feature.requests.marker.FakeMarkerStore.Call;
+import io.delayline.local.drill.AwsBatchRequest;
+import io.delayline.local.drill.AwsReplies;
+import io.delayline.local.drill.Fault;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
@@ -94,7 +98,7 @@ public final class InMemoryQueues implements Fault {
       ObjectNode result = response.withArray("/Successful").addObject();
       action.accept(entry, result.put("Id", entry.path("Id").asText()));
     }
-    return AwsBatchRequest.EMPTY_RESPONSE.with(AwsBatchRequest.bytes(response));
+    return AwsReplies.success(response);
   }
 
   private void send(DelayQueue<Message> queue, JsonNode entry, ObjectNode result) {
@@ -137,7 +141,7 @@ public final class InMemoryQueues implements Fault {
           .put("ApproximateReceiveCount", String.valueOf(message.receives()))
           .put("SentTimestamp", String.valueOf(message.sentMillis()));
     }
-    return AwsBatchRequest.EMPTY_RESPONSE.with(AwsBatchRequest.bytes(response));
+    return AwsReplies.success(response);
   }
 
   private @Nullable Message take(DelayQueue<Message> queue, int visibility, long waitNanos)
