@@ -1,5 +1,6 @@
 package io.delayline.feature.installation;
 
+import io.delayline.feature.requests.marker.MarkerLevel;
 import io.delayline.feature.requests.marker.MarkerPage;
 import io.delayline.feature.requests.marker.MarkerPlace;
 import io.delayline.feature.requests.marker.MarkerRange;
@@ -46,11 +47,21 @@ record TableSearch(InstallationTable table, InstallationSettings settings, Insta
             .boxed()
             .flatMap(second -> MarkerPlace.allOf(second).stream())
             .distinct();
-    return search(places, place -> hasCancel(place, from));
+    return searchInGroups(places, group -> anyHasCancel(group, from));
+  }
+
+  /** Reads only places of the same level concurrently, because a tick may be moving a marker. */
+  private boolean anyHasCancel(List<MarkerPlace> places, long from) {
+    return MarkerLevel.inReadOrder(level ->
+            testConcurrently(
+                places.stream().filter(place -> MarkerLevel.of(place) == level),
+                place -> hasCancel(place, from)))
+        .contains(true);
   }
 
   /**
-   * Returns the first epoch second whose messages may be undelivered. It is the current second, or an earlier one if the replicas have been stopped.
+   * Returns the first epoch second whose messages may be undelivered. It is the current second, or
+   * an earlier one if the replicas have been stopped.
    */
   long firstWaitingSecond() {
     Instant now = wall.instant();
@@ -149,18 +160,22 @@ record TableSearch(InstallationTable table, InstallationSettings settings, Insta
   }
 
   private static <K> SearchResult search(Stream<K> candidates, Predicate<K> hasItem) {
+    return searchInGroups(
+        candidates, group -> testConcurrently(group.stream(), hasItem).contains(true));
+  }
+
+  private static <K> SearchResult searchInGroups(
+      Stream<K> candidates, Predicate<List<K>> anyHasItem) {
     List<K> keys = candidates.limit(MAX_KEYS + 1).toList();
     boolean found =
-        keys.stream()
-            .gather(Gatherers.windowFixed(CONCURRENT_READS))
-            .anyMatch(group ->
-                group.stream()
-                    .gather(Gatherers.mapConcurrent(CONCURRENT_READS, hasItem::test))
-                    .toList()
-                    .contains(true));
+        keys.stream().gather(Gatherers.windowFixed(CONCURRENT_READS)).anyMatch(anyHasItem);
     if (found) {
       return SearchResult.FOUND;
     }
     return keys.size() > MAX_KEYS ? SearchResult.TOO_MANY_KEYS : SearchResult.NONE;
+  }
+
+  private static <K> List<Boolean> testConcurrently(Stream<K> keys, Predicate<K> hasItem) {
+    return keys.gather(Gatherers.mapConcurrent(CONCURRENT_READS, hasItem::test)).toList();
   }
 }

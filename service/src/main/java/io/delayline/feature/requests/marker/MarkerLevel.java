@@ -3,10 +3,13 @@ package io.delayline.feature.requests.marker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+
 /**
  * The three kinds of {@link MarkerPlace}, in the order in which ticks move a packed marker.
  *
- * <p>A tick copies a marker to a later level before it deletes the original. A reader that finishes each level before it starts the next therefore finds a marker that is being moved. Any other order can miss a cancel, so readers take the order from {@link #inReadOrder}.
+ * <p>A tick copies a marker to a later level before it deletes the original. A reader that finishes
+ * each level before it starts the next therefore finds a marker that is being moved. Any other
+ * order can miss a cancel, so readers take the order from {@link #inReadOrder}.
  */
 public enum MarkerLevel {
   LOG,
@@ -14,6 +17,14 @@ public enum MarkerLevel {
   SECOND;
 
   private static final List<MarkerLevel> READ_ORDER = List.of(LOG, WINDOW, SECOND);
+
+  public static MarkerLevel of(MarkerPlace place) {
+    return switch (place) {
+      case MarkerPlace.Log _ -> LOG;
+      case MarkerPlace.Window _ -> WINDOW;
+      case MarkerShard _ -> SECOND;
+    };
+  }
 
   /** Calls the function for one level after the other, and concatenates its results. */
   public static <T> List<T> inReadOrder(Function<MarkerLevel, List<T>> forLevel) {
