@@ -1,6 +1,5 @@
 package io.delayline.relay.drain;
 
-import io.delayline.feature.requests.intake.UnreadRequestHold;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.codec.BundleBase64;
@@ -8,6 +7,7 @@ import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
 import io.delayline.codec.SampleMessages;
 import io.delayline.feature.requests.cancel.WatermarkLimit;
+import io.delayline.feature.requests.intake.UnreadRequestHold;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
 import io.delayline.model.Route;
@@ -46,7 +46,12 @@ class LeaseFinalizerTest {
       new QueueWriter(queue, Optional.empty(), clock, skewMonitor, LIMITS, new Random(1));
   private final WatermarkLimit limit = new WatermarkLimit(clock, Duration.ofSeconds(10));
   private final PostponedBundles postponed =
-      new PostponedBundles(queue, new UnreadRequestHold(limit), skewMonitor, new FakeHost(clock), new FakeSleeper(clock));
+      new PostponedBundles(
+          queue,
+          new UnreadRequestHold(limit),
+          skewMonitor,
+          new FakeHost(clock),
+          new FakeSleeper(clock));
   private final LeaseFinalizer finalizer =
       new LeaseFinalizer(
           queue,

@@ -289,5 +289,7 @@ public final class IntakeLoopFixture {
     return deadLetters.letters().stream().map(l -> l.rejection().reason().name()).toList();
   }
 
-public int evictedCount() { return dispatcher.evictedCount(); }
+  public int evictedCount() {
+    return dispatcher.evictedCount();
+  }
 }

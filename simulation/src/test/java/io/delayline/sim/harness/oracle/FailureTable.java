@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * The lateness that the table of failures in docs/guarantees.md allows. All times are in seconds.
+ * The lateness that the table of failures in docs/guarantees.md and docs/limits.md allows. All
+ * times are in seconds.
  */
 record FailureTable(List<Disruption> disruptions) {
   FailureTable {

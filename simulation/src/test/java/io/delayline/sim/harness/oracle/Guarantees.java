@@ -1,6 +1,9 @@
 package io.delayline.sim.harness.oracle;
 
-/** The bounds of docs/guarantees.md, in seconds. No oracle has a bound of its own. */
+/**
+ * The bounds of docs/guarantees.md and docs/limits.md, in seconds. No oracle has a bound of its
+ * own.
+ */
 public final class Guarantees {
   /** The lateness without any failure. */
   public static final double ON_TIME = 2;
