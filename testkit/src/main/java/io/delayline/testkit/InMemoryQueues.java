@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.delayline.feature.requests.marker.FakeMarkerStore.Call;
 import io.delayline.local.drill.AwsBatchRequest;
 import io.delayline.local.drill.AwsReplies;
 import io.delayline.local.drill.Fault;

@@ -6,7 +6,6 @@ import static io.delayline.local.Tables.SORT_KEY;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.delayline.feature.requests.marker.FakeMarkerStore.Call;
 import io.delayline.local.drill.AwsBatchRequest;
 import io.delayline.local.drill.AwsReplies;
 import io.delayline.local.drill.DynamoDbLimitEnforcer;

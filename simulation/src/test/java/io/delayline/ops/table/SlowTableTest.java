@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -179,7 +180,10 @@ class SlowTableTest {
       int from =
           request.exclusiveStartKey().isEmpty()
               ? 0
-              : Integer.parseInt(request.exclusiveStartKey().get(TableAttributes.SK).s()) + 1;
+              : Integer.parseInt(
+                      Objects.requireNonNull(request.exclusiveStartKey().get(TableAttributes.SK))
+                          .s())
+                  + 1;
       int limit = request.limit() == null ? Integer.MAX_VALUE : request.limit();
       int to = Math.min(segmentItems, from + Math.min(limit, MIB / itemBytes));
       transfer.accept((to - from) * itemBytes);
