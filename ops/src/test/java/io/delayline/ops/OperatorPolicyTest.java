@@ -29,8 +29,11 @@ class OperatorPolicyTest {
   private static final Pattern RELAY_COMMANDS =
       Pattern.compile(".*/(setup/.*|testrelay/.*|(Check|Run|Setup|Shards|TestRelay)Command.*)");
 
-  /** Only what the command reaches counts, because a dry run uses a part of these classes. */
   private static final String RECOVERY = "io/delayline/ops/recovery/";
+
+  /** Only what the command reaches counts, because a dry run uses a part of these classes. */
+  private static final Pattern RECOVERY_CLASSES =
+      Pattern.compile("io/delayline/ops/(recovery|marker|table)/.*");
 
   private static final Set<String> NO_CALLS =
       Set.of("builder", "close", "serviceClientConfiguration");
@@ -115,7 +118,7 @@ class OperatorPolicyTest {
             .reachableFrom(
                 type ->
                     type.startsWith("io/delayline/ops/")
-                        && !type.startsWith(RECOVERY)
+                        && !RECOVERY_CLASSES.matcher(type).matches()
                         && !RELAY_COMMANDS.matcher(type).matches(),
                 excluded)
             .stream()
