@@ -5,9 +5,17 @@ import io.delayline.model.SendOutcome;
 import java.util.function.Consumer;
 
 /**
- * Decides whether a message is delivered, is dropped, or waits. Most gates implement only {@link
- * #check}. A gate whose answer can change until the due time implements {@link #mayDrop} and {@link
- * #drop}. The relay calls a gate from many threads, and no method may block or throw.
+ * Decides whether a message is delivered, is dropped, or waits. The relay asks twice:
+ *
+ * <ol>
+ *   <li>{@link #check} runs ahead of the due time, and can make a remote call. It can rely only on
+ *       the message's id, target, origin and times, because a large message has no key, value or
+ *       headers until it is loaded.
+ *   <li>{@link #mayDrop} runs just before the send, and sees the whole message. Use it, with {@link
+ *       #drop}, to decide by the content, or if the answer can change until the due time.
+ * </ol>
+ *
+ * <p>The relay calls a gate from many threads, and no method may block or throw.
  */
 public interface DeliveryGate {
   /** Lets every message pass. */
@@ -29,13 +37,15 @@ public interface DeliveryGate {
 
   /**
    * Checks a message a few seconds before it is due, so that a remote call does not make it late.
-   * The payload of a large message may not be loaded yet.
    *
    * @param callback must be called exactly once, on any thread
    */
   void check(DelayedMessage message, Consumer<Verdict> callback);
 
-  /** Returns whether the relay must call {@link #drop} at the due time. Makes no remote call. */
+  /**
+   * Returns whether the relay must call {@link #drop} at the due time. Makes no remote call. The
+   * drain also asks earlier, so that it need not load a large message only to drop it.
+   */
   default boolean mayDrop(DelayedMessage message) {
     return false;
   }

@@ -34,7 +34,7 @@ public interface RelayListener {
   /** This replica has received a tick and scheduled its period. */
   default void tickHandled() {}
 
-  /** The bundle has moved from DynamoDB to SQS. */
+  /** The bundle has moved from DynamoDB to SQS. The relay does not report a reference. */
   default void promoted(Bundle bundle) {}
 
   /** The target topic has acknowledged the message. */

@@ -51,7 +51,7 @@ public final class DecodeQueue {
     List<WaitingBundle> excess = new ArrayList<>();
     synchronized (this) {
       waiting.add(bundle);
-      waiting.sort(Comparator.comparing(each -> each.due()));
+      waiting.sort(Comparator.comparing(WaitingBundle::due));
       waitingBytes += bundle.footprint();
       drainBudget.acquire(0, bundle.footprint());
       while (waiting.size() > MAX_WAITING || waitingBytes > budget.maxBytes()) {

@@ -30,8 +30,8 @@ public interface IntakeStep {
     DecodedRecord decoded();
 
     /**
-     * Must be called just before a remote call. Returns false if the partition is being revoked,
-     * and the step must then call {@link #retry}.
+     * Must be called before each piece of work, when its turn has come. Returns false if the
+     * partition is being revoked, and the step must then call {@link #retry}.
      */
     default boolean tryBegin() {
       return true;
@@ -51,7 +51,10 @@ public interface IntakeStep {
     /** Notes that the record waits for an unavailable table, so that intake reads on behind it. */
     default void markStalled() {}
 
-    /** Continues with what the record has become, or settles it if nothing is left. */
+    /**
+     * Continues with what the record has become, or settles it if nothing is left. A step cannot
+     * reject a record; only the decoder can.
+     */
     void proceed(Optional<DecodedRecord> next);
 
     /** Starts the step again after a backoff. */

@@ -40,7 +40,6 @@ public final class RecordDispatcher {
   private final AccumulatorRouter batchRouter;
   private final PayloadRefetcher refetcher;
   private final RecordOutcomes outcomes;
-
   private final LargePayloadSteps largePayloads;
   private final LongSupplier nanos;
   private volatile long sporadicUntilNanos;
