@@ -52,7 +52,7 @@ final class AllFeatures implements Features {
 
   @Override
   public RelayListener listener() {
-    return RelayListener.all(journal.listener(), backlog, history, requests.listener());
+    return journal.listener().and(backlog).and(history).and(requests.listener());
   }
 
   @Override

@@ -5,47 +5,56 @@ import io.delayline.model.DeadLetter;
 import io.delayline.model.DelayedMessage;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 
-/** Passes each call to several listeners, in order. */
-record CompositeListener(List<RelayListener> listeners) implements RelayListener {
+/**
+ * Passes each call to two listeners, in order. It runs for every record, so it allocates nothing.
+ */
+record CompositeListener(RelayListener first, RelayListener second) implements RelayListener {
   @Override
   public void recordRead(Instant timestamp) {
-    listeners.forEach(each -> each.recordRead(timestamp));
+    first.recordRead(timestamp);
+    second.recordRead(timestamp);
   }
 
   @Override
   public void accepted(DelayedMessage message) {
-    listeners.forEach(each -> each.accepted(message));
+    first.accepted(message);
+    second.accepted(message);
   }
 
   @Override
   public void parked(Bundle bundle) {
-    listeners.forEach(each -> each.parked(bundle));
+    first.parked(bundle);
+    second.parked(bundle);
   }
 
   @Override
   public void overflowed() {
-    listeners.forEach(RelayListener::overflowed);
+    first.overflowed();
+    second.overflowed();
   }
 
   @Override
   public void tickHandled() {
-    listeners.forEach(RelayListener::tickHandled);
+    first.tickHandled();
+    second.tickHandled();
   }
 
   @Override
   public void promoted(Bundle bundle) {
-    listeners.forEach(each -> each.promoted(bundle));
+    first.promoted(bundle);
+    second.promoted(bundle);
   }
 
   @Override
   public void delivered(DelayedMessage message, Duration lateness) {
-    listeners.forEach(each -> each.delivered(message, lateness));
+    first.delivered(message, lateness);
+    second.delivered(message, lateness);
   }
 
   @Override
   public void rejected(DeadLetter letter) {
-    listeners.forEach(each -> each.rejected(letter));
+    first.rejected(letter);
+    second.rejected(letter);
   }
 }

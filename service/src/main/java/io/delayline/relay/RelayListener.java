@@ -5,7 +5,6 @@ import io.delayline.model.DeadLetter;
 import io.delayline.model.DelayedMessage;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 
 /**
  * Observes the relay's steps. The relay calls a listener from many threads, and again for a
@@ -14,9 +13,9 @@ import java.util.List;
 public interface RelayListener {
   RelayListener NONE = new RelayListener() {};
 
-  /** Returns a listener that calls these in order. */
-  static RelayListener all(RelayListener... listeners) {
-    return new CompositeListener(List.of(listeners));
+  /** Returns a listener that calls this one, and then the next. */
+  default RelayListener and(RelayListener next) {
+    return new CompositeListener(this, next);
   }
 
   /** Intake has read a record with this timestamp, whether or not the record is valid. */

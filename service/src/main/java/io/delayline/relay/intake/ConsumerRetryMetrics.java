@@ -15,6 +15,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 
 /** Counts failed records by policy and step. Both are configured, so records add no labels. */
 public final class ConsumerRetryMetrics {
@@ -43,13 +44,13 @@ public final class ConsumerRetryMetrics {
 
   /** Counts the record if it is a retry. A moved retry is not another failure. */
   public void onDecoded(SourceRecord record, DecodedRecord decoded, Instant now) {
-    decoded
-        .messageToDeliver()
-        .ifPresent(message ->
-            RetryAttempt.of(record.headers(), message.target().topic())
-                .filter(_ -> !HeaderNormalizer.contains(record.headers(), HeaderNames.REPLACES))
-                .ifPresent(retry -> onAccepted(retry, message, now)));
-    if (decoded instanceof DecodedRecord.Rejected(Rejection rejection)
+    DelayedMessage message = decoded.messageToDeliver().orElse(null);
+    if (message != null) {
+      Optional<RetryAttempt> retry = RetryAttempt.of(record.headers(), message.target().topic());
+      if (retry.isPresent() && !HeaderNormalizer.contains(record.headers(), HeaderNames.REPLACES)) {
+        onAccepted(retry.get(), message, now);
+      }
+    } else if (decoded instanceof DecodedRecord.Rejected(Rejection rejection)
         && rejection.reason() == RejectReason.RETRIES_EXHAUSTED) {
       RetryAttempt.of(record.headers(), "").ifPresent(retry -> count(retry.policy(), EXHAUSTED, 1));
     }

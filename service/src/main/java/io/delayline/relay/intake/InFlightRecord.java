@@ -285,7 +285,7 @@ final class InFlightRecord {
 
   /** Returns the handler of an accepted message that only the drain may pass on. */
   Optional<MessageHandler> handler() {
-    return handler.filter(each -> each.handles(message()));
+    return handler.isPresent() && handler.get().handles(message()) ? handler : Optional.empty();
   }
 
   boolean possibleDuplicate() {
