@@ -29,8 +29,25 @@ data "aws_subnets" "fargate" {
 }
 
 locals {
+  given_subnet_ids       = length(var.subnet_ids) > 0 ? var.subnet_ids : data.aws_subnets.all.ids
   unsupported_subnet_ids = setsubtract(data.aws_subnets.all.ids, data.aws_subnets.fargate.ids)
-  subnet_ids             = setsubtract(length(var.subnet_ids) > 0 ? var.subnet_ids : data.aws_subnets.all.ids, local.unsupported_subnet_ids)
+  subnet_ids             = setsubtract(local.given_subnet_ids, local.unsupported_subnet_ids)
+}
+
+# Uses count, because the IDs of new subnets are unknown during the plan.
+data "aws_subnet" "relay" {
+  count = var.fetch_from_own_zone ? length(local.given_subnet_ids) : 0
+
+  id = local.given_subnet_ids[count.index]
+}
+
+locals {
+  # A task finds its zone by its own address.
+  rack_settings = !var.fetch_from_own_zone ? {} : {
+    DELAYLINE_CONSUMER_CLIENT_RACK = join(",", sort([
+      for subnet in data.aws_subnet.relay : "${subnet.cidr_block}=${subnet.availability_zone_id}" if can(cidrnetmask(subnet.cidr_block))
+    ]))
+  }
 }
 
 resource "aws_security_group" "relay" {

@@ -62,7 +62,7 @@ locals {
   # `settings` overrides the entries before it.
   environment = merge(
     var.msk_cluster == null ? {} : local.msk_login, local.forecast_settings, local.metric_settings, local.endpoint_settings,
-    var.settings, local.given, local.burst_settings,
+    local.rack_settings, var.settings, local.given, local.burst_settings,
   )
 
   # The records per second that a new task delivers in its first burst, by CPU units; see docs/capacity.md.

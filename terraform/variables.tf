@@ -155,6 +155,16 @@ variable "gateway_endpoints" {
   }
 }
 
+variable "fetch_from_own_zone" {
+  description = <<-END
+    Lets a task read the delay topics from a broker in its own Availability Zone, which saves 0.02 USD per GB. The brokers need
+    `replica.selector.class=org.apache.kafka.common.replica.RackAwareReplicaSelector`, and their zone's ID as `broker.rack`, which MSK
+    sets. With other brokers, or with an image before 0.7.0, tasks read from the leaders.
+  END
+  type        = bool
+  default     = false
+}
+
 variable "sqs_endpoint" {
   description = <<-END
     Creates an SQS interface endpoint in up to three zones, which only the relay uses. It costs 7.30 USD per zone and month, and 0.01

@@ -143,7 +143,7 @@ run "defaults" {
     error_message = "Scale-in must stop at half of the lag that triggers scale-out, and before a burst."
   }
   assert {
-    condition     = length(setintersection(keys(local.environment), ["DELAYLINE_MAX_REPLICAS", "DELAYLINE_REPLICA_RATE", "DELAYLINE_CLOUDWATCH_METRICS"])) == 0
+    condition     = length(setintersection(keys(local.environment), ["DELAYLINE_MAX_REPLICAS", "DELAYLINE_REPLICA_RATE", "DELAYLINE_CLOUDWATCH_METRICS", "DELAYLINE_CONSUMER_CLIENT_RACK"])) == 0
     error_message = "By default, the tasks get no setting that stops a 0.2.0 image."
   }
 }

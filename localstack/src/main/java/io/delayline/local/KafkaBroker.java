@@ -48,12 +48,13 @@ public final class KafkaBroker implements AutoCloseable {
     this.properties = properties(listeners, options.properties());
   }
 
-  private KafkaBroker(Path dataDir, int port, KafkaBroker first) {
+  private KafkaBroker(Path dataDir, int port, KafkaBroker first, Map<String, String> overrides) {
     this.dataDir = dataDir.toAbsolutePath();
     this.port = port;
     this.advertisedPort = port;
     this.properties =
         properties(first.properties, BrokerProperties.secondBroker(port, this.dataDir.toString()));
+    this.properties.putAll(overrides);
   }
 
   /** Starts a broker on a free port. */
@@ -79,7 +80,12 @@ public final class KafkaBroker implements AutoCloseable {
    * partitions without a leader.
    */
   public KafkaBroker startBeside(Path data) {
-    KafkaBroker broker = new KafkaBroker(data, Ports.free(), this);
+    return startBeside(data, Ports.free(), Map.of());
+  }
+
+  /** Like {@link #startBeside(Path)}, on this port and with further properties. */
+  public KafkaBroker startBeside(Path data, int port, Map<String, String> overrides) {
+    KafkaBroker broker = new KafkaBroker(data, port, this, overrides);
     broker.format(clusterId());
     broker.start();
     return broker;

@@ -16,6 +16,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,7 @@ public final class TcpProxy implements AutoCloseable {
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
   private @Nullable ServerSocket listener;
   private Thread acceptor = Thread.ofVirtual().unstarted(() -> {});
+  private final AtomicLong responseBytes = new AtomicLong();
   private Mode mode = Mode.PASS;
   private Duration delay = Duration.ZERO;
 
@@ -69,6 +71,11 @@ public final class TcpProxy implements AutoCloseable {
 
   public int port() {
     return port;
+  }
+
+  /** The bytes that the server has sent. */
+  public long responseBytes() {
+    return responseBytes.get();
   }
 
   /** Resumes normal forwarding, including the bytes buffered during {@link #blackHole()}. */
@@ -193,6 +200,7 @@ public final class TcpProxy implements AutoCloseable {
       InputStream in = from.getInputStream();
       byte[] buffer = new byte[BUFFER];
       for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+        responseBytes.addAndGet(isRequests ? 0 : read);
         long delayNanos = isRequests ? delayNanos() : 0;
         byte[] chunk = Arrays.copyOf(buffer, read);
         delayed.add(

@@ -38,6 +38,7 @@ public final class ClientSettingsValidator {
    */
   public static void validate(KafkaSettings settings, String groupId, Duration deliveryTimeout) {
     KafkaClientFactory clients = new KafkaClientFactory(settings);
+    var _ = settings.rack().resolve();
     clients.consumer(groupId).close(CloseOptions.timeout(Duration.ZERO));
     clients
         .producer(settings.forProducer(deliveryTimeout, NO_BUFFER))

@@ -148,6 +148,11 @@ public record KafkaSettings(
     return Math.clamp((heapBytes / POLL_HEAP_DIVISOR) >> 20, 10, POLL_RECORDS);
   }
 
+  public ClientRack rack() {
+    String setting = ConsumerConfig.CLIENT_RACK_CONFIG;
+    return new ClientRack(consumer.getOrDefault(setting, common.getOrDefault(setting, "")));
+  }
+
   public Map<String, Object> forConsumer(String groupId) {
     Map<String, Object> config = new HashMap<>();
     config.put(ConsumerConfig.SESSION_TIMEOUT_MS_CONFIG, SESSION_TIMEOUT_MS);
@@ -157,6 +162,11 @@ public record KafkaSettings(
     config.put(
         ConsumerConfig.MAX_POLL_RECORDS_CONFIG, pollRecords(Runtime.getRuntime().maxMemory()));
     config.putAll(configured(consumer));
+    if (rack().listsSubnets()) {
+      // Only the fetches of intake name the rack. With a rack in its config, the group would also
+      // rebalance whenever a broker stops or starts.
+      config.remove(ConsumerConfig.CLIENT_RACK_CONFIG);
+    }
     config.put(ConsumerConfig.GROUP_ID_CONFIG, groupId);
     config.put(ConsumerConfig.GROUP_PROTOCOL_CONFIG, "classic");
     config.put(

@@ -18,6 +18,10 @@ import org.apache.kafka.common.TopicPartition;
 /** Detects fetch failures that a poll does not throw. Used by the polling thread only. */
 final class FetchFailureDetector {
   private static final Duration STALL_TIMEOUT = Duration.ofSeconds(5);
+
+  /** A healthy follower learns within 500 ms that a record is committed. */
+  private static final Duration FOLLOWER_TIMEOUT = Duration.ofSeconds(1);
+
   private static final Duration CORRUPT_BACKOFF = Duration.ofSeconds(1);
 
   /** A failure lasts until the partition's position changes. */
@@ -74,6 +78,12 @@ final class FetchFailureDetector {
   void remove(Collection<TopicPartition> partitions) {
     corrupt.keySet().removeAll(partitions);
     stalled.keySet().removeAll(partitions);
+  }
+
+  /** Whether a partition is corrupt, or has been stalled for longer than a follower may lag. */
+  boolean isStalled() {
+    return !corrupt.isEmpty()
+        || stalled.values().stream().anyMatch(each -> isOlder(each, FOLLOWER_TIMEOUT));
   }
 
   /** The cause of one current failure. */

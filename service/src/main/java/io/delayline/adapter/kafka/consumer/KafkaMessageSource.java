@@ -69,6 +69,7 @@ public final class KafkaMessageSource implements MessageSource {
   private final Supplier<Map<SourcePartition, PartitionProgress>> groupProgress;
   private final BooleanSupplier groupHasMembers;
   private final PollPacer pacer;
+  private final Optional<FollowerFetching> followers;
   private final List<String> topics;
   private final Duration session;
   private final LongSupplier nanos;
@@ -92,6 +93,7 @@ public final class KafkaMessageSource implements MessageSource {
       BooleanSupplier groupHasMembers,
       Collection<String> topics,
       Duration session,
+      Optional<String> rack,
       LongSupplier nanos) {
     this.consumer = consumer;
     this.internals = internals;
@@ -103,6 +105,7 @@ public final class KafkaMessageSource implements MessageSource {
     this.groupProgress = groupProgress;
     this.groupHasMembers = groupHasMembers;
     this.pacer = new PollPacer(nanos);
+    this.followers = rack.map(name -> new FollowerFetching(name, internals, nanos));
     this.topics = List.copyOf(topics);
     this.session = session;
     this.nanos = nanos;
@@ -116,6 +119,12 @@ public final class KafkaMessageSource implements MessageSource {
   /** Opens a consumer. It does not join the group until {@link #join} is called. */
   public static KafkaMessageSource open(
       KafkaSettings settings, String groupId, Collection<String> topics) {
+    Optional<String> rack = settings.rack().resolve();
+    if (rack.isEmpty() && !settings.rack().value().isBlank()) {
+      LOG.warn(
+          "No subnet in the consumer's client.rack contains an address of this replica, so it"
+              + " fetches from the leaders. Add its subnet to DELAYLINE_CONSUMER_CLIENT_RACK.");
+    }
     Consumer<byte[], byte[]> consumer = new KafkaClientFactory(settings).consumer(groupId);
     var internals = ClassicConsumerInternals.install(consumer, settings.maxRecordBytes());
     ConsumerLagMonitor lag = new ConsumerLagMonitor(groupId, topics);
@@ -132,6 +141,7 @@ public final class KafkaMessageSource implements MessageSource {
         group::hasMembers,
         topics,
         settings.maxSafeStall(),
+        rack,
         System::nanoTime);
   }
 
@@ -216,6 +226,7 @@ public final class KafkaMessageSource implements MessageSource {
       member.restart(positions.invalidated());
       positions.initialize();
       reconcilePauses();
+      followers.ifPresent(each -> each.update(consumer.assignment(), fetchFailures.isStalled()));
       LockSupport.parkNanos(pacer.pauseNanos(wait, this::hasCaughtUp));
       ConsumerRecords<byte[], byte[]> polled = pollOrRewind(wait);
       positions.update(polled);

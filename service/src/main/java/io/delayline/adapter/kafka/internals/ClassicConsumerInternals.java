@@ -6,8 +6,10 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.internals.AbstractFetch;
 import org.apache.kafka.clients.consumer.internals.ConsumerMetadata;
 import org.apache.kafka.clients.consumer.internals.FetchCollector;
+import org.apache.kafka.clients.consumer.internals.FetchConfig;
 import org.apache.kafka.clients.consumer.internals.Fetcher;
 import org.apache.kafka.clients.consumer.internals.SubscriptionState;
 import org.apache.kafka.common.Cluster;
@@ -23,12 +25,16 @@ public final class ClassicConsumerInternals implements ConsumerInternals {
   private final ConsumerMetadata metadata;
   private final SubscriptionState subscriptions;
   private final BoundedFetchCollector collector;
+  private final FetchConfig fetchConfig;
+  private final PrivateField fetchRack = new PrivateField(FetchConfig.class, "clientRackId");
 
   private ClassicConsumerInternals(Consumer<byte[], byte[]> consumer, int maxRecordBytes) {
     Object delegate = PrivateField.read(consumer, "delegate", Object.class);
     fetcher = PrivateField.read(delegate, "fetcher", Fetcher.class);
     metadata = PrivateField.read(delegate, "metadata", ConsumerMetadata.class);
     subscriptions = PrivateField.read(delegate, "subscriptions", SubscriptionState.class);
+    fetchConfig =
+        new PrivateField(AbstractFetch.class, "fetchConfig").get(fetcher, FetchConfig.class);
     PrivateField field = new PrivateField(Fetcher.class, "fetchCollector");
     collector =
         new BoundedFetchCollector(
@@ -71,5 +77,16 @@ public final class ClassicConsumerInternals implements ConsumerInternals {
   @Override
   public void onCorruptFetch(BiConsumer<TopicPartition, KafkaException> handler) {
     collector.onCorruptFetch(handler);
+  }
+
+  @Override
+  public void fetchFromRack(String rack) {
+    fetchRack.set(fetchConfig, rack);
+  }
+
+  @Override
+  public void fetchFromLeaders() {
+    fetchRack.set(fetchConfig, "");
+    subscriptions.assignedPartitions().forEach(subscriptions::clearPreferredReadReplica);
   }
 }

@@ -26,4 +26,12 @@ public interface ConsumerInternals {
    * for all partitions.
    */
   void onCorruptFetch(BiConsumer<TopicPartition, KafkaException> handler);
+
+  /** Lets the leaders redirect the following fetches to their followers in this rack. */
+  void fetchFromRack(String rack);
+
+  /**
+   * Sends the following fetches to the leaders, even if a fetch from a follower is still pending.
+   */
+  void fetchFromLeaders();
 }

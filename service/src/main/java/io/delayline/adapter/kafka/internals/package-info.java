@@ -25,7 +25,8 @@
  * method could silently disable the read limits or the retries. {@code KafkaErrorClassifier} also
  * matches error texts. After an upgrade, run the tests in {@code io.delayline.local.contract}
  * against the real broker, in particular {@code DecompressionLimitsIT}, {@code
- * KafkaAuthenticationIT} and {@code KafkaTargetsIT}, and also {@code KafkaQuotaIT}.
+ * KafkaAuthenticationIT} and {@code KafkaTargetsIT}, and also {@code KafkaQuotaIT} and {@code
+ * FollowerFetchingIT}.
  */
 @NullMarked
 package io.delayline.adapter.kafka.internals;

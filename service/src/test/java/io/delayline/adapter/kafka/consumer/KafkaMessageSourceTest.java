@@ -84,6 +84,7 @@ class KafkaMessageSourceTest {
           () -> false,
           List.of("delay"),
           Duration.ofSeconds(10),
+          Optional.empty(),
           () -> nanos);
 
   KafkaMessageSourceTest() {
@@ -552,6 +553,12 @@ class KafkaMessageSourceTest {
 
     @Override
     public void requestMetadataUpdate() {}
+
+    @Override
+    public void fetchFromRack(String rack) {}
+
+    @Override
+    public void fetchFromLeaders() {}
 
     @Override
     public void discardFetched(Collection<TopicPartition> partitions) {}

@@ -1,0 +1,181 @@
+package io.delayline.local.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.delayline.local.BrokerOptions;
+import io.delayline.local.BrokerProperties;
+import io.delayline.local.KafkaBroker;
+import io.delayline.local.Ports;
+import io.delayline.local.RelayProcess;
+import io.delayline.local.Timing;
+import io.delayline.local.World;
+import io.delayline.local.WorldOptions;
+import io.delayline.local.drill.Ledger;
+import io.delayline.local.drill.Sender;
+import io.delayline.local.drill.Site;
+import io.delayline.local.drill.TargetTopicReader;
+import io.delayline.testkit.PromotedSite;
+import io.delayline.testkit.TcpProxy;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A replica in the zone of a follower, with two real brokers. Proxies carry the traffic of clients,
+ * and the replication.
+ */
+@Order(2)
+@Tag(Timing.TAG)
+class FollowerFetchingIT {
+  private static final String DELAY_TOPIC = "replicated";
+  private static final int RECORD_BYTES = 20_000;
+  private static final int RECORDS = 100;
+
+  private final int leaderPort = Ports.free();
+  private final int followerPort = Ports.free();
+  private final int replicationPort = Ports.free();
+  private final int controllerPort = Ports.free();
+  private final TcpProxy toLeader = TcpProxy.forPort(leaderPort);
+  private final TcpProxy toFollower = TcpProxy.forPort(followerPort);
+  private final TcpProxy replication = TcpProxy.forPort(replicationPort);
+  private World world;
+  private KafkaBroker follower;
+  private Site site;
+  private RelayProcess relay;
+  private String target;
+  private final Ledger ledger = new Ledger();
+  private Sender sender;
+  private TargetTopicReader reader;
+
+  @BeforeEach
+  void start() throws Exception {
+    world =
+        World.start(
+            new WorldOptions(
+                SharedWorldExtension.directory(),
+                new BrokerOptions(leaderPort, toLeader.port(), leaderProperties()),
+                0,
+                0));
+    site = PromotedSite.in(world, "zones");
+    target = site.target("target", 1);
+    try (Admin admin = site.kafka().admin()) {
+      // Everything but the delay topic's copy stays on the leader, including the group's offsets.
+      admin.listConsumerGroupOffsets(site.group()).all().get();
+      world
+          .topics()
+          .create(List.of(DELAY_TOPIC + ".dlt"), 1, Map.of("max.message.bytes", "8388608"));
+      int internalPort = Ports.free();
+      follower =
+          world
+              .kafka()
+              .startBeside(
+                  SharedWorldExtension.directory(),
+                  followerPort,
+                  Map.of(
+                      "broker.rack",
+                      "near",
+                      "listeners",
+                      listeners(followerPort, internalPort),
+                      "advertised.listeners",
+                      listeners(toFollower.port(), internalPort)));
+      List<Integer> both = List.of(world.kafka().nodeId(), follower.nodeId());
+      admin.createTopics(List.of(new NewTopic(DELAY_TOPIC, Map.of(0, both)))).all().get();
+    }
+    relay =
+        site.start(
+            Map.of(
+                "DELAYLINE_TOPIC",
+                DELAY_TOPIC,
+                "DELAYLINE_CONSUMER_CLIENT_RACK",
+                "127.1.0.0/16=far,127.0.0.0/16=near"));
+    relay.awaitReady(Site.START_LIMIT);
+    sender = new Sender(site.kafka(), DELAY_TOPIC, ledger);
+    reader = new TargetTopicReader(site.kafka(), List.of(target), ledger);
+    deliver(1, 0);
+  }
+
+  private Map<String, String> leaderProperties() {
+    String controller = Ports.HOST + ":" + controllerPort;
+    return Map.of(
+        "broker.rack", "far",
+        "replica.selector.class", "org.apache.kafka.common.replica.RackAwareReplicaSelector",
+        "replica.lag.time.max.ms", "6000",
+        "listeners", listeners(leaderPort, replicationPort) + ",CONTROLLER://" + controller,
+        "advertised.listeners", listeners(toLeader.port(), replication.port()),
+        "listener.security.protocol.map",
+            "PLAINTEXT:PLAINTEXT,INTERNAL:PLAINTEXT,CONTROLLER:PLAINTEXT",
+        "inter.broker.listener.name", "INTERNAL",
+        "controller.quorum.voters", BrokerProperties.NODE_ID + "@" + controller);
+  }
+
+  private static String listeners(int clients, int brokers) {
+    return "PLAINTEXT://%s:%d,INTERNAL://%s:%d".formatted(Ports.HOST, clients, Ports.HOST, brokers);
+  }
+
+  @AfterEach
+  void stop() {
+    try (toLeader;
+        toFollower;
+        replication;
+        var _ = world;
+        var _ = follower;
+        var _ = site;
+        var _ = sender;
+        var _ = reader) {
+      replication.pass();
+      toFollower.pass();
+    }
+  }
+
+  @Test
+  void readsFromTheFollowerUntilItStopsReplicating() {
+    long before = toFollower.responseBytes();
+    assertThat(deliver(RECORDS, 0)).isLessThan(2_000);
+    double share = (double) (toFollower.responseBytes() - before) / (RECORDS * RECORD_BYTES);
+    System.out.printf("The follower sent %.2f times the bytes of the records%n", share);
+    assertThat(share).isBetween(1.0, 1.1);
+
+    replication.blackHole();
+    // The leader acknowledges this record only when it has given up on the follower.
+    sender.sendRandom(target, Instant.now(), RECORD_BYTES, new Random(1));
+    sender.flush();
+
+    assertThat(deliver(10, 0)).isLessThan(2_000);
+    assertThat(relay.log()).contains("Fetching from the leaders");
+  }
+
+  @Test
+  void readsFromTheLeaderIfItCannotReachTheFollower() {
+    toFollower.refuse();
+
+    assertThat(deliver(10, 4)).isLessThan(2_000);
+    assertThat(relay.log())
+        .contains("Fetching from the leaders, because fetches return no records");
+  }
+
+  /** Returns the greatest lateness of these records, in milliseconds. */
+  private long deliver(int records, int delaySeconds) {
+    long start = System.currentTimeMillis();
+    sender.sendSpread(
+        target,
+        records,
+        RECORD_BYTES,
+        delaySeconds * 1_000,
+        delaySeconds * 1_000 + 1,
+        new Random(1));
+    reader.readUntilComplete(Timing.TIMEOUT);
+    ledger.verdict().assertPromisesKept();
+    ledger.verdict().assertNoDuplicates();
+    long lateness = ledger.lateness(promise -> promise.dueMillis() >= start).max();
+    System.out.printf("%d records were up to %d ms late%n", records, lateness);
+    return lateness;
+  }
+}
