@@ -40,7 +40,7 @@ burst_queue = "on"
 # Reports a burst that needs more than tasks.max as soon as it is written: free
 burst_forecast = true
 
-# Stores long delays and large records in S3: 0.023 USD per GB and month. Under load, requests cost 0.09 instead of 2.57 USD per million records.
+# Stores long delays and large records in S3: 0.023 USD per GB and month. Under load, requests cost 0.05 instead of 2.57 USD per million records.
 s3_tier = "on"
 
 # Takes S3 and DynamoDB traffic off the NAT gateway: free. Creating an endpoint resets the open connections to that service
@@ -50,6 +50,10 @@ gateway_endpoints = { services = ["dynamodb", "s3"] }
 # Takes the relay's SQS traffic off the NAT gateway: 22 USD a month, and 0.01 instead of 0.045 USD per GB.
 # The endpoint has no private DNS. If the apply fails on it, or tasks cannot reach SQS, set sqs_endpoint = false.
 sqs_endpoint = true
+
+# Reads the delay topic from a broker in the task's own zone: saves 0.02 USD per GB. It takes effect once the cluster's configuration
+# has replica.selector.class=org.apache.kafka.common.replica.RackAwareReplicaSelector.
+fetch_from_own_zone = true
 
 # With AWS provider 6.8 or later: records count as large from 400 KB instead of 196 KB, which costs less
 # queue_message_bytes = 1048576

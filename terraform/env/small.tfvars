@@ -29,8 +29,11 @@ cost_alarm_usd     = 5
 burst_queue        = "on"
 burst_forecast     = true
 
+# Stores long delays and large records in S3 whenever that is cheaper than DynamoDB. On a running installation, apply "read" first.
+s3_tier = "on"
+
 settings = {
-  DELAYLINE_CANCEL       = "on"
+  DELAYLINE_CANCEL       = "packed" # before you roll back to 0.4.0 or earlier, see docs/upgrading.md
   DELAYLINE_ID_INDEX     = "on"
   DELAYLINE_EVENTS_TOPIC = "delay.events"
 }

@@ -78,6 +78,14 @@ public final class TierFixture {
     return all;
   }
 
+  /**
+   * Parks further messages in the next window, in which a light load uses the latest mixed second.
+   */
+  public List<DelayedMessage> fillFiveMinutesLater() {
+    clock.advance(Duration.ofMinutes(5));
+    return park(packer.of(messages(100)));
+  }
+
   private List<DelayedMessage> messages(int count) {
     return Stream.generate(() -> NOON.plusMillis(random.nextLong(3_600_000, 7_200_000)))
         .limit(count)

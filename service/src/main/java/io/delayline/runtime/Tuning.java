@@ -141,19 +141,14 @@ public final class Tuning {
 
   // S3 tier
 
-  /**
-   * The most memory for decoded slices: 45,000 records of 1 KB, or 22 for each window of a week.
-   */
+  /** The most memory for decoded slices: 45,000 records of 1 KB. */
   public static final long MAX_SLICE_MEMORY = 64 << 20;
 
   /** The most memory for one slice. Also keeps it below the decoder's limit of 10,000 messages. */
   public static final long SLICE_FOOTPRINT = 2 << 20;
 
-  /** The most memory for one object that intake writes. */
+  /** The most memory for one object, and for the records of slices that are encoded at once. */
   public static final long OBJECT_FOOTPRINT = 8 << 20;
-
-  /** Records are encoded in groups of this size, which bounds the memory for the encoded copy. */
-  public static final long GROUP_FOOTPRINT = 4 << 20;
 
   /**
    * The most memory for a message of one window's slices: a full bundle for each of its seconds.
@@ -162,6 +157,9 @@ public final class Tuning {
 
   /** Bounds the S3 reads of one message. */
   public static final int MESSAGE_SLICES = 1_000;
+
+  /** A message of slices up to this size is limited by their number, and not by memory. */
+  public static final long SMALL_SLICE_FOOTPRINT = WINDOW_FOOTPRINT / MESSAGE_SLICES;
 
   private Tuning() {}
 

@@ -7,15 +7,21 @@ package io.delayline.loadtest.capacity;
  * @param provisioned whether the table has provisioned capacity
  * @param queueMessageBytes the delay queue's maximum message size
  * @param packed whether cancel markers share items
+ * @param ownZone whether tasks fetch from a broker in their own zone
  */
 record AwsBillingChoices(
-    boolean s3, boolean provisioned, NetworkRoute route, int queueMessageBytes, boolean packed) {
+    boolean s3,
+    boolean provisioned,
+    NetworkRoute route,
+    int queueMessageBytes,
+    boolean packed,
+    boolean ownZone) {
   static final int MIN_MESSAGE_BYTES = 128 * 1024;
   static final int MAX_MESSAGE_BYTES = 1024 * 1024;
 
   /** The defaults of the Terraform module. */
   static final AwsBillingChoices DEFAULT =
-      new AwsBillingChoices(false, false, NetworkRoute.NAT, 256 * 1024, false);
+      new AwsBillingChoices(false, false, NetworkRoute.NAT, 256 * 1024, false, false);
 
   AwsBillingChoices {
     if (queueMessageBytes < MIN_MESSAGE_BYTES || queueMessageBytes > MAX_MESSAGE_BYTES) {

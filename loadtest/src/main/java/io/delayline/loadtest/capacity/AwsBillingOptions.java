@@ -40,8 +40,13 @@ final class AwsBillingOptions {
       description = "The value of DELAYLINE_CANCEL: on (the default) or packed.")
   private CancelMode cancelMode = CancelMode.ON;
 
+  @Option(
+      names = "--own-zone",
+      description = "Tasks fetch from a broker in their own zone, which the cluster must allow.")
+  private boolean ownZone;
+
   AwsBillingChoices setup() {
     return new AwsBillingChoices(
-        s3, provisioned, route, queueMessageBytes, cancelMode == CancelMode.PACKED);
+        s3, provisioned, route, queueMessageBytes, cancelMode == CancelMode.PACKED, ownZone);
   }
 }

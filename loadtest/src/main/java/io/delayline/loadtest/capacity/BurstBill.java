@@ -48,7 +48,8 @@ record BurstBill(
     lines.add(prices.recovery(lines));
     lines.add(queue());
     lines.addAll(traffic());
-    double fetched = design == DesignAlternative.SCHEDULER ? 0 : model.size().bytes();
+    double fetched =
+        design == DesignAlternative.SCHEDULER || model.setup().ownZone() ? 0 : model.size().bytes();
     lines.add(
         NetworkRoute.kafkaTraffic(records() * (fetched + model.size().deliveredBytes()), prices));
     return lines;

@@ -141,7 +141,7 @@ record BurstModel(
             perSecond,
             CapacityPlan.MIN_REPLICAS,
             S3TierModel.WINDOW_SECONDS)
-        .choose(inlineUnits(design) * design.writesPerItem(), prices);
+        .choose(inlineUnits(design) * design.writesPerItem(), Tuning.INITIAL_SHARDS, prices);
   }
 
   /** The write units that parking takes per record. */

@@ -57,8 +57,8 @@ record ConfigurationRecommendation(AwsBillingChoices setup, boolean ttl, double 
               AwsBillingChoices.MAX_MESSAGE_BYTES)) {
         for (boolean s3 : List.of(false, true)) {
           for (boolean packed : List.of(false, true)) {
-            setups.add(new AwsBillingChoices(s3, false, route, bytes, packed));
-            setups.add(new AwsBillingChoices(s3, true, route, bytes, packed));
+            setups.add(new AwsBillingChoices(s3, false, route, bytes, packed, given.ownZone()));
+            setups.add(new AwsBillingChoices(s3, true, route, bytes, packed, given.ownZone()));
           }
         }
       }
@@ -80,6 +80,9 @@ record ConfigurationRecommendation(AwsBillingChoices setup, boolean ttl, double 
     }
     if (setup.route() == NetworkRoute.ENDPOINTS) {
       settings.add("gateway_endpoints and sqs_endpoint = true (--route endpoints)");
+    }
+    if (setup.ownZone()) {
+      settings.add("fetch_from_own_zone = true (--own-zone)");
     }
     if (setup.queueMessageBytes() != AwsBillingChoices.DEFAULT.queueMessageBytes()) {
       settings.add(

@@ -25,6 +25,7 @@ final class MonthlyBill {
   private final DesignAlternative design;
   private final NetworkRoute route;
   private final boolean packed;
+  private final boolean ownZone;
   private final PriceList prices;
   private final LargeRecordCostModel payload;
 
@@ -46,6 +47,7 @@ final class MonthlyBill {
     this.design = design;
     this.route = setup.route();
     this.packed = setup.packed();
+    this.ownZone = setup.ownZone();
     this.prices = setup.provisioned() ? onDemand.provisioned() : onDemand;
     this.flow = SteadyStateModel.of(this.load, fleet, design);
     this.slices =
@@ -64,13 +66,23 @@ final class MonthlyBill {
             fleet.replicas(),
             S3TierModel.WINDOW_SECONDS);
     return model
-        .choose(flow.writeUnits() * design.writesPerItem() / load.parkedPerSecond(), onDemand)
+        .choose(
+            flow.writeUnits() * design.writesPerItem() / load.parkedPerSecond(),
+            fleet.shards(),
+            onDemand)
         .map(usage -> new S3TierMonthlyCost(model, usage, fleet.shards(), prices));
   }
 
   static DrainCallRates drainOf(SteadyLoad load, FleetSize fleet, AwsBillingChoices setup) {
     return new MonthlyBill(load, fleet, DesignAlternative.BUNDLES, setup, PriceList.US_EAST_1)
         .drain();
+  }
+
+  /** Returns empty unless the load is parked in the S3 tier. */
+  static Optional<S3TierUsagePerRecord> tierUsageOf(
+      SteadyLoad load, FleetSize fleet, AwsBillingChoices setup) {
+    return new MonthlyBill(load, fleet, DesignAlternative.BUNDLES, setup, PriceList.US_EAST_1)
+        .slices.map(S3TierMonthlyCost::usage);
   }
 
   static List<BillItem> of(
@@ -163,14 +175,14 @@ final class MonthlyBill {
         queue * SteadyLoad.MONTH_SECONDS, storage * SteadyLoad.MONTH_SECONDS, prices);
   }
 
-  /** With EventBridge, the tasks only produce. */
+  /** With EventBridge, the tasks only produce. A fetch from the task's own zone is free. */
   private BillItem kafkaTraffic() {
     RecordSizeModel size = payload.size();
     double cancels = load.cancelsPerSecond();
     double fetched = load.perSecond() * size.bytes() + cancels * CANCEL_RECORD_BYTES;
     double produced =
         (load.perSecond() + load.series().perSecond() - cancels) * size.deliveredBytes();
-    double bytes = produced + (design == DesignAlternative.SCHEDULER ? 0 : fetched);
+    double bytes = produced + (design == DesignAlternative.SCHEDULER || ownZone ? 0 : fetched);
     return NetworkRoute.kafkaTraffic(bytes * SteadyLoad.MONTH_SECONDS, prices);
   }
 

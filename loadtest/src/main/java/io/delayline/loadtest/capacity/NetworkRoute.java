@@ -49,7 +49,8 @@ enum NetworkRoute {
         UnitPrice.ZONE,
         PURPOSE,
         gb * (ZONES - 1) / ZONES,
-        "%s GB to and from Kafka × %d of %d zones".formatted(number(gb), ZONES - 1, ZONES));
+        "%s GB to and from Kafka's leaders × %d of %d zones"
+            .formatted(number(gb), ZONES - 1, ZONES));
   }
 
   /** The monthly charges that do not depend on traffic. */

@@ -27,7 +27,9 @@ public final class S3TierCostPrediction {
         new S3TierModel(
             new RecordSizeModel(bytes, 1), delays, workload.perSecond(), 1, windowSeconds);
     S3TierUsagePerRecord usage =
-        model.choose(Double.POSITIVE_INFINITY, PriceList.US_EAST_1).orElseThrow();
+        model
+            .choose(Double.POSITIVE_INFINITY, Tuning.INITIAL_SHARDS, PriceList.US_EAST_1)
+            .orElseThrow();
     // A short run does not reach the steady state: its records become due more slowly than they
     // arrive.
     double due = workload.records() / (workload.duration().toSeconds() - delays.from());

@@ -1,11 +1,11 @@
 package io.delayline.loadtest.capacity;
 
-import static io.delayline.runtime.Tuning.GROUP_FOOTPRINT;
 import static io.delayline.runtime.Tuning.MAX_SLICE_MEMORY;
 import static io.delayline.runtime.Tuning.OBJECT_FOOTPRINT;
 import static io.delayline.runtime.Tuning.SLICE_FOOTPRINT;
 import static io.delayline.runtime.Tuning.WINDOW_FOOTPRINT;
 
+import io.delayline.feature.tier.RegroupingEstimate;
 import io.delayline.feature.tier.RetentionClass;
 import io.delayline.model.Route;
 import io.delayline.relay.queue.DelayQueue;
@@ -39,9 +39,10 @@ record S3TierModel(
    * Makes the relay's choice between slices per window, mixed slices and inline rows.
    *
    * @param inlineUnits write units per record with inline rows, including any deletes
+   * @param shards limits the number of stripes
    * @return empty if inline rows are cheapest
    */
-  Optional<S3TierUsagePerRecord> choose(double inlineUnits, PriceList prices) {
+  Optional<S3TierUsagePerRecord> choose(double inlineUnits, int shards, PriceList prices) {
     double flush =
         new SteadyStateModel.BatchingModel(size, replicas, 1)
             .forParking()
@@ -50,7 +51,6 @@ record S3TierModel(
     double classes = delays.retentionClasses(flush);
     double puts = Math.max(classes, groups(flush, OBJECT_FOOTPRINT)) / flush;
     double byWindow = slices(flush, seconds) / flush;
-    double mixed = Math.max(classes, groups(flush, SLICE_FOOTPRINT)) / flush;
 
     // A replica predicts the regrouping from its own records only. Costs are per million records.
     double sample =
@@ -58,6 +58,10 @@ record S3TierModel(
             flush,
             Math.min(perSecond / replicas * windowSeconds, size.recordsIn(MAX_SLICE_MEMORY)));
     double predicted = slices(sample, sample * replicas / perSecond) / sample;
+    double load = perSecond / replicas * windowSeconds / size.recordsIn(MAX_SLICE_MEMORY);
+    var estimate = new RegroupingEstimate(predicted, load, true);
+    int stripes = estimate.stripes(flush / classes, shards);
+    double mixed = stripes * Math.max(classes, groups(flush / stripes, SLICE_FOOTPRINT)) / flush;
     double slicePrice = prices.usd(UnitPrice.WRITE) + prices.usd(UnitPrice.S3GET);
     double dayPrice = 1e6 * size.bytes() / PriceList.GB * UnitPrice.S3STORAGE.usd() / 30;
     double objectCost =
@@ -72,25 +76,26 @@ record S3TierModel(
     }
     return Optional.of(
         mixedCost < windowCost
-            ? regrouped(puts, mixed)
+            ? regrouped(puts, mixed, estimate.isLight() ? 2 : 1, stripes)
             : new S3TierUsagePerRecord(puts, byWindow, 0, 0, seconds));
   }
 
   /**
-   * The mixed slices that all replicas write during one window are regrouped together, as far as
-   * memory allows.
+   * The mixed slices that all replicas write for one stripe during these windows are regrouped
+   * together, as far as memory allows.
    */
-  private S3TierUsagePerRecord regrouped(double intakePuts, double mixedSlices) {
-    double arrived = Math.max(1, perSecond * windowSeconds);
+  private S3TierUsagePerRecord regrouped(
+      double intakePuts, double mixedSlices, int windows, int stripes) {
+    double arrived = Math.max(1, perSecond * windows * windowSeconds / stripes);
     double records =
         arrived
             / Math.max(
                 groups(arrived, MAX_SLICE_MEMORY),
                 Math.ceil(arrived * mixedSlices / Tuning.MESSAGE_SLICES));
-    double seconds = records / perSecond;
-    double groups = groups(records, GROUP_FOOTPRINT);
+    double seconds = records * stripes / perSecond;
+    double groups = groups(records, OBJECT_FOOTPRINT);
     double objects = groups + delays.retentionClasses(records) - 1;
-    double slices = Math.min(records, slices(records, seconds) + groups - 1);
+    double slices = Math.min(records, slices(records * stripes, seconds) / stripes + groups - 1);
     return new S3TierUsagePerRecord(
         intakePuts + objects / records, slices / records, mixedSlices, 1 / records, seconds);
   }
@@ -103,7 +108,8 @@ record S3TierModel(
    */
   SlicePromotion promotion(S3TierUsagePerRecord usage, double duePerSecond, int shards) {
     double due = duePerSecond * windowSeconds;
-    double usedShards = occupied(due * usage.windowSlices(), shards);
+    boolean areSmall = size.footprint() / usage.windowSlices() <= Tuning.SMALL_SLICE_FOOTPRINT;
+    double usedShards = occupied(due * usage.windowSlices(), areSmall ? 1 : shards);
     double perShard = due / usedShards;
     double capacity =
         Math.min(size.recordsIn(WINDOW_FOOTPRINT), Tuning.MESSAGE_SLICES / usage.windowSlices());
@@ -115,12 +121,7 @@ record S3TierModel(
             + (rest > 0 ? bySecond(usage, rest).bundles() : 0);
     double messages = Math.ceil(perShard / full);
     double calls = messages * Math.ceil(bundles / messages / DelayQueue.MAX_BATCH);
-    double units =
-        Math.ceil(
-            perShard
-                * usage.slices()
-                * S3TierUsagePerRecord.ROW_BYTES
-                / RecordSizeModel.READ_UNIT_BYTES);
+    double units = Math.ceil(perShard * usage.rowBytes() / RecordSizeModel.READ_UNIT_BYTES);
     double queries = usedShards / windowSeconds;
     return new SlicePromotion(
         queries,

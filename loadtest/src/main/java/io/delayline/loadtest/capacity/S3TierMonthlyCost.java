@@ -47,7 +47,7 @@ record S3TierMonthlyCost(
         prices.stored(
             UnitPrice.STORAGE,
             "storage",
-            slices * S3TierUsagePerRecord.ROW_BYTES,
+            model.perSecond() * usage.rowBytes(),
             model.delays().meanDays() + DefaultSettings.TTL_GRACE_DAYS,
             "rows"),
         prices.monthly(UnitPrice.READ, "promotion", promotion.readUnits(), "the same rows"),
@@ -65,12 +65,7 @@ record S3TierMonthlyCost(
 
   /** Bytes per second to and from S3 and DynamoDB. */
   double traffic() {
-    return 2
-        * (objectBytes()
-            + model.perSecond()
-                * usage.slices()
-                * S3TierUsagePerRecord.ROW_BYTES
-                * NetworkRoute.BASE64_RATIO);
+    return 2 * (objectBytes() + model.perSecond() * usage.rowBytes() * NetworkRoute.BASE64_RATIO);
   }
 
   private double objectBytes() {

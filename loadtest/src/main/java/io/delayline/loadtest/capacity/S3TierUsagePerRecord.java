@@ -15,8 +15,12 @@ record S3TierUsagePerRecord(
     double mixedSlices,
     double regroupings,
     double arrivalSeconds) {
-  /** A reference row with a small id filter. */
+  /** A reference row with an id filter of up to {@link #SMALL_FILTER_BYTES}. */
   static final double ROW_BYTES = 340;
+
+  private static final double SMALL_FILTER_BYTES = 44;
+  private static final double MAX_FILTER_BYTES = 600;
+  private static final double FILTER_BYTES_PER_RECORD = 2;
 
   /** A message of references is sent, received and deleted. */
   static final int REQUESTS_PER_MESSAGE = 3;
@@ -24,6 +28,16 @@ record S3TierUsagePerRecord(
   /** Each slice needs one GET, and a row of one write unit that is left to TTL. */
   double slices() {
     return windowSlices + mixedSlices;
+  }
+
+  double rowBytes() {
+    return rowBytes(windowSlices) + rowBytes(mixedSlices);
+  }
+
+  private static double rowBytes(double slices) {
+    double filters =
+        Math.clamp(FILTER_BYTES_PER_RECORD, slices * SMALL_FILTER_BYTES, slices * MAX_FILTER_BYTES);
+    return slices * (ROW_BYTES - SMALL_FILTER_BYTES) + filters;
   }
 
   int copies() {

@@ -58,6 +58,7 @@ final class TerraformVariables {
     options.put("--provisioned", is("table_provisioned", "{"));
     options.put("--cancel-mode", is("\"?DELAYLINE_CANCEL\"?", "packed") ? "packed" : "on");
     options.put("--route", route());
+    options.put("--own-zone", is("fetch_from_own_zone", "true"));
     options.put("--metrics", alarmsOnly ? ALARM_ONLY_METRICS : ALL_METRICS);
     options.put("--alarms", s3 ? ALARM_METRICS : ALARM_METRICS - 1);
     options.put("--dashboards", alarmsOnly ? 0 : 1);

@@ -23,11 +23,11 @@ class CapacityEstimateTest {
   @Test
   void tierMeetsTheCostGoalsOfTheReferenceLoad() throws IOException {
     JsonNode estimate = estimate(WEEK + " --s3");
-    assertThat(usd(estimate, "month") - usd(estimate, "network")).isBetween(500.0, 600.0);
+    assertThat(usd(estimate, "month") - usd(estimate, "network")).isBetween(400.0, 425.0);
     assertThat(usd(estimate, "longPath")).isLessThan(0.15);
     assertThat(quantity(estimate, "s3get") / MILLIONS_PER_MONTH)
-        .as("2,016 windows per 43,400 records, and a slice per flush of 580")
-        .isCloseTo(2_016 / 43_400.0 + 1 / 580.0, withinPercentage(2));
+        .as("a quarter of 2,016 windows per 43,400 records, and four slices per flush of 580")
+        .isCloseTo(504 / 43_400.0 + 4 / 580.0, withinPercentage(2));
     assertThat(quantity(estimate, "s3storage"))
         .as("two copies of 101 GB a day for 32 days")
         .isCloseTo(2 * 101 * 32, withinPercentage(2));
@@ -81,7 +81,7 @@ class CapacityEstimateTest {
     "410000, 1, 1048576, true"
   })
   void chunksByCompressedSizeAndQueueLimit(int bytes, double left, int limit, boolean isLarge) {
-    var setup = new AwsBillingChoices(false, false, NetworkRoute.NAT, limit, false);
+    var setup = new AwsBillingChoices(false, false, NetworkRoute.NAT, limit, false, false);
     assertThat(new LargeRecordCostModel(new RecordSizeModel(bytes, left), setup).isLarge())
         .isEqualTo(isLarge);
   }

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
@@ -26,13 +27,24 @@ class TerraformVariablesTest {
   @TempDir private Path directory;
 
   @Test
-  void productionTemplateCarriesTheReferenceLoadFor739UsdWithItsNetwork() throws IOException {
+  void productionTemplateCarriesTheReferenceLoadForUnder600UsdWithItsNetwork() throws IOException {
     JsonNode estimate =
         estimate(TEMPLATES.resolve("prod.tfvars"), "--queued 0 --parked-for 84h --burst 0");
 
-    assertThat(estimate.at("/usd/month").asDouble()).isCloseTo(739, within(0.5));
+    assertThat(estimate.at("/usd/month").asDouble()).isCloseTo(598.4, within(0.5));
     assertThat(estimate.at("/setup/route").asText()).isEqualTo("ENDPOINTS");
-    assertThat(estimate.at("/usd/network").asDouble()).isCloseTo(224.5, within(0.5));
+    assertThat(estimate.at("/usd/network").asDouble()).isCloseTo(183.9, within(0.5));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--indexed 0, 65", "--indexed 100 --cancelled 90, 150"})
+  void smallTemplateCarriesAMillionADayWithinItsBudget(String ids, double usd) throws IOException {
+    JsonNode estimate =
+        estimate(
+            TEMPLATES.resolve("small.tfvars"),
+            "--queued 0 --parked-for 84h --burst 0 --per-day 1000000 " + ids);
+
+    assertThat(estimate.at("/usd/month").asDouble()).isBetween(0.9 * usd, usd);
   }
 
   @Test

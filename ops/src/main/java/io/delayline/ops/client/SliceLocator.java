@@ -53,7 +53,7 @@ public record SliceLocator(ParkedRowReader rows, SliceSchedule schedule) {
    */
   public long nextMixedSecond(long from) {
     long second = windowOf(from) + schedule.windowSeconds() - 1;
-    return second <= schedule.mixedSecond() ? second : Long.MAX_VALUE;
+    return second <= schedule.latestMixedSecond() ? second : Long.MAX_VALUE;
   }
 
   /** Rounds a promotion position up, because a whole window is promoted with its first second. */

@@ -208,6 +208,7 @@ class PendingScanTest {
   void pagesListInlineMixedAndRegroupedMessagesOnce(int fromSecond, int toSecond) {
     slices = Optional.of(tier.locator);
     List<DelayedMessage> all = tier.fill();
+    all.addAll(tier.fillFiveMinutesLater());
     all.forEach(counter::accepted);
     counter.flushAndRefresh();
     Instant from = NOON.plusSeconds(fromSecond);

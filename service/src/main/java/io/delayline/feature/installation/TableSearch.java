@@ -142,7 +142,7 @@ record TableSearch(InstallationTable table, InstallationSettings settings, Insta
   private LongStream mixedSeconds(long frontier) {
     long length = new SliceSchedule(settings.limits(), wall).windowSeconds();
     long margin = settings.tickPeriod().plus(settings.limits().lead().multipliedBy(2)).toSeconds();
-    return LongStream.rangeClosed(frontier, frontier + margin + length)
+    return LongStream.rangeClosed(frontier, frontier + margin + 2 * length)
         .map(second -> windowOf(second) + length - 1);
   }
 

@@ -5,6 +5,7 @@ import io.delayline.model.RowPartitionKey;
 import io.delayline.model.SliceReference;
 import io.delayline.relay.checkpoint.ShardCountCache;
 import io.delayline.relay.park.ParkedRow;
+import io.delayline.runtime.Tuning;
 import java.time.Duration;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -20,17 +21,27 @@ public record ReferenceRowFactory(
   /** Sorts after every topic name, so the inline rows of a second are promoted first. */
   public static final String SORT_KEY_PREFIX = "~slice#";
 
-  /** The row of a slice within one window. */
+  /**
+   * The row of a slice within one window. The small slices of a window share a shard, because only
+   * the records of one shard can share bundles.
+   */
   ParkedRow inWindow(SliceReference slice) {
-    return row(slice, schedule.windowOf(slice.firstDue()), slice.checksum().hashCode());
+    long shardHash =
+        slice.footprint() <= Tuning.SMALL_SLICE_FOOTPRINT
+            ? schedule.windowNumber(slice.firstDue())
+            : slice.checksum().hashCode();
+    return row(slice, schedule.windowOf(slice.firstDue()), shardHash);
   }
 
   /**
-   * All mixed slices of a second share a shard, because only one shard's rows can be regrouped
-   * together.
+   * The mixed slices of a second and stripe share a shard, because only one shard's rows can be
+   * regrouped together.
    */
-  ParkedRow mixed(SliceReference slice, long second) {
-    return row(slice, second, second / schedule.windowSeconds());
+  ParkedRow mixed(SliceReference slice, long second, int stripes) {
+    return row(
+        slice,
+        second,
+        second / schedule.windowSeconds() + schedule.stripeOf(slice.firstDue(), stripes));
   }
 
   private ParkedRow row(SliceReference slice, long second, long shardHash) {

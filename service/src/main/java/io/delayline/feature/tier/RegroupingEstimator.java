@@ -19,6 +19,8 @@ final class RegroupingEstimator {
   private long footprint;
   private double previous = 1;
   private boolean followsFullSample;
+  private long windowFootprint;
+  private long previousWindowFootprint;
 
   /**
    * @param maxFootprint the most that is regrouped together
@@ -28,11 +30,15 @@ final class RegroupingEstimator {
     this.maxFootprint = maxFootprint;
   }
 
-  /** Adds the messages of a flush, at least one, and returns the expected slices per record. */
-  synchronized double add(List<DelayedMessage> messages) {
+  /** Adds the messages of a flush, at least one. */
+  synchronized RegroupingEstimate add(List<DelayedMessage> messages) {
     long second = schedule.mixedSecond();
+    boolean wasIdle = second - mixedSecond > schedule.windowSeconds();
+    if (second != mixedSecond) {
+      previousWindowFootprint = wasIdle ? 0 : windowFootprint;
+      windowFootprint = 0;
+    }
     if (second != mixedSecond || footprint >= maxFootprint) {
-      boolean wasIdle = second - mixedSecond > schedule.windowSeconds();
       // A sample that the end of a window cut short says little, unless it is all there is.
       boolean isRemainder = followsFullSample && footprint < maxFootprint;
       if (wasIdle || !isRemainder) {
@@ -46,8 +52,11 @@ final class RegroupingEstimator {
     }
     messages.forEach(message -> windows.add(schedule.windowOf(message.due())));
     records += messages.size();
-    footprint += SliceWriter.footprint(messages);
-    return Math.min(previous, current());
+    long added = SliceWriter.footprint(messages);
+    footprint += added;
+    windowFootprint += added;
+    double load = (double) Math.max(previousWindowFootprint, windowFootprint) / maxFootprint;
+    return new RegroupingEstimate(Math.min(previous, current()), load, previousWindowFootprint > 0);
   }
 
   private double current() {

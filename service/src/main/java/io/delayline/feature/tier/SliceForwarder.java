@@ -60,15 +60,22 @@ public record SliceForwarder(
       throws InterruptedException {
     List<DelayedMessage> sorted =
         messages.stream().sorted(Comparator.comparing(DelayedMessage::due)).toList();
+    // A regrouping pays for one object per group, so it uses the memory for a single large group.
+    int concurrent = spansWindows(sorted) ? 1 : CONCURRENT_GROUPS;
     var groups =
         BatchSplitter.split(
             sorted,
             message -> message.source().footprint(),
             Integer.MAX_VALUE,
-            Tuning.GROUP_FOOTPRINT);
-    return !ParallelCalls.map(
-            host, CONCURRENT_GROUPS, groups, group -> forwardGroup(group, lease), false)
+            Tuning.OBJECT_FOOTPRINT / concurrent);
+    return !ParallelCalls.map(host, concurrent, groups, group -> forwardGroup(group, lease), false)
         .contains(false);
+  }
+
+  private boolean spansWindows(List<DelayedMessage> sorted) {
+    SliceSchedule schedule = referenceRows.schedule();
+    return !sorted.isEmpty()
+        && schedule.windowOf(sorted.getFirst().due()) != schedule.windowOf(sorted.getLast().due());
   }
 
   private boolean forwardGroup(List<DelayedMessage> group, BundleHandler.Lease lease)

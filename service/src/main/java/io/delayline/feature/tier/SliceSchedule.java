@@ -17,6 +17,16 @@ import java.time.InstantSource;
  * one second just above the frontier, so they are soon promoted together and regrouped by window.
  * This batches minutes of traffic without delaying any offset commit.
  *
+ * <p>A slice costs a row and a read, so a regrouping should find many records for each window:
+ *
+ * <ul>
+ *   <li>A light load files its mixed slices under every second window, which doubles the records of
+ *       a regrouping.
+ *   <li>A heavy load exceeds the memory of one regrouping. It deals the windows out to a few
+ *       <em>stripes</em>, and files each stripe in its own shard. A regrouping then covers fewer
+ *       windows with the same number of records.
+ * </ul>
+ *
  * <p>A change of the range changes the windows. Existing slices are still delivered, but the
  * searches of the commands can miss them.
  */
@@ -51,6 +61,25 @@ public record SliceSchedule(Route.Limits limits, InstantSource wall) {
             .plus(limits.lead().multipliedBy(2))
             .plusSeconds(1);
     return windowOf(earliest) + windowSeconds() - 1;
+  }
+
+  /**
+   * The first second from {@link #mixedSecond} on that ends a pair of windows. No mixed slice is
+   * filed later.
+   */
+  public long latestMixedSecond() {
+    long second = mixedSecond();
+    long pair = 2 * windowSeconds();
+    return second - Math.floorMod(second, pair) + pair - 1;
+  }
+
+  /** Numbers the windows consecutively. */
+  long windowNumber(Instant due) {
+    return windowOf(due) / windowSeconds();
+  }
+
+  int stripeOf(Instant due, int stripes) {
+    return Math.floorMod(windowNumber(due), stripes);
   }
 
   /** The due time with which a reference is enqueued. It becomes visible one lead time earlier. */

@@ -14,6 +14,7 @@ import io.delayline.runtime.Host;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -60,12 +61,17 @@ public final class SliceWriter {
   /**
    * Writes one object.
    *
-   * @param slices in due order, both within and across slices
+   * @param slices each in due order
    * @return one reference per slice; none if S3 is failing, or a skewed clock could make the object
    *     expire early
    */
   List<SliceReference> write(List<List<DelayedMessage>> slices, CallPurpose purpose) {
-    RetentionClass retention = retentionOf(slices.getLast().getLast());
+    RetentionClass retention =
+        retentionOf(
+            slices.stream()
+                .map(List::getLast)
+                .max(Comparator.comparing(DelayedMessage::due))
+                .orElseThrow());
     if (!clock.isTrusted() || breaker.isBlocked()) {
       return List.of();
     }

@@ -60,18 +60,21 @@ public final class TieredRowPacker implements RowPacker {
     if (messages.isEmpty()) {
       return List.of();
     }
-    long mixedSecond = schedule.mixedSecond();
-    double slicesPerRecord = estimator.add(messages);
+    RegroupingEstimate estimate = estimator.add(messages);
+    long mixedSecond = estimate.isLight() ? schedule.latestMixedSecond() : schedule.mixedSecond();
     List<PackedRow> packed = new ArrayList<>();
     for (List<DelayedMessage> group : byRetention(messages)) {
       SlicePlan byWindow = planByWindow(group);
-      SlicePlan mixed = planMixed(group, mixedSecond, slicesPerRecord);
+      int stripes = estimate.stripes(group.size(), rows.shards().orOne());
+      SlicePlan mixed = planMixed(group, mixedSecond, stripes, estimate.slicesPerRecord());
       packed.addAll(
           pack(
               group,
               mixed.cost() < byWindow.cost() ? mixed : byWindow,
               slice ->
-                  schedule.isMixed(slice) ? rows.mixed(slice, mixedSecond) : rows.inWindow(slice)));
+                  schedule.isMixed(slice)
+                      ? rows.mixed(slice, mixedSecond, stripes)
+                      : rows.inWindow(slice)));
     }
     metrics.stored(inSlices(packed));
     return packed;
@@ -95,14 +98,16 @@ public final class TieredRowPacker implements RowPacker {
    * time.
    */
   private SlicePlan planMixed(
-      List<DelayedMessage> messages, long mixedSecond, double slicesPerRecord) {
+      List<DelayedMessage> messages, long mixedSecond, int stripes, double slicesPerRecord) {
     double regrouping =
         costs.slices(slicesPerRecord * messages.size())
             + costs.storage(bytes(messages), writer.retentionOf(messages.getLast()));
-    return plan(
-        messages,
-        message -> Math.min(schedule.windowOf(message.due()), mixedSecond + 1),
-        regrouping);
+    Function<DelayedMessage, Long> sliceKey =
+        message ->
+            message.dueSecond() <= mixedSecond
+                ? schedule.windowOf(message.due())
+                : mixedSecond + 1 + schedule.stripeOf(message.due(), stripes);
+    return plan(messages, sliceKey, regrouping);
   }
 
   private SlicePlan plan(

@@ -143,7 +143,7 @@ class ChangeCheckTest {
 
   /** The second is that of a mixed slice, or the first of the window of the due time. */
   @ParameterizedTest
-  @ValueSource(strings = {"2027-03-01T09:19:59Z", "2027-03-02T12:00:00Z"})
+  @ValueSource(strings = {"2027-03-01T09:19:59Z", "2027-03-01T09:29:59Z", "2027-03-02T12:00:00Z"})
   void removingTheBucketIsAProblemWhileARowRefersToIt(Instant filedAt) {
     Installation before = account.start("S3_BUCKET", "tier");
     count(before, Instant.parse("2027-03-02T12:03:20Z"));

@@ -131,6 +131,60 @@ class TieredRowPackerTest {
   }
 
   @Test
+  void onlyTheSmallSlicesOfAWindowShareAShard() {
+    assertThat(shardsOfSlicesWith(10)).isOne();
+    assertThat(shardsOfSlicesWith(50)).isEqualTo(4);
+  }
+
+  private long shardsOfSlicesWith(int records) {
+    return Stream.generate(() -> packer.regroup(messages(records, 1_000, 3_600, 3_900)))
+        .limit(30)
+        .flatMap(List::stream)
+        .map(packed -> packed.row().key())
+        .distinct()
+        .count();
+  }
+
+  @Test
+  void aSteadyLightLoadFilesTheMixedSlicesOfTwoWindowsTogether() {
+    List<Long> seconds = new ArrayList<>();
+    for (int window = 0; window < 5; window++) {
+      packer.of(messages(500, 10, 7_200, 14_400)); // shows that regrouping pays
+      List<PackedRow> rows = packer.of(messages(100, 1_000, 7_200, 14_400));
+      assertThat(rows).hasSize(1).allMatch(TieredRowPackerTest::isReference);
+      seconds.add(rows.getFirst().row().key().second() - NOON.getEpochSecond());
+      clock.advance(Duration.ofMinutes(5));
+    }
+
+    assertThat(seconds).containsExactly(1_199L, 1_799L, 1_799L, 2_399L, 2_399L);
+  }
+
+  @Test
+  void aLightLoadFilesNoRowAfterADueTime() {
+    packer.of(messages(1_000, 100, 7_200, 14_400));
+    clock.advance(Duration.ofMinutes(5));
+
+    assertThat(packer.of(messages(200, 1_000, 1_210, 14_400)))
+        .anyMatch(packed -> packed.row().key().second() == NOON.getEpochSecond() + 1_799)
+        .allMatch(
+            packed -> !packed.row().key().start().isAfter(packed.messages().getFirst().due()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "580, 0.9, 4, 1",
+    "580, 2, 4, 2",
+    "580, 3.8, 4, 4",
+    "580, 3.8, 3, 2",
+    "580, 100, 64, 4",
+    "20, 100, 4, 1"
+  })
+  void usesOnlyTheStripesThatSaveSlices(int flush, double load, int shards, int stripes) {
+    assertThat(new RegroupingEstimate(1 / 22.0, load, true).stripes(flush, shards))
+        .isEqualTo(stripes);
+  }
+
+  @Test
   void aRepeatedRegroupingOverwritesItsRows() {
     var messages = messages(200, 1_000, 3_600, 7_200);
     var first = packer.regroup(messages).stream().map(packed -> packed.row().rowKey()).toList();

@@ -169,6 +169,27 @@ class RolloutSimulationTest {
     assertThat(s.env().bucket().puts()).isPositive().isEqualTo(puts);
   }
 
+  /** Follows "Copying the cheaper settings" in docs/upgrading.md. */
+  @Test
+  void copiesTheCheaperSettingsOfTheSmallTemplate() {
+    ScenarioConfig second = TIER_ON.with("ID_INDEX", "on").with("CANCEL", "packed");
+    Scenario s = running(INDEX_ON);
+    var load = new IdIndexWorkload(s.env());
+    s.stream(400, 6, 0.25, () -> s.between(10, 130));
+    List<TrackedRecord> cancelled = new ArrayList<>();
+    for (ScenarioConfig step : List.of(second.with("S3_WRITES", "off"), second)) {
+      cancelled.addAll(writeAndCancel(s, load, 80));
+      deploy(s, step);
+    }
+    cancelled.addAll(writeAndCancel(s, load, 80));
+
+    assertThat(s.run(245).violations()).isEmpty();
+    assertThat(wrongResults(s, load)).isEmpty();
+    assertThat(cancelled).noneMatch(TrackedRecord::delivered);
+    assertThat(s.duplicateCount()).isZero();
+    assertThat(s.env().bucket().puts()).isPositive();
+  }
+
   /** Returns the time that {@code delayline backlog} shows. */
   private static Instant latestCountedMinute(Scenario s) {
     var minutes = s.env().table().backlog().read(0, Long.MAX_VALUE);

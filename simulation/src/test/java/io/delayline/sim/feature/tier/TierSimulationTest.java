@@ -274,6 +274,41 @@ class TierSimulationTest {
     assertThat(units / records).isLessThan(limit);
   }
 
+  /** Each replica parks several times its memory for slices in each window. */
+  private static Scenario heavy(long seed, ScenarioConfig setup) {
+    Scenario s = new Scenario(seed, setup.with("MAX_IN_FLIGHT_BYTES", "4194304"));
+    s.env().catalog().useRandomValues(4_000);
+    s.stream(9_000, 5, 1.0 / 600, () -> s.between(40, 640));
+    return s;
+  }
+
+  @Test
+  void stripesMakeTheSlicesOfAHeavyLoadLarger() {
+    assertThat(regroupedSlicesWith(4)).isLessThan(regroupedSlicesWith(1) * 2 / 3);
+  }
+
+  private static long regroupedSlicesWith(int shards) {
+    Scenario s = heavy(Seeds.exploredOr(11), TIERED.replicas(1).shards(shards));
+    FakeParkedStore table = s.run(60).env().table().rows();
+
+    assertThat(records(s, "regrouped")).isGreaterThan(8_000);
+    return table.keys().stream()
+        .filter(key -> key.second() % 6 == 0)
+        .mapToLong(key -> table.rows(key).size())
+        .sum();
+  }
+
+  @Test
+  void deliversAndCancelsAStripedLoadDespiteCrashes() {
+    Scenario s = heavy(Seeds.exploredOr(12), TIERED.shards(4).with("CANCEL", "packed"));
+    s.killOn(18, RemoteOperation.PUT_ROWS, CallPhase.AFTER_EFFECT, 1, 1);
+    s.killOn(22, RemoteOperation.READ_OBJECT, CallPhase.AFTER_EFFECT, 5, 1);
+    new CancelGenerator(s.env(), s.random(), s.lastDue()).generate(true);
+
+    assertThat(s.run(700).violationsOfTheManual()).isEmpty();
+    assertThat(s.counterSum(MeterNames.CANCELLED)).isPositive();
+  }
+
   @Test
   void mergesSlicesIntoFullBundlesThatCrossTheQueueOnce() {
     Scenario s = new Scenario(Seeds.exploredOr(10), REAL_PRICES.shards(1));
