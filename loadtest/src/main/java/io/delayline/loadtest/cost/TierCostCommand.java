@@ -10,6 +10,7 @@ import io.delayline.loadtest.run.WorkloadRunner.WorkloadResult;
 import io.delayline.loadtest.workload.DelayDistribution;
 import io.delayline.loadtest.workload.RecordGenerator;
 import io.delayline.loadtest.workload.Workload;
+import io.delayline.local.drill.Counters;
 import io.delayline.ops.terminal.CommandRunner;
 import io.delayline.runtime.AwsPrices;
 import io.delayline.runtime.MeterNames;
@@ -33,7 +34,7 @@ import picocli.CommandLine.Parameters;
     sortOptions = false,
     usageHelpAutoWidth = true,
     description =
-        "Runs one local replica with the S3 tier and scaled times, and checks its requests,"
+        "Runs local replicas with the S3 tier, and checks their requests,"
             + " lateness and memory. Keep the machine otherwise idle.%n",
     footer = "%nExit codes: 0 all goals met; 1 a goal was missed; 2 invalid option.")
 public final class TierCostCommand implements Callable<Integer> {
@@ -64,7 +65,10 @@ public final class TierCostCommand implements Callable<Integer> {
     SCATTERED,
     FIXED,
     LARGE,
-    SHORT
+    SHORT,
+    SMALL,
+    CANCELLED,
+    PROD
   }
 
   @Parameters(
@@ -73,7 +77,9 @@ public final class TierCostCommand implements Callable<Integer> {
       description =
           "scattered (3 min) or fixed (1 min): 600 records/s, compared with the capacity model."
               + " large (1 min): 1 MiB records, compared with a replica without the tier."
-              + " short (2 min): the receives and deletes of the capacity model's default load.")
+              + " short (2 min): the receives and deletes of the capacity model's default load."
+              + " small, cancelled or prod (15 to 25 min each): a template's load, with the real"
+              + " periods instead of scaled ones.")
   private List<CostScenario> scenarios = new ArrayList<>();
 
   @Option(
@@ -101,6 +107,9 @@ public final class TierCostCommand implements Callable<Integer> {
           case SCATTERED -> compareWithModel(testbed, "scattered", SCATTERED_DELAYS, 0.1);
           case FIXED -> compareWithModel(testbed, "fixed", FIXED_DELAY, 0.05);
           case LARGE -> compareWithChunks(testbed);
+          case SMALL -> compareTemplate(testbed, TemplateLoad.SMALL);
+          case CANCELLED -> compareTemplate(testbed, TemplateLoad.SMALL_CANCELLED);
+          case PROD -> compareTemplate(testbed, TemplateLoad.PROD);
           case SHORT ->
               checkGoal(
                   "USD per month before network", ShortDelayCost.measure(testbed, seconds), 600);
@@ -126,6 +135,42 @@ public final class TierCostCommand implements Callable<Integer> {
     checkGoal(
         "error of the modelled cost, %",
         100 * Math.abs(predicted.perMillion(PRICES) / counted.perMillion(PRICES) - 1), 15);
+  }
+
+  private void compareTemplate(LocalTestbed testbed, TemplateLoad load) {
+    Counters counters = TemplateRun.count(testbed, load);
+    BilledUsage model = load.prediction().perSecond();
+    double seconds = (double) load.period().toSeconds();
+    double delivered = load.perSecond() * (100 - load.cancelledPercent()) / 100;
+    System.out.printf(
+        "%s%n%n%-23s %10s %10s %8s%n",
+        counters.report(), "per second", "counted", "model", "ratio");
+    checkRow("parked", counters.parked() / seconds, load.perSecond());
+    checkRow("delivered", counters.delivered() / seconds, delivered);
+    checkRow(
+        "write units",
+        counters.count(MeterNames.DYNAMODB_WRITE_UNITS) / seconds,
+        model.writeUnits());
+    checkRow(
+        "read units", counters.count(MeterNames.DYNAMODB_READ_UNITS) / seconds, model.readUnits());
+    checkRow("SQS requests", counters.count(MeterNames.SQS_UNITS) / seconds, model.sqsUnits());
+    checkRow(
+        "S3 PUTs",
+        counters.count(MeterNames.S3_CALLS, "action", "PutObject") / seconds,
+        model.s3Puts());
+    checkRow(
+        "S3 GETs",
+        counters.count(MeterNames.S3_CALLS, "action", "GetObject") / seconds,
+        model.s3Gets());
+    checkGoal("records over 2 s late", counters.count(MeterNames.LATE), 0);
+  }
+
+  /** Checks that a count is within 10 % of the model. */
+  private void checkRow(String name, double counted, double model) {
+    boolean isMet = Math.abs(counted / model - 1) <= 0.1;
+    allGoalsMet &= isMet;
+    System.out.printf("%-6s ", isMet ? "met" : "MISSED");
+    printRow(name, counted, model);
   }
 
   private void compareWithChunks(LocalTestbed testbed) {
