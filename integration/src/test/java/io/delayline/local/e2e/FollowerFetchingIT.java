@@ -142,6 +142,7 @@ class FollowerFetchingIT {
     double share = (double) (toFollower.responseBytes() - before) / (RECORDS * RECORD_BYTES);
     System.out.printf("The follower sent %.2f times the bytes of the records%n", share);
     assertThat(share).isBetween(1.0, 1.1);
+    assertThat(relay.log()).contains("Fetching from a follower in rack 'near'");
 
     replication.blackHole();
     // The leader acknowledges this record only when it has given up on the follower.
@@ -164,13 +165,11 @@ class FollowerFetchingIT {
   /** Returns the greatest lateness of these records, in milliseconds. */
   private long deliver(int records, int delaySeconds) {
     long start = System.currentTimeMillis();
-    sender.sendSpread(
-        target,
-        records,
-        RECORD_BYTES,
-        delaySeconds * 1_000,
-        delaySeconds * 1_000 + 1,
-        new Random(1));
+    var random = new Random(1);
+    for (int i = 0; i < records; i++) {
+      sender.sendRandom(target, Instant.now().plusSeconds(delaySeconds), RECORD_BYTES, random);
+      sender.flush(); // The wait in the producer's buffer would count as lateness.
+    }
     reader.readUntilComplete(Timing.TIMEOUT);
     ledger.verdict().assertPromisesKept();
     ledger.verdict().assertNoDuplicates();

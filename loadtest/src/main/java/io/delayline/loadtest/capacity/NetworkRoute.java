@@ -49,7 +49,7 @@ enum NetworkRoute {
         UnitPrice.ZONE,
         PURPOSE,
         gb * (ZONES - 1) / ZONES,
-        "%s GB to and from Kafka's leaders × %d of %d zones"
+        "%s GB exchanged with Kafka's leaders × %d of %d zones"
             .formatted(number(gb), ZONES - 1, ZONES));
   }
 

@@ -14,7 +14,8 @@ import io.delayline.model.SourceRecord;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.relay.checkpoint.Frontier;
 import io.delayline.relay.checkpoint.ShardCountCache;
-import io.delayline.relay.park.ParkedRowFactory;
+import io.delayline.relay.park.ParkedRow;
+import io.delayline.relay.park.ParkedStore;
 import io.delayline.relay.park.RowPacker;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.Host;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
@@ -56,6 +58,7 @@ final class EarlierRecords {
    */
   List<ProducerRecord<byte[], byte[]>> store(Instant firstWindow, double recordsPerSlice) {
     RowPacker packer = packer();
+    List<ParkedRow> rows = new ArrayList<>();
     Instant promotedUntil = deliveredUntil.plusSeconds(Route.MAX_DELAY_SECONDS);
     double slices = records.load().perSecond() * WINDOW.toSeconds() / recordsPerSlice;
     for (int slice = 0; slice < slices; slice++) {
@@ -64,16 +67,17 @@ final class EarlierRecords {
           Stream.iterate(firstWindow, promotedUntil::isAfter, window -> window.plus(WINDOW))
               .flatMap(window -> Stream.generate(() -> messageIn(window)).limit(count))
               .toList();
-      List<SendOutcome> outcomes =
-          client
-              .table()
-              .parkedStore()
-              .put(packer.of(regrouping).stream().map(ParkedRowFactory.PackedRow::row).toList());
-      if (!outcomes.stream().allMatch(SendOutcome.Acknowledged.class::isInstance)) {
-        throw new IllegalStateException("The emulator did not store all rows: " + outcomes);
-      }
+      packer.of(regrouping).forEach(packed -> rows.add(packed.row()));
     }
+    rows.stream().gather(Gatherers.windowFixed(ParkedStore.MAX_BATCH)).forEach(this::put);
     return cancels;
+  }
+
+  private void put(List<ParkedRow> batch) {
+    List<SendOutcome> outcomes = client.table().parkedStore().put(batch);
+    if (!outcomes.stream().allMatch(SendOutcome.Acknowledged.class::isInstance)) {
+      throw new IllegalStateException("The table did not store all rows: " + outcomes);
+    }
   }
 
   private DelayedMessage messageIn(Instant window) {

@@ -19,9 +19,12 @@ record TemplateLoad(
   static final TemplateLoad PROD =
       new TemplateLoad("prod", 100_000_000, 0, Duration.ofMinutes(5), Duration.ofMinutes(6));
 
+  /**
+   * A new replica writes its backlog counts more often for 20 minutes, which shows at this load.
+   */
   private static TemplateLoad small(int cancelledPercent) {
     return new TemplateLoad(
-        "small", 1_000_000, cancelledPercent, Duration.ofMinutes(10), Duration.ofMinutes(2));
+        "small", 1_000_000, cancelledPercent, Duration.ofMinutes(10), Duration.ofMinutes(20));
   }
 
   double perSecond() {

@@ -2,6 +2,7 @@ package io.delayline.loadtest.cost;
 
 import io.delayline.config.ConfigSources;
 import io.delayline.loadtest.capacity.TemplatePrediction;
+import io.delayline.loadtest.deployment.ImageJvmOptions;
 import io.delayline.loadtest.deployment.LocalTestbed;
 import io.delayline.loadtest.deployment.TestDeployment;
 import io.delayline.local.drill.Counters;
@@ -87,11 +88,16 @@ final class TemplateRun {
   /** The settings of both templates that cause AWS calls. */
   private static Map<String, String> settings(LocalTestbed testbed, String name) {
     Map<String, String> settings = new HashMap<>(testbed.inMemoryQueues());
+    settings.putAll(testbed.inMemoryTable()); // unlike the emulator, it bills an empty query
     settings.putAll(testbed.world().s3().createBucket(name));
     settings.put("DELAYLINE_CANCEL", "packed");
     settings.put("DELAYLINE_ID_INDEX", "on");
     settings.put("DELAYLINE_BURST_QUEUE", "bursts");
-    settings.put("_JAVA_OPTIONS", "-Xms614m -Xmx614m"); // the heap of a task with 1 GB
+    settings.put(
+        "_JAVA_OPTIONS",
+        ImageJvmOptions.forTask(1_024)
+            + " -XX:TieredStopAtLevel=4 "
+            + ImageJvmOptions.forCompilers());
     return settings;
   }
 

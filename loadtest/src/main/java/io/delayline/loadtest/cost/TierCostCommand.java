@@ -78,7 +78,7 @@ public final class TierCostCommand implements Callable<Integer> {
           "scattered (3 min) or fixed (1 min): 600 records/s, compared with the capacity model."
               + " large (1 min): 1 MiB records, compared with a replica without the tier."
               + " short (2 min): the receives and deletes of the capacity model's default load."
-              + " small, cancelled or prod (15 to 25 min each): a template's load, with the real"
+              + " small, cancelled or prod (15 to 45 min each): a template's load, with the real"
               + " periods instead of scaled ones.")
   private List<CostScenario> scenarios = new ArrayList<>();
 

@@ -50,6 +50,9 @@ public record SliceResolver(
   /** No read starts later, so that timeouts do not add up. */
   private static final Duration READ_TIME_LIMIT = Duration.ofSeconds(5);
 
+  /** Extends that limit, because a small task needs seconds of CPU time for a thousand reads. */
+  private static final Duration TIME_PER_READ = Duration.ofMillis(5);
+
   private static final Duration BACK_PRESSURE_SLEEP = Duration.ofMillis(200);
   private static final int MAX_BACK_PRESSURE_SLEEPS = 50;
 
@@ -81,7 +84,8 @@ public record SliceResolver(
     List<SliceReference> fitting =
         BatchSplitter.split(slices, SliceReference::footprint, Integer.MAX_VALUE, maxFootprint)
             .getFirst();
-    long deadline = host.nanos().getAsLong() + READ_TIME_LIMIT.toNanos();
+    Duration timeLimit = READ_TIME_LIMIT.plus(TIME_PER_READ.multipliedBy(fitting.size()));
+    long deadline = host.nanos().getAsLong() + timeLimit.toNanos();
     // Releases up to 0.4.0 stored too small a footprint for records with many headers.
     var room = new AtomicLong(fitting.stream().mapToLong(SliceReference::footprint).sum());
     List<Optional<List<DelayedMessage>>> results =

@@ -83,6 +83,26 @@ class SliceResolverTest {
     assertThat(references).isEqualTo(10 - read);
   }
 
+  /** The fake host reads one slice after the other. */
+  @ParameterizedTest
+  @CsvSource({"1000, 9, 1000", "1000, 1000, 10", "10, 3000, 2"})
+  void hasTimeForAThousandQuickReadsButNotForManySlowOnes(int slices, int millisPerRead, int reads)
+      throws Exception {
+    SliceReference slice =
+        new SliceWriter(bucket, "bucket", codec, GRACE, host, skew)
+            .write(List.of(List.of(SampleMessages.message(1, NOON, 10))), CallPurpose.PARKING)
+            .getFirst();
+    bucket.deny(_ -> {
+      clock.advance(Duration.ofMillis(millisPerRead));
+      return false;
+    });
+
+    SendOutcome outcome = resolver().resolve(Collections.nCopies(slices, slice), new HeldLease());
+
+    assertThat(outcome).isEqualTo(SendOutcome.ACKNOWLEDGED);
+    assertThat(bucket.reads()).isEqualTo(reads);
+  }
+
   @SuppressWarnings("NullAway") // nothing is parked or dead-lettered
   private SliceResolver resolver() {
     var limits = new Route.Limits(Duration.ofSeconds(2), Duration.ofMinutes(15));

@@ -28,6 +28,7 @@ final class FollowerFetching {
   private final String rack;
   private final ConsumerInternals internals;
   private final LongSupplier nanos;
+  private boolean wasRedirected;
   private OptionalLong lastProblemAt = OptionalLong.empty();
 
   FollowerFetching(String rack, ConsumerInternals internals, LongSupplier nanos) {
@@ -35,9 +36,7 @@ final class FollowerFetching {
     this.internals = internals;
     this.nanos = nanos;
     internals.fetchFromRack(rack);
-    LOG.info(
-        "Fetching from the brokers in rack {} where the cluster allows it",
-        PrintableText.quoted(rack));
+    LOG.info("Asking Kafka for brokers in rack {}", PrintableText.quoted(rack));
   }
 
   /**
@@ -46,6 +45,10 @@ final class FollowerFetching {
    * @param isStalled whether fetches fail to return records that a leader has
    */
   void update(Set<TopicPartition> assigned, boolean isStalled) {
+    if (!wasRedirected && assigned.stream().anyMatch(internals::fetchesFromFollower)) {
+      wasRedirected = true;
+      LOG.info("Fetching from a follower in rack {}", PrintableText.quoted(rack));
+    }
     long now = nanos.getAsLong();
     if (isStalled || assigned.stream().anyMatch(this::hasFailedFollower)) {
       if (lastProblemAt.isEmpty()) {
@@ -61,7 +64,7 @@ final class FollowerFetching {
     if (now - lastProblemAt.getAsLong() < RECOVERY_TIME.toNanos()) {
       internals.fetchFromLeaders(); // The response to an earlier fetch can still name a follower.
     } else {
-      LOG.info("Fetching from the brokers in rack {} again", PrintableText.quoted(rack));
+      LOG.info("Asking Kafka for brokers in rack {} again", PrintableText.quoted(rack));
       lastProblemAt = OptionalLong.empty();
       internals.fetchFromRack(rack);
     }

@@ -89,4 +89,10 @@ public final class ClassicConsumerInternals implements ConsumerInternals {
     fetchRack.set(fetchConfig, "");
     subscriptions.assignedPartitions().forEach(subscriptions::clearPreferredReadReplica);
   }
+
+  @Override
+  public boolean fetchesFromFollower(TopicPartition partition) {
+    // With this time, the call leaves it to the consumer to expire the redirect.
+    return subscriptions.preferredReadReplica(partition, 0).isPresent();
+  }
 }

@@ -34,4 +34,7 @@ public interface ConsumerInternals {
    * Sends the following fetches to the leaders, even if a fetch from a follower is still pending.
    */
   void fetchFromLeaders();
+
+  /** Whether the leader has redirected the fetches of this partition to a follower. */
+  boolean fetchesFromFollower(TopicPartition partition);
 }

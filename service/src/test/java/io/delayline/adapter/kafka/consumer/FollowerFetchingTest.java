@@ -80,6 +80,11 @@ class FollowerFetchingTest {
     public void requestMetadataUpdate() {}
 
     @Override
+    public boolean fetchesFromFollower(TopicPartition partition) {
+      return false;
+    }
+
+    @Override
     public void discardFetched(Collection<TopicPartition> partitions) {}
 
     @Override

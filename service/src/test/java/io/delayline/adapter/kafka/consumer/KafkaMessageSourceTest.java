@@ -555,6 +555,11 @@ class KafkaMessageSourceTest {
     public void requestMetadataUpdate() {}
 
     @Override
+    public boolean fetchesFromFollower(TopicPartition partition) {
+      return false;
+    }
+
+    @Override
     public void fetchFromRack(String rack) {}
 
     @Override
