@@ -24,7 +24,7 @@ class FollowerFetchingTest {
 
   private int inSync = 2;
   private long nanos;
-  private String source;
+  private String source = "";
   private final FollowerFetching fetching =
       new FollowerFetching("a", new FakeInternals(), () -> nanos);
 
