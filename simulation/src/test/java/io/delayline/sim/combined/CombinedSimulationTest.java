@@ -9,8 +9,19 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Runs the features and faults in combination, as each seed draws them in a {@link CombinedRun}.
  */
 class CombinedSimulationTest {
+  /**
+   * After a crash, only new replicas remain, and their messages wait over ten seconds for intake.
+   */
+  private static final long WAIT_FOR_A_FAILOVER = 229_526_013;
+
+  /** After a freeze, a large record needs a slow read. */
+  private static final long SLOW_CALL_AFTER_A_FAILOVER = 770_101_637;
+
   static LongStream seeds() {
-    return Seeds.exploredOrFirst(100);
+    return Seeds.exploredOr(
+        LongStream.concat(
+            LongStream.range(0, 100),
+            LongStream.of(WAIT_FOR_A_FAILOVER, SLOW_CALL_AFTER_A_FAILOVER)));
   }
 
   @ParameterizedTest(name = "seed {0}")

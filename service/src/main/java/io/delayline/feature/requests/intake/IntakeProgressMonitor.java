@@ -32,6 +32,9 @@ public final class IntakeProgressMonitor implements LoopStep {
   private static final Duration INTERVAL = Duration.ofSeconds(2);
   private static final Duration INTERVAL_WHILE_WAITING = Duration.ofMillis(250);
 
+  /** Covers the wait for a failover, whose end must be noticed quickly. */
+  private static final Duration BRIEF_WAIT = Duration.ofSeconds(30);
+
   /** Keeps the messages of the other partitions less than a minute late, even on a new replica. */
   private static final Duration STUCK_AFTER = Duration.ofSeconds(50);
 
@@ -115,7 +118,7 @@ public final class IntakeProgressMonitor implements LoopStep {
           Stream.concat(describeWait(cause, hasWaitedTooLong).stream(), describeStuck().stream())
               .toList();
     }
-    boolean isBriefWait = limit.holdsBackAnySecond() && limit.waited().compareTo(REPORTED_WAIT) < 0;
+    boolean isBriefWait = limit.holdsBackAnySecond() && limit.waited().compareTo(BRIEF_WAIT) < 0;
     sleeper.sleep(isBriefWait ? INTERVAL_WHILE_WAITING : INTERVAL);
     return true;
   }

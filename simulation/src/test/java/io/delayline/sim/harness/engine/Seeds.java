@@ -28,7 +28,7 @@ public final class Seeds {
   }
 
   /** Returns the explored seed, or the given ones in a build. */
-  static LongStream exploredOr(LongStream fixed) {
+  public static LongStream exploredOr(LongStream fixed) {
     return isExploring() ? LongStream.of(exploredOr(0)) : fixed;
   }
 

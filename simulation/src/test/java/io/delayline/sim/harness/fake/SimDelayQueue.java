@@ -175,7 +175,19 @@ public final class SimDelayQueue implements DelayQueue {
           .distinct()
           .forEach(chain -> calls.slowCalls().resume(chain, env.now()));
     }
+    if (received.stream().anyMatch(message -> message.receiveCount() > 1) && followsAFailover()) {
+      // The expired lease has used the time that a record otherwise has for one slow call.
+      calls
+          .slowCalls()
+          .resume(new SlowCallChains.Chain(env.now(), env.now(), env.now()), env.now());
+    }
     return received;
+  }
+
+  private boolean followsAFailover() {
+    double from = env.now() - Guarantees.FAILOVER - Guarantees.ON_TIME;
+    return env.isDisrupted(Disruption.Cause.CRASH, from, env.now())
+        || env.isDisrupted(Disruption.Cause.LOST_RESPONSE, from, env.now());
   }
 
   private List<ReceivedMessage> take(int maxMessages, Duration visibility) {
