@@ -15,6 +15,7 @@ import io.delayline.ops.client.DeploymentClient;
 import io.delayline.relay.checkpoint.Frontier;
 import io.delayline.relay.checkpoint.ShardCountCache;
 import io.delayline.relay.park.ParkedRow;
+import io.delayline.relay.park.ParkedRowFactory;
 import io.delayline.relay.park.ParkedStore;
 import io.delayline.relay.park.RowPacker;
 import io.delayline.runtime.ClockSkewMonitor;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.awaitility.Awaitility;
 
 /**
  * Stores what the past week of a load would have left for the next few windows, so that a short run
@@ -67,10 +69,20 @@ final class EarlierRecords {
           Stream.iterate(firstWindow, promotedUntil::isAfter, window -> window.plus(WINDOW))
               .flatMap(window -> Stream.generate(() -> messageIn(window)).limit(count))
               .toList();
-      packer.of(regrouping).forEach(packed -> rows.add(packed.row()));
+      pack(packer, regrouping).forEach(packed -> rows.add(packed.row()));
     }
     rows.stream().gather(Gatherers.windowFixed(ParkedStore.MAX_BATCH)).forEach(this::put);
     return cancels;
+  }
+
+  /** Retries, because the first calls to a cold emulator can time out. */
+  private static List<ParkedRowFactory.PackedRow> pack(
+      RowPacker packer, List<DelayedMessage> messages) {
+    return Awaitility.await("the S3 emulator stores an object")
+        .atMost(Duration.ofMinutes(1))
+        .pollDelay(Duration.ZERO)
+        .pollInSameThread()
+        .until(() -> packer.of(messages), rows -> !rows.isEmpty());
   }
 
   private void put(List<ParkedRow> batch) {
@@ -109,8 +121,6 @@ final class EarlierRecords {
         new TierMetrics(client.metrics(), LifecycleEventRecorder.NONE, warnings, host.nanos());
     return new TierFactory(
             config, client.objects(), host, clock, shards, metrics, Tuning.MAX_SLICE_MEMORY)
-        .regrouper(_ -> {
-          throw new IllegalStateException("The S3 emulator did not store an object in time.");
-        });
+        .regrouper(_ -> List.of());
   }
 }
