@@ -7,10 +7,13 @@ import io.delayline.sim.harness.ScenarioAssertions;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.ScenarioRun;
 import io.delayline.sim.harness.ScenarioTest;
+import io.delayline.sim.harness.SimEnvironment;
+import io.delayline.sim.harness.engine.Seeds;
 import io.delayline.sim.harness.fault.CallFaultSchedule.CallFault;
 import io.delayline.sim.harness.fault.CallPhase;
 import io.delayline.sim.harness.fault.RemoteOperation;
 import io.delayline.sim.harness.oracle.Guarantees;
+import java.time.Instant;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,20 +21,37 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The lease is short enough for a quick failover, and long enough to need no renewal. */
 class FailoverSimulationTest {
+  /** The seconds for a linger or the span of a bundle, for one slow call, and for a commit. */
+  private static final double IN_PROGRESS = 1 + Guarantees.ON_TIME + 0.5;
+
   @Test
   void boundsLatenessAndDuplicatesAfterOneOfTwoReplicasIsKilled() {
     ScenarioAssertions.assertNoViolations((seed, _) -> {
       Scenario s = new Scenario(seed, ScenarioConfig.DEFAULT);
       s.env().behavior().receiveBetween(10, 10); // as when the limits below were measured
       s.stream(2_400, 1, 0.005, () -> s.between(3, 8));
-      s.at(s.between(9, 11), () -> s.env().fleet().kill("a", 1_000));
+      double killedAt = s.between(9, 11);
+      s.at(killedAt, () -> s.env().fleet().kill("a", 1_000));
       s.run(45);
       assertThat(Scenario.maxLateness(s.env().ledger().entries()))
           .isBetween(10.0, Guarantees.FAILOVER);
-      assertThat(s.duplicateCount()).isLessThanOrEqualTo(150);
+      assertThat(s.env().ledger().entries())
+          .filteredOn(entry -> entry.appends.size() > 1 + entry.sqsDuplicates)
+          .allMatch(entry ->
+              isShortlyBefore(entry.written, killedAt) || isShortlyBefore(entry.due, killedAt));
+      if (!Seeds.isExploring()) {
+        // This is a typical count and no bound. It depends on the moment of the crash within a
+        // second, and on the replica's share of that second's bundles.
+        assertThat(s.duplicateCount()).isLessThanOrEqualTo(150);
+      }
       assertThat(s.env().fleet().all().getLast().replica().notReady()).isEmpty();
       return s.violationsExceptLateness();
     });
+  }
+
+  private static boolean isShortlyBefore(Instant time, double second) {
+    double before = second - SimEnvironment.seconds(time);
+    return before >= 0 && before <= IN_PROGRESS;
   }
 
   /** The replica freezes between two attempts to receive, for longer than a lease. */
