@@ -1,6 +1,7 @@
 package io.delayline.local.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.delayline.local.BrokerOptions;
 import io.delayline.local.BrokerProperties;
@@ -100,6 +101,7 @@ class FollowerFetchingIT {
     sender = new Sender(site.kafka(), DELAY_TOPIC, ledger);
     reader = new TargetTopicReader(site.kafka(), List.of(target), ledger);
     deliver(1, 0);
+    await().until(() -> relay.log().contains("Fetching from a follower in rack 'near'"));
   }
 
   private Map<String, String> leaderProperties() {
@@ -142,7 +144,6 @@ class FollowerFetchingIT {
     double share = (double) (toFollower.responseBytes() - before) / (RECORDS * RECORD_BYTES);
     System.out.printf("The follower sent %.2f times the bytes of the records%n", share);
     assertThat(share).isBetween(1.0, 1.1);
-    assertThat(relay.log()).contains("Fetching from a follower in rack 'near'");
 
     replication.blackHole();
     // The leader acknowledges this record only when it has given up on the follower.
@@ -154,8 +155,23 @@ class FollowerFetchingIT {
   }
 
   @Test
-  void readsFromTheLeaderIfItCannotReachTheFollower() {
+  void readsFromTheLeaderWhileTheFollowerRefusesConnections() {
     toFollower.refuse();
+
+    assertThat(deliver(10, 0)).isLessThan(2_000);
+    assertThat(relay.log()).contains("Fetching from the leaders, because the connection");
+
+    toFollower.pass();
+    await()
+        .until(() -> relay.log().lastIndexOf("from a follower") > relay.log().indexOf("leaders"));
+    long before = toFollower.responseBytes();
+    assertThat(deliver(10, 0)).isLessThan(2_000);
+    assertThat(toFollower.responseBytes() - before).isGreaterThan(10L * RECORD_BYTES);
+  }
+
+  @Test
+  void readsFromTheLeaderIfTheFollowerStopsAnswering() {
+    toFollower.blackHole();
 
     assertThat(deliver(10, 4)).isLessThan(2_000);
     assertThat(relay.log())

@@ -3,17 +3,20 @@ package io.delayline.adapter.kafka.consumer;
 import io.delayline.adapter.kafka.internals.ConsumerInternals;
 import io.delayline.model.PrintableText;
 import java.time.Duration;
-import java.util.OptionalLong;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches from the brokers in the consumer's rack while the cluster is healthy, and otherwise from
- * the leaders. Used by the polling thread only.
+ * Fetches from the brokers in the consumer's rack while they are connected and the cluster is
+ * healthy, and otherwise from the leaders. Used by the polling thread only.
  *
  * <p>By itself, a consumer stays with a follower for five minutes, even if the follower has stopped
  * replicating. A leader also keeps redirecting it to a follower that it cannot reach. Records and
@@ -22,20 +25,27 @@ import org.slf4j.LoggerFactory;
 final class FollowerFetching {
   private static final Logger LOG = LoggerFactory.getLogger(FollowerFetching.class);
 
-  /** Fetches return to the rack after this long without a problem. */
+  /** After a stall or a follower's failure, fetches stay with the leaders for this long. */
   static final Duration RECOVERY_TIME = Duration.ofMinutes(5);
+
+  private enum Source {
+    LEADERS,
+    /** Fetches name the rack, but no leader has redirected one yet. */
+    RACK_REQUESTED,
+    FOLLOWER
+  }
 
   private final String rack;
   private final ConsumerInternals internals;
   private final LongSupplier nanos;
-  private boolean wasRedirected;
-  private OptionalLong lastProblemAt = OptionalLong.empty();
+  private Source source = Source.LEADERS;
+  private long recoveredAtNanos;
 
   FollowerFetching(String rack, ConsumerInternals internals, LongSupplier nanos) {
     this.rack = rack;
     this.internals = internals;
     this.nanos = nanos;
-    internals.fetchFromRack(rack);
+    this.recoveredAtNanos = nanos.getAsLong();
     LOG.info("Asking Kafka for brokers in rack {}", PrintableText.quoted(rack));
   }
 
@@ -45,36 +55,53 @@ final class FollowerFetching {
    * @param isStalled whether fetches fail to return records that a leader has
    */
   void update(Set<TopicPartition> assigned, boolean isStalled) {
-    if (!wasRedirected && assigned.stream().anyMatch(internals::fetchesFromFollower)) {
-      wasRedirected = true;
+    List<PartitionInfo> partitions =
+        assigned.stream().map(internals.cluster()::partition).filter(Objects::nonNull).toList();
+    long now = nanos.getAsLong();
+    if (isStalled || partitions.stream().anyMatch(FollowerFetching::hasFailedFollower)) {
+      recoveredAtNanos = now + RECOVERY_TIME.toNanos();
+      useLeaders(isStalled ? "fetches return no records" : "a broker is offline or out of sync");
+    } else if (source == Source.LEADERS) {
+      if (now - recoveredAtNanos >= 0 && connect(brokersInRack(partitions))) {
+        source = Source.RACK_REQUESTED;
+        internals.fetchFromRack(rack);
+      } else {
+        internals.fetchFromLeaders(); // The response to an earlier fetch can still name a follower.
+      }
+    } else if (brokersInRack(partitions).stream().anyMatch(internals::isDisconnected)) {
+      useLeaders("the connection to a broker in the rack has failed");
+    } else if (source == Source.RACK_REQUESTED
+        && assigned.stream().anyMatch(internals::fetchesFromFollower)) {
+      source = Source.FOLLOWER;
       LOG.info("Fetching from a follower in rack {}", PrintableText.quoted(rack));
     }
-    long now = nanos.getAsLong();
-    if (isStalled || assigned.stream().anyMatch(this::hasFailedFollower)) {
-      if (lastProblemAt.isEmpty()) {
-        LOG.info(
-            "Fetching from the leaders, because {}",
-            isStalled ? "fetches return no records" : "a broker is offline or out of sync");
-      }
-      lastProblemAt = OptionalLong.of(now);
+  }
+
+  private void useLeaders(String cause) {
+    if (source == Source.FOLLOWER) {
+      LOG.info("Fetching from the leaders, because {}", cause);
     }
-    if (lastProblemAt.isEmpty()) {
-      return;
-    }
-    if (now - lastProblemAt.getAsLong() < RECOVERY_TIME.toNanos()) {
-      internals.fetchFromLeaders(); // The response to an earlier fetch can still name a follower.
-    } else {
-      LOG.info("Asking Kafka for brokers in rack {} again", PrintableText.quoted(rack));
-      lastProblemAt = OptionalLong.empty();
-      internals.fetchFromRack(rack);
-    }
+    source = Source.LEADERS;
+    internals.fetchFromLeaders();
+  }
+
+  /** Returns whether there are any brokers, and all of them are ready for a fetch. */
+  private boolean connect(List<Node> brokers) {
+    return !brokers.isEmpty() && brokers.stream().allMatch(internals::connect);
+  }
+
+  private List<Node> brokersInRack(List<PartitionInfo> partitions) {
+    return partitions.stream()
+        .flatMap(partition -> Arrays.stream(partition.replicas()))
+        .filter(broker -> rack.equals(broker.rack()))
+        .distinct()
+        .toList();
   }
 
   /**
    * Considers the followers of all racks, because the metadata omits the rack of an offline broker.
    */
-  private boolean hasFailedFollower(TopicPartition partition) {
-    PartitionInfo info = internals.cluster().partition(partition);
-    return info != null && info.inSyncReplicas().length < info.replicas().length;
+  private static boolean hasFailedFollower(PartitionInfo partition) {
+    return partition.inSyncReplicas().length < partition.replicas().length;
   }
 }

@@ -4,7 +4,10 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.locks.Lock;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import org.apache.kafka.clients.KafkaClient;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.internals.AbstractFetch;
 import org.apache.kafka.clients.consumer.internals.ConsumerMetadata;
@@ -14,6 +17,7 @@ import org.apache.kafka.clients.consumer.internals.Fetcher;
 import org.apache.kafka.clients.consumer.internals.SubscriptionState;
 import org.apache.kafka.common.Cluster;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -25,6 +29,8 @@ public final class ClassicConsumerInternals implements ConsumerInternals {
   private final ConsumerMetadata metadata;
   private final SubscriptionState subscriptions;
   private final BoundedFetchCollector collector;
+  private final KafkaClient network;
+  private final Lock networkLock;
   private final FetchConfig fetchConfig;
   private final PrivateField fetchRack = new PrivateField(FetchConfig.class, "clientRackId");
 
@@ -33,6 +39,9 @@ public final class ClassicConsumerInternals implements ConsumerInternals {
     fetcher = PrivateField.read(delegate, "fetcher", Fetcher.class);
     metadata = PrivateField.read(delegate, "metadata", ConsumerMetadata.class);
     subscriptions = PrivateField.read(delegate, "subscriptions", SubscriptionState.class);
+    Object client = PrivateField.read(delegate, "client", Object.class);
+    network = PrivateField.read(client, "client", KafkaClient.class);
+    networkLock = PrivateField.read(client, "lock", Lock.class);
     fetchConfig =
         new PrivateField(AbstractFetch.class, "fetchConfig").get(fetcher, FetchConfig.class);
     PrivateField field = new PrivateField(Fetcher.class, "fetchCollector");
@@ -94,5 +103,25 @@ public final class ClassicConsumerInternals implements ConsumerInternals {
   public boolean fetchesFromFollower(TopicPartition partition) {
     // With this time, the call leaves it to the consumer to expire the redirect.
     return subscriptions.preferredReadReplica(partition, 0).isPresent();
+  }
+
+  @Override
+  public boolean connect(Node broker) {
+    return askNetwork(client -> client.ready(broker, System.currentTimeMillis()));
+  }
+
+  @Override
+  public boolean isDisconnected(Node broker) {
+    return askNetwork(client -> client.connectionFailed(broker));
+  }
+
+  /** The consumer's heartbeat thread uses the same network client. */
+  private boolean askNetwork(Predicate<KafkaClient> question) {
+    networkLock.lock();
+    try {
+      return question.test(network);
+    } finally {
+      networkLock.unlock();
+    }
   }
 }

@@ -5,6 +5,7 @@ import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import org.apache.kafka.common.Cluster;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 
 /** Consumer operations that Kafka's public API lacks. No method blocks. */
@@ -37,4 +38,10 @@ public interface ConsumerInternals {
 
   /** Whether the leader has redirected the fetches of this partition to a follower. */
   boolean fetchesFromFollower(TopicPartition partition);
+
+  /** Returns whether a broker is ready for a request. If necessary, the following polls connect. */
+  boolean connect(Node broker);
+
+  /** Whether the last connection to a broker has failed or was closed. */
+  boolean isDisconnected(Node broker);
 }

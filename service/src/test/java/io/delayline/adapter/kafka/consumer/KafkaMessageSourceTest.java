@@ -3,7 +3,6 @@ package io.delayline.adapter.kafka.consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.delayline.adapter.kafka.internals.ConsumerInternals;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.relay.intake.MessageSource.BackgroundCall;
 import io.delayline.relay.intake.MessageSource.RebalanceListener;
@@ -20,9 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -32,10 +29,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetCommitCallback;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.clients.consumer.RetriableCommitFailedException;
-import org.apache.kafka.common.Cluster;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.Node;
-import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.DisconnectException;
@@ -70,7 +64,7 @@ class KafkaMessageSourceTest {
   private static final SettledRanges RANGES = new SettledRanges(List.of(10L, 12L), List.of());
 
   private final FailingMockConsumer consumer = new FailingMockConsumer();
-  private final FakeInternals internals = new FakeInternals();
+  private final FakeConsumerInternals internals = new FakeConsumerInternals(consumer::position);
   private final RecordingOwnership ownership = new RecordingOwnership();
   private MockConsumer<byte[], byte[]> ahead = new MockConsumer<>("none");
   private long nanos;
@@ -526,50 +520,6 @@ class KafkaMessageSourceTest {
   private void pollAt(long position) {
     consumer.seek(PARTITION, position);
     source.poll(Set.of(), Duration.ZERO);
-  }
-
-  private final class FakeInternals implements ConsumerInternals {
-    Uuid topicId = new Uuid(1, 1);
-
-    @Override
-    public Cluster cluster() {
-      Node node = new Node(0, "localhost", 1);
-      var partition = new PartitionInfo("delay", 0, node, new Node[0], new Node[0]);
-      return new Cluster(
-          "cluster",
-          List.of(node),
-          List.of(partition),
-          Set.of(),
-          Set.of(),
-          Set.of(),
-          node,
-          Map.of("delay", topicId));
-    }
-
-    @Override
-    public OptionalLong position(TopicPartition partition) {
-      return OptionalLong.of(consumer.position(partition));
-    }
-
-    @Override
-    public void requestMetadataUpdate() {}
-
-    @Override
-    public boolean fetchesFromFollower(TopicPartition partition) {
-      return false;
-    }
-
-    @Override
-    public void fetchFromRack(String rack) {}
-
-    @Override
-    public void fetchFromLeaders() {}
-
-    @Override
-    public void discardFetched(Collection<TopicPartition> partitions) {}
-
-    @Override
-    public void onCorruptFetch(BiConsumer<TopicPartition, KafkaException> handler) {}
   }
 
   private static final class RecordingOwnership implements RebalanceListener {
