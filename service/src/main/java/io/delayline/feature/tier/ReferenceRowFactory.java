@@ -7,6 +7,7 @@ import io.delayline.relay.checkpoint.ShardCountCache;
 import io.delayline.relay.park.ParkedRow;
 import io.delayline.runtime.Tuning;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -38,10 +39,8 @@ public record ReferenceRowFactory(
    * regrouped together.
    */
   ParkedRow mixed(SliceReference slice, long second, int stripes) {
-    return row(
-        slice,
-        second,
-        second / schedule.windowSeconds() + schedule.stripeOf(slice.firstDue(), stripes));
+    long window = schedule.windowNumber(Instant.ofEpochSecond(second));
+    return row(slice, second, window + schedule.stripeOf(slice.firstDue(), stripes));
   }
 
   private ParkedRow row(SliceReference slice, long second, long shardHash) {

@@ -73,9 +73,8 @@ public record SliceForwarder(
   }
 
   private boolean spansWindows(List<DelayedMessage> sorted) {
-    SliceSchedule schedule = referenceRows.schedule();
     return !sorted.isEmpty()
-        && schedule.windowOf(sorted.getFirst().due()) != schedule.windowOf(sorted.getLast().due());
+        && referenceRows.schedule().spansWindows(sorted.getFirst().due(), sorted.getLast().due());
   }
 
   private boolean forwardGroup(List<DelayedMessage> group, BundleHandler.Lease lease)

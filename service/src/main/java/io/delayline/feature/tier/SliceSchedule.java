@@ -41,7 +41,11 @@ public record SliceSchedule(Route.Limits limits, InstantSource wall) {
   }
 
   public boolean isMixed(SliceReference slice) {
-    return windowOf(slice.firstDue()) != windowOf(slice.lastDue());
+    return spansWindows(slice.firstDue(), slice.lastDue());
+  }
+
+  boolean spansWindows(Instant firstDue, Instant lastDue) {
+    return windowOf(firstDue) != windowOf(lastDue);
   }
 
   /** Whether a row can still be filed under the window of this due time. */

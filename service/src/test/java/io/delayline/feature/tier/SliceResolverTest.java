@@ -29,10 +29,13 @@ import io.delayline.runtime.ManualClock;
 import io.delayline.runtime.RateLimitedLogger;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -46,6 +49,7 @@ class SliceResolverTest {
   private final BundleCodec codec = new BundleCodec();
   private final FakeObjectStore bucket = new FakeObjectStore();
   private final FakeDelayQueue queue = new FakeDelayQueue(clock);
+  private final List<List<DelayedMessage>> packedGroups = new ArrayList<>();
 
   @ParameterizedTest
   @CsvSource({"1, 10", "2, 5"})
@@ -103,6 +107,27 @@ class SliceResolverTest {
     assertThat(bucket.reads()).isEqualTo(reads);
   }
 
+  /** Each group that is packed costs an object, and a slice for each of its windows. */
+  @ParameterizedTest
+  @CsvSource({"3600, 1", "1, 2"})
+  void packsTheRecordsOfSeveralWindowsInOneLargeGroup(int secondsApart, int groups)
+      throws Exception {
+    Instant tomorrow = NOON.plus(Duration.ofDays(1));
+    List<List<DelayedMessage>> slices =
+        IntStream.range(0, 6)
+            .mapToObj(i -> tomorrow.plusSeconds((long) i * secondsApart))
+            .map(due -> List.of(SampleMessages.message(due.getEpochSecond(), due, 1_000_000)))
+            .toList();
+    List<SliceReference> written =
+        new SliceWriter(bucket, "bucket", codec, GRACE, host, skew)
+            .write(slices, CallPurpose.PARKING);
+
+    resolver().resolve(written, new HeldLease());
+
+    assertThat(packedGroups).hasSize(groups);
+    assertThat(packedGroups.stream().flatMap(List::stream)).hasSize(6);
+  }
+
   @SuppressWarnings("NullAway") // nothing is parked or dead-lettered
   private SliceResolver resolver() {
     var limits = new Route.Limits(Duration.ofSeconds(2), Duration.ofMinutes(15));
@@ -119,7 +144,10 @@ class SliceResolverTest {
             codec,
             new BundlePacker(codec, 61_440),
             writer,
-            _ -> List.of(),
+            group -> {
+              packedGroups.add(group);
+              return List.of();
+            },
             new ReferenceRowFactory(new SliceSchedule(limits, clock), shards, GRACE, new Random(1)),
             new RowParker(
                 null,

@@ -3,7 +3,9 @@ package io.delayline.feature.tier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.codec.BundleCodec;
+import io.delayline.codec.SampleMessages;
 import io.delayline.compat.FixtureMessages;
+import io.delayline.model.DelayedMessage;
 import io.delayline.model.SliceReference;
 import io.delayline.runtime.CallPurpose;
 import io.delayline.runtime.ClockSkewMonitor;
@@ -41,6 +43,23 @@ class SliceWriterTest {
     assertThat(write()).as("the probe").hasSize(1);
     assertThat(write()).as("a write after the probe").hasSize(1);
     assertThat(bucket.puts()).isEqualTo(3);
+  }
+
+  /** The slices of stripes overlap, so the last slice need not have the last due time. */
+  @Test
+  void anObjectIsKeptForTheLatestRecordOfAnySlice() {
+    DelayedMessage early = SampleMessages.message(1, FixtureMessages.DUE, 10);
+    DelayedMessage late =
+        SampleMessages.message(2, FixtureMessages.DUE.plus(Duration.ofDays(100)), 10);
+
+    String key =
+        writer
+            .write(List.of(List.of(late), List.of(early)), CallPurpose.PARKING)
+            .getFirst()
+            .range()
+            .key();
+
+    assertThat(Integer.parseInt(key.substring(0, key.indexOf('d')))).isGreaterThan(100 + 7);
   }
 
   private List<SliceReference> write() {
