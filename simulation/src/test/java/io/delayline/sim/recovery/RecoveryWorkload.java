@@ -12,7 +12,7 @@ import io.delayline.ops.recovery.RecoveryPlan;
 import io.delayline.relay.intake.SourcePartition;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.SimEnvironment;
-import io.delayline.sim.harness.fault.Disruption;
+import io.delayline.sim.harness.oracle.DeliveryDeadlines;
 import io.delayline.sim.harness.oracle.Guarantees;
 import io.delayline.sim.harness.oracle.InvariantChecker;
 import io.delayline.sim.harness.oracle.SimLedger;
@@ -475,17 +475,8 @@ final class RecoveryWorkload {
     if (!mayReread && later > incident.recoveredAt && first < incident.punctualAt - MARGIN) {
       return Optional.of("repeated long after its delivery");
     }
-    double allowed =
-        Guarantees.ON_TIME
-            + sources.stream()
-                .mapToDouble(
-                    each -> env.ledger().delayBySlowSend(each, SimEnvironment.instant(due + 1e-4)))
-                .max()
-                .orElse(0);
     return due > caughtUpAt()
-            && first - due > allowed
-            && !env.isDisrupted(Disruption.Cause.SLOW_CALLS, due, first)
-        ? Optional.of("late by %.3f s".formatted(first - due))
+        ? DeliveryDeadlines.lateAfterRecovery(env, sources, due, first)
         : Optional.empty();
   }
 

@@ -11,6 +11,7 @@ import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -58,12 +59,38 @@ public final class DeliveryDeadlines {
 
   private static List<String> late(SimEnvironment env, ToDoubleFunction<TrackedRecord> allowed) {
     return env.ledger().entries().stream()
-        .filter(record -> record.delivered() && lateness(record) > allowed.applyAsDouble(record))
-        .filter(record -> !env.purges().mayBeDuplicateAfterAnUndo(record))
-        .map(record ->
-            "late: %s by %.2f s, and %.2f s are allowed"
-                .formatted(record, lateness(record), allowed.applyAsDouble(record)))
+        .filter(TrackedRecord::delivered)
+        .flatMap(record ->
+            excess(lateness(record), allowed.applyAsDouble(record))
+                .filter(_ -> !env.purges().mayBeDuplicateAfterAnUndo(record))
+                .map(excess -> "late: %s %s".formatted(record, excess))
+                .stream())
         .toList();
+  }
+
+  /**
+   * Judges a message or an occurrence that is due after a recovery has caught up.
+   *
+   * @param sources the message, or the definitions of the series
+   */
+  public static Optional<String> lateAfterRecovery(
+      SimEnvironment env, List<TrackedRecord> sources, double due, double deliveredAt) {
+    double slowSend =
+        sources.stream()
+            .mapToDouble(
+                each -> env.ledger().delayBySlowSend(each, SimEnvironment.instant(due + 1e-4)))
+            .max()
+            .orElse(0);
+    return excess(deliveredAt - due, Guarantees.ON_TIME + slowSend)
+        .filter(_ -> !env.isDisrupted(Disruption.Cause.SLOW_CALLS, due, deliveredAt))
+        .map(excess -> "late " + excess);
+  }
+
+  /** Describes a lateness if it exceeds what is allowed. */
+  static Optional<String> excess(double lateness, double allowed) {
+    return lateness > allowed
+        ? Optional.of("by %.3f s, and %.3f s are allowed".formatted(lateness, allowed))
+        : Optional.empty();
   }
 
   private static double lateness(TrackedRecord record) {

@@ -115,9 +115,10 @@ public record SeriesOracle(SimEnvironment env, Duration clockError) {
     for (Request request : env.series().requests()) {
       firstArrivals(request)
           .forEach((due, at) -> {
-            if (SimEnvironment.seconds(Duration.between(due, at)) > allowed.apply(request, due)) {
-              violations.add("late: %s, due at %s, at %s".formatted(request, due, at));
-            }
+            double lateness = SimEnvironment.seconds(Duration.between(due, at));
+            DeliveryDeadlines.excess(lateness, allowed.apply(request, due))
+                .map(excess -> "late: %s, due at %s, %s".formatted(request, due, excess))
+                .ifPresent(violations::add);
           });
     }
     return violations;
