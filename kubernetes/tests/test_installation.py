@@ -50,6 +50,7 @@ class InstallationTest(unittest.TestCase):
     cluster: Cluster
     pod: Any
     prometheus_url: str
+    values_files: list[str]
 
     @classmethod
     def setUpClass(cls) -> None:
@@ -80,7 +81,8 @@ class InstallationTest(unittest.TestCase):
         values, addresses = cls.processes.directory / "values.yaml", cls.processes.directory / "addresses.json"
         values.write_text(VALUES)
         addresses.write_text(json.dumps({"settings": settings}))
-        failure = cls.helm("install", f"--values={values}", f"--values={addresses}")
+        cls.values_files = [f"--values={values}", f"--values={addresses}"]
+        failure = cls.helm("install", *cls.values_files)
         assert not failure, failure
 
     @classmethod
@@ -216,6 +218,6 @@ class InstallationTest(unittest.TestCase):
         self.assertIn("DELAYLINE_HORIZON", failure)
         self.assertEqual(len(self.cluster.get("replicasets")["items"]), 1)
 
-        self.assertEqual(self.helm("upgrade", "--reuse-values", "--set=settings.DELAYLINE_HORIZON=30d"), "")
+        self.assertEqual(self.helm("upgrade", *self.values_files, "--set=settings.DELAYLINE_HORIZON=30d"), "")
         self.assertEqual(self.cluster.variables(self.cluster.pending_pod("shop"))["DELAYLINE_HORIZON"], "30d")
         self.assertNotIn("deletionTimestamp", self.cluster.get("pod", self.pod["metadata"]["name"])["metadata"])
