@@ -17,7 +17,7 @@ record TemplateLoad(
   static final TemplateLoad SMALL = small(0);
   static final TemplateLoad SMALL_CANCELLED = small(90);
   static final TemplateLoad PROD =
-      new TemplateLoad("prod", 100_000_000, 0, Duration.ofMinutes(5), Duration.ofMinutes(6));
+      new TemplateLoad("prod", 100_000_000, 0, Duration.ofMinutes(5), Duration.ofMinutes(7));
 
   /**
    * A new replica writes its backlog counts more often for 20 minutes, which shows at this load.

@@ -35,10 +35,19 @@ final class TemplateRun {
   /** A cancel follows its message after this many further cancels, about two seconds. */
   private static final int WAITING_CANCELS = 20;
 
+  /**
+   * The load rises for this long. At the full load, cold replicas on a shared machine time out on
+   * S3. They then overflow to SQS, and park those records during the count.
+   */
+  private static final Duration RAMP_UP = Duration.ofMinutes(2);
+
+  private static final double FIRST_SHARE = 0.05;
+
   private final KafkaProducer<byte[], byte[]> producer;
   private final TemplateRecords records;
   private final Queue<ProducerRecord<byte[], byte[]>> cancels = new ArrayDeque<>();
-  private Instant nextArrival = Instant.now();
+  private final Instant started = Instant.now();
+  private Instant nextArrival = started;
 
   private TemplateRun(KafkaProducer<byte[], byte[]> producer, TemplateRecords records) {
     this.producer = producer;
@@ -113,10 +122,13 @@ final class TemplateRun {
       if (cancels.size() > WAITING_CANCELS) {
         send(cancels.remove());
       }
-      nextArrival =
-          nextArrival.plusNanos(
-              Math.round(1e9 * random.nextExponential() / records.load().perSecond()));
+      nextArrival = nextArrival.plusNanos(Math.round(1e9 * random.nextExponential() / rate()));
     }
+  }
+
+  private double rate() {
+    double share = (double) Duration.between(started, nextArrival).toMillis() / RAMP_UP.toMillis();
+    return records.load().perSecond() * Math.clamp(share, FIRST_SHARE, 1);
   }
 
   /** A failed send shows in the count of parked records. */

@@ -162,6 +162,9 @@ public final class TierCostCommand implements Callable<Integer> {
         "S3 GETs",
         counters.count(MeterNames.S3_CALLS, "action", "GetObject") / seconds,
         model.s3Gets());
+    if (!counters.has(MeterNames.LATE)) {
+      throw new IllegalStateException("The replicas did not report " + MeterNames.LATE + ".");
+    }
     checkGoal("records over 2 s late", counters.count(MeterNames.LATE), 0);
   }
 

@@ -48,6 +48,11 @@ public record Counters(Map<String, Double> samples) {
     return PrometheusSamples.count(samples, meter, tag);
   }
 
+  /** Whether the replicas report a counter without tags. An absent counter also counts as 0. */
+  public boolean has(String meter) {
+    return samples.containsKey(meter.replace('.', '_') + "_total");
+  }
+
   /** The sum of all samples of a name. */
   public double sum(String name) {
     return sum(name, "");
