@@ -6,6 +6,7 @@ import io.delayline.model.ServiceUnavailableException;
 import io.delayline.runtime.ClockSkewMonitor;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -36,11 +37,14 @@ final class CancelWatermark {
   /**
    * Blocks until the epoch second is closed. Returns a later value that the watermark has reached.
    *
-   * @throws ServiceUnavailableException if the table is unavailable or {@link #checkClosable} fails
+   * @throws ServiceUnavailableException if the table is unavailable or the second must stay open
    */
   long close(long second) {
     if (second >= known.get()) {
-      checkClosable(second);
+      Optional<String> reason = reasonToStayOpen(second);
+      if (reason.isPresent()) {
+        throw new ServiceUnavailableException(reason.get());
+      }
       long lookahead = wall.instant().getEpochSecond() + policy.watermarkLookahead().toSeconds();
       long watermark = Math.max(second + 1, Math.min(lookahead, limit.second()));
       store.raiseWatermark(watermark);
@@ -71,25 +75,22 @@ final class CancelWatermark {
   }
 
   /**
-   * Checks that the second may be closed: the watermark is never lowered.
-   *
-   * @throws ServiceUnavailableException if the second's cancel window has not begun, the clock is
-   *     skewed, or intake has not passed the second
+   * Returns why the second must not be closed yet, since the watermark is never lowered. This is
+   * not an exception, because every message of a waiting second asks.
    */
-  void checkClosable(long second) {
+  Optional<String> reasonToStayOpen(long second) {
     if (!clock.isTrusted()) {
-      throw new ServiceUnavailableException(
+      return Optional.of(
           "the cancel watermark cannot be raised while the local clock is skewed; check NTP");
     }
     if (Instant.ofEpochSecond(second).isAfter(wall.instant().plus(policy.window()))) {
-      throw new ServiceUnavailableException(
+      return Optional.of(
           "messages due in epoch second "
               + second
               + " can still be cancelled; this normal wait ends when their cancel window begins");
     }
-    if (second >= limit.second()) {
-      throw new ServiceUnavailableException(
-          "intake has not yet read all cancels for epoch second " + second);
-    }
+    return second >= limit.second()
+        ? Optional.of("intake has not yet read all cancels for epoch second " + second)
+        : Optional.empty();
   }
 }

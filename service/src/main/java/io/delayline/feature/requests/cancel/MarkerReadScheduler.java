@@ -113,10 +113,9 @@ final class MarkerReadScheduler {
 
   private void await(Read read, Lookup lookup) {
     long second = lookup.subject().due().getEpochSecond();
-    try {
-      watermark.checkClosable(second);
-    } catch (ServiceUnavailableException e) {
-      lookup.onFailure().accept(String.valueOf(e.getMessage()));
+    Optional<String> reason = watermark.reasonToStayOpen(second);
+    if (reason.isPresent()) {
+      lookup.onFailure().accept(reason.get());
       return;
     }
     if (enqueue(read.key(), lookup)) {
