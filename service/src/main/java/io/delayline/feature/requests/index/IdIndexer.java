@@ -225,6 +225,19 @@ public final class IdIndexer {
     enqueue(new IndexAttempt(operation, deadline(operation.entry(), readAt), mayStart, onResult));
   }
 
+  /**
+   * Returns whether a request would share the next batch of its id with a single message, without
+   * making that batch start sooner.
+   */
+  public synchronized boolean hasWaitingMessage(IndexEntry request, Instant readAt) {
+    AttemptQueue queue = queues.get(IdInPartition.of(request));
+    return queue != null
+        && queue.scheduled != null
+        && !queue.scheduled.deadline().isAfter(deadline(request, readAt))
+        && queue.waiting.size() == 1
+        && queue.waiting.getFirst().operation().entry().kind() == IndexEntry.EntryKind.MESSAGE;
+  }
+
   /** Goes by a message's delay instead of its remaining time, so that lag changes no order. */
   private static Instant deadline(IndexEntry entry, Instant readAt) {
     if (entry.scheduled().isEmpty()) {

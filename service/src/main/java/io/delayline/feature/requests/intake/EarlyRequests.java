@@ -2,6 +2,7 @@ package io.delayline.feature.requests.intake;
 
 import io.delayline.feature.requests.index.IdIndexer;
 import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.index.IndexOperation;
 import io.delayline.model.SendOutcome;
 import java.time.Duration;
@@ -24,7 +25,9 @@ import org.jspecify.annotations.Nullable;
  * Applies deferred requests by id in the order in which the read-ahead passes them. Otherwise one
  * cancel behind a backfill would make all messages with ids wait for that backfill. Only the index
  * operation runs early. The record stays uncommitted, and polling later stores its replacement.
- * Thread-safe.
+ *
+ * <p>Under overload, a request can be read while its message still waits for the indexer. It then
+ * leaves that order and joins the message's batch, so that one lookup serves both. Thread-safe.
  */
 final class EarlyRequests {
   private static final int MAX_UNFINISHED = 20_000;
@@ -66,7 +69,16 @@ final class EarlyRequests {
   private final Map<Key, Request> running = new HashMap<>();
   private final Set<Key> applied = new HashSet<>();
 
-  /** Unlike {@link #running}, this excludes the requests that only wait for their events. */
+  /** The number of requests in {@link #waiting} for each id. */
+  private final Map<IndexKey, Integer> waitingById = new HashMap<>();
+
+  /** The requests that were added since the last {@link #joinWaitingMessages}. */
+  private final List<Request> added = new ArrayList<>();
+
+  /**
+   * Unlike {@link #running}, this excludes the requests that only wait for their events, and those
+   * that have joined a message.
+   */
   private final AtomicInteger attempts = new AtomicInteger();
 
   EarlyRequests(IdIndexer indexer, LongSupplier nanos) {
@@ -86,13 +98,45 @@ final class EarlyRequests {
   synchronized void add(RequestTracker assignment, IndexEntry entry, Instant readAt) {
     var key = new Key(assignment, entry.position().origin().offset());
     assignment.pending().add(key.offset());
-    waiting.put(key, new Request(key, entry, readAt));
+    var request = new Request(key, entry, readAt);
+    removeWaiting(key);
+    waiting.put(key, request);
+    waitingById.merge(entry.key(), 1, Integer::sum);
+    added.add(request);
+  }
+
+  private void removeWaiting(Key key) {
+    Request request = waiting.remove(key);
+    if (request != null) {
+      waitingById.computeIfPresent(request.entry.key(), (_, n) -> n == 1 ? null : n - 1);
+    }
+  }
+
+  /** Call it from the polling thread, after the records of a read-ahead have been dispatched. */
+  void joinWaitingMessages() {
+    takeJoining().forEach(request -> start(request, () -> {}));
+  }
+
+  /** A request must not overtake one with its id, because it could be a repeat of that one. */
+  private synchronized List<Request> takeJoining() {
+    List<Request> joining = new ArrayList<>();
+    for (Request request : added) {
+      if (request.equals(waiting.get(request.key))
+          && waitingById.getOrDefault(request.entry.key(), 0) == 1
+          && indexer.hasWaitingMessage(request.entry, request.readAt)) {
+        removeWaiting(request.key);
+        running.put(request.key, request);
+        joining.add(request);
+      }
+    }
+    added.clear();
+    return joining;
   }
 
   /** Starts waiting requests. Call it from the polling thread, a few times per second. */
   void startNext() {
     if (attempts.get() <= MAX_RUNNING - MIN_STARTED) {
-      takeNext().forEach(this::start);
+      takeNext().forEach(request -> start(request, attempts::decrementAndGet));
     }
   }
 
@@ -102,10 +146,11 @@ final class EarlyRequests {
     while (attempts.get() < MAX_RUNNING) {
       boolean retries =
           !retrying.isEmpty() && retrying.firstEntry().getValue().retryAtNanos - now <= 0;
-      Map.Entry<Key, Request> first = (retries ? retrying : waiting).pollFirstEntry();
+      Map.Entry<Key, Request> first = retries ? retrying.pollFirstEntry() : waiting.firstEntry();
       if (first == null) {
         break;
       }
+      removeWaiting(first.getKey());
       running.put(first.getKey(), first.getValue());
       attempts.incrementAndGet();
       next.add(first.getValue());
@@ -113,7 +158,7 @@ final class EarlyRequests {
     return next;
   }
 
-  private void start(Request request) {
+  private void start(Request request, Runnable onAttemptEnded) {
     RequestTracker assignment = request.key.assignment();
     IndexOperation operation = operationOf(request);
     indexer.submitReadAt(
@@ -121,7 +166,7 @@ final class EarlyRequests {
         operation,
         assignment::isActive,
         outcome -> {
-          attempts.decrementAndGet();
+          onAttemptEnded.run();
           if (!operation.mayStillCancel()) {
             assignment.pending().remove(request.key.offset());
           }
@@ -175,7 +220,7 @@ final class EarlyRequests {
         request.claimant = claimant;
         return;
       }
-      waiting.remove(key);
+      removeWaiting(key);
       Optional.ofNullable(retrying.remove(key)).ifPresent(EarlyRequests::abandon);
       wasApplied = applied.remove(key);
     }
@@ -184,7 +229,10 @@ final class EarlyRequests {
 
   /** Leaves the requests of revoked partitions to their next owners. */
   synchronized void dropUnowned() {
-    waiting.keySet().removeIf(key -> !key.assignment().isActive());
+    waiting.keySet().stream()
+        .filter(key -> !key.assignment().isActive())
+        .toList()
+        .forEach(this::removeWaiting);
     applied.removeIf(key -> !key.assignment().isActive());
   }
 

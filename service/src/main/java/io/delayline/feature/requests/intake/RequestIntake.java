@@ -63,6 +63,7 @@ public final class RequestIntake implements IntakeExtension {
   public void afterReadAhead(boolean isBehind) {
     isReadAheadBehind = isBehind;
     steps.indexer().pauseBulkWork(isBehind);
+    early.joinWaitingMessages();
     if (!pausesEarlyRequests()) {
       early.startNext();
     }

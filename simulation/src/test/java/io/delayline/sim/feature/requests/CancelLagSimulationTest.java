@@ -6,15 +6,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.feature.events.LifecycleEvent.EventType;
+import io.delayline.model.SourceLog;
 import io.delayline.runtime.MeterNames;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
+import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.engine.Seeds;
 import io.delayline.sim.harness.engine.SimulationRunner;
 import io.delayline.sim.harness.oracle.Guarantees;
 import io.delayline.sim.harness.oracle.InvariantChecker;
 import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
+import io.delayline.sim.harness.workload.IdIndexWorkload.Placement;
 import io.delayline.sim.harness.workload.ShopLoad;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -34,6 +38,8 @@ class CancelLagSimulationTest {
 
   /** Ten minutes take a minute to simulate. */
   private static final int OVERLOAD_SECONDS = Integer.getInteger("simulation.overload", 240);
+
+  private static final int OVERLOAD_ORDERS = 9_000;
 
   private static final ScenarioConfig CONFIG =
       ShopLoad.CONFIG.shards(1).with("MAX_IN_FLIGHT_RECORDS", "4000");
@@ -140,6 +146,47 @@ class CancelLagSimulationTest {
         .hasSizeGreaterThanOrEqualTo(shop.requests.size())
         .allMatch(event -> event.kind() == EventType.CANCELLED);
     return rate;
+  }
+
+  /** Each lookup of an id costs one read unit, so separate lookups would cost 1.9 for an order. */
+  @Test
+  void underOverloadACancelSharesTheLookupOfItsWaitingMessage() {
+    Scenario s = scenario(ShopLoad.CONFIG.shards(1).replicas(1), 30);
+    ShopLoad shop = overload(s);
+
+    runUntilCaughtUp(s, START + 75);
+
+    assertThat(s.env().table().throughput().reads().consumedUnits() / OVERLOAD_ORDERS)
+        .isBetween(1.0, 1.5);
+    assertThat(shop.requests.keySet()).allMatch(s.env().cancelResults()::isCancelled);
+  }
+
+  @Test
+  void underOverloadARepeatedCancelDoesNotOvertakeItsOriginal() {
+    Scenario s = scenario(ShopLoad.CONFIG.shards(1).replicas(1), 30);
+    s.env().topics().reportLog(new SourceLog(SimEnvironment.DELAY_TOPIC, "log", false, true));
+    ShopLoad shop = overload(s);
+    List<TrackedRecord> earlier = new ArrayList<>();
+    List<TrackedRecord> later = new ArrayList<>();
+    for (int at = 50; at < 70; at += 2) {
+      String id = "repeated-" + at;
+      earlier.add(shop.ids.message(id, on(0, 10), 400));
+      shop.ids.cancel(id, on(0, at));
+      later.add(shop.ids.message(id, on(0, at + 4), 400));
+      shop.ids.cancel(id, new Placement(0, at, 5));
+    }
+
+    s.run(480);
+
+    assertThat(earlier).noneMatch(TrackedRecord::delivered);
+    assertThat(later).allMatch(TrackedRecord::delivered);
+  }
+
+  /** Writes a minute of orders, at three times the rate that 30 calls a second can handle. */
+  private static ShopLoad overload(Scenario s) {
+    var shop = new ShopLoad(s);
+    shop.orders(START, START + 60, OVERLOAD_ORDERS / 60.0, 600, 12);
+    return shop;
   }
 
   private static void writeBackfill(Scenario s, ShopLoad shop, int records) {
