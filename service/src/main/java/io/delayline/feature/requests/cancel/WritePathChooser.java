@@ -31,8 +31,8 @@ record WritePathChooser(
   private static final int MIN_TICKS = 2;
 
   /**
-   * The time that the write of a pack may take. A marker with less time left is not packed, because
-   * it could make the whole pack too late.
+   * The time that the write of a pack may take. A marker whose second can be closed sooner is not
+   * packed, because it could make the whole pack too late.
    */
   private static final Duration PACK_WRITE_TIME = Duration.ofSeconds(2);
 
@@ -51,8 +51,7 @@ record WritePathChooser(
     if (CancelDecider.isPastDeadline(marker)
         || (!isHeldOpen && (cannotLinger || !now.isBefore(windowStart)))) {
       callback.accept(Result.WRITE_ALONE);
-    } else if (writesPacks.getAsBoolean()
-        && hasTimeForPack(requestedAt, isHeldOpen ? requestedAt : now, windowStart)) {
+    } else if (writesPacks.getAsBoolean() && hasTimeForPack(marker, requestedAt, now)) {
       packs.write(
           new CancelLogWriter.Write(
               marker,
@@ -77,10 +76,13 @@ record WritePathChooser(
    * a lagging replica keeps packing. The other write paths take one call for each marker, and would
    * increase the lag. If no tick moves the pack in time, readers find it in the log.
    */
-  private boolean hasTimeForPack(Instant requestedAt, Instant now, Instant windowStart) {
+  private boolean hasTimeForPack(CancelMarker marker, Instant requestedAt, Instant now) {
+    Instant windowStart = marker.subject().due().minus(policy.window());
     Instant marginStart = windowStart.minus(policy.tickPeriod().multipliedBy(MIN_TICKS));
-    return now.isBefore(marginStart)
-        || (requestedAt.isBefore(marginStart) && now.plus(PACK_WRITE_TIME).isBefore(windowStart));
+    boolean staysOpen =
+        marker.shard().second() >= limit.second()
+            || now.plus(PACK_WRITE_TIME).isBefore(windowStart);
+    return now.isBefore(marginStart) || (requestedAt.isBefore(marginStart) && staysOpen);
   }
 
   /**

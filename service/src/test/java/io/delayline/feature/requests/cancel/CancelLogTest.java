@@ -63,14 +63,18 @@ class CancelLogTest {
         .toList();
   }
 
-  /** Cancels the messages within one linger time. */
   private List<SendOutcome> cancel(List<DelayedMessage> cancelled) {
+    return cancel(fixture.service, cancelled);
+  }
+
+  /** Cancels the messages within one linger time. */
+  private List<SendOutcome> cancel(CancellationService replica, List<DelayedMessage> cancelled) {
     List<Runnable> timers = new ArrayList<>();
     fixture.lingerTimer = timers::add;
     List<SendOutcome> outcomes = new ArrayList<>();
     for (DelayedMessage message : cancelled) {
       var request = new CancelRequest(CancelKey.of(message), REQUEST, Optional.empty());
-      fixture.service.handler().handle(request, () -> true, outcomes::add, () -> {});
+      replica.handler().handle(request, () -> true, outcomes::add, () -> {});
     }
     timers.forEach(Runnable::run);
     return outcomes;
@@ -136,6 +140,21 @@ class CancelLogTest {
     assertThat(cancel(messages)).containsOnly(SendOutcome.ACKNOWLEDGED);
 
     assertThat(store.packs()).hasSize(packs);
+    assertThat(verdicts()).containsOnly(CancellationCheck.CANCELLED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {12, 11, 10, -60})
+  void aLaggingReplicaKeepsPackingWhileTheSecondWaitsForIntake(int secondsLeft) {
+    fixture.limit = new WatermarkLimit(clock, Duration.ofSeconds(10));
+    CancellationService replica = fixture.newReplica();
+    advanceTo(DUE.minusSeconds(secondsLeft));
+
+    assertThat(cancel(replica, messages)).containsOnly(SendOutcome.ACKNOWLEDGED);
+
+    assertThat(store.packs()).hasSize(1);
+    assertThat(store.all()).isEmpty();
+    fixture.limit.raiseTo(DUE.getEpochSecond() + 1);
     assertThat(verdicts()).containsOnly(CancellationCheck.CANCELLED);
   }
 
