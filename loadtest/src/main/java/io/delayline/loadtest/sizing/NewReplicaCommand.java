@@ -135,6 +135,9 @@ public final class NewReplicaCommand implements Callable<Integer> {
     for (int i = 0; i < repetitions; i++) {
       builds.forEach((name, build) -> {
         System.out.println("A run of " + name);
+        // A full collection stops the broker and the emulators for seconds. Left to itself, it can
+        // fall into every run of the same build.
+        System.gc();
         results.computeIfAbsent(name, _ -> new ArrayList<>()).add(measure.apply(build));
       });
     }
