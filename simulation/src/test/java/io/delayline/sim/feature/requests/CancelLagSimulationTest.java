@@ -18,7 +18,6 @@ import io.delayline.sim.harness.oracle.InvariantChecker;
 import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
 import io.delayline.sim.harness.workload.IdIndexWorkload.Placement;
 import io.delayline.sim.harness.workload.ShopLoad;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -38,8 +37,6 @@ class CancelLagSimulationTest {
 
   /** Ten minutes take a minute to simulate. */
   private static final int OVERLOAD_SECONDS = Integer.getInteger("simulation.overload", 240);
-
-  private static final int OVERLOAD_ORDERS = 9_000;
 
   private static final ScenarioConfig CONFIG =
       ShopLoad.CONFIG.shards(1).with("MAX_IN_FLIGHT_RECORDS", "4000");
@@ -152,41 +149,35 @@ class CancelLagSimulationTest {
   @Test
   void underOverloadACancelSharesTheLookupOfItsWaitingMessage() {
     Scenario s = scenario(ShopLoad.CONFIG.shards(1).replicas(1), 30);
-    ShopLoad shop = overload(s);
+    var shop = new ShopLoad(s);
+    double orders = 9_000; // in a minute, which is three times what the replica can handle
+    shop.orders(START, START + 60, orders / 60, 600, 12);
 
     runUntilCaughtUp(s, START + 75);
 
-    assertThat(s.env().table().throughput().reads().consumedUnits() / OVERLOAD_ORDERS)
-        .isBetween(1.0, 1.5);
+    assertThat(s.env().table().throughput().reads().consumedUnits() / orders).isBetween(1.0, 1.5);
     assertThat(shop.requests.keySet()).allMatch(s.env().cancelResults()::isCancelled);
   }
 
+  /**
+   * The original waits behind a bulk of cancels. The later message is urgent enough to pass them,
+   * and still has time to be cancelled.
+   */
   @Test
-  void underOverloadARepeatedCancelDoesNotOvertakeItsOriginal() {
+  void aRepeatedCancelDoesNotOvertakeItsOriginal() {
     Scenario s = scenario(ShopLoad.CONFIG.shards(1).replicas(1), 30);
     s.env().topics().reportLog(new SourceLog(SimEnvironment.DELAY_TOPIC, "log", false, true));
-    ShopLoad shop = overload(s);
-    List<TrackedRecord> earlier = new ArrayList<>();
-    List<TrackedRecord> later = new ArrayList<>();
-    for (int at = 50; at < 70; at += 2) {
-      String id = "repeated-" + at;
-      earlier.add(shop.ids.message(id, on(0, 10), 400));
-      shop.ids.cancel(id, on(0, at));
-      later.add(shop.ids.message(id, on(0, at + 4), 400));
-      shop.ids.cancel(id, new Placement(0, at, 5));
-    }
-
-    s.run(480);
-
-    assertThat(earlier).noneMatch(TrackedRecord::delivered);
-    assertThat(later).allMatch(TrackedRecord::delivered);
-  }
-
-  /** Writes a minute of orders, at three times the rate that 30 calls a second can handle. */
-  private static ShopLoad overload(Scenario s) {
     var shop = new ShopLoad(s);
-    shop.orders(START, START + 60, OVERLOAD_ORDERS / 60.0, 600, 12);
-    return shop;
+    TrackedRecord earlier = shop.ids.message("repeated", on(0, 10), 200);
+    IntStream.range(0, 4_000).forEach(_ -> shop.ids.cancel(shop.newId(), on(0, START)));
+    shop.ids.cancel("repeated", on(0, START + 1));
+    TrackedRecord later = shop.ids.message("repeated", on(0, START + 1.5), 17);
+    shop.ids.cancel("repeated", new Placement(0, START + 1, 0.501));
+
+    runUntilCaughtUp(s, 215);
+
+    assertThat(earlier.delivered()).isFalse();
+    assertThat(later.delivered()).isTrue();
   }
 
   private static void writeBackfill(Scenario s, ShopLoad shop, int records) {
