@@ -85,7 +85,9 @@ final class Drills {
           new RebalanceDrill("rebalances", "Twenty rebalances while partitions are paused."),
           new TargetIsolationDrill(),
           new RecoverDrill(
-              "recover", "The queue is lost, and then the table; follows docs/recovery.md."));
+              "recover",
+              "The queue is lost, and then the table; follows docs/recovery.md.",
+              "delete"));
 
   private Drills() {}
 

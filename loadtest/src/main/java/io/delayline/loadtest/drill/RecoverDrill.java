@@ -22,8 +22,10 @@ import java.util.function.Consumer;
  * deleted too. Without the tier, the delay topic has lost its oldest records, so that only the copy
  * of the table has them. That loss is too close to the damage for the command to prove that nothing
  * is missing, so the command must exit with 1 although all records arrive.
+ *
+ * @param cleanup the value of {@code DELAYLINE_CLEANUP}
  */
-record RecoverDrill(String name, String description) implements Drill {
+record RecoverDrill(String name, String description, String cleanup) implements Drill {
   /** A recovery repeats nothing that was delivered longer than this before the damage. */
   private static final Duration MARGIN = Duration.ofMinutes(5);
 
@@ -47,6 +49,7 @@ record RecoverDrill(String name, String description) implements Drill {
     Map<String, String> settings = new HashMap<>(ScaledTimes.THIRTEEN_SECONDS);
     settings.putAll(context.enableCancellation());
     settings.put("DELAYLINE_ID_INDEX", "on");
+    settings.put("DELAYLINE_CLEANUP", cleanup);
     Instant launched = Instant.now();
     context.startOneOrTwo(settings);
     // The steps up to the damage take longer on a busy machine, as the start of a replica does.

@@ -45,7 +45,9 @@ class DrillIT {
   @Order(1)
   @Tag(DrillTestSupport.ESSENTIAL)
   void theManualRecoversFromADeletedTableAndAPurgedQueue() {
-    DrillTestSupport.assertPasses("recover", testbed);
+    // With "delete", the queue's recovery must start within three minutes, which limits real time.
+    String cleanup = Boolean.getBoolean("timing.enforced") ? "delete" : "ttl";
+    DrillTestSupport.assertPasses(new RecoverDrill("recover", "", cleanup), testbed);
   }
 
   @Test
