@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.PartitionInfo;
@@ -38,10 +39,18 @@ final class FollowerFetching {
   private final String rack;
   private final ConsumerInternals internals;
   private final LongSupplier nanos;
+  private final Consumer<String> warnings;
   private Source source = Source.LEADERS;
+  private boolean hasCheckedRack;
   private long recoveredAtNanos;
 
   FollowerFetching(String rack, ConsumerInternals internals, LongSupplier nanos) {
+    this(rack, internals, nanos, LOG::warn);
+  }
+
+  FollowerFetching(
+      String rack, ConsumerInternals internals, LongSupplier nanos, Consumer<String> warnings) {
+    this.warnings = warnings;
     this.rack = rack;
     this.internals = internals;
     this.nanos = nanos;
@@ -62,6 +71,7 @@ final class FollowerFetching {
       recoveredAtNanos = now + RECOVERY_TIME.toNanos();
       useLeaders(isStalled ? "fetches return no records" : "a broker is offline or out of sync");
     } else if (source == Source.LEADERS) {
+      checkRackOnce(partitions);
       if (now - recoveredAtNanos >= 0 && connect(brokersInRack(partitions))) {
         source = Source.RACK_REQUESTED;
         internals.fetchFromRack(rack);
@@ -74,6 +84,23 @@ final class FollowerFetching {
         && assigned.stream().anyMatch(internals::fetchesFromFollower)) {
       source = Source.FOLLOWER;
       LOG.info("Fetching from a follower in rack {}", PrintableText.quoted(rack));
+    }
+  }
+
+  /** Call it only while all followers are online, because only their racks are known. */
+  private void checkRackOnce(List<PartitionInfo> partitions) {
+    if (hasCheckedRack || partitions.isEmpty()) {
+      return;
+    }
+    hasCheckedRack = true;
+    List<String> racks =
+        internals.cluster().nodes().stream().filter(Node::hasRack).map(Node::rack).toList();
+    if (!racks.contains(rack)) {
+      warnings.accept(
+          "No broker is in rack %s, so this replica fetches from the leaders. The brokers' racks are %s. Set DELAYLINE_CONSUMER_CLIENT_RACK to the broker.rack of this replica's zone."
+              .formatted(
+                  PrintableText.quoted(rack),
+                  racks.stream().distinct().sorted().map(PrintableText::quoted).toList()));
     }
   }
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.kafka.consumer.FakeConsumerInternals.Connection;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
@@ -70,6 +72,25 @@ class FollowerFetchingTest {
     assertThat(sourceAfter(Duration.ZERO, failures.isStalled())).isEqualTo("near");
     failures.corrupt(DELAY, new KafkaException("The checksum is wrong"));
     assertThat(sourceAfter(Duration.ZERO, failures.isStalled())).isEqualTo(LEADERS);
+  }
+
+  @Test
+  void warnsOnceOfARackThatNoBrokerHas() {
+    assertThat(warningsFor("near")).isEmpty();
+    assertThat(warningsFor("nera"))
+        .singleElement()
+        .asString()
+        .contains("nera", "far", "near", "DELAYLINE_CONSUMER_CLIENT_RACK");
+  }
+
+  private List<String> warningsFor(String rack) {
+    List<String> warnings = new ArrayList<>();
+    var consumer = new FollowerFetching(rack, kafka, () -> nanos, warnings::add);
+    consumer.update(Set.of(), false);
+    assertThat(warnings).as("before the consumer has metadata").isEmpty();
+    consumer.update(ASSIGNED, false);
+    consumer.update(ASSIGNED, false);
+    return warnings;
   }
 
   private String sourceAfter(Duration time, boolean isStalled) {
