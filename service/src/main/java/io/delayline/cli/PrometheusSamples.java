@@ -27,10 +27,15 @@ public final class PrometheusSamples {
   public static double count(Map<String, Double> samples, String meter, String... tag) {
     return sum(
         samples,
-        meter.replace('.', '_') + "_total",
+        counterName(meter),
         IntStream.range(0, tag.length / 2)
             .mapToObj(i -> "%s=\"%s\"".formatted(tag[2 * i], tag[2 * i + 1]))
             .toList());
+  }
+
+  /** Returns the Prometheus name of a counter, given its Micrometer name. */
+  public static String counterName(String meter) {
+    return meter.replace('.', '_') + "_total";
   }
 
   /** Sums the samples of a Prometheus name whose labels contain all of these texts. */

@@ -50,7 +50,7 @@ public record Counters(Map<String, Double> samples) {
 
   /** Whether the replicas report a counter without tags. An absent counter also counts as 0. */
   public boolean has(String meter) {
-    return samples.containsKey(meter.replace('.', '_') + "_total");
+    return samples.containsKey(PrometheusSamples.counterName(meter));
   }
 
   /** The sum of all samples of a name. */

@@ -89,7 +89,7 @@ final class CancelWatermark {
               + second
               + " can still be cancelled; this normal wait ends when their cancel window begins");
     }
-    return second >= limit.second()
+    return limit.keepsOpen(second)
         ? Optional.of("intake has not yet read all cancels for epoch second " + second)
         : Optional.empty();
   }

@@ -39,9 +39,14 @@ public final class WatermarkLimit {
     return limit.get();
   }
 
+  /** Returns whether intake may not have read all requests for an epoch second. */
+  boolean keepsOpen(long second) {
+    return second >= limit.get();
+  }
+
   /** Returns whether an epoch second must stay open although its cancel window has begun. */
   public boolean holdsBack(long second) {
-    return second >= limit.get() && second <= wall.instant().plus(window).getEpochSecond();
+    return keepsOpen(second) && second <= wall.instant().plus(window).getEpochSecond();
   }
 
   public boolean holdsBackAnySecond() {

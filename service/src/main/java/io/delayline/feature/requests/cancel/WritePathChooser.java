@@ -44,7 +44,7 @@ record WritePathChooser(
       BooleanSupplier mayStart,
       Consumer<Result> callback) {
     Instant now = wall.instant();
-    Instant windowStart = marker.subject().due().minus(policy.window());
+    Instant windowStart = windowStart(marker);
     boolean cannotLinger =
         replacementDue.filter(now.plus(CancelDecider.MIN_WINDOW)::isAfter).isPresent();
     boolean isHeldOpen = limit.holdsBack(marker.shard().second());
@@ -77,12 +77,15 @@ record WritePathChooser(
    * increase the lag. If no tick moves the pack in time, readers find it in the log.
    */
   private boolean hasTimeForPack(CancelMarker marker, Instant requestedAt, Instant now) {
-    Instant windowStart = marker.subject().due().minus(policy.window());
+    Instant windowStart = windowStart(marker);
     Instant marginStart = windowStart.minus(policy.tickPeriod().multipliedBy(MIN_TICKS));
     boolean staysOpen =
-        marker.shard().second() >= limit.second()
-            || now.plus(PACK_WRITE_TIME).isBefore(windowStart);
+        limit.keepsOpen(marker.shard().second()) || now.plus(PACK_WRITE_TIME).isBefore(windowStart);
     return now.isBefore(marginStart) || (requestedAt.isBefore(marginStart) && staysOpen);
+  }
+
+  private Instant windowStart(CancelMarker marker) {
+    return marker.subject().due().minus(policy.window());
   }
 
   /**
