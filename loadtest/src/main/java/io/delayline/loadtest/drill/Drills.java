@@ -3,6 +3,7 @@ package io.delayline.loadtest.drill;
 import io.delayline.feature.tier.ReferenceRowFactory;
 import io.delayline.testkit.RequestBreakpoint;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** All drills, in the order that {@code all} runs them. */
@@ -84,10 +85,7 @@ final class Drills {
           new BlackHoleDrill("black-hole", "Kafka, SQS and DynamoDB do not respond for 3 minutes."),
           new RebalanceDrill("rebalances", "Twenty rebalances while partitions are paused."),
           new TargetIsolationDrill(),
-          new RecoverDrill(
-              "recover",
-              "The queue is lost, and then the table; follows docs/recovery.md.",
-              "delete"));
+          new RecoverDrill(Map.of()));
 
   private Drills() {}
 

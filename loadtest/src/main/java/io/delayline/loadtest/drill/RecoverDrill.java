@@ -23,9 +23,9 @@ import java.util.function.Consumer;
  * of the table has them. That loss is too close to the damage for the command to prove that nothing
  * is missing, so the command must exit with 1 although all records arrive.
  *
- * @param cleanup the value of {@code DELAYLINE_CLEANUP}
+ * @param overrides further settings for the replicas
  */
-record RecoverDrill(String name, String description, String cleanup) implements Drill {
+record RecoverDrill(Map<String, String> overrides) implements Drill {
   /** A recovery repeats nothing that was delivered longer than this before the damage. */
   private static final Duration MARGIN = Duration.ofMinutes(5);
 
@@ -36,6 +36,16 @@ record RecoverDrill(String name, String description, String cleanup) implements 
 
   /** Parked records become due over this time, some before the restart and some after it. */
   private static final int PARKED_RANGE_MILLIS = 25_000;
+
+  @Override
+  public String name() {
+    return "recover";
+  }
+
+  @Override
+  public String description() {
+    return "The queue is lost, and then the table; follows docs/recovery.md.";
+  }
 
   @Override
   public boolean supportsTier() {
@@ -49,7 +59,7 @@ record RecoverDrill(String name, String description, String cleanup) implements 
     Map<String, String> settings = new HashMap<>(ScaledTimes.THIRTEEN_SECONDS);
     settings.putAll(context.enableCancellation());
     settings.put("DELAYLINE_ID_INDEX", "on");
-    settings.put("DELAYLINE_CLEANUP", cleanup);
+    settings.putAll(overrides);
     Instant launched = Instant.now();
     context.startOneOrTwo(settings);
     // The steps up to the damage take longer on a busy machine, as the start of a replica does.

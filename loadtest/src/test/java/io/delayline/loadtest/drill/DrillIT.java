@@ -1,6 +1,7 @@
 package io.delayline.loadtest.drill;
 
 import io.delayline.loadtest.deployment.LocalTestbed;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -45,9 +46,12 @@ class DrillIT {
   @Order(1)
   @Tag(DrillTestSupport.ESSENTIAL)
   void theManualRecoversFromADeletedTableAndAPurgedQueue() {
-    // With "delete", the queue's recovery must start within three minutes, which limits real time.
-    String cleanup = Boolean.getBoolean("timing.enforced") ? "delete" : "ttl";
-    DrillTestSupport.assertPasses(new RecoverDrill("recover", "", cleanup), testbed);
+    if (Boolean.getBoolean("timing.enforced")) {
+      DrillTestSupport.assertPasses("recover", testbed);
+    } else {
+      // With the default, the queue's recovery must start within three minutes of real time.
+      DrillTestSupport.assertPasses(new RecoverDrill(Map.of("DELAYLINE_CLEANUP", "ttl")), testbed);
+    }
   }
 
   @Test
