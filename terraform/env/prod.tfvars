@@ -30,6 +30,9 @@ settings = {
   # Leave out the targets that you cancel by due time: see docs/capacity.md.
   DELAYLINE_ID_INDEX = "on"
 
+  # Lets one SQS message hold all the records that the S3 tier promotes together for a second: saves SQS requests under load.
+  DELAYLINE_BUNDLE_BYTES = "81920"
+
   # The results of cancels: no AWS requests, but a Kafka topic with 8 partitions
   DELAYLINE_EVENTS_TOPIC = "delay.events"
 }

@@ -44,6 +44,12 @@ final class LoadOptions {
   private @Nullable Integer compressedAlone;
 
   @Option(
+      names = "--bundle-bytes",
+      paramLabel = "BYTES",
+      description = "The value of DELAYLINE_BUNDLE_BYTES (${DEFAULT-VALUE}).")
+  private int bundleBytes = DefaultSettings.BUNDLE_BYTES;
+
+  @Option(
       names = "--held",
       paramLabel = "PERCENT",
       description = "Records that are due within 2 s (${DEFAULT-VALUE}).")
@@ -110,7 +116,8 @@ final class LoadOptions {
         new RecordSizeModel(
             size,
             compressed / PERCENT,
-            (compressedAlone == null ? compressed : compressedAlone) / PERCENT),
+            (compressedAlone == null ? compressed : compressedAlone) / PERCENT,
+            bundleBytes),
         indexed / PERCENT,
         cancelled / PERCENT,
         new SeriesLoad(occurrences, (double) seriesEvery.toSeconds()));

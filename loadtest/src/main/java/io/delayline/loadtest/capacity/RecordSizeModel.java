@@ -11,8 +11,9 @@ import io.delayline.relay.park.AdaptiveRateLimiter;
  * @param bytes the size of key, value and user headers
  * @param left compressed size divided by original size; 1 if incompressible
  * @param leftAlone the same ratio for a record that is compressed without others
+ * @param bundleLimit the value of {@code DELAYLINE_BUNDLE_BYTES}
  */
-record RecordSizeModel(int bytes, double left, double leftAlone) {
+record RecordSizeModel(int bytes, double left, double leftAlone, int bundleLimit) {
   /** The metadata of a bundle's first record: due time, id, target, origin and control headers. */
   static final int ENVELOPE_BYTES = 100;
 
@@ -28,7 +29,6 @@ record RecordSizeModel(int bytes, double left, double leftAlone) {
   /** The memory overhead of a record with two control headers. */
   private static final double FOOTPRINT_BYTES = 440;
 
-  private static final int CAPACITY = DefaultSettings.BUNDLE_BYTES / 4 * 3 - 1;
   static final double WRITE_UNIT_BYTES = 1024;
 
   /** DynamoDB bills one read unit per 4 KiB, rounded up. */
@@ -44,6 +44,14 @@ record RecordSizeModel(int bytes, double left, double leftAlone) {
           "Compression (--compressed) must be above 0 %, and --compressed-alone between it and 100"
               + " %.");
     }
+    if (bundleLimit < 1024 || bundleLimit > 1 << 20) {
+      throw new IllegalArgumentException(
+          "--bundle-bytes must be 1,024 to 1,048,576, but is " + bundleLimit + ".");
+    }
+  }
+
+  RecordSizeModel(int bytes, double left, double leftAlone) {
+    this(bytes, left, leftAlone, DefaultSettings.BUNDLE_BYTES);
   }
 
   RecordSizeModel(int bytes, double left) {
@@ -65,15 +73,20 @@ record RecordSizeModel(int bytes, double left, double leftAlone) {
     int raw = bytes + ENVELOPE_BYTES;
     int chunk =
         Math.clamp(
-            (CAPACITY - BundleCodec.PART_OVERHEAD_BYTES) / raw, 1, BundlePacker.MAX_MESSAGES);
+            (capacity() - BundleCodec.PART_OVERHEAD_BYTES) / raw, 1, BundlePacker.MAX_MESSAGES);
     return chunk * parts(chunk);
+  }
+
+  /** The bytes that a bundle has for its parts. */
+  private int capacity() {
+    return bundleLimit / 4 * 3 - 1;
   }
 
   /** The number of parts that fit a bundle, given the records per part. */
   private int parts(double records) {
     double raw = records * (bytes + ENVELOPE_BYTES);
     double most = Math.min(BundlePacker.MAX_RAW_BYTES / raw, BundlePacker.MAX_MESSAGES / records);
-    return Math.max(1, (int) Math.min(CAPACITY / partBytes(records), most));
+    return Math.max(1, (int) Math.min(capacity() / partBytes(records), most));
   }
 
   /** The number of records in a full bundle of merged rows, given the records per row. */

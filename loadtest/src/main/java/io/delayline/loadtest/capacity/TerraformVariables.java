@@ -63,6 +63,7 @@ final class TerraformVariables {
     options.put("--alarms", s3 ? ALARM_METRICS : ALARM_METRICS - 1);
     options.put("--dashboards", alarmsOnly ? 0 : 1);
     value("queue_message_bytes").ifPresent(bytes -> options.put("--queue-message-bytes", bytes));
+    value("\"?DELAYLINE_BUNDLE_BYTES\"?").ifPresent(bytes -> options.put("--bundle-bytes", bytes));
     Map<String, String> texts = new HashMap<>();
     options.forEach((name, value) -> texts.put(name, value.toString()));
     return texts;

@@ -31,7 +31,7 @@ class TerraformVariablesTest {
     JsonNode estimate =
         estimate(TEMPLATES.resolve("prod.tfvars"), "--queued 0 --parked-for 84h --burst 0");
 
-    assertThat(estimate.at("/usd/month").asDouble()).isCloseTo(598.4, within(0.5));
+    assertThat(estimate.at("/usd/month").asDouble()).isCloseTo(599.5, within(0.4));
     assertThat(estimate.at("/setup/route").asText()).isEqualTo("ENDPOINTS");
     assertThat(estimate.at("/usd/network").asDouble()).isCloseTo(183.9, within(0.5));
   }
@@ -82,6 +82,16 @@ class TerraformVariablesTest {
         .isCloseTo(tasks, within(0.01));
     assertThat(services.get("SQS").asDouble()).isCloseTo(sqs, within(0.01));
     assertThat(services.get("CloudWatch").asDouble()).isCloseTo(monitoring, within(0.01));
+  }
+
+  @Test
+  void largerBundlesHoldMoreRecords() throws IOException {
+    Path file = write("settings = {\n  DELAYLINE_BUNDLE_BYTES = \"81920\"\n}");
+    RecordSizeModel size = CapacityCommand.estimate("--tfvars=" + file).load().size();
+
+    assertThat(size.maxRecordsPerBundle())
+        .as("61,440 bytes before Base64, 1,100 each")
+        .isEqualTo(55);
   }
 
   @Test
