@@ -6,11 +6,13 @@ import java.nio.file.Path;
 /**
  * What the model predicts for a Terraform template and records that are due within a week.
  *
+ * @param bundleBytes the value of {@code DELAYLINE_BUNDLE_BYTES}
  * @param recordsPerSlice the size of a regrouped slice
  * @param perSecond all billed requests, including those of an idle installation. The SQS and
  *     DynamoDB call counts are left at zero.
  */
-public record TemplatePrediction(int replicas, double recordsPerSlice, BilledUsage perSecond) {
+public record TemplatePrediction(
+    int replicas, int taskMib, int bundleBytes, double recordsPerSlice, BilledUsage perSecond) {
   /**
    * Runs the model.
    *
@@ -32,6 +34,8 @@ public record TemplatePrediction(int replicas, double recordsPerSlice, BilledUsa
                 () -> new IllegalArgumentException(template + " must set s3_tier = \"on\"."));
     return new TemplatePrediction(
         estimate.fleet().replicas(),
+        (int) (estimate.fleet().gb() * 1024),
+        estimate.load().size().bundleLimit(),
         1 / usage.windowSlices(),
         new BilledUsage(
             0,

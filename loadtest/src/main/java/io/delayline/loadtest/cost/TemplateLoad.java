@@ -16,8 +16,10 @@ record TemplateLoad(
     String template, long perDay, int cancelledPercent, Duration period, Duration preparation) {
   static final TemplateLoad SMALL = small(0);
   static final TemplateLoad SMALL_CANCELLED = small(90);
+
+  /** A replica chooses its stripes by the previous window, so that window needs the full load. */
   static final TemplateLoad PROD =
-      new TemplateLoad("prod", 100_000_000, 0, Duration.ofMinutes(5), Duration.ofMinutes(7));
+      new TemplateLoad("prod", 100_000_000, 0, Duration.ofMinutes(5), Duration.ofMinutes(10));
 
   /**
    * A new replica writes its backlog counts more often for 20 minutes, which shows at this load.

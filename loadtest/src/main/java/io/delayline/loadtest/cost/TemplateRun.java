@@ -58,7 +58,7 @@ final class TemplateRun {
   static Counters count(LocalTestbed testbed, TemplateLoad load) {
     String name = load.template() + load.cancelledPercent();
     TemplatePrediction model = load.prediction();
-    Map<String, String> settings = settings(testbed, name);
+    Map<String, String> settings = settings(testbed, name, model);
     try (var deployment = new TestDeployment(testbed, name, settings, List.of("target"));
         var producer = deployment.systemUnderTest().cluster().producer()) {
       Site site = deployment.site();
@@ -94,17 +94,19 @@ final class TemplateRun {
     }
   }
 
-  /** The settings of both templates that cause AWS calls. */
-  private static Map<String, String> settings(LocalTestbed testbed, String name) {
+  /** The template's memory, and its settings that affect AWS calls. */
+  private static Map<String, String> settings(
+      LocalTestbed testbed, String name, TemplatePrediction model) {
     Map<String, String> settings = new HashMap<>(testbed.inMemoryQueues());
     settings.putAll(testbed.inMemoryTable()); // unlike the emulator, it bills an empty query
     settings.putAll(testbed.world().s3().createBucket(name));
     settings.put("DELAYLINE_CANCEL", "packed");
     settings.put("DELAYLINE_ID_INDEX", "on");
     settings.put("DELAYLINE_BURST_QUEUE", "bursts");
+    settings.put("DELAYLINE_BUNDLE_BYTES", Integer.toString(model.bundleBytes()));
     settings.put(
         "_JAVA_OPTIONS",
-        ImageJvmOptions.forTask(1_024)
+        ImageJvmOptions.forTask(model.taskMib())
             + " -XX:TieredStopAtLevel=4 "
             + ImageJvmOptions.forCompilers());
     return settings;
