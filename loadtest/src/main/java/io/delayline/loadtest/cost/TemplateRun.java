@@ -106,9 +106,11 @@ final class TemplateRun {
     settings.put("DELAYLINE_BUNDLE_BYTES", Integer.toString(model.bundleBytes()));
     settings.put(
         "_JAVA_OPTIONS",
-        ImageJvmOptions.forTask(model.taskMib())
-            + " -XX:TieredStopAtLevel=4 "
-            + ImageJvmOptions.forCompilers());
+        String.join(
+            " ",
+            ImageJvmOptions.forTask(model.taskMib()),
+            ImageJvmOptions.OPTIMIZING_COMPILER,
+            ImageJvmOptions.forCompilers()));
     return settings;
   }
 

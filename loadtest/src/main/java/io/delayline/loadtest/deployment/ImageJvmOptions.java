@@ -11,6 +11,13 @@ import java.util.stream.Stream;
 
 /** The JVM options of the container image, for a relay outside a container. */
 public final class ImageJvmOptions {
+  /**
+   * Gives a local relay the optimizing compiler, which the image has. The local AOT cache must be
+   * off for that: it is trained with the quick compiler, and its profiles keep the hottest methods
+   * on that compiler for good.
+   */
+  public static final String OPTIMIZING_COMPILER = "-XX:TieredStopAtLevel=4 -XX:AOTMode=off";
+
   private static final String HEAP_PERCENTAGE = "-XX:MaxRAMPercentage=";
 
   private ImageJvmOptions() {}

@@ -120,7 +120,8 @@ final class CancelBenchmark {
 
   private String jvmOptions() {
     String jvm =
-        "-XX:AOTMode=off -XX:TieredStopAtLevel=4 -XX:ActiveProcessorCount=1 "
+        ImageJvmOptions.OPTIMIZING_COMPILER
+            + " -XX:ActiveProcessorCount=1 "
             + ImageJvmOptions.forTask(memoryMib)
             + " "
             + ImageJvmOptions.forCompilers();

@@ -2,6 +2,7 @@ package io.delayline.loadtest.suite;
 
 import io.delayline.loadtest.baseline.ServiceBaselines;
 import io.delayline.loadtest.deployment.AwsLatencyProxies;
+import io.delayline.loadtest.deployment.ImageJvmOptions;
 import io.delayline.loadtest.deployment.LocalTestbed;
 import io.delayline.loadtest.workload.DelayDistribution;
 import io.delayline.loadtest.workload.RecordGenerator;
@@ -142,7 +143,7 @@ public record Benchmark(
     }
 
     private static Map<String, String> idLoadSettings(LocalTestbed testbed, int cpus) {
-      String options = "-XX:TieredStopAtLevel=4 -XX:AOTMode=off -Xmx1g -XX:ActiveProcessorCount=";
+      String options = ImageJvmOptions.OPTIMIZING_COMPILER + " -Xmx1g -XX:ActiveProcessorCount=";
       return merge(INDEXED_IN_MEMORY.settings(testbed), Map.of("_JAVA_OPTIONS", options + cpus));
     }
 
