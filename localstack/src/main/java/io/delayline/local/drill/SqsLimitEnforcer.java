@@ -103,9 +103,19 @@ final class SqsLimitEnforcer implements Fault {
     return !message.has(field) || pattern.matcher(message.path(field).asText()).matches();
   }
 
-  /** Uses a loop, because a pattern takes a large share of the proxy's CPU time under load. */
+  /**
+   * Uses a loop, because a pattern or a stream takes a large share of the proxy's CPU time under
+   * load.
+   */
   private static boolean isXmlText(String body) {
-    return !body.isEmpty() && body.codePoints().allMatch(SqsCharacters::isAllowed);
+    for (int i = 0; i < body.length(); ) {
+      int codePoint = body.codePointAt(i);
+      if (!SqsCharacters.isAllowed(codePoint)) {
+        return false;
+      }
+      i += Character.charCount(codePoint);
+    }
+    return !body.isEmpty();
   }
 
   private static int bytes(JsonNode message) {
