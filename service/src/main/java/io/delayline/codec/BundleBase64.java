@@ -29,7 +29,7 @@ public final class BundleBase64 {
   }
 
   /** The maximum number of bytes whose Base64 form fits {@code textBytes}. */
-  static int capacity(int textBytes) {
+  public static int capacity(int textBytes) {
     return textBytes / 4 * 3;
   }
 }

@@ -79,7 +79,7 @@ record RecordSizeModel(int bytes, double left, double leftAlone, int bundleLimit
 
   /** The bytes that a bundle has for its parts. */
   private int capacity() {
-    return bundleLimit / 4 * 3 - 1;
+    return BundleBase64.capacity(bundleLimit) - 1;
   }
 
   /** The number of parts that fit a bundle, given the records per part. */

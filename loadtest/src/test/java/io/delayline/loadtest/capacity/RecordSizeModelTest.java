@@ -72,6 +72,10 @@ class RecordSizeModelTest {
   void rejectsValuesOutsideTheModel() {
     assertThatThrownBy(() -> new RecordSizeModel(17_000_000, 1)).hasMessageContaining("16,777,216");
     assertThatThrownBy(() -> new RecordSizeModel(1_000, 0)).hasMessageContaining("Compression");
+    assertThatThrownBy(() -> new RecordSizeModel(1_000, 1, 1, 1_023))
+        .hasMessageContaining("--bundle-bytes");
+    assertThatThrownBy(() -> new RecordSizeModel(1_000, 1, 1, 1_048_577))
+        .hasMessageContaining("--bundle-bytes");
   }
 
   /**
