@@ -44,16 +44,12 @@ final class FollowerFetching {
   private boolean hasCheckedRack;
   private long recoveredAtNanos;
 
-  FollowerFetching(String rack, ConsumerInternals internals, LongSupplier nanos) {
-    this(rack, internals, nanos, LOG::warn);
-  }
-
   FollowerFetching(
       String rack, ConsumerInternals internals, LongSupplier nanos, Consumer<String> warnings) {
-    this.warnings = warnings;
     this.rack = rack;
     this.internals = internals;
     this.nanos = nanos;
+    this.warnings = warnings;
     this.recoveredAtNanos = nanos.getAsLong();
     LOG.info("Asking Kafka for brokers in rack {}", PrintableText.quoted(rack));
   }

@@ -105,7 +105,7 @@ public final class KafkaMessageSource implements MessageSource {
     this.groupProgress = groupProgress;
     this.groupHasMembers = groupHasMembers;
     this.pacer = new PollPacer(nanos);
-    this.followers = rack.map(name -> new FollowerFetching(name, internals, nanos));
+    this.followers = rack.map(name -> new FollowerFetching(name, internals, nanos, LOG::warn));
     this.topics = List.copyOf(topics);
     this.session = session;
     this.nanos = nanos;

@@ -44,14 +44,15 @@ record WritePathChooser(
       BooleanSupplier mayStart,
       Consumer<Result> callback) {
     Instant now = wall.instant();
-    Instant windowStart = windowStart(marker);
+    Instant windowStart = marker.subject().due().minus(policy.window());
     boolean cannotLinger =
         replacementDue.filter(now.plus(CancelDecider.MIN_WINDOW)::isAfter).isPresent();
     boolean isHeldOpen = limit.holdsBack(marker.shard().second());
     if (CancelDecider.isPastDeadline(marker)
         || (!isHeldOpen && (cannotLinger || !now.isBefore(windowStart)))) {
       callback.accept(Result.WRITE_ALONE);
-    } else if (writesPacks.getAsBoolean() && hasTimeForPack(marker, requestedAt, now)) {
+    } else if (writesPacks.getAsBoolean()
+        && hasTimeForPack(marker, windowStart, requestedAt, now)) {
       packs.write(
           new CancelLogWriter.Write(
               marker,
@@ -76,16 +77,12 @@ record WritePathChooser(
    * a lagging replica keeps packing. The other write paths take one call for each marker, and would
    * increase the lag. If no tick moves the pack in time, readers find it in the log.
    */
-  private boolean hasTimeForPack(CancelMarker marker, Instant requestedAt, Instant now) {
-    Instant windowStart = windowStart(marker);
+  private boolean hasTimeForPack(
+      CancelMarker marker, Instant windowStart, Instant requestedAt, Instant now) {
     Instant marginStart = windowStart.minus(policy.tickPeriod().multipliedBy(MIN_TICKS));
     boolean staysOpen =
         limit.keepsOpen(marker.shard().second()) || now.plus(PACK_WRITE_TIME).isBefore(windowStart);
     return now.isBefore(marginStart) || (requestedAt.isBefore(marginStart) && staysOpen);
-  }
-
-  private Instant windowStart(CancelMarker marker) {
-    return marker.subject().due().minus(policy.window());
   }
 
   /**

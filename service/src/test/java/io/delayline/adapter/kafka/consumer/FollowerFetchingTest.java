@@ -19,7 +19,8 @@ class FollowerFetchingTest {
 
   private long nanos;
   private final FakeConsumerInternals kafka = new FakeConsumerInternals(_ -> 0);
-  private final FollowerFetching fetching = new FollowerFetching("near", kafka, () -> nanos);
+  private final FollowerFetching fetching =
+      new FollowerFetching("near", kafka, () -> nanos, _ -> {});
 
   @Test
   void usesTheLeadersUntilAllFollowersHaveBeenInSyncForAWhile() {
