@@ -30,7 +30,7 @@ settings = {
   # Leave out the targets that you cancel by due time: see docs/capacity.md.
   DELAYLINE_ID_INDEX = "on"
 
-  # Lets one SQS message hold all the records that the S3 tier promotes together for a second: saves SQS requests under load.
+  # Saves SQS requests under load. With records of 1 KB, one SQS message then holds all that the S3 tier promotes together for a second.
   DELAYLINE_BUNDLE_BYTES = "81920"
 
   # The results of cancels: no AWS requests, but a Kafka topic with 8 partitions

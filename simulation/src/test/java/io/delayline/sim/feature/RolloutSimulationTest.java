@@ -190,6 +190,26 @@ class RolloutSimulationTest {
     assertThat(s.env().bucket().puts()).isPositive();
   }
 
+  /**
+   * Follows the same section, and then rolls the setting back. FollowerFetchingIT covers the other
+   * new line, which needs a Kafka cluster.
+   */
+  @Test
+  void copiesTheBundleSizeOfTheProductionTemplate() {
+    Scenario s = running(TIER_ON);
+    s.env().catalog().useRandomValues(1_000);
+    s.stream(6_000, 6, 0.01, () -> 40);
+
+    deploy(s, TIER_ON.with("BUNDLE_BYTES", "81920"));
+    s.run(50);
+    int largest = s.env().queue().bodies().stream().mapToInt(String::length).max().orElseThrow();
+    deploy(s, TIER_ON);
+
+    assertThat(largest).isBetween(61_441, 81_920);
+    assertThat(s.run(115).violations()).isEmpty();
+    assertThat(s.duplicateCount()).isZero();
+  }
+
   /** Returns the time that {@code delayline backlog} shows. */
   private static Instant latestCountedMinute(Scenario s) {
     var minutes = s.env().table().backlog().read(0, Long.MAX_VALUE);
