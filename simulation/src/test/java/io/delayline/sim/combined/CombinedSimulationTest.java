@@ -17,11 +17,17 @@ class CombinedSimulationTest {
   /** After a freeze, a large record needs a slow read. */
   private static final long SLOW_CALL_AFTER_A_FAILOVER = 770_101_637;
 
+  /** A series that starts at once must skip an occurrence whose cancel window has just begun. */
+  private static final long REQUEST_AT_THE_START_OF_THE_WINDOW = 405_013_165;
+
   static LongStream seeds() {
     return Seeds.exploredOr(
         LongStream.concat(
             LongStream.range(0, 100),
-            LongStream.of(WAIT_FOR_A_FAILOVER, SLOW_CALL_AFTER_A_FAILOVER)));
+            LongStream.of(
+                WAIT_FOR_A_FAILOVER,
+                SLOW_CALL_AFTER_A_FAILOVER,
+                REQUEST_AT_THE_START_OF_THE_WINDOW)));
   }
 
   @ParameterizedTest(name = "seed {0}")

@@ -27,7 +27,7 @@ record ReplicaMarkerWriter(
     CancelKey subject = marker.subject();
     Instant now = wall.instant();
     boolean isLate =
-        !now.isBefore(subject.due().minus(policy.window()))
+        hasWindowBegun(subject, now)
             || (marker.isByDueTime() && requested.isAfter(CancelDecider.deadlineOf(subject)));
     if (isLate && !limit.holdsBack(marker.shard().second())) {
       closeDueSecond(subject, now);
@@ -65,16 +65,24 @@ record ReplicaMarkerWriter(
   }
 
   /**
+   * Returns whether the cancel window has begun for all messages of the due second. Until then the
+   * watermark decides, because a refusal would have to wait, and would delay a replacement.
+   */
+  private boolean hasWindowBegun(CancelKey subject, Instant now) {
+    Instant endOfSecond = Instant.ofEpochSecond(subject.due().getEpochSecond() + 1);
+    return !now.isBefore(endOfSecond.minus(policy.window()));
+  }
+
+  /**
    * Closes the message's second, because "too late" is final only when no other replica can cancel
    * the message. Fails until the cancel window has begun for the whole second.
    */
   private void closeDueSecond(CancelKey subject, Instant now) {
-    long second = subject.due().getEpochSecond();
-    if (now.isBefore(Instant.ofEpochSecond(second + 1).minus(policy.window()))) {
+    if (!hasWindowBegun(subject, now)) {
       throw new ServiceUnavailableException(
           "other messages due in the same second can still be cancelled; this normal wait ends"
-              + " within a second");
+              + " when their cancel window begins");
     }
-    watermark.close(second);
+    watermark.close(subject.due().getEpochSecond());
   }
 }
