@@ -31,19 +31,16 @@ final class CapacitySummary {
                     .formatted(
                         usd(bills.month()),
                         usd(bills.month() - bills.network()),
-                        usd(bills.monthWithTtl())))
-            .row(
-                "",
-                "requests per million records: %s USD if due within 15 min, %s if later"
-                    .formatted(usd(bills.shortPath()), usd(bills.longPath())))
-            .row(
-                "runs on",
-                "%s of %s vCPU and %s GB, %s"
-                    .formatted(
-                        count(plan.replicas(), "task"),
-                        number(fleet.vcpu()),
-                        number(fleet.gb()),
-                        count(plan.shards(), "shard")));
+                        usd(bills.monthWithTtl())));
+    add("", requestPrices(capacity), table);
+    table.row(
+        "runs on",
+        "%s of %s vCPU and %s GB, %s"
+            .formatted(
+                count(plan.replicas(), "task"),
+                number(fleet.vcpu()),
+                number(fleet.gb()),
+                count(plan.shards(), "shard")));
     if (capacity.load().cancelsPerSecond() > 0) {
       table.row(
           "cancels",
@@ -60,10 +57,25 @@ final class CapacitySummary {
     return title(capacity) + "\n\n" + table;
   }
 
+  /** The model has no price for a delay that the load lacks. */
+  private static List<String> requestPrices(CapacityEstimate capacity) {
+    List<String> lines = new ArrayList<>();
+    String format = "requests: %s USD per million records that are due %s 15 min";
+    if (capacity.load().queuedPerSecond() > 0) {
+      lines.add(format.formatted(usd(capacity.usd().shortPath()), "within"));
+    }
+    if (capacity.load().parkedPerSecond() > 0) {
+      lines.add(format.formatted(usd(capacity.usd().longPath()), "in over"));
+    }
+    return lines;
+  }
+
   private static List<String> cheapest(ConfigurationRecommendation cheapest) {
     List<String> lines = new ArrayList<>(cheapest.settings());
     lines.addFirst(
-        usd(cheapest.month()) + " USD per month with" + (lines.isEmpty() ? " the defaults" : ":"));
+        usd(cheapest.month())
+            + " USD per month with the defaults for storage and endpoints"
+            + (lines.isEmpty() ? "" : ", except:"));
     return lines;
   }
 

@@ -1,9 +1,12 @@
 package io.delayline.loadtest.capacity;
 
+import io.delayline.model.PrintableText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -45,39 +48,39 @@ final class TerraformVariables {
   }
 
   private Map<String, String> options() {
-    boolean s3 = is("s3_tier", "on");
-    boolean alarmsOnly = is("monitoring", "alarms");
+    boolean s3 = choice("s3_tier", "off", "read", "on").equals("on");
+    boolean alarmsOnly = choice("monitoring", "full", "alarms").equals("alarms");
     Map<String, Object> options = new HashMap<>();
     options.put("--vcpu", number("cpu", 1024) / UNITS_PER_VCPU);
     options.put("--gb", number("memory", 2048) / MIB_PER_GB);
-    options.put("--x86", is("architecture", "X86_64"));
+    options.put("--x86", choice("architecture", "ARM64", "X86_64").equals("X86_64"));
     options.put(
         "--min-tasks", find("^\\s*tasks\\s*=\\s*\\{[^}]*\\bmin\"?\\s*[=:]\\s*(\\d+)").orElse("2"));
     options.put("--s3", s3);
-    options.put("--burst-queue", is("burst_queue", "on"));
-    options.put("--provisioned", is("table_provisioned", "{"));
-    options.put("--cancel-mode", is("\"?DELAYLINE_CANCEL\"?", "packed") ? "packed" : "on");
+    options.put("--burst-queue", choice("burst_queue", "off", "drain", "on").equals("on"));
+    options.put("--provisioned", isObject("table_provisioned"));
+    options.put("--cancel-mode", cancelMode());
     options.put("--route", route());
-    options.put("--own-zone", is("fetch_from_own_zone", "true"));
+    options.put("--own-zone", isTrue("fetch_from_own_zone"));
     options.put("--metrics", alarmsOnly ? ALARM_ONLY_METRICS : ALL_METRICS);
     options.put("--alarms", s3 ? ALARM_METRICS : ALARM_METRICS - 1);
     options.put("--dashboards", alarmsOnly ? 0 : 1);
     value("queue_message_bytes").ifPresent(bytes -> options.put("--queue-message-bytes", bytes));
-    value("\"?DELAYLINE_BUNDLE_BYTES\"?").ifPresent(bytes -> options.put("--bundle-bytes", bytes));
+    value("DELAYLINE_BUNDLE_BYTES").ifPresent(bytes -> options.put("--bundle-bytes", bytes));
     Map<String, String> texts = new HashMap<>();
     options.forEach((name, value) -> texts.put(name, value.toString()));
     return texts;
   }
 
   private NetworkRoute route() {
-    if (is("assign_public_ip", "true")) {
+    if (isTrue("assign_public_ip")) {
       return NetworkRoute.PUBLIC;
     }
     // A file that creates only the SQS endpoint presumably has gateway endpoints in its VPC.
-    if (is("sqs_endpoint", "true")) {
+    if (isTrue("sqs_endpoint")) {
       return NetworkRoute.ENDPOINTS;
     }
-    return is("gateway_endpoints", "{") ? NetworkRoute.GATEWAY : NetworkRoute.NAT;
+    return isObject("gateway_endpoints") ? NetworkRoute.GATEWAY : NetworkRoute.NAT;
   }
 
   private int number(String variable, int byDefault) {
@@ -89,13 +92,42 @@ final class TerraformVariables {
     return Integer.parseInt(value);
   }
 
-  private boolean is(String variable, String expected) {
-    return value(variable).filter(expected::equals).isPresent();
+  /** The relay ignores the case of this setting. Only packs change the model. */
+  private String cancelMode() {
+    String setting = "DELAYLINE_CANCEL";
+    String mode = value(setting).orElse("off").toLowerCase(Locale.ROOT);
+    requireOneOf(setting, mode, List.of("off", "obey", "on", "packed"));
+    return mode.equals("packed") ? mode : "on";
+  }
+
+  /**
+   * @param allowed the values that the module accepts, with its default first
+   */
+  private String choice(String variable, String... allowed) {
+    String value = value(variable).filter(text -> !text.equals("null")).orElse(allowed[0]);
+    requireOneOf(variable, value, List.of(allowed));
+    return value;
+  }
+
+  private static void requireOneOf(String variable, String value, List<String> allowed) {
+    if (!allowed.contains(value)) {
+      throw new IllegalArgumentException(
+          "%s in --tfvars is %s. Write %s."
+              .formatted(variable, PrintableText.quoted(value), String.join(" or ", allowed)));
+    }
+  }
+
+  private boolean isTrue(String variable) {
+    return choice(variable, "false", "true").equals("true");
+  }
+
+  private boolean isObject(String variable) {
+    return value(variable).filter("{"::equals).isPresent();
   }
 
   /** The value without quotes, or the opening brace of an object. */
   private Optional<String> value(String variable) {
-    return find("^\\s*" + variable + "\\s*=\\s*\"?(\\{|[^\"\\s]+)");
+    return find("^\\s*\"?" + variable + "\"?\\s*=\\s*\"?(\\{|[^\"\\s]+)");
   }
 
   private Optional<String> find(String regex) {

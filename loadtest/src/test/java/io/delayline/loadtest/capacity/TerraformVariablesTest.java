@@ -146,6 +146,42 @@ class TerraformVariablesTest {
     assertThat(out.toString()).contains("cpu in --tfvars is 'large'");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "s3_tier, onn, off or read or on",
+    "burst_queue, true, off or drain or on",
+    "monitoring, alarm, full or alarms",
+    "architecture, x86_64, ARM64 or X86_64",
+    "fetch_from_own_zone, on, false or true",
+    "assign_public_ip, yes, false or true",
+    "sqs_endpoint, on, false or true",
+    "DELAYLINE_CANCEL, pack, off or obey or on or packed"
+  })
+  void misspelledValueIsNotPricedAsTheDefault(String variable, String value, String allowed)
+      throws IOException {
+    Path file = write("%s = \"%s\"".formatted(variable, value));
+
+    assertThat(run(file, IDLE)).isEqualTo(CommandLine.ExitCode.USAGE);
+    assertThat(out.toString())
+        .contains("%s in --tfvars is '%s'. Write %s.".formatted(variable, value, allowed));
+  }
+
+  @Test
+  void acceptsWhatTheModuleAndTheRelayAccept() throws IOException {
+    Path file = write("s3_tier = null\nsettings = {\n  \"DELAYLINE_CANCEL\" = \"PACKED\"\n}");
+    JsonNode setup = estimate(file, IDLE).get("setup");
+
+    assertThat(setup.get("s3").asBoolean()).isFalse();
+    assertThat(setup.get("packed").asBoolean()).isTrue();
+  }
+
+  @Test
+  void reportGivesNoPriceForDelaysThatTheLoadLacks() {
+    assertThat(run(TEMPLATES.resolve("small.tfvars"), "--queued 0 --per-day 1000000")).isZero();
+
+    assertThat(out.toString()).contains("due in over 15 min").doesNotContain("are due within 15");
+  }
+
   private Path write(String text) throws IOException {
     return Files.writeString(directory.resolve("test.tfvars"), text);
   }
