@@ -28,6 +28,7 @@ public final class CancellationService {
       RandomGenerator random,
       MeterRegistry registry,
       CancelPolicy policy,
+      CancelCutoff cutoff,
       WatermarkLimit limit,
       BooleanSupplier writesPacks,
       CancelReporter reporter) {
@@ -61,7 +62,7 @@ public final class CancellationService {
             limit,
             wall,
             policy);
-    var writer = new ReplicaMarkerWriter(store, watermark, limit, reads, wall, policy);
+    var writer = new ReplicaMarkerWriter(store, watermark, limit, reads, wall, policy, cutoff);
     this.handler =
         new CancelHandler(
             new CancelDecider(store, writer, paths),

@@ -19,7 +19,8 @@ record ReplicaMarkerWriter(
     WatermarkLimit limit,
     MarkerReadScheduler reads,
     InstantSource wall,
-    CancelPolicy policy)
+    CancelPolicy policy,
+    CancelCutoff cutoff)
     implements MarkerWriter {
 
   @Override
@@ -27,7 +28,7 @@ record ReplicaMarkerWriter(
     CancelKey subject = marker.subject();
     Instant now = wall.instant();
     boolean isLate =
-        hasWindowBegun(subject, now)
+        cutoff.hasPassed(subject.due(), policy.window(), now)
             || (marker.isByDueTime() && requested.isAfter(CancelDecider.deadlineOf(subject)));
     if (isLate && !limit.holdsBack(marker.shard().second())) {
       closeDueSecond(subject, now);
@@ -65,20 +66,11 @@ record ReplicaMarkerWriter(
   }
 
   /**
-   * Returns whether the cancel window has begun for all messages of the due second. Until then the
-   * watermark decides, because a refusal would have to wait, and would delay a replacement.
-   */
-  private boolean hasWindowBegun(CancelKey subject, Instant now) {
-    Instant endOfSecond = Instant.ofEpochSecond(subject.due().getEpochSecond() + 1);
-    return !now.isBefore(endOfSecond.minus(policy.window()));
-  }
-
-  /**
    * Closes the message's second, because "too late" is final only when no other replica can cancel
    * the message. Fails until the cancel window has begun for the whole second.
    */
   private void closeDueSecond(CancelKey subject, Instant now) {
-    if (!hasWindowBegun(subject, now)) {
+    if (!CancelCutoff.WHOLE_SECOND.hasPassed(subject.due(), policy.window(), now)) {
       throw new ServiceUnavailableException(
           "other messages due in the same second can still be cancelled; this normal wait ends"
               + " when their cancel window begins");
