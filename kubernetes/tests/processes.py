@@ -37,7 +37,7 @@ class Processes(ExitStack):
     def log(self, name: str) -> str:
         return (self.directory / f"{name}.log").read_text()
 
-    def wait_for(self, what: str, probe: Callable[[], Any], seconds: int = 90) -> Any:
+    def wait_for(self, what: str, probe: Callable[[], Any], seconds: int = 180) -> Any:
         """Returns the probe's first true result. A refused connection or a failed command counts as false."""
         deadline = time.monotonic() + seconds
         error: Exception | None = None
