@@ -1,7 +1,6 @@
 package io.delayline.app;
 
 import io.delayline.config.Config;
-import io.delayline.feature.requests.cancel.CancelCutoff;
 import io.delayline.feature.requests.cancel.CancelExecutors;
 import io.delayline.feature.requests.cancel.CancelHandler;
 import io.delayline.feature.requests.cancel.CancelReporter;
@@ -55,16 +54,20 @@ public record CancellationWiring(
   }
 
   /**
-   * Builds the classes that decide cancels and check messages.
+   * Builds the classes that decide cancels by the clock, and check messages.
    *
    * @param allReplicasPack whether every replica reads packs at the moment
-   * @param limit holds seconds open while intake lags
    */
   public CancellationService newService(
+      ClockSkewMonitor clock, RandomGenerator random, BooleanSupplier allReplicasPack) {
+    return newService(clock, random, allReplicasPack, WatermarkLimit.none());
+  }
+
+  /** Like the other {@code newService}, for a replica whose intake can lag. */
+  CancellationService newService(
       ClockSkewMonitor clock,
       RandomGenerator random,
       BooleanSupplier allReplicasPack,
-      CancelCutoff cutoff,
       WatermarkLimit limit) {
     boolean packs = config.cancellation().mode() == Config.CancelMode.PACKED;
     return new CancellationService(
@@ -75,7 +78,6 @@ public record CancellationWiring(
         random,
         registry,
         config.cancelPolicy(),
-        cutoff,
         limit,
         () -> packs && allReplicasPack.getAsBoolean(),
         reporter);

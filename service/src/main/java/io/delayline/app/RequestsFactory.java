@@ -2,7 +2,6 @@ package io.delayline.app;
 
 import io.delayline.config.Config;
 import io.delayline.feature.backlog.BacklogCounter;
-import io.delayline.feature.requests.cancel.CancelCutoff;
 import io.delayline.feature.requests.cancel.CancelExecutors;
 import io.delayline.feature.requests.cancel.CancelReporter;
 import io.delayline.feature.requests.cancel.CancellationCheck;
@@ -77,11 +76,7 @@ final class RequestsFactory {
         .gauge(MeterNames.CANCEL_WAIT, limit, each -> (double) each.waited().toSeconds());
     service =
         wiring.newService(
-            context.clock(),
-            host.random(),
-            context.ports().source()::allMembersPack,
-            CancelCutoff.WHOLE_SECOND,
-            limit);
+            context.clock(), host.random(), context.ports().source()::allMembersPack, limit);
     context.lifecycle().addProblemCheck(reporter::problem);
     context.lifecycle().addProblemCheck(reporter.uncertainOrder()::problem);
     context.lifecycle().addProblemCheck(service.log()::problem);

@@ -7,11 +7,9 @@ import io.delayline.config.Config;
 import io.delayline.feature.events.EventPublisher;
 import io.delayline.feature.events.LifecycleEventRecorder;
 import io.delayline.feature.purge.InMemoryPurgeStore;
-import io.delayline.feature.requests.cancel.CancelCutoff;
 import io.delayline.feature.requests.cancel.CancelReporter;
 import io.delayline.feature.requests.cancel.CancellationService;
 import io.delayline.feature.requests.cancel.TopicLogTracker;
-import io.delayline.feature.requests.cancel.WatermarkLimit;
 import io.delayline.feature.requests.intake.RequestSteps;
 import io.delayline.feature.requests.marker.InMemoryMarkerStore;
 import io.delayline.feature.requests.series.InMemoryIdIndexStore;
@@ -111,8 +109,7 @@ final class ReplicaComponents {
             InstantSource.fixed(Instant.EPOCH), () -> 0, config.cancelPolicy().maxClockSkew());
     cancellation =
         CancellationWiring.onCallingThread(config, markers, index, cancelClock, registry, reporter)
-            .newService(
-                trustedClock, new Random(), () -> false, CancelCutoff.EXACT, WatermarkLimit.none());
+            .newService(trustedClock, new Random(), () -> false);
     requests =
         new RequestSteps(
             cancellation.handler(), wiring.newIndexer(cancellation.handler()), Optional.empty());

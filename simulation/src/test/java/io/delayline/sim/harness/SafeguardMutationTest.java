@@ -170,7 +170,7 @@ class SafeguardMutationTest {
   void detectsPacksThatIgnoreTheClosing() {
     ScenarioAssertions.assertDetected(
         Safeguard.CANCEL_WATERMARK,
-        new CancelLogSimulationTest()::toleratesAPackThatFollowsTheDelivery,
+        new CancelLogSimulationTest()::toleratesAFreezeBeforeTheWrite,
         "cancel result");
     ScenarioAssertions.assertDetected(
         Safeguard.CONDITIONAL_DECISION,

@@ -28,7 +28,6 @@ public final class CancellationService {
       RandomGenerator random,
       MeterRegistry registry,
       CancelPolicy policy,
-      CancelCutoff cutoff,
       WatermarkLimit limit,
       BooleanSupplier writesPacks,
       CancelReporter reporter) {
@@ -62,7 +61,7 @@ public final class CancellationService {
             limit,
             wall,
             policy);
-    var writer = new ReplicaMarkerWriter(store, watermark, limit, reads, wall, policy, cutoff);
+    var writer = new ReplicaMarkerWriter(store, watermark, limit, reads, wall, policy);
     this.handler =
         new CancelHandler(
             new CancelDecider(store, writer, paths),

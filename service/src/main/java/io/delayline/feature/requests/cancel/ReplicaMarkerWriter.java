@@ -19,8 +19,7 @@ record ReplicaMarkerWriter(
     WatermarkLimit limit,
     MarkerReadScheduler reads,
     InstantSource wall,
-    CancelPolicy policy,
-    CancelCutoff cutoff)
+    CancelPolicy policy)
     implements MarkerWriter {
 
   @Override
@@ -28,7 +27,7 @@ record ReplicaMarkerWriter(
     CancelKey subject = marker.subject();
     Instant now = wall.instant();
     boolean isLate =
-        cutoff.hasPassed(subject.due(), policy.window(), now)
+        !now.isBefore(subject.due().minus(policy.window()))
             || (marker.isByDueTime() && requested.isAfter(CancelDecider.deadlineOf(subject)));
     if (isLate && !limit.holdsBack(marker.shard().second())) {
       closeDueSecond(subject, now);
@@ -70,11 +69,12 @@ record ReplicaMarkerWriter(
    * the message. Fails until the cancel window has begun for the whole second.
    */
   private void closeDueSecond(CancelKey subject, Instant now) {
-    if (!CancelCutoff.WHOLE_SECOND.hasPassed(subject.due(), policy.window(), now)) {
+    long second = subject.due().getEpochSecond();
+    if (now.isBefore(Instant.ofEpochSecond(second + 1).minus(policy.window()))) {
       throw new ServiceUnavailableException(
           "other messages due in the same second can still be cancelled; this normal wait ends"
-              + " when their cancel window begins");
+              + " within a second");
     }
-    watermark.close(subject.due().getEpochSecond());
+    watermark.close(second);
   }
 }

@@ -73,26 +73,12 @@ class CancelDeciderTest {
         .isEqualTo(CancellationCheck.CANCELLED);
   }
 
-  /** A refusal would have to wait for the other messages, and so would a replacement. */
-  @Test
-  void cancelsWithoutWaitingWhileOtherMessagesOfTheSecondCanBeCancelled() {
-    advanceTo(DUE.minus(CancellationFixture.WINDOW).plusMillis(499));
-    assertThat(fixture.cancel(message)).isEqualTo(SendOutcome.ACKNOWLEDGED);
-    assertResult(EventType.CANCELLED);
-  }
-
-  @Test
-  void reportsTooLateWithoutWaitingIfAFastReplicaHasClosedTheSecond() {
-    advanceTo(DUE.minus(CancellationFixture.WINDOW));
-    fixture.store.raiseWatermark(DUE.getEpochSecond() + 1);
-    assertThat(fixture.cancel(message)).isEqualTo(SendOutcome.ACKNOWLEDGED);
-    assertResult(EventType.TOO_LATE);
-  }
-
   /** A second closes only once the cancel window has begun for all its messages. */
   @Test
   void reportsTooLateWithinWindowWithoutMarker() {
-    advanceTo(DUE.minus(CancellationFixture.WINDOW).plusMillis(500));
+    advanceTo(DUE.minus(CancellationFixture.WINDOW));
+    assertThat(fixture.cancel(message)).isInstanceOf(SendOutcome.Retriable.class);
+    clock.advance(Duration.ofMillis(500));
     assertThat(fixture.cancel(message)).isEqualTo(SendOutcome.ACKNOWLEDGED);
     assertThat(fixture.store.all()).isEmpty();
     assertResult(EventType.TOO_LATE);

@@ -95,7 +95,6 @@ public final class CancellationFixture {
         registry,
         new CancelPolicy(
             WINDOW, Duration.ofSeconds(2), Duration.ofDays(22), Duration.ofMinutes(1), limits),
-        CancelCutoff.WHOLE_SECOND,
         limit,
         () -> writesPacks,
         reporters.getLast());

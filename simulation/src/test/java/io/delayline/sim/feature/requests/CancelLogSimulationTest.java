@@ -126,31 +126,18 @@ public class CancelLogSimulationTest {
 
   /** The pack reaches the log after the other replicas have closed its earliest seconds. */
   @ScenarioTest
-  void toleratesAFreezeBeforeTheWrite(ScenarioRun run) {
-    run.assertNoViolations(violationsWithFreezes(run.scenario(SETUP), RemoteOperation.PUT_MARKER));
-  }
-
-  /**
-   * The replica that takes over cannot write its markers before the clock closes their seconds. The
-   * messages are therefore delivered before the frozen replica writes its pack.
-   */
-  @ScenarioTest
-  public void toleratesAPackThatFollowsTheDelivery(ScenarioRun run) {
-    Scenario s = run.scenario(SETUP.with("CANCEL_MAX_WAIT", "0s"));
-    for (int at = 10; at < 330; at += 40) {
-      s.failCalls(at + 6, at + 16, RemoteOperation.PUT_MARKER, CallFault.THROTTLE, 1);
-    }
-    run.assertNoViolations(violationsWithFreezes(s, RemoteOperation.PUT_MARKER));
+  public void toleratesAFreezeBeforeTheWrite(ScenarioRun run) {
+    run.assertNoViolations(violationsWithFreezes(run, RemoteOperation.PUT_MARKER));
   }
 
   /** The other replicas find the pack undecided when they close its earliest second. */
   @ScenarioTest
   public void toleratesAFreezeBeforeTheDecision(ScenarioRun run) {
-    run.assertNoViolations(
-        violationsWithFreezes(run.scenario(SETUP), RemoteOperation.DECIDE_MARKER));
+    run.assertNoViolations(violationsWithFreezes(run, RemoteOperation.DECIDE_MARKER));
   }
 
-  private static List<String> violationsWithFreezes(Scenario s, RemoteOperation before) {
+  private static List<String> violationsWithFreezes(ScenarioRun run, RemoteOperation before) {
+    Scenario s = run.scenario(SETUP);
     for (int at = 10; at < 330; at += 40) {
       s.on(
           at,
