@@ -1,5 +1,8 @@
 package io.delayline.model;
 
+import java.time.Duration;
+import java.util.Optional;
+
 /**
  * The result of sending one entry to Kafka, SQS or DynamoDB. Unless it is {@link Settled}, the
  * sender remains responsible for the entry.
@@ -25,8 +28,14 @@ public sealed interface SendOutcome {
    * @param cause a description for logs
    * @param unknown whether the send may have taken effect, as after a timeout or a broken
    *     connection; a retry can then create a duplicate
+   * @param retryAfter the remaining time of a {@link ShortWaitException}
    */
-  record Retriable(String cause, boolean unknown) implements SendOutcome {}
+  record Retriable(String cause, boolean unknown, Optional<Duration> retryAfter)
+      implements SendOutcome {
+    public Retriable(String cause, boolean unknown) {
+      this(cause, unknown, Optional.empty());
+    }
+  }
 
   /** A failure that no retry can fix. The entry is dead-lettered with this rejection. */
   record PermanentFailure(Rejection rejection) implements SendOutcome {}
@@ -36,6 +45,13 @@ public sealed interface SendOutcome {
   /** Returns a retriable failure that certainly had no effect. */
   static Retriable notApplied(String cause) {
     return new Retriable(cause, false);
+  }
+
+  /** Like {@link #notApplied(String)}, for work that has thrown an exception. */
+  static Retriable notApplied(RuntimeException cause) {
+    Optional<Duration> retryAfter =
+        cause instanceof ShortWaitException wait ? Optional.of(wait.remaining()) : Optional.empty();
+    return new Retriable(String.valueOf(cause.getMessage()), false, retryAfter);
   }
 
   /** Returns a retriable failure that may have taken effect. */

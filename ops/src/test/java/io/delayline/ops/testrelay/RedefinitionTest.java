@@ -57,6 +57,7 @@ class RedefinitionTest {
     "15:00, 07:00",
     "15:00, 07:00 07:00 08:00 12:00 12:00",
     "15:00, 08:59:49",
+    "15:00, 08:59:50",
     "15:00, 08:59:52",
     "15:00, 08:59:52 08:59:58 09:00",
     "08:00, 07:30",
@@ -85,11 +86,12 @@ class RedefinitionTest {
     assertThat(deliveries()).containsExactly(at(movedTo));
   }
 
-  @Test
-  void aMoveThatWasTooLateLeavesTheOccurrence() {
+  @ParameterizedTest
+  @CsvSource({"08:59:52, 08:59:54", "08:59:50, 08:59:50"})
+  void aMoveThatWasTooLateLeavesTheOccurrence(String moved, String defined) {
     send("06:00", DAILY);
-    move("08:59:52", "09:00", "15:00");
-    send("08:59:54", DAILY);
+    move(moved, "09:00", "15:00");
+    send(defined, DAILY);
 
     assertThat(deliveries()).containsExactly(at("09:00"), at("15:00"));
   }

@@ -3,6 +3,7 @@ package io.delayline.relay.intake;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.SourceRecord;
 import io.delayline.relay.headers.DecodedRecord;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -58,5 +59,10 @@ record InFlightStepContext(
   @Override
   public void retry() {
     outcomes.retry(record);
+  }
+
+  @Override
+  public void retryAfter(Duration delay) {
+    outcomes.retryAfter(record, delay);
   }
 }

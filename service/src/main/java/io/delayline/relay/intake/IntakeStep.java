@@ -2,6 +2,7 @@ package io.delayline.relay.intake;
 
 import io.delayline.model.SourceRecord;
 import io.delayline.relay.headers.DecodedRecord;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -59,5 +60,10 @@ public interface IntakeStep {
 
     /** Starts the step again after a backoff. */
     void retry();
+
+    /** Like {@link #retry}, for a step that knows how long it must wait. */
+    default void retryAfter(Duration delay) {
+      retry();
+    }
   }
 }

@@ -101,14 +101,14 @@ public final class CancelHandler {
 
   private void decide(CancelRequest cancel, Consumer<SendOutcome> onResult, Runnable onEventDone) {
     Optional<LifecycleEvent> result = Optional.empty();
-    String cause = "the cancel was aborted by an unexpected error";
+    SendOutcome failure = SendOutcome.notApplied("the cancel was aborted by an unexpected error");
     try {
       result = Optional.of(event(cancel, decider.cancel(cancel.subject(), cancel.position())));
     } catch (RuntimeException e) {
-      cause = String.valueOf(e.getMessage());
+      failure = SendOutcome.notApplied(e);
     } finally { // Report the outcome even after an Error.
       if (result.isEmpty()) {
-        onResult.accept(SendOutcome.notApplied(cause));
+        onResult.accept(failure);
       }
     }
     result.ifPresent(event -> {

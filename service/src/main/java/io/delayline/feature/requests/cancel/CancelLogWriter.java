@@ -95,7 +95,7 @@ final class CancelLogWriter extends LingeringBatcher<CancelLogWriter.Write, Canc
               ? SendOutcome.ACKNOWLEDGED
               : SendOutcome.notApplied("the pack of cancel markers did not take effect");
     } catch (ServiceUnavailableException e) {
-      outcome = SendOutcome.notApplied(String.valueOf(e.getMessage()));
+      outcome = SendOutcome.notApplied(e);
     }
     return Collections.nCopies(markers.size(), outcome);
   }

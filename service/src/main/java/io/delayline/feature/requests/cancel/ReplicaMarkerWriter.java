@@ -5,6 +5,8 @@ import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.MarkerState;
 import io.delayline.feature.requests.marker.MarkerStore;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.model.ShortWaitException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 
@@ -70,10 +72,16 @@ record ReplicaMarkerWriter(
    */
   private void closeDueSecond(CancelKey subject, Instant now) {
     long second = subject.due().getEpochSecond();
-    if (now.isBefore(Instant.ofEpochSecond(second + 1).minus(policy.window()))) {
-      throw new ServiceUnavailableException(
+    Duration remaining =
+        Duration.between(now, Instant.ofEpochSecond(second + 1).minus(policy.window()));
+    if (remaining.isPositive()) {
+      String cause =
           "other messages due in the same second can still be cancelled; this normal wait ends"
-              + " within a second");
+              + " when their cancel window begins";
+      // Only a request with a timestamp in the future waits longer.
+      throw remaining.compareTo(Duration.ofSeconds(1)) <= 0
+          ? new ShortWaitException(cause, remaining)
+          : new ServiceUnavailableException(cause);
     }
     watermark.close(second);
   }

@@ -7,6 +7,9 @@ import java.util.function.Consumer;
 
 /** One attempt to complete an {@link IndexOperation}. It fails if any of its steps fails. */
 final class IndexAttempt {
+  private static final SendOutcome ABORTED =
+      SendOutcome.notApplied("the id index update was aborted by an unexpected error");
+
   private final IndexOperation operation;
   private final Instant deadline;
   private final BooleanSupplier mayStart;
@@ -42,16 +45,16 @@ final class IndexAttempt {
 
   /** Runs a step and records its failure. */
   void run(Runnable step) {
-    String cause = "the id index update was aborted by an unexpected error";
+    SendOutcome failure = ABORTED;
     boolean succeeded = false;
     try {
       step.run();
       succeeded = true;
     } catch (RuntimeException e) {
-      cause = String.valueOf(e.getMessage());
+      failure = SendOutcome.notApplied(e);
     } finally { // Record the failure even after an Error.
       if (!succeeded) {
-        fail(cause);
+        outcome = failure;
       }
     }
   }

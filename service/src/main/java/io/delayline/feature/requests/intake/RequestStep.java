@@ -115,15 +115,24 @@ final class RequestStep implements IntakeStep {
       operation = null;
       record.proceed(indexed.next());
     } else {
-      onIndexFailure();
+      onIndexFailure(outcome);
     }
   }
 
   /** Evicts only after a failure: in a mere burst, back-pressure is cheaper than refetching. */
-  private void onIndexFailure() {
+  private void onIndexFailure(SendOutcome failure) {
     record.markStalled();
     record.allowEviction();
-    record.retry();
+    retry(failure);
+  }
+
+  /** A backoff could double a short wait, and make a replacement or a new series late. */
+  private void retry(SendOutcome failure) {
+    if (failure instanceof SendOutcome.Retriable(_, _, var wait) && wait.isPresent()) {
+      record.retryAfter(wait.get());
+    } else {
+      record.retry();
+    }
   }
 
   private void cancel(CancelRequest request) {
@@ -149,7 +158,7 @@ final class RequestStep implements IntakeStep {
     if (isDecided) {
       record.proceed(record.decoded().messageToDeliver().map(DecodedRecord.Accepted::new));
     } else {
-      record.retry();
+      retry(outcome);
     }
   }
 
@@ -170,7 +179,7 @@ final class RequestStep implements IntakeStep {
                 isDefinitionStored = true;
                 record.proceed(Optional.of(record.decoded()));
               } else {
-                onIndexFailure();
+                onIndexFailure(outcome);
               }
             });
   }

@@ -47,7 +47,7 @@ public record DefinitionWriter(SeriesStore store, BoundedExecutor executor, Inst
       store.putDefinition(first);
       return SendOutcome.ACKNOWLEDGED;
     } catch (ServiceUnavailableException e) {
-      return SendOutcome.notApplied(String.valueOf(e.getMessage()));
+      return SendOutcome.notApplied(e);
     }
   }
 }

@@ -278,7 +278,7 @@ public final class OccurrenceHandler {
                 try {
                   call.accept(once);
                 } catch (ServiceUnavailableException e) {
-                  once.accept(SendOutcome.notApplied(String.valueOf(e.getMessage())));
+                  once.accept(SendOutcome.notApplied(e));
                 }
               });
             }));

@@ -10,6 +10,7 @@ import io.delayline.feature.requests.index.IndexOrder;
 import io.delayline.feature.requests.index.MessageCancel;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.model.MessageId;
+import io.delayline.model.ShortWaitException;
 import io.delayline.relay.payload.PayloadWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -105,13 +106,22 @@ final class SeriesDecisions {
   private Optional<LifecycleEvent> skipNow(IndexEntry definition, IndexEntry moved) {
     Instant due = moved.movedFrom().orElseThrow();
     var occurrence = new CancelKey(entry.key().topic(), new MessageId(entry.key().delayId(), due));
-    if (!decider.cancelMessage(occurrence, definition.position(), definition.position())
-        && decider.cancelMessage(occurrence, moved.position(), moved.position())) {
-      // The move was in time, but the marker for this definition is too late.
+    if (needsLateMarker(occurrence, definition, moved)) {
       Instant expiresAt = due.plus(retention).plus(PayloadWriter.EXTRA_RETENTION);
       decider.extendToDefinition(occurrence, definition.position(), expiresAt);
     }
     return Optional.empty();
+  }
+
+  /** Tries to write the definition's marker in time, and returns whether it must be added late. */
+  private boolean needsLateMarker(CancelKey occurrence, IndexEntry definition, IndexEntry moved) {
+    try {
+      return !decider.cancelMessage(occurrence, definition.position(), definition.position())
+          && decider.cancelMessage(occurrence, moved.position(), moved.position());
+    } catch (ShortWaitException e) {
+      // The wait would delay the series. A replica ignores the marker if the move is too late.
+      return true;
+    }
   }
 
   /** Makes this series start after its predecessors' claims. */

@@ -73,6 +73,23 @@ class CancelDeciderTest {
         .isEqualTo(CancellationCheck.CANCELLED);
   }
 
+  @Test
+  void namesTheWaitUntilItCanRefuse() {
+    advanceTo(DUE.minus(CancellationFixture.WINDOW).plusMillis(100));
+    assertThat(fixture.cancel(message))
+        .isInstanceOfSatisfying(
+            SendOutcome.Retriable.class,
+            failure -> assertThat(failure.retryAfter()).contains(Duration.ofMillis(400)));
+  }
+
+  /** Intake would keep the record of a revoked partition in memory for the whole wait. */
+  @Test
+  void leavesALongWaitToTheBackoff() {
+    assertThat(fixture.cancel(message, DUE.minusSeconds(1)))
+        .isInstanceOfSatisfying(
+            SendOutcome.Retriable.class, failure -> assertThat(failure.retryAfter()).isEmpty());
+  }
+
   /** A second closes only once the cancel window has begun for all its messages. */
   @Test
   void reportsTooLateWithinWindowWithoutMarker() {

@@ -171,6 +171,19 @@ class RequestOrderTest {
     assertThat(cancelledIn(history, replica)).containsExactly(1, 2);
   }
 
+  /** A retry would delay the first occurrence of the definition. */
+  @Test
+  void aDefinitionSkipsAnOccurrenceAtTheStartOfItsCancelWindowWithoutARetry() {
+    List<IndexEntry> history = history("AmA");
+    var replica = new Replica();
+    history.subList(0, 2).forEach(replica::apply);
+    replica.clock.advance(Duration.between(NOW, MOVED_FROM.minus(CancellationFixture.WINDOW)));
+
+    replica.apply(history.get(2));
+
+    assertThat(replica.skipsTheMovedOccurrence(history.get(2))).isTrue();
+  }
+
   @Test
   void aCancelledMoveSkipsNothingAfterItsStopHasExpired() {
     List<IndexEntry> history = history("AmSAA");

@@ -96,7 +96,7 @@ class SeriesMoveSimulationTest {
   }
 
   @ParameterizedTest
-  @ValueSource(doubles = {182, 186, 189.5})
+  @ValueSource(doubles = {180.1, 182, 186, 189.5})
   void aMoveSurvivesADefinitionJustBeforeTheOldTime(double time) {
     defineAt(5);
     move(20, 190, 220);
@@ -105,11 +105,12 @@ class SeriesMoveSimulationTest {
     assertOccurrences(10.0, 70.0, 250.0, 310.0);
   }
 
-  @Test
-  void aMoveThatIsTooLateLeavesTheOccurrence() {
+  @ParameterizedTest
+  @CsvSource({"182, 184", "180.1, 180.2"})
+  void aMoveThatIsTooLateLeavesTheOccurrence(double moved, double defined) {
     defineAt(5);
-    move(182, 190, 220);
-    defineAt(184);
+    move(moved, 190, 220);
+    defineAt(defined);
 
     assertOccurrences(10.0, 70.0, 190.0, 250.0, 310.0);
   }
