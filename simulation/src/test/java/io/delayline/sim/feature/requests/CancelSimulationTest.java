@@ -20,6 +20,7 @@ import io.delayline.sim.harness.workload.CancelGenerator;
 import io.delayline.sim.harness.workload.CancelIntent;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /**
  * Simulates races between cancellation and delivery. Results must stay correct under all faults.
@@ -191,6 +192,14 @@ public class CancelSimulationTest {
       }
     }
     run.assertNoViolations(requireBothResults(s, s.run().violationsOfTheManual()));
+  }
+
+  /** The crashes keep intake behind for so long that the last one hits waiting messages. */
+  @Test
+  void toleratesACrashWhileMessagesWaitForOtherCrashes() {
+    try (var run = new ScenarioRun(167_649_709, _ -> {})) {
+      toleratesCrashesWhileDeciding(run);
+    }
   }
 
   /**

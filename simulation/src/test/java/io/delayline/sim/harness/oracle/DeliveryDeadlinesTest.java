@@ -20,6 +20,7 @@ import io.delayline.sim.harness.fault.TargetFaultSchedule.TargetFault;
 import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,6 +54,21 @@ class DeliveryDeadlinesTest {
             _ -> 0);
 
     assertThat(deadlines.allowedLateness(record, false)).isEqualTo(allowed);
+  }
+
+  /** The record becomes due just before the last crash. */
+  @ParameterizedTest
+  @CsvSource({"4, 10, true, 17", "7, 10, true, 35", "7, 10, false, 17", "7, 16, true, 17"})
+  void onlyALongChainOfCrashesMakesARecordWaitForCancels(
+      int crashes, double gap, boolean cancellable, double afterTheLastCrash) {
+    List<Disruption> chain =
+        IntStream.range(0, crashes)
+            .mapToObj(i -> new Disruption(Cause.CRASH, i * gap, i * gap))
+            .toList();
+    double last = chain.getLast().to();
+
+    assertThat(new FailureTable(chain).deadline(last - 1, 0, _ -> true, false, cancellable))
+        .isEqualTo(last + afterTheLastCrash);
   }
 
   @Test

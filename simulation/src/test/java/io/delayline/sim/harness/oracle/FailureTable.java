@@ -85,7 +85,19 @@ record FailureTable(List<Disruption> disruptions) {
             .mapToDouble(outage -> failure.to() - outage.from())
             .max()
             .orElse(0);
-    return failure.to() + Math.min(waited, Guarantees.ABANDONED_WAIT);
+    double longest = Math.max(waited, waitDuringCrashesBefore(failure));
+    return failure.to() + Math.min(longest, Guarantees.ABANDONED_WAIT);
+  }
+
+  /** Intake can fall behind for as long as each crash follows within the failover of another. */
+  private double waitDuringCrashesBefore(Disruption failure) {
+    double since = failure.from();
+    for (Disruption earlier : disruptions.reversed()) {
+      if (earlier.cause() == Cause.CRASH && earlier.overlaps(since - Guarantees.FAILOVER, since)) {
+        since = earlier.from();
+      }
+    }
+    return failure.from() - since - Guarantees.LAG_WITHOUT_WAIT;
   }
 
   /** Records that become due within the bound after an event may be late by that bound. */

@@ -55,6 +55,9 @@ public final class Guarantees {
   /** The lateness of a message that can be cancelled while intake works through long delays. */
   public static final double BESIDE_A_BACKFILL = 20;
 
+  /** Messages that can be cancelled wait once intake is this far behind. */
+  public static final double LAG_WITHOUT_WAIT = 25;
+
   /** The longest that SQS hides a message which waited for intake, after its replica has failed. */
   public static final double ABANDONED_WAIT = 300;
 
