@@ -25,6 +25,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -57,6 +58,12 @@ class RecoverySimulationTest {
   @MethodSource("seeds")
   void keepsItsPromisesWhateverIsLost(long seed) {
     run(seed, true);
+  }
+
+  /** The copy removes the markers of two late moves, and the events topic is unreadable. */
+  @Test
+  void toleratesACopyThatReplacesAnUndamagedTable() {
+    run(989_345_747, true);
   }
 
   static LongStream queueSeeds() {

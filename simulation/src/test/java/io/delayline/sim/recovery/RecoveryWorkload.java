@@ -352,7 +352,8 @@ final class RecoveryWorkload {
 
   /** Only its marker and its event show that a late request has succeeded during a wait. */
   private boolean staysCancelled(boolean cancelled, boolean writtenInTime, boolean knowsResults) {
-    return cancelled && (writtenInTime || knowsResults || !incident.damagesTable());
+    boolean keepsMarker = !incident.damagesTable() && incident.copy != Incident.Copy.IN_PLACE;
+    return cancelled && (writtenInTime || knowsResults || keepsMarker);
   }
 
   /**
