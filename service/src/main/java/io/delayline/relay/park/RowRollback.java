@@ -135,7 +135,7 @@ public final class RowRollback implements LoopStep {
           ? SendOutcome.ACKNOWLEDGED
           : store.rollBack(sent.row());
     } catch (ThrottledException e) {
-      return SendOutcome.notApplied(String.valueOf(e.getMessage()));
+      return SendOutcome.notApplied(e);
     } catch (ServiceUnavailableException e) {
       return SendOutcome.unknownOutcome(String.valueOf(e.getMessage()));
     }

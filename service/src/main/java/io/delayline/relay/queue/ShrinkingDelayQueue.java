@@ -52,7 +52,7 @@ public record ShrinkingDelayQueue(DelayQueue delegate, BundleShrinker shrinker, 
       try {
         parts = halve(parts);
       } catch (ServiceUnavailableException e) {
-        return SendOutcome.notApplied(String.valueOf(e.getMessage()));
+        return SendOutcome.notApplied(e);
       }
       if (parts.getFirst().size() >= refusedBytes) {
         return outcome;

@@ -15,6 +15,9 @@ import java.util.function.Consumer;
 
 /** Decides cancel requests asynchronously and publishes their result events. Thread-safe. */
 public final class CancelHandler {
+  private static final SendOutcome ABORTED =
+      SendOutcome.notApplied("the cancel was aborted by an unexpected error");
+
   private final CancelDecider decider;
   private final TopicLogTracker topicLogs;
   private final CancelReporter reporter;
@@ -101,7 +104,7 @@ public final class CancelHandler {
 
   private void decide(CancelRequest cancel, Consumer<SendOutcome> onResult, Runnable onEventDone) {
     Optional<LifecycleEvent> result = Optional.empty();
-    SendOutcome failure = SendOutcome.notApplied("the cancel was aborted by an unexpected error");
+    SendOutcome failure = ABORTED;
     try {
       result = Optional.of(event(cancel, decider.cancel(cancel.subject(), cancel.position())));
     } catch (RuntimeException e) {

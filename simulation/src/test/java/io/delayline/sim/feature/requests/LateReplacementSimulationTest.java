@@ -8,6 +8,7 @@ import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.engine.Seeds;
 import io.delayline.sim.harness.engine.SimulationRunner;
 import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
+import io.delayline.sim.harness.workload.CancelGenerator;
 import io.delayline.sim.harness.workload.IdIndexWorkload;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,8 +21,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * original's cancel window. Each is refused only when that second has ended.
  */
 class LateReplacementSimulationTest {
-  private static final double WINDOW = 10;
-
   @ParameterizedTest(name = "by id: {0}")
   @ValueSource(booleans = {false, true})
   void bothMessagesArriveOnTime(boolean byId) {
@@ -33,7 +32,7 @@ class LateReplacementSimulationTest {
     for (int i = 0; i < 50; i++) {
       String id = "m" + i;
       double due = 40 + 3 * i;
-      double written = due - WINDOW + (i % 10) / 20.0;
+      double written = due - CancelGenerator.WINDOW + (i % 10) / 20.0;
       messages.add(workload.messageUntil(id, on(0, 5), due));
       messages.add(
           byId
