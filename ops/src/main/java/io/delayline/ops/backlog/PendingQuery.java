@@ -1,11 +1,15 @@
 package io.delayline.ops.backlog;
 
 import io.delayline.feature.requests.cancel.CancelStatusQuery;
+import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.feature.requests.series.Occurrence;
+import io.delayline.model.DelayedMessage;
 import io.delayline.ops.client.Deadline;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.KnownPurges;
 import io.delayline.ops.client.MessageView;
 import io.delayline.ops.series.SeriesQuery;
+import io.delayline.order.RecordPosition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -66,9 +70,15 @@ public record PendingQuery(DeploymentClient client) {
             client.rows(),
             client.slices(),
             client.table().backlog(),
-            message -> cancels.isCancelled(message) || series.isStoppedOccurrence(message),
+            message -> isCancelled(message, cancels) || series.isStoppedOccurrence(message),
             KnownPurges.read(client.table().purges()::read),
             client.progress());
     return new PendingScan(table, filter, after, Math.max(1, limit), Instant.now());
+  }
+
+  private static boolean isCancelled(DelayedMessage message, CancelStatusQuery cancels) {
+    return Occurrence.is(message)
+        ? cancels.isOccurrenceCancelled(CancelKey.of(message), RecordPosition.of(message.source()))
+        : cancels.isCancelled(message);
   }
 }

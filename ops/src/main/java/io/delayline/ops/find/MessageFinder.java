@@ -9,6 +9,7 @@ import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.model.ApplicationId;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
@@ -305,7 +306,8 @@ public record MessageFinder(DeploymentClient client, FindOptions options) {
     IdState state = stateOf(topic, record.id().delayId(), record.due());
     FindResult result =
         record.hasProducerId()
-                && state.isCancelled(new IndexedMessage(CancelKey.of(record), position))
+                && state.isCancelled(
+                    new IndexedMessage(CancelKey.of(record), position, Occurrence.is(record)))
             ? cancelled(topic, record.id(), position)
             : search(topic, record.id(), Optional.of(position), false);
     return withHistory(

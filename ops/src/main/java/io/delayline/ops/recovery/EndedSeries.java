@@ -55,8 +55,9 @@ record EndedSeries(RecoveryContext context, RecoveryTable table) {
     return SeriesSurvey.describe(
         ended.stream()
             .filter(delivered::lacksClaimed)
-            .filter(
-                state -> !cancels.isCancelled(lastOccurrence(state), state.definition().position()))
+            .filter(state ->
+                !cancels.isOccurrenceCancelled(
+                    lastOccurrence(state), state.definition().position()))
             .map(SeriesState::definition),
         "The last occurrence of %d stopped or replaced series may have been in the lost queue, such"
             + " as that of %s. If it does not arrive, stop the replicas and run the command"

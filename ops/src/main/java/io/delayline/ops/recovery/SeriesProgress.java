@@ -78,7 +78,7 @@ final class SeriesProgress {
     var subject = new CancelKey(key.topic(), new MessageId(key.delayId(), due));
     return due.isBefore(context.startedAt())
         && requestedCancels.contains(subject)
-        && cancels.isCancelled(subject, definition.position());
+        && cancels.isOccurrenceCancelled(subject, definition.position());
   }
 
   /**

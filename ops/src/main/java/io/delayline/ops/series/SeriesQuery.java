@@ -66,7 +66,7 @@ public record SeriesQuery(
     CancelStatusQuery cancels = client.cancels();
     return new SeriesQuery(
         client.table().idIndex(),
-        message -> cancels.isCancelled(message.subject(), message.position()),
+        occurrence -> occurrence.isCancelled(cancels),
         purgesOf(client),
         cancels::writeOrder,
         InstantSource.system());

@@ -126,6 +126,12 @@ public class CancelStatusQuery {
     return cancelsOf(subject).contains(position);
   }
 
+  /** Returns whether a definition's occurrence was cancelled or moved. */
+  public boolean isOccurrenceCancelled(CancelKey occurrence, RecordPosition definition) {
+    // A subclass answers the first question without a read, and few occurrences need the second.
+    return isCancelled(occurrence, definition) && cancelsOf(occurrence).appliesToOccurrence();
+  }
+
   /**
    * Returns the effective markers that cancel a message.
    *

@@ -62,9 +62,7 @@ record MarkerCheck(
     reads.lookUp(
         subject,
         cancels -> {
-          // A marker for a later definition counts only if the move's own marker is in effect,
-          // because that marker decides the result of the move.
-          boolean isMoved = cancels.upTo().isPresent();
+          boolean isMoved = cancels.appliesToOccurrence();
           if (isMoved && !cancels.contains(definition)) {
             reads.readAlone(
                 subject.due(),

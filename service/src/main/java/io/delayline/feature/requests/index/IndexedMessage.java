@@ -27,6 +27,8 @@ public record IndexedMessage(CancelKey subject, RecordPosition position, boolean
 
   /** Returns whether a cancel marker suppresses this message. */
   public boolean isCancelled(CancelStatusQuery cancels) {
-    return canBeCancelled() && cancels.isCancelled(subject, position);
+    return series
+        ? cancels.isOccurrenceCancelled(subject, position)
+        : canBeCancelled() && cancels.isCancelled(subject, position);
   }
 }

@@ -119,7 +119,7 @@ final class SeriesDecisions {
       return !decider.cancelMessage(occurrence, definition.position(), definition.position())
           && decider.cancelMessage(occurrence, moved.position(), moved.position());
     } catch (ShortWaitException e) {
-      // The wait would delay the series. A replica ignores the marker if the move is too late.
+      // The wait would delay the series. Readers ignore the marker if the move is too late.
       return true;
     }
   }

@@ -3,6 +3,7 @@ package io.delayline.feature.requests.series;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.feature.events.LifecycleEvent;
+import io.delayline.feature.requests.cancel.CancelRequest;
 import io.delayline.feature.requests.cancel.CancelStatusQuery;
 import io.delayline.feature.requests.cancel.CancellationFixture;
 import io.delayline.feature.requests.index.FakeIdIndexStore;
@@ -10,7 +11,9 @@ import io.delayline.feature.requests.index.IdIndexer;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexEntry.EntryKind;
 import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.model.ApplicationId;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
@@ -45,6 +48,8 @@ class RequestOrderTest {
   private static final Instant NOW = Instant.parse("2026-03-02T07:00:00Z");
   private static final Instant FIRST = Instant.parse("2026-03-02T09:00:00Z");
   private static final Instant MOVED_FROM = FIRST.plus(Duration.ofDays(60));
+  private static final CancelKey MOVED_OCCURRENCE =
+      new CancelKey(KEY.topic(), new MessageId(KEY.delayId(), MOVED_FROM));
   private static final Duration RETENTION = Duration.ofDays(7);
 
   /** A table, and a replica that uses it. */
@@ -72,6 +77,10 @@ class RequestOrderTest {
       List<SendOutcome> outcomes = new ArrayList<>();
       indexer.submit(indexer.newOperation(entry, () -> {}), () -> true, outcomes::add);
       assertThat(outcomes).containsExactly(SendOutcome.ACKNOWLEDGED);
+      if (entry.movedFrom().isPresent()) {
+        var move = new CancelRequest(MOVED_OCCURRENCE, entry.position(), entry.scheduled());
+        cancels.service.handler().handle(move, () -> true, _ -> {}, () -> {});
+      }
     }
 
     void store(IndexEntry entry) {
@@ -79,16 +88,17 @@ class RequestOrderTest {
     }
 
     boolean isCancelled(IndexEntry message) {
-      return isCancelled(message, message.scheduled().orElseThrow());
+      var subject = new CancelKey(KEY.topic(), message.scheduled().orElseThrow());
+      return newQuery().isCancelled(subject, message.position());
     }
 
     boolean skipsTheMovedOccurrence(IndexEntry definition) {
-      return isCancelled(definition, new MessageId(KEY.delayId(), MOVED_FROM));
+      return new IndexedMessage(MOVED_OCCURRENCE, definition.position(), true)
+          .isCancelled(newQuery());
     }
 
-    private boolean isCancelled(IndexEntry entry, MessageId id) {
-      return new CancelStatusQuery(cancels.store, Sleeper::real)
-          .isCancelled(new CancelKey(KEY.topic(), id), entry.position());
+    private CancelStatusQuery newQuery() {
+      return new CancelStatusQuery(cancels.store, Sleeper::real);
     }
   }
 
@@ -182,6 +192,21 @@ class RequestOrderTest {
     replica.apply(history.get(2));
 
     assertThat(replica.skipsTheMovedOccurrence(history.get(2))).isTrue();
+  }
+
+  /** The definition writes its marker before the move is refused, and replicas ignore it. */
+  @Test
+  void anOccurrenceIsNotReportedAsSkippedIfItsMoveWasTooLate() {
+    List<IndexEntry> history = history("AmA");
+    var replica = new Replica();
+    replica.apply(history.getFirst());
+    replica.clock.advance(Duration.between(NOW, MOVED_FROM.minus(CancellationFixture.WINDOW)));
+
+    history.subList(1, 3).forEach(replica::apply);
+
+    assertThat(replica.cancels.store.all())
+        .containsKey(CancelMarker.forSingleMessage(MOVED_OCCURRENCE, history.get(2).position()));
+    assertThat(replica.skipsTheMovedOccurrence(history.get(2))).isFalse();
   }
 
   @Test
