@@ -10,11 +10,11 @@ import io.delayline.relay.park.ParkedStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Stores cancelled markers as packs in the windows of their due times. Safe only while no replica
@@ -27,7 +27,7 @@ final class WindowPackWriter {
 
   private final MarkerStore store;
   private final Duration retention;
-  private final Map<Long, Set<CancelMarker>> byWindow = new TreeMap<>();
+  private final Set<CancelMarker> buffer = new LinkedHashSet<>();
   private long bytes;
 
   /**
@@ -40,8 +40,7 @@ final class WindowPackWriter {
 
   /** Blocks while a full buffer is written. */
   synchronized void add(CancelMarker marker) {
-    long window = MarkerPlace.Window.startOf(marker.shard().second());
-    byWindow.computeIfAbsent(window, _ -> new LinkedHashSet<>()).add(marker);
+    buffer.add(marker);
     bytes += MarkerCodec.toBytes(marker).length;
     if (bytes >= BUFFER_BYTES) {
       flush();
@@ -50,10 +49,17 @@ final class WindowPackWriter {
 
   /** Writes the buffered markers. If a write fails, they stay in the buffer. */
   synchronized void flush() {
+    if (buffer.isEmpty()) {
+      return;
+    }
     bytes = 0;
+    long watermark = store.readWatermark();
     List<MarkerPack> packs = new ArrayList<>();
-    byWindow.forEach((start, markers) ->
-        packs.addAll(MarkerPack.copies(new MarkerPlace.Window(start, 0), List.copyOf(markers))));
+    buffer.stream()
+        .collect(
+            Collectors.groupingBy(
+                marker -> placeOf(marker, watermark), LinkedHashMap::new, Collectors.toList()))
+        .forEach((place, markers) -> packs.addAll(MarkerPack.copies(place, markers)));
     // Sort keys are hashes, so this order spreads each call over the partitions.
     packs.sort(Comparator.comparing(MarkerPack::sortKey));
     BatchSplitter.split(
@@ -62,6 +68,18 @@ final class WindowPackWriter {
             ParkedStore.MAX_BATCH,
             ParkedStore.MAX_BATCH_BYTES)
         .forEach(batch -> store.putPacks(batch, retention));
-    byWindow.clear();
+    buffer.clear();
+  }
+
+  /**
+   * A frozen replica has left the consumer group, and so counts as stopped. When it resumes, it
+   * still reads the seconds that are open, but not a window that it has begun to close.
+   */
+  private static MarkerPlace placeOf(CancelMarker marker, long watermark) {
+    long second = marker.shard().second();
+    long start = MarkerPlace.Window.startOf(second);
+    return start < watermark && watermark <= second
+        ? marker.shard()
+        : new MarkerPlace.Window(start, 0);
   }
 }

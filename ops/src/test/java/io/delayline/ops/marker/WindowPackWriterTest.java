@@ -1,6 +1,7 @@
 package io.delayline.ops.marker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
@@ -65,12 +66,38 @@ class WindowPackWriterTest {
     assertThat(markersIn(store)).isEqualTo(30);
   }
 
+  /** A replica that has closed a second of a window does not read that window again. */
+  @Test
+  void storesTheOpenSecondsOfAPartlyClosedWindowUnderTheirOwnKeys() {
+    var store = new FakeMarkerStore();
+    long start = START.getEpochSecond();
+    store.raiseWatermark(start + 10);
+    var writer = new WindowPackWriter(store, Duration.ofDays(1));
+    CancelMarker closed = marker(0, START.plusSeconds(9));
+    CancelMarker open = marker(1, START.plusSeconds(10));
+    CancelMarker later = marker(2, START.plusSeconds(MarkerPlace.Window.SECONDS));
+
+    List.of(closed, open, later).forEach(writer::add);
+    writer.flush();
+
+    assertThat(store.packs())
+        .extracting(
+            pack -> pack.place() instanceof MarkerPlace.Window, MarkerPack::effectiveMarkers)
+        .containsExactlyInAnyOrder(
+            tuple(true, List.of(closed)), tuple(false, List.of(open)), tuple(true, List.of(later)));
+  }
+
+  private static CancelMarker marker(int number, Instant due) {
+    var id = new MessageId(new UUID(number, number).toString(), due);
+    return CancelMarker.of(
+        new CancelKey("order-timeouts", id),
+        new RecordPosition(START, new RecordOrigin("delay", 0, number)));
+  }
+
   private static void add(WindowPackWriter writer, int count) {
     for (int i = 0; i < count; i++) {
       Instant due = START.plusSeconds((i % WINDOWS_PER_WEEK) * MarkerPlace.Window.SECONDS);
-      var subject = new CancelKey("order-timeouts", new MessageId(new UUID(i, i).toString(), due));
-      writer.add(
-          CancelMarker.of(subject, new RecordPosition(START, new RecordOrigin("delay", 0, i))));
+      writer.add(marker(i, due));
     }
   }
 

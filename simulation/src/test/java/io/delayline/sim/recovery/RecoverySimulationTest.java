@@ -76,6 +76,12 @@ class RecoverySimulationTest {
     run(seed, false);
   }
 
+  /** The only replica is frozen, so the command compares everything and restores a cancel. */
+  @Test
+  void aFrozenReplicaSeesTheCancelsThatWereRestoredMeanwhile() {
+    run(724_217_803, false);
+  }
+
   private static void run(long seed, boolean stopsReplicas) {
     var random = new Random(new SplittableRandom(seed).nextLong());
     boolean tier = random.nextBoolean();
