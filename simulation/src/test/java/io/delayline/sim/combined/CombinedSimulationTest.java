@@ -20,6 +20,9 @@ class CombinedSimulationTest {
   /** A series that starts at once must skip an occurrence whose cancel window has just begun. */
   private static final long REQUEST_AT_THE_START_OF_THE_WINDOW = 405_013_165;
 
+  /** After an outage of DynamoDB, a stopping replica cannot finish the slices that it regroups. */
+  private static final long STOP_AFTER_A_TABLE_OUTAGE = 582_172_782;
+
   static LongStream seeds() {
     return Seeds.exploredOr(
         LongStream.concat(
@@ -27,7 +30,8 @@ class CombinedSimulationTest {
             LongStream.of(
                 WAIT_FOR_A_FAILOVER,
                 SLOW_CALL_AFTER_A_FAILOVER,
-                REQUEST_AT_THE_START_OF_THE_WINDOW)));
+                REQUEST_AT_THE_START_OF_THE_WINDOW,
+                STOP_AFTER_A_TABLE_OUTAGE)));
   }
 
   @ParameterizedTest(name = "seed {0}")

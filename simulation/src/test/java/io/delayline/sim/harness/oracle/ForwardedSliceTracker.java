@@ -10,10 +10,11 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
- * A replica forwards the records of a slice in many calls. If an outage of SQS ends its lease
- * meanwhile, those are sends in progress, and the next receiver repeats the ones that succeeded.
+ * A replica forwards the records of a slice in many calls. If an outage keeps it from finishing,
+ * those are sends in progress, and the next receiver repeats the ones that succeeded.
  */
 public final class ForwardedSliceTracker {
   private record Lease(double since, Set<Integer> records, Set<Integer> forwarded) {}
@@ -33,9 +34,18 @@ public final class ForwardedSliceTracker {
     }
     var records = Set.copyOf(env.catalog().recordsInBody(message.body()));
     Lease ended = leases.put(message.messageId(), new Lease(env.now(), records, new TreeSet<>()));
-    if (ended != null && env.isDisrupted(Disruption.Cause.QUEUE_OUTAGE, ended.since(), env.now())) {
+    if (ended != null && wasCutShortByAnOutage(ended)) {
       env.ledger().allowDuplicate(ended.forwarded(), "forwarded before an outage ended the lease");
     }
+  }
+
+  /** A lease outlasts an outage of DynamoDB, unless its replica stops. */
+  private boolean wasCutShortByAnOutage(Lease lease) {
+    Predicate<Disruption.Cause> happened =
+        cause -> env.isDisrupted(cause, lease.since(), env.now());
+    return happened.test(Disruption.Cause.QUEUE_OUTAGE)
+        || (happened.test(Disruption.Cause.TABLE_OUTAGE)
+            && happened.test(Disruption.Cause.HANDOVER));
   }
 
   private static boolean isReference(ReceivedMessage message) {
