@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -16,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.LongSupplier;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -26,11 +28,15 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the end offsets and the group's commits for all partitions of the delay topics.
+ *
+ * <p>A topic that an ACL denies may still hold unread requests, but must not hide the progress of
+ * the other topics. Its last known partitions count as offline, and keep their last known commits.
  * Thread-safe.
  */
 final class GroupProgressReader {
@@ -42,6 +48,7 @@ final class GroupProgressReader {
   private final List<String> topics;
   private final LongSupplier nanos;
   private final Map<String, Long> unknownSinceNanos = new ConcurrentHashMap<>();
+  private volatile Map<SourcePartition, PartitionProgress> lastReading = Map.of();
   private volatile @Nullable String clusterId;
 
   GroupProgressReader(Admin admin, String group, Collection<String> topics, LongSupplier nanos) {
@@ -54,9 +61,10 @@ final class GroupProgressReader {
   /** See {@link io.delayline.relay.intake.MessageSource#readGroupProgress}. */
   Map<SourcePartition, PartitionProgress> read() {
     try {
+      Set<String> denied = new HashSet<>();
       Map<TopicPartition, Uuid> topicIds = new HashMap<>();
       Map<TopicPartition, OffsetSpec> online = new HashMap<>();
-      for (TopicDescription topic : describeTopics()) {
+      for (TopicDescription topic : describeTopics(denied)) {
         topic
             .partitions()
             .forEach(info -> {
@@ -72,7 +80,14 @@ final class GroupProgressReader {
           admin.listOffsets(online, new ListOffsetsOptions(IsolationLevel.READ_UNCOMMITTED));
       ListOffsetsResult stable =
           admin.listOffsets(online, new ListOffsetsOptions(IsolationLevel.READ_COMMITTED));
-      return read(topicIds, ends(online.keySet(), highWatermarks), ends(online.keySet(), stable));
+      Map<SourcePartition, PartitionProgress> progress =
+          read(
+              topicIds,
+              ends(online.keySet(), highWatermarks, denied),
+              ends(online.keySet(), stable, denied));
+      denied.forEach(topic -> markOffline(topic, progress));
+      lastReading = Map.copyOf(progress);
+      return progress;
     } catch (KafkaException e) {
       throw KafkaErrorClassifier.failed("Reading the progress of consumer group " + group, e);
     }
@@ -82,13 +97,18 @@ final class GroupProgressReader {
       Map<TopicPartition, Uuid> topicIds,
       Map<TopicPartition, Long> ends,
       Map<TopicPartition, Long> stableEnds) {
-    var commits = await(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata());
+    var commits = commits(topicIds.keySet());
     Map<SourcePartition, PartitionProgress> progress = new HashMap<>();
     topicIds.forEach((partition, topicId) -> {
+      var source = new SourcePartition(partition.topic(), partition.partition());
+      if (!commits.containsKey(partition)) {
+        progress.put(source, offline(source));
+        return;
+      }
       OffsetAndMetadata commit = commits.get(partition);
       Long end = ends.get(partition);
       progress.put(
-          new SourcePartition(partition.topic(), partition.partition()),
+          source,
           new PartitionProgress(
               end == null ? OptionalLong.empty() : OptionalLong.of(end),
               stableEnds.getOrDefault(partition, Long.MAX_VALUE),
@@ -97,6 +117,34 @@ final class GroupProgressReader {
                   : ReadAheadMetadata.offsetsOf(commit)));
     });
     return progress;
+  }
+
+  /**
+   * Maps a partition without a commit to null, and omits a denied one. The request names the
+   * partitions, because the answer for a whole group omits both.
+   */
+  private Map<TopicPartition, OffsetAndMetadata> commits(Set<TopicPartition> partitions) {
+    var request = Map.of(group, new ListConsumerGroupOffsetsSpec().topicPartitions(partitions));
+    return await(admin.listConsumerGroupOffsets(request).partitionsToOffsetAndMetadata(group));
+  }
+
+  /** Every topic has a partition 0, which stands for a topic that was never described. */
+  private void markOffline(String topic, Map<SourcePartition, PartitionProgress> progress) {
+    Set<SourcePartition> known = new HashSet<>(lastReading.keySet());
+    known.addAll(progress.keySet());
+    known.add(new SourcePartition(topic, 0));
+    known.stream()
+        .filter(partition -> partition.topic().equals(topic))
+        .forEach(partition -> progress.put(partition, offline(partition)));
+  }
+
+  /** Repeats the last commit, because any change of it would count as progress of the group. */
+  private PartitionProgress offline(SourcePartition partition) {
+    PartitionProgress last = lastReading.get(partition);
+    return new PartitionProgress(
+        OptionalLong.empty(),
+        Long.MAX_VALUE,
+        last == null ? PartitionOffsets.at(0) : last.committed());
   }
 
   /** See {@link io.delayline.relay.intake.MessageSource#groupHasMembers}. */
@@ -109,12 +157,15 @@ final class GroupProgressReader {
     }
   }
 
-  /** Omits deleted topics, which have no requests left to wait for. */
-  private List<TopicDescription> describeTopics() {
+  /** Omits deleted topics, which have no requests left to wait for, and collects denied ones. */
+  private List<TopicDescription> describeTopics(Set<String> denied) {
     List<TopicDescription> existing = new ArrayList<>();
     for (var topic : admin.describeTopics(topics).topicNameValues().entrySet()) {
       try {
         existing.add(await(topic.getValue()));
+        unknownSinceNanos.remove(topic.getKey());
+      } catch (TopicAuthorizationException e) {
+        denied.add(topic.getKey());
         unknownSinceNanos.remove(topic.getKey());
       } catch (UnknownTopicOrPartitionException e) {
         long now = nanos.getAsLong();
@@ -128,11 +179,13 @@ final class GroupProgressReader {
   }
 
   private static Map<TopicPartition, Long> ends(
-      Set<TopicPartition> partitions, ListOffsetsResult result) {
+      Set<TopicPartition> partitions, ListOffsetsResult result, Set<String> denied) {
     Map<TopicPartition, Long> ends = new HashMap<>();
     for (TopicPartition partition : partitions) {
       try {
         ends.put(partition, await(result.partitionResult(partition)).offset());
+      } catch (TopicAuthorizationException e) {
+        denied.add(partition.topic());
       } catch (KafkaException e) {
         // The partition counts as offline, and its owner reports the cause.
       }
