@@ -3,6 +3,7 @@ package io.delayline.adapter.kafka.consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.compat.Released;
+import io.delayline.relay.intake.RequestProgress;
 import io.delayline.relay.intake.SettledRanges;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -11,6 +12,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import java.util.zip.InflaterInputStream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.junit.jupiter.api.Test;
@@ -33,9 +36,7 @@ class ReleasedCommitMetadataTest {
     Released.recordIfRequested(FIXTURE, written);
 
     assertThat(inflated(written)).isEqualTo(inflated(Released.lines(FIXTURE)));
-    assertThat(Released.lines(FIXTURE))
-        .map(line -> ReadAheadMetadata.of(new OffsetAndMetadata(COMMITTED, line)).orElseThrow())
-        .isEqualTo(forms);
+    assertThat(read(FIXTURE)).isEqualTo(forms);
   }
 
   @Test
@@ -47,6 +48,44 @@ class ReleasedCommitMetadataTest {
 
     var committed = new OffsetAndMetadata(COMMITTED, Released.lines(fixture).getFirst());
     assertThat(RegularSinceMetadata.of(committed)).contains(since);
+  }
+
+  @Test
+  void readsAndWritesTheProgressOfRequests() {
+    String fixture = "0.7.0/kafka/request-progress.txt";
+    List<ReadAheadMetadata> forms =
+        Stream.of(
+                new RequestProgress(8_000, 1_800_000_000, 0),
+                new RequestProgress(800, RequestProgress.ANY_TIME, 1_800_000_001), // is padded
+                new RequestProgress(9_000, RequestProgress.NEVER, 0))
+            .map(progress -> withProgress(SettledRanges.NONE, progress))
+            .toList();
+
+    Released.assertIdentical(fixture, forms.stream().map(form -> form.format(COMMITTED)).toList());
+
+    assertThat(read(fixture)).isEqualTo(forms);
+  }
+
+  @Test
+  void readsTheProgressOfRequestsInAHandover() {
+    String fixture = "0.7.0/kafka/request-progress-handover.txt";
+    var ranges = new SettledRanges(List.of(701L, 900L), List.of(9_001L, 9_200L));
+    var handover = withProgress(ranges, new RequestProgress(8_000, 1_800_000_000, 0));
+
+    Released.recordIfRequested(fixture, List.of(handover.format(COMMITTED)));
+
+    assertThat(read(fixture)).containsExactly(handover);
+  }
+
+  private static ReadAheadMetadata withProgress(SettledRanges ranges, RequestProgress progress) {
+    return new ReadAheadMetadata(
+        9_000, 4, 0, "2025b", ranges, "cluster/topic", Optional.of(progress));
+  }
+
+  private static List<ReadAheadMetadata> read(String fixture) {
+    return Released.lines(fixture).stream()
+        .map(line -> ReadAheadMetadata.of(new OffsetAndMetadata(COMMITTED, line)).orElseThrow())
+        .toList();
   }
 
   /** Decompresses the ranges, because implementations of zlib differ. */
