@@ -70,6 +70,7 @@ final class Drills {
           new UpgradeDrill(ReleasedJar.V0_4_0),
           new UpgradeDrill(ReleasedJar.V0_5_0),
           new UpgradeDrill(ReleasedJar.V0_6_0),
+          new UpgradeDrill(ReleasedJar.V0_7_0),
           new SigstopDrill("sigstop", "A replica is frozen for longer than its leases."),
           new KafkaOutageDrill(
               "kafka-down", "Kafka is unavailable for 4 minutes while 5,000 records are due."),

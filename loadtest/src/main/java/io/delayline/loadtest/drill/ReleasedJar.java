@@ -10,7 +10,9 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.zip.ZipFile;
+import java.util.jar.Attributes;
+import java.util.jar.JarFile;
+import java.util.jar.Manifest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +25,8 @@ public enum ReleasedJar {
   V0_3_0("0.3.0", "fad90013722fe4abcadad0a33190badc84ff6e8f"),
   V0_4_0("0.4.0", "0eb18cc4fe2bde358246f387b9a0aed769be5ad1"),
   V0_5_0("0.5.0", "a36af6e574d6611079570c9cbc8e2229e04bd74a"),
-  V0_6_0("0.6.0", "42731c3eb0335d0279addd37c71284e84ef42ef1");
+  V0_6_0("0.6.0", "42731c3eb0335d0279addd37c71284e84ef42ef1"),
+  V0_7_0("0.7.0", "dced86cc9b81aca4090d85d3e5b01e892435c55f");
 
   private static final String OVERRIDE = "DELAYLINE_RELEASED_JAR";
   private static final String ERROR_PRONE = "-Xplugin:ErrorProne ${null-away}";
@@ -77,7 +80,7 @@ public enum ReleasedJar {
       return jars;
     }
     for (String path : paths.split(File.pathSeparator, -1)) {
-      try (ZipFile jar = new ZipFile(path)) {
+      try (JarFile jar = new JarFile(path)) {
         jars.put(releaseOf(jar), Path.of(path));
       } catch (IOException e) {
         throw new IllegalStateException(
@@ -90,14 +93,20 @@ public enum ReleasedJar {
   }
 
   /**
-   * Identifies a jar's release by a class that the release added, because the manifests of the
-   * first two releases have the same version.
+   * Identifies a jar's release by its manifest from 0.7.0 on. An earlier release is identified by a
+   * class that it added, because the manifests of the first two have the same version.
    */
-  private static ReleasedJar releaseOf(ZipFile jar) {
+  private static ReleasedJar releaseOf(JarFile jar) throws IOException {
     if (jar.stream().anyMatch(entry -> entry.getName().startsWith("io/delayline/relay/"))) {
+      Manifest manifest = jar.getManifest();
+      if (manifest != null
+          && V0_7_0.version.equals(
+              manifest.getMainAttributes().getValue(Attributes.Name.IMPLEMENTATION_VERSION))) {
+        return V0_7_0;
+      }
       throw new IllegalStateException(
           "%s names %s, which is newer than %s. Name the jar of a release, or unset it to build the jars."
-              .formatted(OVERRIDE, jar.getName(), V0_6_0.version));
+              .formatted(OVERRIDE, jar.getName(), V0_7_0.version));
     }
     if (jar.getEntry("io/delayline/installation/SharingCheck.class") != null) {
       return V0_6_0;

@@ -8,6 +8,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -51,8 +54,15 @@ class ReleasedJarTest {
         jar(directory.resolve("d.jar"), "io/delayline/adapter/aws/dynamodb/DefinitionItem.class");
     Path fifth = jar(directory.resolve("e.jar"), "io/delayline/journal/JournalStore.class");
     Path sixth = jar(directory.resolve("f.jar"), "io/delayline/installation/SharingCheck.class");
+    Path seventh = directory.resolve("g.jar");
+    var manifest = new Manifest();
+    manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+    manifest.getMainAttributes().put(Attributes.Name.IMPLEMENTATION_VERSION, "0.7.0");
+    try (var jar = new JarOutputStream(Files.newOutputStream(seventh), manifest)) {
+      jar.putNextEntry(new ZipEntry("io/delayline/relay/park/ParkedStore.class"));
+    }
     String paths =
-        Stream.of(second, sixth, fourth, fifth, third, first)
+        Stream.of(second, sixth, seventh, fourth, fifth, third, first)
             .map(Path::toString)
             .collect(Collectors.joining(File.pathSeparator));
 
@@ -63,7 +73,8 @@ class ReleasedJarTest {
             Map.entry(ReleasedJar.V0_3_0, third),
             Map.entry(ReleasedJar.V0_4_0, fourth),
             Map.entry(ReleasedJar.V0_5_0, fifth),
-            Map.entry(ReleasedJar.V0_6_0, sixth));
+            Map.entry(ReleasedJar.V0_6_0, sixth),
+            Map.entry(ReleasedJar.V0_7_0, seventh));
     assertThatThrownBy(() -> ReleasedJar.supplied(directory.toString()))
         .hasMessageContainingAll("DELAYLINE_RELEASED_JAR", "not a jar");
   }
