@@ -51,7 +51,7 @@ public final class CompareCommand implements Callable<Integer> {
       paramLabel = "SYSTEM",
       description =
           "producer (a bare Kafka producer), released (0.1.0), previous (0.2.0), latest (0.3.0),"
-              + " 0.4.0, 0.5.0, 0.6.0, or artemis (build with -Partemis first).")
+              + " 0.4.0, 0.5.0, 0.6.0, 0.7.0, or artemis (build with -Partemis first).")
   private List<SystemName> others = new ArrayList<>();
 
   @Option(names = "--repeat", paramLabel = "N", description = "Runs per system. Default: 5.")
@@ -177,8 +177,8 @@ public final class CompareCommand implements Callable<Integer> {
     String compiler = isTask || optimizingCompiler ? " -XX:TieredStopAtLevel=4" : "";
     if (isTask && name == SystemName.DELAYLINE) {
       compiler += " " + ImageJvmOptions.forCompilers();
-    } else if (isTask && name == SystemName.V0_6_0) {
-      compiler += " " + ImageJvmOptions.forCompilersOf060();
+    } else if (isTask && (name == SystemName.V0_6_0 || name == SystemName.V0_7_0)) {
+      compiler += " " + ImageJvmOptions.forCompilersOf(name.toString());
     }
     return Map.of("_JAVA_OPTIONS", "-XX:AOTMode=off " + heap + compiler);
   }
@@ -211,6 +211,7 @@ public final class CompareCommand implements Callable<Integer> {
       case V0_4_0 -> relay.apply("v040", ReleasedJar.V0_4_0.find());
       case V0_5_0 -> relay.apply("v050", ReleasedJar.V0_5_0.find());
       case V0_6_0 -> relay.apply("v060", ReleasedJar.V0_6_0.find());
+      case V0_7_0 -> relay.apply("v070", ReleasedJar.V0_7_0.find());
       case PRODUCER -> new KafkaProducerBaseline(testbed.world(), "bare");
       case ARTEMIS -> new ArtemisBroker(testbed.directory().resolve("artemis"));
     };

@@ -16,6 +16,7 @@ interface ComparedSystem extends AutoCloseable {
     V0_4_0,
     V0_5_0,
     V0_6_0,
+    V0_7_0,
     PRODUCER,
     ARTEMIS;
 
@@ -25,6 +26,7 @@ interface ComparedSystem extends AutoCloseable {
         case V0_4_0 -> "0.4.0";
         case V0_5_0 -> "0.5.0";
         case V0_6_0 -> "0.6.0";
+        case V0_7_0 -> "0.7.0";
         default -> name().toLowerCase(Locale.ROOT);
       };
     }

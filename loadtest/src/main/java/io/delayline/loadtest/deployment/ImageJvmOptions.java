@@ -42,9 +42,10 @@ public final class ImageJvmOptions {
     return forCompilers(directory());
   }
 
-  /** Returns those of the image of 0.6.0, whose directives name that release's packages. */
-  public static String forCompilersOf060() {
-    return forCompilers(directory().resolve("../../loadtest/src/main/image-0.6.0").normalize());
+  /** Returns those of a release from 0.6.0 on, whose directives name that release's packages. */
+  public static String forCompilersOf(String version) {
+    return forCompilers(
+        directory().resolve("../../loadtest/src/main/image-" + version).normalize());
   }
 
   private static String forCompilers(Path image) {

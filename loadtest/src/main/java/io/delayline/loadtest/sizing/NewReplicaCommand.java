@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
             + " to three minutes for each run.%n",
     footer = {
       "",
-      "Example: loadtest/new-replica ids --with 0.6.0",
+      "Example: loadtest/new-replica ids --with 0.7.0",
       "Exit codes: 0 measured, 1 with this build, a message was missing, early or delivered"
           + " although cancelled, or a cancel failed, 2 invalid usage."
     })
@@ -62,7 +62,7 @@ public final class NewReplicaCommand implements Callable<Integer> {
       names = "--with",
       split = ",",
       paramLabel = "RELEASE",
-      description = "Alternates this build with 0.5.0, 0.6.0 or both.")
+      description = "Alternates this build with any of 0.5.0, 0.6.0 and 0.7.0.")
   private List<String> releases = new ArrayList<>();
 
   @Option(names = "--with-release", description = "The same as --with 0.5.0.")
@@ -90,8 +90,8 @@ public final class NewReplicaCommand implements Callable<Integer> {
     if (perSecond < 1 || repetitions < 1) {
       throw new IllegalArgumentException("--rate and --repeat must be positive.");
     }
-    if (!List.of("0.5.0", "0.6.0").containsAll(releases)) {
-      throw new IllegalArgumentException("--with accepts only 0.5.0 and 0.6.0.");
+    if (!List.of("0.5.0", "0.6.0", "0.7.0").containsAll(releases)) {
+      throw new IllegalArgumentException("--with accepts only 0.5.0, 0.6.0 and 0.7.0.");
     }
     for (Path jar : variants) {
       if (!Files.isRegularFile(jar)) {
@@ -101,10 +101,15 @@ public final class NewReplicaCommand implements Callable<Integer> {
     }
     SequencedMap<String, NewReplicaRun.Build> builds = new LinkedHashMap<>();
     builds.put("this build", withImageOptions(RelayJar.find(), ImageJvmOptions.forCompilers()));
+    if (releases.contains("0.7.0")) {
+      builds.put(
+          "0.7.0",
+          withImageOptions(ReleasedJar.V0_7_0.find(), ImageJvmOptions.forCompilersOf("0.7.0")));
+    }
     if (releases.contains("0.6.0")) {
       builds.put(
           "0.6.0",
-          withImageOptions(ReleasedJar.V0_6_0.find(), ImageJvmOptions.forCompilersOf060()));
+          withImageOptions(ReleasedJar.V0_6_0.find(), ImageJvmOptions.forCompilersOf("0.6.0")));
     }
     if (withRelease || releases.contains("0.5.0")) {
       builds.put("0.5.0", withImageOptions(ReleasedJar.V0_5_0.find(), ""));

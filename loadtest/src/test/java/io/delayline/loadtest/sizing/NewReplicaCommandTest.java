@@ -12,7 +12,7 @@ class NewReplicaCommandTest {
 
     assertThatIllegalArgumentException()
         .isThrownBy(command::call)
-        .withMessage("--with accepts only 0.5.0 and 0.6.0.");
+        .withMessage("--with accepts only 0.5.0, 0.6.0 and 0.7.0.");
   }
 
   @Test
