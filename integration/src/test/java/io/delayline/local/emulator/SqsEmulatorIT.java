@@ -109,6 +109,42 @@ class SqsEmulatorIT {
   }
 
   @Test
+  void extendedVisibilityTimeoutsHideNoOtherMessage() {
+    for (int i = 0; i < 10; i++) {
+      sqs.sendMessage(request -> request.queueUrl(queue).messageBody("extended"));
+    }
+    List<Message> extended =
+        sqs.receiveMessage(
+                request -> request.queueUrl(queue).maxNumberOfMessages(10).visibilityTimeout(0))
+            .messages();
+    assertThat(extended).hasSize(10);
+    sqs.sendMessage(request -> request.queueUrl(queue).messageBody("due"));
+
+    for (Message message : extended) {
+      sqs.changeMessageVisibility(request ->
+          request.queueUrl(queue).receiptHandle(message.receiptHandle()).visibilityTimeout(600));
+    }
+
+    assertThat(receive(0)).extracting(Message::body).containsExactly("due");
+  }
+
+  @Test
+  void aRedrivePolicyMovesAMessageThatWasReceivedTooOften() {
+    String policy =
+        "{\"deadLetterTargetArn\":\"%s\",\"maxReceiveCount\":\"1\"}"
+            .formatted(attributes(queue).get(QueueAttributeName.QUEUE_ARN));
+    Map<QueueAttributeName, String> redrive = Map.of(QueueAttributeName.REDRIVE_POLICY, policy);
+    String source =
+        sqs.createQueue(request -> request.queueName("redriven").attributes(redrive)).queueUrl();
+    sqs.sendMessage(request -> request.queueUrl(source).messageBody("failing"));
+
+    sqs.receiveMessage(request -> request.queueUrl(source).visibilityTimeout(0));
+    sqs.receiveMessage(request -> request.queueUrl(source).waitTimeSeconds(1));
+
+    assertThat(receive(5)).extracting(Message::body).containsExactly("failing");
+  }
+
+  @Test
   void zeroVisibilityTimeoutReleasesAMessage() {
     sqs.sendMessage(request -> request.queueUrl(queue).messageBody("given back"));
     String handle = receive(5).getFirst().receiptHandle();

@@ -11,12 +11,9 @@ import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.Props;
 import org.elasticmq.NodeAddress;
-import org.elasticmq.actor.QueueManagerActor;
 import org.elasticmq.rest.sqs.SQSRestServer;
 import org.elasticmq.rest.sqs.SQSRestServerBuilder;
-import org.elasticmq.util.NowProvider;
 import org.jspecify.annotations.Nullable;
-import scala.Option;
 import scala.concurrent.Await;
 import scala.concurrent.duration.FiniteDuration;
 
@@ -48,9 +45,7 @@ public final class SqsEmulator implements AwsApi {
     this.actors = ActorSystem.create("sqs", quiet.withFallback(ConfigFactory.load(loader)), loader);
     this.queues =
         actors.actorOf(
-            Props.create(
-                QueueManagerActor.class, new NowProvider(), ElasticMqLimits.STRICT, Option.empty()),
-            "queues");
+            Props.create(ElasticMqQueueManager.class, ElasticMqQueueManager::new), "queues");
   }
 
   /**
