@@ -55,19 +55,23 @@ final class FetchFailureDetector {
 
   /**
    * Records the result of a poll. Partitions with a backlog take turns, and a turn can last for
-   * minutes. Only an empty poll therefore begins a stall, and a poll that returns a part of any
-   * backlog ends all stalls.
+   * minutes. A poll that returns a part of any backlog therefore ends all stalls, and only one that
+   * leaves nothing to read begins a stall. It need not be empty, because one broker can keep
+   * returning new records while another is silent.
    *
    * @param withRecords the partitions for which the poll has returned records
+   * @param hasReadAll whether it has reached the end of each of those, as of their last fetch
    */
-  void polled(Set<TopicPartition> unpaused, Set<TopicPartition> withRecords) {
-    if (withRecords.stream().anyMatch(each -> stalled.containsKey(each) || isBehind(each))) {
+  void polled(Set<TopicPartition> unpaused, Set<TopicPartition> withRecords, boolean hasReadAll) {
+    boolean readsBacklog =
+        withRecords.stream().anyMatch(each -> stalled.containsKey(each) || isBehind(each));
+    if (readsBacklog) {
       stalled.clear();
     }
     corrupt.entrySet().removeIf(this::hasMoved);
     stalled.entrySet().removeIf(this::hasMoved);
     stalled.keySet().removeIf(each -> !unpaused.contains(each) || !isBehind(each));
-    if (withRecords.isEmpty()) {
+    if (hasReadAll && !readsBacklog) {
       unpaused.stream()
           .filter(this::isBehind)
           .forEach(each ->

@@ -233,7 +233,7 @@ public final class KafkaMessageSource implements MessageSource {
       logs.report(positions.logs(), polled);
       Set<TopicPartition> unpaused = new HashSet<>(consumer.assignment());
       unpaused.removeAll(consumer.paused());
-      fetchFailures.polled(unpaused, polled.partitions());
+      fetchFailures.polled(unpaused, polled.partitions(), hasReadAll(polled.partitions()));
       pacer.onPolled(polled.count());
       List<SourceRecord> records = new ArrayList<>(polled.count());
       for (TopicPartition partition : polled.partitions()) {
@@ -252,9 +252,11 @@ public final class KafkaMessageSource implements MessageSource {
 
   /** Returns whether the last fetch of every partition has reached its end. */
   private boolean hasCaughtUp() {
-    return consumer.paused().isEmpty()
-        && consumer.assignment().stream()
-            .allMatch(partition -> consumer.currentLag(partition).orElse(1) == 0);
+    return consumer.paused().isEmpty() && hasReadAll(consumer.assignment());
+  }
+
+  private boolean hasReadAll(Set<TopicPartition> partitions) {
+    return partitions.stream().allMatch(each -> consumer.currentLag(each).orElse(1) == 0);
   }
 
   /**

@@ -253,14 +253,14 @@ class KafkaMessageSourceTest {
   @Test
   void reportsAnUnpausedPartitionThatStaysBehind() {
     var failures = new FetchFailureDetector(_ -> 3, _ -> 4, () -> nanos);
-    failures.polled(Set.of(PARTITION), Set.of());
+    failures.polled(Set.of(PARTITION), Set.of(), true);
     assertThat(failures.cause(internals.cluster(), List.of("delay"))).isEmpty();
     nanos += Duration.ofSeconds(5).toNanos();
     assertThat(failures.cause(internals.cluster(), List.of("delay")))
         .get()
         .asString()
         .startsWith("delay-0 at offset 3");
-    failures.polled(Set.of(), Set.of());
+    failures.polled(Set.of(), Set.of(), true);
     assertThat(failures.cause(internals.cluster(), List.of("delay"))).isEmpty();
   }
 
@@ -278,14 +278,32 @@ class KafkaMessageSourceTest {
     Map<TopicPartition, Long> positions = new HashMap<>(Map.of(other, from));
     var failures =
         new FetchFailureDetector(each -> positions.getOrDefault(each, 0L), _ -> 100, () -> nanos);
-    failures.polled(wasPaused ? Set.of(PARTITION) : Set.of(PARTITION, other), Set.of());
+    failures.polled(wasPaused ? Set.of(PARTITION) : Set.of(PARTITION, other), Set.of(), true);
 
     positions.put(other, to);
-    failures.polled(Set.of(PARTITION, other), Set.of(other));
+    failures.polled(Set.of(PARTITION, other), Set.of(other), to >= 100);
     nanos += Duration.ofMinutes(1).toNanos();
 
     assertThat(failures.cause(internals.cluster(), List.of("delay")).isPresent())
         .isEqualTo(reported);
+  }
+
+  /** Both partitions ended at offset 100 when last measured. The other one has newer records. */
+  @ParameterizedTest
+  @CsvSource({"true, true", "false, false"})
+  void noticesAStallBesideNewRecordsUnlessTheyAreABurst(boolean hasReadAll, boolean isStalled) {
+    var other = new TopicPartition("delay", 1);
+    Map<TopicPartition, Long> positions = new HashMap<>(Map.of(other, 100L));
+    var failures =
+        new FetchFailureDetector(each -> positions.getOrDefault(each, 0L), _ -> 100, () -> nanos);
+
+    for (int poll = 0; poll < 10; poll++) {
+      positions.merge(other, 1L, Long::sum);
+      failures.polled(Set.of(PARTITION, other), Set.of(other), hasReadAll);
+      nanos += Duration.ofMillis(100).toNanos();
+    }
+
+    assertThat(failures.isStalled()).isEqualTo(isStalled);
   }
 
   @Test
