@@ -3,6 +3,9 @@ package io.delayline.local.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.delayline.adapter.kafka.KafkaSettings;
+import io.delayline.adapter.kafka.producer.KafkaTopicMetadata;
+import io.delayline.adapter.kafka.producer.RecordSender;
 import io.delayline.local.BrokerOptions;
 import io.delayline.local.BrokerProperties;
 import io.delayline.local.KafkaBroker;
@@ -16,12 +19,15 @@ import io.delayline.local.drill.Sender;
 import io.delayline.local.drill.Site;
 import io.delayline.local.drill.TargetTopicReader;
 import io.delayline.testkit.PromotedSite;
+import io.delayline.testkit.Sleep;
 import io.delayline.testkit.TcpProxy;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,7 +36,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * A replica in the zone of a follower, with two real brokers. Proxies carry the traffic of clients,
+ * A replica in the zone of a follower, with real brokers. Proxies carry the traffic of clients,
  * and the replication.
  */
 @Order(2)
@@ -73,20 +79,7 @@ class FollowerFetchingIT {
       world
           .topics()
           .create(List.of(DELAY_TOPIC + ".dlt"), 1, Map.of("max.message.bytes", "8388608"));
-      int internalPort = Ports.free();
-      follower =
-          world
-              .kafka()
-              .startBeside(
-                  SharedWorldExtension.directory(),
-                  followerPort,
-                  Map.of(
-                      "broker.rack",
-                      "near",
-                      "listeners",
-                      listeners(followerPort, internalPort),
-                      "advertised.listeners",
-                      listeners(toFollower.port(), internalPort)));
+      follower = startFollower(BrokerProperties.NODE_ID + 1, followerPort, toFollower);
       List<Integer> both = List.of(world.kafka().nodeId(), follower.nodeId());
       admin.createTopics(List.of(new NewTopic(DELAY_TOPIC, Map.of(0, both)))).all().get();
     }
@@ -102,6 +95,24 @@ class FollowerFetchingIT {
     reader = new TargetTopicReader(site.kafka(), List.of(target), ledger);
     deliver(1, 0);
     await().until(() -> relay.log().contains("Fetching from a follower in rack 'near'"));
+  }
+
+  private KafkaBroker startFollower(int nodeId, int port, TcpProxy proxy) {
+    int internalPort = Ports.free();
+    return world
+        .kafka()
+        .startBeside(
+            SharedWorldExtension.directory(),
+            port,
+            Map.of(
+                BrokerProperties.NODE_ID_KEY,
+                String.valueOf(nodeId),
+                "broker.rack",
+                "near",
+                "listeners",
+                listeners(port, internalPort),
+                "advertised.listeners",
+                listeners(proxy.port(), internalPort)));
   }
 
   private Map<String, String> leaderProperties() {
@@ -178,6 +189,66 @@ class FollowerFetchingIT {
         .contains("Fetching from the leaders, because fetches return no records");
   }
 
+  @Test
+  void readsFromTheLeaderIfOneOfTwoFollowersStopsAnswering() throws Exception {
+    int port = Ports.free();
+    try (TcpProxy toSecond = TcpProxy.forPort(port);
+        KafkaBroker second = startFollower(follower.nodeId() + 1, port, toSecond);
+        Admin admin = site.kafka().admin()) {
+      var replicas = List.of(List.of(world.kafka().nodeId(), second.nodeId()));
+      admin
+          .createPartitions(Map.of(DELAY_TOPIC, NewPartitions.increaseTo(2, replicas)))
+          .all()
+          .get();
+      await()
+          .until(() -> {
+            sender.close(); // Only a new producer sees the new partition.
+            sender = new Sender(site.kafka(), DELAY_TOPIC, ledger);
+            deliver(10, 0);
+            return toSecond.responseBytes() > 10L * RECORD_BYTES;
+          });
+      assertThat(relay.log()).doesNotContain("Fetching from the leaders");
+
+      toFollower.blackHole();
+      // The second follower has new records for every poll.
+      long start = System.currentTimeMillis();
+      var random = new Random(1);
+      for (int i = 0; i < 2_000; i++) {
+        sender.sendRandom(target, Instant.now().plusSeconds(4), 100, random);
+        Sleep.forDuration(Duration.ofMillis(5));
+      }
+      sender.flush();
+
+      assertThat(latenessSince(start)).isLessThan(2_000);
+      assertThat(relay.log())
+          .contains("Fetching from the leaders, because fetches return no records")
+          .doesNotContain("Kafka is unavailable");
+    }
+  }
+
+  @Test
+  void theHealthProbeAsksAnotherBrokerIfItsOwnStopsAnswering() {
+    var settings =
+        new KafkaSettings(
+            Map.of("bootstrap.servers", Ports.HOST + ":" + toFollower.port()),
+            Map.of(),
+            Map.of(),
+            Map.of());
+    RecordSender unused = RecordSender.forTargets(settings, Timing.TIMEOUT, 0);
+    toLeader.refuse();
+    try (var topics = KafkaTopicMetadata.open(settings, unused)) {
+      await().until(topics::isReachable);
+      toLeader.pass();
+      toFollower.blackHole();
+
+      long start = System.nanoTime();
+      assertThat(topics.isReachable()).isTrue();
+      assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(3));
+    } finally {
+      unused.close(Duration.ZERO);
+    }
+  }
+
   /** Returns the greatest lateness of these records, in milliseconds. */
   private long deliver(int records, int delaySeconds) {
     long start = System.currentTimeMillis();
@@ -186,11 +257,15 @@ class FollowerFetchingIT {
       sender.sendRandom(target, Instant.now().plusSeconds(delaySeconds), RECORD_BYTES, random);
       sender.flush(); // The wait in the producer's buffer would count as lateness.
     }
+    return latenessSince(start);
+  }
+
+  private long latenessSince(long start) {
     reader.readUntilComplete(Timing.TIMEOUT);
     ledger.verdict().assertPromisesKept();
     ledger.verdict().assertNoDuplicates();
     long lateness = ledger.lateness(promise -> promise.dueMillis() >= start).max();
-    System.out.printf("%d records were up to %d ms late%n", records, lateness);
+    System.out.printf("The records were up to %d ms late%n", lateness);
     return lateness;
   }
 }

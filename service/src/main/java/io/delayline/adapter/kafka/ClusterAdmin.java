@@ -11,7 +11,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -38,7 +40,6 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
@@ -81,12 +82,38 @@ public final class ClusterAdmin implements AutoCloseable {
   }
 
   public String clusterId() {
-    return clusterId(timeoutMs);
+    return await(() -> requestClusterId(timeoutMs));
   }
 
-  public String clusterId(int timeoutMs) {
+  /**
+   * Returns when any broker has answered. A request stays with a silent broker until it times out,
+   * so a second one follows after {@code patience}, which the client sends to a less busy broker.
+   */
+  public void ping(Duration patience, int timeoutMs) {
+    await(
+        () -> {
+          CompletableFuture<String> first = requestClusterId(timeoutMs);
+          return completesWithin(first, patience)
+              ? first
+              : first.applyToEither(requestClusterId(timeoutMs), id -> id);
+        },
+        timeoutMs);
+  }
+
+  private CompletableFuture<String> requestClusterId(int timeoutMs) {
     var options = new DescribeClusterOptions().timeoutMs(timeoutMs);
-    return await(() -> admin.describeCluster(options).clusterId(), timeoutMs);
+    return admin.describeCluster(options).clusterId().toCompletionStage().toCompletableFuture();
+  }
+
+  private static boolean completesWithin(Future<?> request, Duration time) {
+    try {
+      request.get(time.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException | java.util.concurrent.TimeoutException e) {
+      // The caller reads the outcome from the future.
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return request.isDone();
   }
 
   public int partitionCount(String topic) {
@@ -268,11 +295,11 @@ public final class ClusterAdmin implements AutoCloseable {
     admin.close(CLOSE_TIMEOUT);
   }
 
-  private <T> T await(Supplier<KafkaFuture<T>> request) {
+  private <T> T await(Supplier<Future<T>> request) {
     return await(request, timeoutMs);
   }
 
-  private <T> T await(Supplier<KafkaFuture<T>> request, int timeoutMs) {
+  private <T> T await(Supplier<Future<T>> request, int timeoutMs) {
     long start = System.nanoTime();
     while (true) {
       long attemptedAt = System.nanoTime();
@@ -292,7 +319,7 @@ public final class ClusterAdmin implements AutoCloseable {
     }
   }
 
-  private static <T> T result(KafkaFuture<T> future, int timeoutMs) {
+  private static <T> T result(Future<T> future, int timeoutMs) {
     try {
       return future.get(timeoutMs + GRACE_MS, TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {

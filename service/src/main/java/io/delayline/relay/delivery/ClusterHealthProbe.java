@@ -14,6 +14,9 @@ import org.slf4j.LoggerFactory;
  * Probes the Kafka cluster periodically, and immediately after a send with an unknown outcome. SQS
  * receives pause while Kafka is unavailable, because sends could create duplicates and probes
  * cannot.
+ *
+ * <p>A probe may have gone to the only broker that is silent, so a send that Kafka has just
+ * acknowledged also shows that the cluster is available.
  */
 public final class ClusterHealthProbe implements LoopStep {
   private static final Logger log = LoggerFactory.getLogger(ClusterHealthProbe.class);
@@ -29,6 +32,11 @@ public final class ClusterHealthProbe implements LoopStep {
   private final RateLimitedLogger warnings;
   private volatile OptionalLong probeStartNanos = OptionalLong.empty();
   private volatile boolean available;
+  private volatile long acknowledgedAtNanos;
+
+  /** Whether a probe has succeeded since the start, and since the last send timeout. */
+  private volatile boolean trustsSends;
+
   private int sendTimeouts;
   private boolean loggedOutage;
 
@@ -41,6 +49,7 @@ public final class ClusterHealthProbe implements LoopStep {
     this.sleeper = sleeper;
     this.nanos = nanos;
     this.warnings = warnings;
+    this.acknowledgedAtNanos = nanos.getAsLong() - OVERDUE_AFTER.toNanos();
   }
 
   @Override
@@ -48,7 +57,7 @@ public final class ClusterHealthProbe implements LoopStep {
     int before = sendTimeouts();
     boolean reachable = probe();
     if (storeResult(reachable, before)) {
-      logStatus(reachable);
+      logStatus(reachable || hasJustSent());
       sleeper.sleep(reachable ? HEALTHY_INTERVAL : OUTAGE_INTERVAL);
     }
     return true;
@@ -70,6 +79,7 @@ public final class ClusterHealthProbe implements LoopStep {
   private synchronized boolean storeResult(boolean reachable, int timeoutsBefore) {
     boolean current = !reachable || sendTimeouts == timeoutsBefore;
     available = reachable && current;
+    trustsSends |= available;
     return current;
   }
 
@@ -95,12 +105,27 @@ public final class ClusterHealthProbe implements LoopStep {
     synchronized (this) {
       sendTimeouts++;
       available = false;
+      trustsSends = false;
     }
     sleeper.wake();
   }
 
-  /** Whether the last probe succeeded and no probe is overdue. */
+  /** Notes that Kafka has acknowledged a send. */
+  void onSendAcknowledged() {
+    acknowledgedAtNanos = nanos.getAsLong();
+  }
+
+  /** Whether a probe or a send shows that Kafka responds. */
   public boolean available() {
+    return answersProbes() || hasJustSent();
+  }
+
+  private boolean hasJustSent() {
+    return trustsSends && nanos.getAsLong() - acknowledgedAtNanos < OVERDUE_AFTER.toNanos();
+  }
+
+  /** Whether the last probe succeeded and no probe is overdue. */
+  private boolean answersProbes() {
     return available
         && probeStartNanos.stream()
             .noneMatch(since -> nanos.getAsLong() - since > OVERDUE_AFTER.toNanos());

@@ -258,6 +258,7 @@ public record MessageDeliverer(
     switch (outcome) {
       case SendOutcome.Settled _ -> {
         ticket.onSuccess();
+        cluster.onSendAcknowledged();
         targets.markAuthorized(message.target().topic());
         Duration late = Duration.between(message.due(), clock.instant());
         attempt.callback().accept(outcome);

@@ -127,6 +127,35 @@ class ClusterHealthProbeTest {
   }
 
   @Test
+  void staysAvailableWhileSendsAreAcknowledgedAlthoughAProbeIsUnanswered()
+      throws InterruptedException {
+    responses.add(() -> true);
+    probe.runOnce();
+    responses.add(() -> {
+      nanos += 12_000_000_000L;
+      probe.onSendAcknowledged();
+      assertThat(probe.available()).as("probe overdue").isTrue();
+      return false;
+    });
+    probe.runOnce();
+
+    assertThat(probe.available()).as("probe failed").isTrue();
+    assertThat(warnings).isEmpty();
+    nanos += 3_000_000_000L;
+    assertThat(probe.available()).as("no recent send").isFalse();
+  }
+
+  @Test
+  void anAcknowledgedSendDoesNotReplaceTheProbeAfterASendTimeout() throws InterruptedException {
+    responses.add(() -> true);
+    probe.runOnce();
+    probe.onSendTimeout();
+    probe.onSendAcknowledged();
+
+    assertThat(probe.available()).isFalse();
+  }
+
+  @Test
   void reportsUnavailableWhenTheProbeThrows() throws InterruptedException {
     responses.add(() -> true);
     probe.runOnce();

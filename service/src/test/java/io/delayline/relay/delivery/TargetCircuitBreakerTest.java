@@ -68,6 +68,15 @@ class TargetCircuitBreakerTest {
   }
 
   @Test
+  void aDeliveryShowsThatTheClusterIsAvailable() throws InterruptedException {
+    fixture.deliver("orders");
+    fixture.topics.reachable(false);
+    fixture.cluster.runOnce();
+
+    assertThat(fixture.cluster.available()).isTrue();
+  }
+
+  @Test
   void freesTheProbeSlotWhenTheExecutorRejects() {
     fixture.emitter.respondOnceWith("orders", TIMED_OUT);
     fixture.deliver("orders");

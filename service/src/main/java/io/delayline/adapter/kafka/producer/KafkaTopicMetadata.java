@@ -28,6 +28,9 @@ public final class KafkaTopicMetadata implements TopicMetadataLookup, AutoClosea
    */
   private static final int PROBE_TIMEOUT_MS = 12_000;
 
+  /** Leaves time to connect to another broker before the cluster counts as unavailable. */
+  private static final Duration SECOND_PROBE_AFTER = Duration.ofSeconds(1);
+
   /** Brokers apply a topic change shortly after the controller has acknowledged it. */
   private static final Duration PROPAGATION_DELAY = Duration.ofMillis(200);
 
@@ -79,7 +82,7 @@ public final class KafkaTopicMetadata implements TopicMetadataLookup, AutoClosea
   @Override
   public boolean isReachable() {
     try {
-      admin.clusterId(PROBE_TIMEOUT_MS);
+      admin.ping(SECOND_PROBE_AFTER, PROBE_TIMEOUT_MS);
       return true;
     } catch (KafkaException e) {
       return false;
