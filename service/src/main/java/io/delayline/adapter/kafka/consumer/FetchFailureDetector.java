@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.Cluster;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 
 /** Detects fetch failures that a poll does not throw. Used by the polling thread only. */
 final class FetchFailureDetector {
@@ -22,7 +23,10 @@ final class FetchFailureDetector {
   /** A healthy follower learns within 500 ms that a record is committed. */
   private static final Duration FOLLOWER_TIMEOUT = Duration.ofSeconds(1);
 
-  private static final Duration CORRUPT_BACKOFF = Duration.ofSeconds(1);
+  private static final Duration BACKOFF = Duration.ofSeconds(1);
+
+  /** An idle partition shows that it is allowed again only by not being denied after a backoff. */
+  private static final Duration DENIAL_TIMEOUT = Duration.ofSeconds(3);
 
   /** A failure lasts until the partition's position changes. */
   private record FetchFailure(long position, long atNanos, String cause) {}
@@ -31,6 +35,7 @@ final class FetchFailureDetector {
   private final ToLongFunction<TopicPartition> lastStableOffsets;
   private final LongSupplier nanos;
   private final Map<TopicPartition, FetchFailure> corrupt = new HashMap<>();
+  private final Map<TopicPartition, FetchFailure> denied = new HashMap<>();
   private final Map<TopicPartition, FetchFailure> stalled = new HashMap<>();
 
   FetchFailureDetector(
@@ -42,15 +47,22 @@ final class FetchFailureDetector {
     this.nanos = nanos;
   }
 
-  void corrupt(TopicPartition partition, KafkaException error) {
-    corrupt.put(
-        partition,
-        failure(partition, "the log is corrupt: " + KafkaErrorClassifier.describe(error)));
+  void failed(TopicPartition partition, KafkaException error) {
+    String cause = KafkaErrorClassifier.describe(error);
+    if (error instanceof TopicAuthorizationException) {
+      denied.put(partition, failure(partition, cause));
+    } else {
+      corrupt.put(partition, failure(partition, "the log is corrupt: " + cause));
+    }
+  }
+
+  boolean isDenied(TopicPartition partition) {
+    return denied.containsKey(partition);
   }
 
   boolean isBackingOff(TopicPartition partition) {
-    FetchFailure failure = corrupt.get(partition);
-    return failure != null && !isOlder(failure, CORRUPT_BACKOFF);
+    FetchFailure failure = isDenied(partition) ? denied.get(partition) : corrupt.get(partition);
+    return failure != null && !isOlder(failure, BACKOFF);
   }
 
   /**
@@ -69,6 +81,11 @@ final class FetchFailureDetector {
       stalled.clear();
     }
     corrupt.entrySet().removeIf(this::hasMoved);
+    denied.entrySet().removeIf(this::hasMoved);
+    denied
+        .entrySet()
+        .removeIf(each ->
+            unpaused.contains(each.getKey()) && isOlder(each.getValue(), DENIAL_TIMEOUT));
     stalled.entrySet().removeIf(this::hasMoved);
     stalled.keySet().removeIf(each -> !unpaused.contains(each) || !isBehind(each));
     if (hasReadAll && !readsBacklog) {
@@ -81,6 +98,7 @@ final class FetchFailureDetector {
 
   void remove(Collection<TopicPartition> partitions) {
     corrupt.keySet().removeAll(partitions);
+    denied.keySet().removeAll(partitions);
     stalled.keySet().removeAll(partitions);
   }
 
@@ -106,7 +124,7 @@ final class FetchFailureDetector {
       }
     }
     return Stream.concat(
-            corrupt.values().stream(),
+            Stream.concat(corrupt.values().stream(), denied.values().stream()),
             stalled.values().stream().filter(each -> isOlder(each, STALL_TIMEOUT)))
         .map(FetchFailure::cause)
         .findFirst();

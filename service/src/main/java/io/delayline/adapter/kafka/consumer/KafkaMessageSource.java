@@ -110,8 +110,8 @@ public final class KafkaMessageSource implements MessageSource {
     this.session = session;
     this.nanos = nanos;
     this.metadataRequestedAt = nanos.getAsLong();
-    internals.onCorruptFetch((partition, error) -> {
-      fetchFailures.corrupt(partition, error);
+    internals.onFailedFetch((partition, error) -> {
+      fetchFailures.failed(partition, error);
       consumer.pause(List.of(partition));
     });
   }
@@ -331,7 +331,7 @@ public final class KafkaMessageSource implements MessageSource {
 
   @Override
   public void commit(Map<SourcePartition, PartitionOffsets> next, boolean wait) {
-    Map<TopicPartition, OffsetAndMetadata> offsets = positions.committable(next);
+    Map<TopicPartition, OffsetAndMetadata> offsets = committable(next);
     try {
       if (!wait) {
         commitHasFailed |= offsets.size() < next.size();
@@ -347,9 +347,17 @@ public final class KafkaMessageSource implements MessageSource {
     }
     if (wait && offsets.size() < next.size()) {
       throw new ServiceUnavailableException(
-          "Committing Kafka offsets failed: some partitions now belong to another member or were"
-              + " deleted");
+          "Committing Kafka offsets failed: some partitions now belong to another member, are"
+              + " denied or were deleted");
     }
+  }
+
+  /** Omits denied partitions, for which Kafka would report the whole commit as failed. */
+  private Map<TopicPartition, OffsetAndMetadata> committable(
+      Map<SourcePartition, PartitionOffsets> next) {
+    Map<TopicPartition, OffsetAndMetadata> offsets = positions.committable(next);
+    offsets.keySet().removeIf(fetchFailures::isDenied);
+    return offsets;
   }
 
   @Override
@@ -373,7 +381,7 @@ public final class KafkaMessageSource implements MessageSource {
       Map<SourcePartition, PartitionOffsets> plain = new HashMap<>(next);
       plain.replaceAll(
           (_, full) -> new PartitionOffsets(full.next(), full.readAhead()).with(full.requests()));
-      consumer.commitSync(positions.committable(plain), COMMIT_TIMEOUT);
+      consumer.commitSync(committable(plain), COMMIT_TIMEOUT);
     }
   }
 

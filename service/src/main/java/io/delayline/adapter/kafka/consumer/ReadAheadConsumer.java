@@ -43,7 +43,7 @@ final class ReadAheadConsumer implements AutoCloseable {
     this.consumer = consumer;
     this.internals = internals;
     this.nanos = nanos;
-    internals.onCorruptFetch((partition, _) -> failedAt.put(partition, nanos.getAsLong()));
+    internals.onFailedFetch((partition, _) -> failedAt.put(partition, nanos.getAsLong()));
   }
 
   static ReadAheadConsumer open(KafkaSettings settings) {

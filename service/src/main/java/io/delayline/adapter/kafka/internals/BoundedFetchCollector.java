@@ -2,6 +2,7 @@ package io.delayline.adapter.kafka.internals;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.apache.kafka.clients.consumer.internals.CompletedFetch;
 import org.apache.kafka.clients.consumer.internals.ConsumerMetadata;
@@ -39,10 +40,14 @@ final class BoundedFetchCollector extends FetchCollector<byte[], byte[]> {
   private static final PrivateField OFFSET =
       new PrivateField(CompletedFetch.class, "nextFetchOffset");
 
+  /** These concern one partition. Without an error code, it is the batch that cannot be parsed. */
+  private static final Set<Errors> HANDLED_ERRORS =
+      Set.of(Errors.NONE, Errors.CORRUPT_MESSAGE, Errors.TOPIC_AUTHORIZATION_FAILED);
+
   private final DecompressionLimits limits;
   private final boolean checkCrcs;
   private final Map<TopicPartition, FetchedBatchValidator> batches = new HashMap<>();
-  private BiConsumer<TopicPartition, KafkaException> corruptFetchHandler =
+  private BiConsumer<TopicPartition, KafkaException> failedFetchHandler =
       (partition, error) -> {
         throw error;
       };
@@ -61,8 +66,8 @@ final class BoundedFetchCollector extends FetchCollector<byte[], byte[]> {
     this.checkCrcs = PrivateField.read(original, "fetchConfig", FetchConfig.class).checkCrcs;
   }
 
-  void onCorruptFetch(BiConsumer<TopicPartition, KafkaException> handler) {
-    corruptFetchHandler = handler;
+  void onFailedFetch(BiConsumer<TopicPartition, KafkaException> handler) {
+    failedFetchHandler = handler;
   }
 
   @Override
@@ -91,14 +96,14 @@ final class BoundedFetchCollector extends FetchCollector<byte[], byte[]> {
         return null;
       }
     } catch (KafkaException e) {
-      if (error != Errors.NONE && error != Errors.CORRUPT_MESSAGE) {
+      if (!HANDLED_ERRORS.contains(error)) {
         throw e;
       }
-      corruptFetchHandler.accept(partition, e);
+      failedFetchHandler.accept(partition, e);
       return null;
     } catch (IllegalStateException e) {
       // The consumer does not expect every error code that a broker returns for a corrupt log.
-      corruptFetchHandler.accept(partition, new KafkaException(e.getMessage(), e));
+      failedFetchHandler.accept(partition, new KafkaException(e.getMessage(), e));
       return null;
     }
     FetchedBatchValidator checker =

@@ -84,8 +84,8 @@ public final class ClassicConsumerInternals implements ConsumerInternals {
   }
 
   @Override
-  public void onCorruptFetch(BiConsumer<TopicPartition, KafkaException> handler) {
-    collector.onCorruptFetch(handler);
+  public void onFailedFetch(BiConsumer<TopicPartition, KafkaException> handler) {
+    collector.onFailedFetch(handler);
   }
 
   @Override

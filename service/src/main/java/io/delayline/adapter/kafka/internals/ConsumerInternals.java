@@ -23,10 +23,10 @@ public interface ConsumerInternals {
   void discardFetched(Collection<TopicPartition> partitions);
 
   /**
-   * Reports fetch responses without a parsable batch to a handler. Otherwise they fail the poll,
-   * for all partitions.
+   * Reports fetch responses that deny a partition or have no parsable batch to a handler. Otherwise
+   * they fail the poll, for all partitions.
    */
-  void onCorruptFetch(BiConsumer<TopicPartition, KafkaException> handler);
+  void onFailedFetch(BiConsumer<TopicPartition, KafkaException> handler);
 
   /** Lets the leaders redirect the following fetches to their followers in this rack. */
   void fetchFromRack(String rack);

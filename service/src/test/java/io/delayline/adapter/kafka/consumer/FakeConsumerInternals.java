@@ -94,5 +94,5 @@ final class FakeConsumerInternals implements ConsumerInternals {
   public void discardFetched(Collection<TopicPartition> partitions) {}
 
   @Override
-  public void onCorruptFetch(BiConsumer<TopicPartition, KafkaException> handler) {}
+  public void onFailedFetch(BiConsumer<TopicPartition, KafkaException> handler) {}
 }

@@ -71,7 +71,7 @@ class FollowerFetchingTest {
   void leavesAFollowerWhoseLogIsCorrupt() {
     var failures = new FetchFailureDetector(_ -> 0, _ -> 1, () -> nanos);
     assertThat(sourceAfter(Duration.ZERO, failures.isStalled())).isEqualTo("near");
-    failures.corrupt(DELAY, new KafkaException("The checksum is wrong"));
+    failures.failed(DELAY, new KafkaException("The checksum is wrong"));
     assertThat(sourceAfter(Duration.ZERO, failures.isStalled())).isEqualTo(LEADERS);
   }
 

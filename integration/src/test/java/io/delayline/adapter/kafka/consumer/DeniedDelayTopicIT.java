@@ -3,19 +3,25 @@ package io.delayline.adapter.kafka.consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.local.KafkaBroker;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.relay.intake.MessageSource;
+import io.delayline.relay.intake.MessageSource.BackgroundCall;
 import io.delayline.relay.intake.MessageSource.PartitionProgress;
 import io.delayline.relay.intake.PartitionOffsets;
 import io.delayline.relay.intake.SourcePartition;
 import io.delayline.testkit.SecureCluster;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -39,7 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** One of two delay topics loses its ACL, on real brokers. Only partition 1 has commits. */
 @Tag("slow")
-class GroupProgressReaderIT {
+class DeniedDelayTopicIT {
   private static final AtomicInteger NAMES = new AtomicInteger();
   private static final long COMMITTED = 7;
 
@@ -51,11 +57,7 @@ class GroupProgressReaderIT {
   private final String group = "group-" + NAMES.incrementAndGet();
   private final String shop = group + "-shop";
   private final String billing = group + "-billing";
-  private final AclBinding denial =
-      new AclBinding(
-          new ResourcePattern(ResourceType.TOPIC, billing, PatternType.LITERAL),
-          new AccessControlEntry(
-              "User:" + SecureCluster.USER, "*", AclOperation.ALL, AclPermissionType.DENY));
+  private final AclBinding denial = billingAcl(AclOperation.ALL, AclPermissionType.DENY);
 
   @BeforeAll
   static void start(@TempDir Path directory) {
@@ -63,9 +65,13 @@ class GroupProgressReaderIT {
     controller = KafkaBroker.start(directory.resolve("controller"), cluster.controller());
     cluster.start(controller);
     superuser = Admin.create(Map.of("bootstrap.servers", controller.bootstrap()));
-    Map<String, Object> settings = new HashMap<>();
+    relay = Admin.create(new HashMap<String, Object>(relaySettings()));
+  }
+
+  private static Map<String, String> relaySettings() {
+    Map<String, String> settings = new HashMap<>();
     cluster.environment().forEach((name, value) -> settings.put(kafkaName(name), value));
-    relay = Admin.create(settings);
+    return settings;
   }
 
   private static String kafkaName(String variable) {
@@ -143,6 +149,65 @@ class GroupProgressReaderIT {
           callsUntilDenial.set(deniedCall);
           assertThat(reader.read()).isEqualTo(expected(offline(0), offline(COMMITTED)));
         });
+  }
+
+  /** A permission to write to all topics, for example, still lets the relay describe this one. */
+  @Test
+  void aTopicThatMayOnlyBeDescribedFailsNeitherPollsNorTheCommitsOfAnother() throws Exception {
+    var ofShop = new SourcePartition(shop, 0);
+    var ofBilling = new SourcePartition(billing, 0);
+    var commit = Map.of(ofShop, PartitionOffsets.at(0), ofBilling, PartitionOffsets.at(0));
+    AclBinding onlyDescribe = billingAcl(AclOperation.DESCRIBE, AclPermissionType.ALLOW);
+    superuser.createAcls(List.of(onlyDescribe)).all().get();
+    var settings = new KafkaSettings(relaySettings(), Map.of(), Map.of(), Map.of());
+    try (var source = KafkaMessageSource.open(settings, group, List.of(shop, billing))) {
+      source.join(new IgnoredRebalances());
+
+      pollUntil(
+          source,
+          () -> {
+            source.commit(commit, false);
+            assertThat(source.failures().get(BackgroundCall.FETCH))
+                .contains(billing, "Not authorized");
+            assertThat(source.acknowledged()).containsOnlyKeys(ofShop);
+          });
+
+      superuser.deleteAcls(List.of(onlyDescribe.toFilter())).all().get();
+      pollUntil(
+          source,
+          () -> {
+            source.commit(commit, false);
+            assertThat(source.failures()).doesNotContainKey(BackgroundCall.FETCH);
+            assertThat(source.acknowledged()).containsOnlyKeys(ofShop, ofBilling);
+          });
+    }
+  }
+
+  /** A poll that throws fails the test. */
+  private static void pollUntil(MessageSource source, Runnable assertions) {
+    await()
+        .pollInSameThread()
+        .untilAsserted(() -> {
+          source.poll(Set.of(), Duration.ofMillis(100));
+          assertions.run();
+        });
+  }
+
+  private static final class IgnoredRebalances implements MessageSource.RebalanceListener {
+    @Override
+    public void assigned(Collection<SourcePartition> partitions) {}
+
+    @Override
+    public void revoked(Collection<SourcePartition> partitions) {}
+
+    @Override
+    public void lost(Collection<SourcePartition> partitions) {}
+  }
+
+  private AclBinding billingAcl(AclOperation operation, AclPermissionType permission) {
+    return new AclBinding(
+        new ResourcePattern(ResourceType.TOPIC, billing, PatternType.LITERAL),
+        new AccessControlEntry("User:" + SecureCluster.USER, "*", operation, permission));
   }
 
   private GroupProgressReader reader(Admin admin) {
