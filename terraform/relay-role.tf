@@ -164,8 +164,8 @@ resource "aws_iam_role_policy" "relay_kafka" {
       error_message = "The relay's inline policies need about ${length(local.relay_kafka_policy) + local.relay_other_policies_size} characters, and IAM allows ${local.inline_policies_limit}. Use fewer or shorter delay_topics and dead-letter topics, or globs in targets_allowed."
     }
     precondition {
-      condition     = length(local.attached_targets) <= local.max_target_policies
-      error_message = "targets_allowed has ${length(var.targets_allowed)} entries, and the IAM policies of a role hold at most ${local.max_target_policies * local.topics_per_policy}. Replace names with globs, such as orders.*."
+      condition     = length(var.targets_allowed) <= local.max_targets
+      error_message = "targets_allowed has ${length(var.targets_allowed)} entries, and the IAM policies of a role hold at most ${local.max_targets}. Replace names with globs, such as orders.*."
     }
   }
 }
