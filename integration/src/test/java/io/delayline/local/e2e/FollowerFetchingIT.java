@@ -36,8 +36,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * A replica in the zone of a follower, with real brokers. Proxies carry the traffic of clients,
- * and the replication.
+ * A replica in the zone of a follower, with real brokers. Proxies carry the traffic of clients, and
+ * the replication.
  */
 @Order(2)
 @Tag(Timing.TAG)

@@ -84,8 +84,8 @@ final class FetchFailureDetector {
     denied.entrySet().removeIf(this::hasMoved);
     denied
         .entrySet()
-        .removeIf(each ->
-            unpaused.contains(each.getKey()) && isOlder(each.getValue(), DENIAL_TIMEOUT));
+        .removeIf(
+            each -> unpaused.contains(each.getKey()) && isOlder(each.getValue(), DENIAL_TIMEOUT));
     stalled.entrySet().removeIf(this::hasMoved);
     stalled.keySet().removeIf(each -> !unpaused.contains(each) || !isBehind(each));
     if (hasReadAll && !readsBacklog) {
