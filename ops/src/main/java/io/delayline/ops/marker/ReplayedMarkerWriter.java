@@ -9,24 +9,21 @@ import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.MarkerState;
 import io.delayline.feature.requests.marker.MarkerStore;
-import io.delayline.order.RecordPosition;
 import java.time.Instant;
-import java.util.Optional;
-import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 
 /**
  * Writes the markers of past requests again, for a recovery. The clock and the watermark have moved
- * on since, so a request gets the result that a replica has reported. Without a report, its
- * timestamp decides. Safe only while no replica runs, because replicas cache the markers of closed
- * seconds. Thread-safe.
+ * on since, so they cannot decide a request. Safe only while no replica runs, because replicas
+ * cache the markers of closed seconds. Thread-safe.
  *
- * @param reportedInTime whether a replica has reported the cancel as in time, if that is known
+ * @param takesEffect decides a marker, given the timestamp of its request
  */
 public record ReplayedMarkerWriter(
     MarkerStore store,
     CancelStatusQuery status,
     CancelPolicy policy,
-    BiFunction<CancelKey, RecordPosition, Optional<Boolean>> reportedInTime)
+    BiPredicate<CancelMarker, Instant> takesEffect)
     implements MarkerWriter {
 
   @Override
@@ -36,11 +33,7 @@ public record ReplayedMarkerWriter(
   }
 
   boolean wasInTime(CancelMarker marker, Instant requested) {
-    CancelKey subject = marker.subject();
-    return !CancelDecider.isPastDeadline(marker)
-        && reportedInTime
-            .apply(subject, marker.position())
-            .orElse(requested.isBefore(subject.due().minus(policy.window())));
+    return !CancelDecider.isPastDeadline(marker) && takesEffect.test(marker, requested);
   }
 
   @Override

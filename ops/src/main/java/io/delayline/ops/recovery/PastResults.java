@@ -285,7 +285,8 @@ final class PastResults {
     return List.copyOf(unreadTopics);
   }
 
-  private static Optional<RecordPosition> position(SourceRecord record) {
+  /** Returns the position in the delay topic that a delivered record came from. */
+  static Optional<RecordPosition> position(SourceRecord record) {
     OptionalLong created = WholeNumberParser.parse(header(record, HeaderNames.DELAYED_CREATED));
     return RecordOrigin.parse(header(record, HeaderNames.DELAYED_ORIGIN))
         .filter(_ -> created.isPresent())

@@ -3,6 +3,7 @@ package io.delayline.ops.recovery;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.client.QueryJson;
 import io.delayline.order.RecordPosition;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 
 /**
@@ -62,6 +64,29 @@ final class ReportedCancelResults {
         .filter(_ -> !results.tooLate.isEmpty())
         .ifPresent(
             topic -> topics.read(topic, Optional.empty(), parsing(results::onSecondReading)));
+    return results;
+  }
+
+  /**
+   * Reads the successes for some messages, including those that follow from the timestamp.
+   *
+   * @param isWanted takes a message's {@code delayed-id}, and its origin if the request was by id
+   */
+  static ReportedCancelResults readSuccesses(
+      RecoveryContext context,
+      PastResults topics,
+      BiPredicate<String, Optional<RecordOrigin>> isWanted) {
+    var results = new ReportedCancelResults(context.config().cancellation().window());
+    Consumer<JsonNode> keepIfWanted =
+        event -> {
+          Subject subject = Subject.of(event);
+          if (event.has(LifecycleEvent.CREATED_UP_TO)
+              && isWanted.test(subject.delayedId(), RecordOrigin.parse(subject.origin()))) {
+            results.keepSuccess(event);
+          }
+        };
+    Optional<String> events = context.config().cancellation().eventsTopic();
+    events.ifPresent(topic -> topics.read(topic, Optional.empty(), parsing(keepIfWanted)));
     return results;
   }
 

@@ -6,16 +6,16 @@ import io.delayline.feature.requests.headers.CancelRecord;
 import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexKey;
-import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.feature.requests.series.SeriesState;
 import io.delayline.ops.marker.MarkerSet;
 import io.delayline.order.RecordPosition;
+import io.delayline.order.WriteOrder;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -37,7 +37,7 @@ final class RequestSurvey {
   private final CancellableIds cancellable;
   private final MarkerSet tableMarkers;
   private final ReportedCancelResults reported;
-  private final UnreadRequests unread;
+  private final FailedCancels failed;
 
   private final RecoveryContext context;
   private final TableInventory inventory;
@@ -55,8 +55,9 @@ final class RequestSurvey {
       TableInventory inventory,
       PromotionStart start,
       PastResults results,
-      ReportedCancelResults reported) {
-    this.unread = new UnreadRequests(results);
+      ReportedCancelResults reported,
+      WriteOrder order) {
+    this.failed = new FailedCancels(context, results, order, definitions::containsKey);
     this.context = context;
     this.results = results;
     this.reported = reported;
@@ -92,10 +93,12 @@ final class RequestSurvey {
       if (series.isPresent()) {
         seriesIds.add(entry.key());
         definitions.put(entry.position(), entry);
+        failed.onEntry(entry);
       } else if (entry.kind() == IndexEntry.EntryKind.REQUEST
           && !entry.position().timestamp().isAfter(deletedBefore)
           && oldRequests.size() < MAX_OLD_REQUESTS) {
         oldRequests.add(entry);
+        failed.onEntry(entry);
       }
     }
   }
@@ -107,7 +110,7 @@ final class RequestSurvey {
 
   void onRecord(SourceReader.TopicRecord record) {
     cancellable.onRecord(record);
-    unread.onRecord(record);
+    failed.onRecord(record);
     switch (record.decoded()) {
       case IndexedRecord(IndexEntry entry, _) -> {
         count(inventory.indexEntries.contains(entry.position()));
@@ -142,11 +145,15 @@ final class RequestSurvey {
     return Stream.concat(definitions.values().stream(), oldRequests.stream());
   }
 
-  /** Returns empty if the request's timestamp decides. */
-  Optional<Boolean> wasCancelInTime(CancelKey subject, RecordPosition upTo) {
+  /**
+   * Returns whether a past request takes effect. It gets the result that a replica has reported.
+   * Without a report, it succeeds if it was written in time and its message has not arrived.
+   */
+  boolean wasCancelInTime(CancelMarker marker, Instant requested) {
+    Instant deadline = marker.subject().due().minus(context.config().cancellation().window());
     return reported
-        .wasInTime(subject, upTo)
-        .or(() -> unread.hasMissed(subject) ? Optional.of(false) : Optional.empty());
+        .wasInTime(marker.subject(), marker.position())
+        .orElseGet(() -> requested.isBefore(deadline) && !failed.hasFailed(marker));
   }
 
   /** Returns the markers of the installation's table. */

@@ -61,7 +61,8 @@ final class SourceComparison {
             context, table, new SearchScope.Stopped(start), results, tally, repeats::onSeen);
     this.order = new WriteOrder(context.topicLogs(table));
     this.series = new SeriesSurvey(context, order);
-    this.requests = new RequestSurvey(context, messages.inventory(), start, results, reported);
+    this.requests =
+        new RequestSurvey(context, messages.inventory(), start, results, reported, order);
     this.replayedCancels = new ReplayedCancelForecast(context, messages.inventory(), reported);
   }
 
