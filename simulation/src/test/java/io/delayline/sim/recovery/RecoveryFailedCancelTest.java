@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.feature.events.LifecycleEvent.EventType;
 import io.delayline.model.MessageId;
+import io.delayline.ops.recovery.RecoveryPlan;
+import io.delayline.sim.harness.fault.CallFaultSchedule.CallFault;
+import io.delayline.sim.harness.fault.RemoteOperation;
 import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
 import io.delayline.sim.harness.workload.IdIndexWorkload;
 import io.delayline.sim.harness.workload.IdIndexWorkload.Placement;
@@ -105,5 +108,24 @@ class RecoveryFailedCancelTest extends IncidentTestBase {
 
     assertThat(message.appends).hasSize(1);
     assertThat(resultsOf(message)).hasSize(2).doesNotContain(EventType.TOO_LATE);
+  }
+
+  /** The replica is killed before it can delete the bundle, so SQS returns the message again. */
+  @Test
+  void withoutTheEventsADeliveryFromADamagedTableCountsAsAFailedCancel() {
+    prepare(NEW_TABLE, 100, Damage.TABLE_EMPTIED);
+    incident.kafka.deny(SimRecoveryKafka.EVENTS_TOPIC);
+    incident.killsReplicas = true;
+    s.failCalls(130, 170, RemoteOperation.DELETE, CallFault.THROTTLE, 1);
+    TrackedRecord message = workload.message(10, 130);
+    workload.cancelByDue(message, 20);
+    workload.cancelByDue(message, 450);
+
+    RecoveryPlan plan = incident.run();
+    s.run(500);
+
+    assertThat(message.appends).hasSize(2);
+    assertThat(resultsOf(message)).containsExactly(EventType.CANCELLED, EventType.TOO_LATE);
+    assertThat(workload.violations(plan, false)).isEmpty();
   }
 }

@@ -345,9 +345,18 @@ final class RecoveryWorkload {
                 at,
                 seconds(at) > incident.recoveredAt
                     ? staysCancelled(cancelled, writtenInTime, knowsResults)
+                        && (knowsResults || !wasDeliveredOnDamagedTable(record))
                     : reportedInTime.orElse(false) && isResultReliable(record))
                 .stream())
         .findFirst();
+  }
+
+  /**
+   * Without the events, such a delivery looks like that of a message whose cancel has failed. The
+   * recovery then restores no marker, so a duplicate can follow.
+   */
+  private boolean wasDeliveredOnDamagedTable(TrackedRecord record) {
+    return isTableDamagedAt(seconds(record.firstDeliveredAt()));
   }
 
   /** Only its marker and its event show that a late request has succeeded during a wait. */
