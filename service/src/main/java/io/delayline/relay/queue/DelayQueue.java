@@ -42,8 +42,20 @@ public interface DelayQueue {
     }
   }
 
-  /** The size limits in bytes: the queue's {@code MaximumMessageSize}, and 1 MiB per batch. */
-  record QueueLimits(int messageBytes, int batchBytes) {
+  /**
+   * The limits of a queue.
+   *
+   * @param messageBytes the queue's {@code MaximumMessageSize}
+   * @param batchBytes 1 MiB per batch
+   * @param inFlight with this many messages received and still invisible, a long poll returns none
+   */
+  record QueueLimits(int messageBytes, int batchBytes, int inFlight) {
+    private static final int SQS_IN_FLIGHT = 120_000;
+
+    public QueueLimits(int messageBytes, int batchBytes) {
+      this(messageBytes, batchBytes, SQS_IN_FLIGHT);
+    }
+
     /** Splits items into batches that each fit one send, measuring their bundles as Base64. */
     public <T> List<List<T>> split(List<T> items, Function<T, Bundle> bundle) {
       return BatchSplitter.split(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.delayline.codec.BatchSplitter;
 import io.delayline.codec.BundleBase64;
 import io.delayline.model.SendOutcome;
+import io.delayline.model.ServiceUnavailableException;
 import io.delayline.relay.queue.DelayQueue.OutgoingBundle;
 import io.delayline.relay.queue.DelayQueue.QueueLimits;
 import io.delayline.relay.queue.DelayQueue.ReceivedMessage;
@@ -91,10 +92,14 @@ public class FakeDelayQueue implements DelayQueue {
       Comparator.comparing(StoredMessage::visible).thenComparingLong(StoredMessage::number);
 
   private final InstantSource clock;
-  private final QueueLimits limits;
   private final Map<String, StoredMessage> messages = new LinkedHashMap<>();
   private final NavigableSet<StoredMessage> byVisibility = new TreeSet<>(BY_VISIBILITY);
+
+  /** The received messages. Those that have become visible again are removed lazily. */
+  private final NavigableSet<StoredMessage> inFlight = new TreeSet<>(BY_VISIBILITY);
+
   private final FaultScript<QueueCall> script = new FaultScript<>();
+  private volatile QueueLimits limits;
   private long nextNumber;
   private int acceptedBytes = Integer.MAX_VALUE;
 
@@ -126,6 +131,23 @@ public class FakeDelayQueue implements DelayQueue {
   /** Lowers the queue's MaximumMessageSize without changing the {@link #limits} that it reports. */
   public synchronized void refuseAbove(int messageBytes) {
     acceptedBytes = messageBytes;
+  }
+
+  /** Scales the quota of in-flight messages, which {@link #limits} reports. */
+  public synchronized void limitInFlight(int quota) {
+    limits = new QueueLimits(limits.messageBytes(), limits.batchBytes(), quota);
+  }
+
+  /** How many messages are received and still invisible. Delayed messages do not count. */
+  public synchronized int inFlight() {
+    while (!inFlight.isEmpty() && isVisible(inFlight.getFirst())) {
+      inFlight.removeFirst();
+    }
+    return inFlight.size();
+  }
+
+  public synchronized boolean isAtQuota() {
+    return inFlight() >= limits.inFlight();
   }
 
   /** Clears the queued faults. */
@@ -161,6 +183,7 @@ public class FakeDelayQueue implements DelayQueue {
   public synchronized void purge() {
     messages.clear();
     byVisibility.clear();
+    inFlight.clear();
   }
 
   /** Enqueues an arbitrary body, bypassing validation and faults. */
@@ -172,7 +195,7 @@ public class FakeDelayQueue implements DelayQueue {
   /** Loses the messages that match, and returns their bodies. */
   public synchronized List<String> lose(Predicate<StoredMessage> filter) {
     List<StoredMessage> lost = messages.values().stream().filter(filter).toList();
-    lost.forEach(stored -> byVisibility.remove(messages.remove(stored.id())));
+    lost.forEach(this::remove);
     return lost.stream().map(StoredMessage::body).toList();
   }
 
@@ -227,6 +250,9 @@ public class FakeDelayQueue implements DelayQueue {
   @Override
   public List<ReceivedMessage> receive(int maxMessages, Duration wait, Duration visibility) {
     SqsRules.checkReceive(wait, visibility);
+    if (wait.isZero() && isAtQuota()) {
+      throw new ServiceUnavailableException("OverLimit"); // A long poll ends without an error.
+    }
     return receive(maxMessages, ReceiveOrder.OLDEST_FIRST, visibility);
   }
 
@@ -241,7 +267,8 @@ public class FakeDelayQueue implements DelayQueue {
     Instant now = clock.instant();
     var visible = byVisibility.headSet(new StoredMessage(Long.MAX_VALUE, "", now, now, 0), true);
     List<StoredMessage> chosen = new ArrayList<>();
-    while (chosen.size() < maxMessages && !visible.isEmpty()) {
+    int room = Math.min(maxMessages, limits.inFlight() - inFlight());
+    while (chosen.size() < room && !visible.isEmpty()) {
       chosen.add(order.choose(visible));
       visible.remove(chosen.getLast());
     }
@@ -263,8 +290,7 @@ public class FakeDelayQueue implements DelayQueue {
             return FaultScript.permanentFailure("ReceiptHandleIsInvalid");
           }
           if (stored != null) {
-            messages.remove(stored.id());
-            byVisibility.remove(stored);
+            remove(stored);
           }
           return SendOutcome.ACKNOWLEDGED;
         });
@@ -294,9 +320,19 @@ public class FakeDelayQueue implements DelayQueue {
     StoredMessage before = messages.put(stored.id(), stored);
     if (before != null) {
       byVisibility.remove(before);
+      inFlight.remove(before);
     }
     byVisibility.add(stored);
+    if (stored.receives() > 0) {
+      inFlight.add(stored);
+    }
     return stored;
+  }
+
+  private void remove(StoredMessage stored) {
+    messages.remove(stored.id());
+    byVisibility.remove(stored);
+    inFlight.remove(stored);
   }
 
   private boolean isVisible(StoredMessage stored) {

@@ -79,6 +79,25 @@ class FakeDelayQueueTest extends DelayQueueContract {
   }
 
   @Test
+  void returnsNoMessagesBeyondTheInFlightQuota() {
+    Duration longPoll = Duration.ofSeconds(1);
+    queue.limitInFlight(2);
+    queue.send(List.of(new OutgoingBundle(ENTRY.bundle(), 900), ENTRY, ENTRY, ENTRY));
+
+    List<ReceivedMessage> first = queue.receive(10, longPoll, VISIBILITY);
+
+    assertThat(first).as("a delayed message does not count").hasSize(2);
+    assertThat(queue.receive(10, longPoll, VISIBILITY)).isEmpty();
+    assertThatExceptionOfType(ServiceUnavailableException.class)
+        .isThrownBy(() -> queue.receive(10, Duration.ZERO, VISIBILITY))
+        .withMessage("OverLimit");
+    queue.delete(first.subList(0, 1));
+    assertThat(queue.receive(10, longPoll, VISIBILITY)).hasSize(1);
+    clock.advance(VISIBILITY);
+    assertThat(queue.inFlight()).isZero();
+  }
+
+  @Test
   void failsTheTestOnSqsLimitViolations() {
     assertAgainstTheRules(Collections.nCopies(11, ENTRY));
     assertAgainstTheRules(List.of(new OutgoingBundle(ENTRY.bundle(), 901)));

@@ -243,6 +243,9 @@ public final class SimDelayQueue implements DelayQueue {
   private List<SendOutcome> applyDelete(List<ReceivedMessage> messages) {
     List<ReceivedMessage> existing =
         messages.stream().filter(message -> queue.contains(message.messageId())).toList();
+    if (queue.isAtQuota()) {
+      wakePollsAfter(Duration.ZERO); // Open polls can use the room that this call makes.
+    }
     List<SendOutcome> outcomes = queue.delete(messages);
     for (int i = 0; i < messages.size(); i++) {
       ReceivedMessage message = messages.get(i);
