@@ -142,6 +142,11 @@ public record MonitoredMessageSource(MessageSource delegate, MonitoredResource t
   }
 
   @Override
+  public int groupSize() {
+    return delegate.groupSize();
+  }
+
+  @Override
   public boolean groupHasMembers() {
     return delegate.groupHasMembers();
   }

@@ -154,6 +154,7 @@ class ExternalCallsTest {
           "source.allMembersPack",
           "source.readGroupProgress", // IntakeProgressMonitor reports its failure
           "source.groupHasMembers", // optional: after a failure, the replica joins at once
+          "source.groupSize", // optional: after a failure, the last count stands
           "source.watchLogs",
           "source.reportIrregularRecords",
           "source.changedPositions",

@@ -137,11 +137,14 @@ public interface MessageSource extends AutoCloseable {
    */
   Map<SourcePartition, PartitionProgress> readGroupProgress();
 
-  /**
-   * Asks the brokers whether the group has members. Returns false if that is unknown. Thread-safe.
-   */
+  /** Asks the brokers for the number of members. Returns 0 if that is unknown. Thread-safe. */
+  default int groupSize() {
+    return 0;
+  }
+
+  /** See {@link #groupSize}. */
   default boolean groupHasMembers() {
-    return false;
+    return groupSize() > 0;
   }
 
   /** Calls whose failures {@link #poll} and {@link #commit} do not throw. */

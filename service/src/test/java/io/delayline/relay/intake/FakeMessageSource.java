@@ -166,8 +166,8 @@ public final class FakeMessageSource implements MessageSource {
   }
 
   @Override
-  public boolean groupHasMembers() {
-    return topics.memberCount() > 0;
+  public int groupSize() {
+    return topics.memberCount();
   }
 
   @Override

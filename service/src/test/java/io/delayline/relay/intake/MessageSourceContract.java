@@ -165,6 +165,7 @@ public abstract class MessageSourceContract extends MessageSourceFixture {
     member.source.commit(
         Map.of(partition(0, 0), PartitionOffsets.at(1), partition(1, 0), busy), true);
     assertThat(member.source.groupHasMembers()).isTrue();
+    assertThat(member.source.groupSize()).isOne();
     member.source.leave();
 
     var progress = member.source.readGroupProgress();

@@ -147,13 +147,14 @@ final class GroupProgressReader {
         last == null ? PartitionOffsets.at(0) : last.committed());
   }
 
-  /** See {@link io.delayline.relay.intake.MessageSource#groupHasMembers}. */
-  boolean hasMembers() {
+  /** See {@link io.delayline.relay.intake.MessageSource#groupSize}. */
+  int size() {
     try {
       return await(admin.describeConsumerGroups(List.of(group)).all()).values().stream()
-          .anyMatch(description -> !description.members().isEmpty());
+          .mapToInt(description -> description.members().size())
+          .sum();
     } catch (KafkaException e) {
-      return false; // A new group does not exist yet.
+      return 0; // A new group does not exist yet.
     }
   }
 

@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -67,7 +67,7 @@ public final class KafkaMessageSource implements MessageSource {
   private final Supplier<ReadAheadConsumer> openReadAhead;
   private final ConsumerLagMonitor lag;
   private final Supplier<Map<SourcePartition, PartitionProgress>> groupProgress;
-  private final BooleanSupplier groupHasMembers;
+  private final IntSupplier groupSize;
   private final PollPacer pacer;
   private final Optional<FollowerFetching> followers;
   private final List<String> topics;
@@ -90,7 +90,7 @@ public final class KafkaMessageSource implements MessageSource {
       Supplier<ReadAheadConsumer> openReadAhead,
       ConsumerLagMonitor lag,
       Supplier<Map<SourcePartition, PartitionProgress>> groupProgress,
-      BooleanSupplier groupHasMembers,
+      IntSupplier groupSize,
       Collection<String> topics,
       Duration session,
       Optional<String> rack,
@@ -103,7 +103,7 @@ public final class KafkaMessageSource implements MessageSource {
     this.openReadAhead = openReadAhead;
     this.lag = lag;
     this.groupProgress = groupProgress;
-    this.groupHasMembers = groupHasMembers;
+    this.groupSize = groupSize;
     this.pacer = new PollPacer(nanos);
     this.followers = rack.map(name -> new FollowerFetching(name, internals, nanos, LOG::warn));
     this.topics = List.copyOf(topics);
@@ -138,7 +138,7 @@ public final class KafkaMessageSource implements MessageSource {
         () -> ReadAheadConsumer.open(settings),
         lag,
         group::read,
-        group::hasMembers,
+        group::size,
         topics,
         settings.maxSafeStall(),
         rack,
@@ -161,8 +161,8 @@ public final class KafkaMessageSource implements MessageSource {
   }
 
   @Override
-  public boolean groupHasMembers() {
-    return groupHasMembers.getAsBoolean();
+  public int groupSize() {
+    return groupSize.getAsInt();
   }
 
   @Override

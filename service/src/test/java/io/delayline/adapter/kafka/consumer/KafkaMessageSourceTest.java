@@ -75,7 +75,7 @@ class KafkaMessageSourceTest {
           () -> new ReadAheadConsumer(ahead, internals, () -> nanos),
           new ConsumerLagMonitor("group", List.of("delay")),
           Map::of,
-          () -> false,
+          () -> 0,
           List.of("delay"),
           Duration.ofSeconds(10),
           Optional.empty(),

@@ -281,8 +281,8 @@ public final class SimMessageSource implements MessageSource {
   }
 
   @Override
-  public boolean groupHasMembers() {
-    return group.groupHasMembers();
+  public int groupSize() {
+    return group.groupSize();
   }
 
   @Override
