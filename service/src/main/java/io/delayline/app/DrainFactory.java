@@ -10,6 +10,7 @@ import io.delayline.relay.drain.BundleRerouter;
 import io.delayline.relay.drain.DecodeQueue;
 import io.delayline.relay.drain.DrainMetrics;
 import io.delayline.relay.drain.EarlyBundleBuffer;
+import io.delayline.relay.drain.InFlightShare;
 import io.delayline.relay.drain.LeaseFinalizer;
 import io.delayline.relay.drain.LeaseManager;
 import io.delayline.relay.drain.LeaseTimes;
@@ -121,7 +122,14 @@ final class DrainFactory {
     var leases = new LeaseManager(queue, context.clock(), host, sleeper, times);
     List<WorkerLoop> workers = new ArrayList<>();
     workers.add(new WorkerLoop(loopPrefix + "leases", leases, sleeper, host));
-    PostponedBundles postponed = createPostponedBundles(queue, loopPrefix, workers);
+    var share =
+        new InFlightShare(
+            queue.limits().inFlight(),
+            context.config().scaling().maxReplicas(),
+            context.ports().source()::groupSize,
+            host.threads(),
+            host.nanos());
+    PostponedBundles postponed = createPostponedBundles(queue, share, loopPrefix, workers);
     Buffer buffer = buffers.create(storage.drainBudget(), budget, leases);
     workers.addAll(buffer.loops());
     EarlyBundleBuffer early = buffer.bundles();
@@ -130,7 +138,7 @@ final class DrainFactory {
         new QueueDrainer(
             queue,
             times.duration(),
-            createProcessor(createFinalizer(queue, postponed), leases, budget, early),
+            createProcessor(createFinalizer(queue, postponed, share), leases, budget, early),
             budget,
             host.nanos(),
             () ->
@@ -147,12 +155,13 @@ final class DrainFactory {
   }
 
   private PostponedBundles createPostponedBundles(
-      DelayQueue queue, String loopPrefix, List<WorkerLoop> workers) {
+      DelayQueue queue, InFlightShare share, String loopPrefix, List<WorkerLoop> workers) {
     Host host = context.host();
     Sleeper sleeper = host.newSleeper();
     Optional<DeliveryHold> hold = features.hold();
     var postponed =
-        new PostponedBundles(queue, hold.orElse(DeliveryHold.NONE), context.clock(), host, sleeper);
+        new PostponedBundles(
+            queue, hold.orElse(DeliveryHold.NONE), share, context.clock(), host, sleeper);
     if (hold.isPresent()) {
       workers.add(new WorkerLoop(loopPrefix + "postponed", postponed, sleeper, host));
     }
@@ -201,13 +210,15 @@ final class DrainFactory {
         early);
   }
 
-  private LeaseFinalizer createFinalizer(DelayQueue queue, PostponedBundles postponed) {
+  private LeaseFinalizer createFinalizer(
+      DelayQueue queue, PostponedBundles postponed, InFlightShare share) {
     return new LeaseFinalizer(
         queue,
         new BundleDeleter(queue, context.host()),
         storage.queue().withPurpose(CallPurpose.DRAIN),
         storage.packer(),
         postponed,
+        share,
         context.nanos(),
         metrics);
   }

@@ -30,9 +30,19 @@ public interface DeliveryHold {
   /** Returns whether this epoch second is held back at the moment. */
   boolean holdsBack(long dueSecond);
 
+  /** Returns whether this epoch second is held back for one target. Must be cheap. */
+  default boolean holdsBack(String target, long dueSecond) {
+    return holdsBack(dueSecond);
+  }
+
   /** Returns whether the message waits while its second is held back. */
   boolean appliesTo(DelayedMessage message);
 
   /** Returns how long the earliest second that is held back has been overdue. */
   Duration waited();
+
+  /** Returns how long the earliest second that is held back for one target has been overdue. */
+  default Duration waited(String target) {
+    return waited();
+  }
 }

@@ -1,16 +1,19 @@
 package io.delayline.relay.drain;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.function.LongSupplier;
 
 /**
  * Counts the failed bundles that this replica has released with a visibility timeout. They count
- * toward the SQS quota of 120,000 in-flight messages. Beyond this replica's share, failed bundles
- * are requeued with a delay instead, because delayed messages do not count. Thread-safe.
+ * toward the SQS quota of 120,000 in-flight messages. Beyond this replica's {@link InFlightShare},
+ * failed bundles are requeued with a delay instead, because delayed messages do not count.
+ * Thread-safe.
  */
 final class FailedBundleQuota {
-  private static final int MAX_PER_REPLICA = 10_000;
+  /** Beyond this many failed bundles, further ones get the longest delay. */
+  private static final int MAX_PROMPT_RETRIES = 10_000;
 
   /** Failed bundles return at up to this rate, so that they leave the receivers to the others. */
   private static final int RETRIES_PER_SECOND = 500;
@@ -18,9 +21,12 @@ final class FailedBundleQuota {
   private static final int MIN_BACKOFF_LIMIT_SECONDS = 5;
 
   private final PriorityQueue<Long> visibleAtNanos = new PriorityQueue<>();
+  private final PriorityQueue<Long> requeuedUntilNanos = new PriorityQueue<>();
+  private final InFlightShare share;
   private final LongSupplier nanos;
 
-  FailedBundleQuota(LongSupplier nanos) {
+  FailedBundleQuota(InFlightShare share, LongSupplier nanos) {
+    this.share = share;
     this.nanos = nanos;
   }
 
@@ -32,12 +38,33 @@ final class FailedBundleQuota {
    * @param postponed the number of {@link PostponedBundles}, which are in flight too
    */
   boolean atLimit(int postponed) {
-    return count() + postponed >= MAX_PER_REPLICA;
+    int used = invisible() + postponed;
+    return used >= share.limit(used);
+  }
+
+  synchronized int invisible() {
+    return count(visibleAtNanos);
+  }
+
+  /**
+   * Notes a failed bundle that is requeued instead, and returns its delay. That is about the backoff
+   * that it would have had, so that it does not matter whose bundles have used the share up. Returns
+   * empty if too many bundles have failed.
+   *
+   * @param overdue replaces the receive count, which requeueing resets
+   */
+  synchronized Optional<Duration> addRequeued(Duration overdue) {
+    if (count() >= MAX_PROMPT_RETRIES) {
+      return Optional.empty();
+    }
+    var delay = Duration.ofSeconds(Math.clamp(overdue.toSeconds(), 1, maxBackoff().toSeconds()));
+    requeuedUntilNanos.add(nanos.getAsLong() + delay.toNanos());
+    return Optional.of(delay);
   }
 
   /**
    * Returns the longest backoff for a failed bundle: 5 s while few bundles have failed, rising to
-   * 20 s at the quota's limit. Records must arrive within 30 s of the end of an outage, and a
+   * 20 s at 10,000 of them. Records must arrive within 30 s of the end of an outage, and a
    * record that is retried while a circuit breaker is probing backs off a second time. With many
    * failed bundles, retries are so frequent that the breakers close at once.
    */
@@ -46,10 +73,14 @@ final class FailedBundleQuota {
   }
 
   private synchronized int count() {
+    return count(visibleAtNanos) + count(requeuedUntilNanos);
+  }
+
+  private int count(PriorityQueue<Long> returnTimes) {
     long now = nanos.getAsLong();
-    while (!visibleAtNanos.isEmpty() && visibleAtNanos.element() - now <= 0) {
-      visibleAtNanos.remove();
+    while (!returnTimes.isEmpty() && returnTimes.element() - now <= 0) {
+      returnTimes.remove();
     }
-    return visibleAtNanos.size();
+    return returnTimes.size();
   }
 }

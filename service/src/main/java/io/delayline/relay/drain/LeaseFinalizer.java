@@ -6,6 +6,7 @@ import io.delayline.model.SendOutcome;
 import io.delayline.relay.queue.DelayQueue;
 import io.delayline.relay.queue.DelayQueue.ReceivedMessage;
 import io.delayline.relay.queue.QueueWriter;
+import io.delayline.relay.queue.QueueWriter.QueueEntry;
 import io.delayline.runtime.Backoff;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * Ends leases whose records all have an outcome. Deletes settled bundles, releases failed bundles
@@ -50,6 +52,7 @@ public final class LeaseFinalizer {
       QueueWriter writer,
       BundlePacker packer,
       PostponedBundles postponed,
+      InFlightShare share,
       LongSupplier nanos,
       DrainMetrics metrics) {
     this.queue = queue;
@@ -57,7 +60,7 @@ public final class LeaseFinalizer {
     this.writer = writer;
     this.packer = packer;
     this.postponed = postponed;
-    this.invisible = new FailedBundleQuota(nanos);
+    this.invisible = new FailedBundleQuota(share, nanos);
     this.metrics = metrics;
   }
 
@@ -72,13 +75,13 @@ public final class LeaseFinalizer {
    * @param isUrgent see {@link BundleDeleter#delete}
    */
   void finish(List<BundleLease> leases, Instant now, boolean isUrgent) throws InterruptedException {
-    leases.stream().filter(lease -> !lease.allSettled()).forEach(this::requeueRemainder);
+    leases.stream().filter(lease -> !lease.allSettled()).forEach(lease -> requeueRemainder(lease, now));
     delete(leases.stream().filter(BundleLease::allSettled).toList(), isUrgent);
     release(leases.stream().filter(lease -> !lease.allSettled()).toList(), now);
   }
 
-  private void requeueRemainder(BundleLease lease) {
-    boolean needsRequeue = !lease.noneSettled() || invisible.atLimit(postponed.size());
+  private void requeueRemainder(BundleLease lease, Instant now) {
+    boolean needsRequeue = !lease.noneSettled() || !mayStayInFlight(lease);
     if (!(lease.contents() instanceof LeaseContents.Records)
         || !needsRequeue
         || lease.isPossiblyRequeued()
@@ -87,11 +90,8 @@ public final class LeaseFinalizer {
     }
     List<Integer> rest = lease.unsettled();
     List<DelayedMessage> messages = rest.stream().map(lease::message).toList();
-    int delay = (int) requeueDelay(lease).toSeconds();
     List<BundlePacker.PackedBundle> packed = packer.pack(messages);
-    List<SendOutcome> outcomes =
-        writer.sendAll(
-            packed.stream().map(p -> QueueWriter.QueueEntry.of(p).asRequeue(delay)).toList());
+    List<SendOutcome> outcomes = writer.sendAll(toRequeue(packed, lease, now));
     // One bundle holds one due second, so packing has kept the order of the records.
     int start = 0;
     for (int i = 0; i < packed.size(); i++) {
@@ -104,6 +104,11 @@ public final class LeaseFinalizer {
       }
       start = end;
     }
+  }
+
+  private boolean mayStayInFlight(BundleLease lease) {
+    return !invisible.atLimit(postponed.size())
+        || postponed.makesRoomFor(lease, invisible.invisible());
   }
 
   private void delete(List<BundleLease> leases, boolean isUrgent) throws InterruptedException {
@@ -137,7 +142,7 @@ public final class LeaseFinalizer {
     for (BundleLease lease : leases) {
       progress.merge(lease.incoming().messageId(), lease.progress());
       metrics.released.increment();
-      if (!invisible.atLimit(postponed.size()) && postponed.tryAdd(lease)) {
+      if (mayStayInFlight(lease) && postponed.tryAdd(lease)) {
         continue;
       }
       // A lease that is being renewed is released too, or the renewal would hide the bundle for a
@@ -153,18 +158,35 @@ public final class LeaseFinalizer {
     byTimeout.forEach((timeout, incoming) -> queue.changeVisibility(incoming, timeout));
   }
 
-  /**
-   * A bundle that failed completely is requeued only to protect the in-flight quota, and gets the
-   * maximum delay. Requeueing resets the receive count, so the normal backoff would retry it every
-   * second indefinitely.
-   */
-  private Duration requeueDelay(BundleLease lease) {
-    if (!lease.noneSettled()) {
-      return backoff(lease);
+  private List<QueueEntry> toRequeue(
+      List<BundlePacker.PackedBundle> packed, BundleLease lease, Instant now) {
+    Stream<QueueEntry> entries = packed.stream().map(QueueEntry::of);
+    if (lease.noneSettled() && postponed.isHeldBack(lease)) {
+      // Passed as due, or the writer would ignore the delay and the bundle would return at once.
+      int delay = (int) postponed.requeueDelay(lease, RETRY_BACKOFF.max()).toSeconds();
+      return entries
+          .map(each -> new QueueEntry(each.bundle(), earlier(each.due(), now), each.counts()))
+          .map(each -> each.asRequeue(delay))
+          .toList();
     }
-    return postponed.isHeldBack(lease)
-        ? postponed.requeueDelay(RETRY_BACKOFF.max())
-        : RETRY_BACKOFF.max();
+    int delay = (int) retryDelay(lease, now).toSeconds();
+    return entries.map(each -> each.asRequeue(delay)).toList();
+  }
+
+  private static Instant earlier(Instant one, Instant other) {
+    return one.isBefore(other) ? one : other;
+  }
+
+  /**
+   * A bundle that failed completely is requeued only to protect the in-flight quota. Requeueing
+   * resets the receive count, so the normal backoff would retry it every second indefinitely.
+   */
+  private Duration retryDelay(BundleLease lease, Instant now) {
+    return lease.noneSettled()
+        ? invisible
+            .addRequeued(Duration.between(lease.due().orElse(now), now))
+            .orElse(RETRY_BACKOFF.max())
+        : backoff(lease);
   }
 
   /** A bundle that is not due yet becomes visible in time, however often it has been received. */

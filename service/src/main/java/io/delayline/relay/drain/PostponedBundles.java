@@ -18,14 +18,21 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /**
  * Keeps the bundles of one queue invisible while a {@link DeliveryHold} holds their messages back,
  * and then makes them visible. Only the receipt handles stay in memory. If this replica fails, SQS
- * returns the bundles after their visibility timeout. Thread-safe.
+ * returns the bundles after their visibility timeout.
+ *
+ * <p>A bundle becomes visible as soon as one of its targets resumes. Bundles beyond the {@link
+ * InFlightShare} do so too, and are then requeued with a delay, which can outlast their wait. That
+ * happens to the targets that have the most bundles here. Thread-safe.
  */
 public final class PostponedBundles implements LoopStep {
   /**
@@ -43,23 +50,44 @@ public final class PostponedBundles implements LoopStep {
   /** As many as the concurrent calls take, so that an iteration lasts only as long as one call. */
   private static final int BUNDLES_PER_ITERATION = Tuning.RENEWAL_CALLS * DelayQueue.MAX_BATCH;
 
+  /** Few enough that the receivers also keep up with the bundles that become due meanwhile. */
+  private static final int EVICTIONS_PER_ITERATION = 100;
+
   /**
+   * @param targets the sorted targets of the bundle's unsettled records
    * @param deadline the monotonic time until which the bundle is certain to be invisible
    */
-  private record Postponed(ReceivedMessage incoming, long dueSecond, long deadline) {}
+  private record Postponed(
+      ReceivedMessage incoming, List<String> targets, long dueSecond, long deadline) {}
+
+  /** The number of waiting bundles for each combination of targets, and the highest of them. */
+  private record Usage(Map<List<String>, Long> counts, long highest) {
+    static Usage of(List<Postponed> waiting) {
+      Map<List<String>, Long> counts =
+          waiting.stream().collect(Collectors.groupingBy(Postponed::targets, Collectors.counting()));
+      return new Usage(counts, counts.values().stream().reduce(0L, Math::max));
+    }
+
+    long count(List<String> targets) {
+      return counts.getOrDefault(targets, 0L);
+    }
+  }
 
   private final DelayQueue queue;
   private final DeliveryHold hold;
+  private final InFlightShare share;
   private final ClockSkewMonitor clock;
   private final Host host;
   private final Sleeper sleeper;
   private final Set<Postponed> bundles = Collections.synchronizedSet(new LinkedHashSet<>());
+  private volatile Usage usage = Usage.of(List.of());
   private volatile boolean stopping;
 
   public PostponedBundles(
-      DelayQueue queue, DeliveryHold hold, ClockSkewMonitor clock, Host host, Sleeper sleeper) {
+      DelayQueue queue, DeliveryHold hold, InFlightShare share, ClockSkewMonitor clock, Host host, Sleeper sleeper) {
     this.queue = queue;
     this.hold = hold;
+    this.share = share;
     this.clock = clock;
     this.host = host;
     this.sleeper = sleeper;
@@ -72,7 +100,37 @@ public final class PostponedBundles implements LoopStep {
   }
 
   private boolean isHeldBack(DelayedMessage message) {
-    return hold.holdsBack(message.dueSecond()) && hold.appliesTo(message);
+    return hold.holdsBack(message.target().topic(), message.dueSecond()) && hold.appliesTo(message);
+  }
+
+  private boolean isHeldBack(Postponed bundle) {
+    return bundle.targets().stream().allMatch(target -> hold.holdsBack(target, bundle.dueSecond()));
+  }
+
+  /** The names are interned, because thousands of bundles repeat them. */
+  private static List<String> targetsOf(BundleLease lease) {
+    return lease.unsettled().stream()
+        .map(index -> lease.message(index).target().topic())
+        .distinct()
+        .sorted()
+        .map(String::intern)
+        .toList();
+  }
+
+  /**
+   * Returns whether a bundle that is held back may be added although others have used the share up.
+   * It then displaces one of theirs, and the share is exceeded by at most a tenth meanwhile. Targets
+   * with similar numbers do not displace each other, which would only cost calls.
+   *
+   * @param failed the failed bundles that are in flight
+   */
+  boolean makesRoomFor(BundleLease lease, int failed) {
+    int used = size() + failed;
+    int limit = share.limit(used);
+    return mayKeepBundles()
+        && used <= limit + limit / 10
+        && isHeldBack(lease)
+        && usage.count(targetsOf(lease)) < Math.max(usage.highest(), failed - size()) * 3 / 4;
   }
 
   /** Takes over the bundle of a lease if it is held back, and returns whether it did. */
@@ -81,9 +139,10 @@ public final class PostponedBundles implements LoopStep {
       return false;
     }
     long second = lease.due().orElseThrow().getEpochSecond();
+    List<String> targets = targetsOf(lease);
     OptionalLong deadline = lease.detach(RENEW_BELOW);
     boolean wasIdle = bundles.isEmpty();
-    deadline.ifPresent(time -> bundles.add(new Postponed(lease.incoming(), second, time)));
+    deadline.ifPresent(time -> bundles.add(new Postponed(lease.incoming(), targets, second, time)));
     if (wasIdle) {
       sleeper.wake();
     }
@@ -91,9 +150,14 @@ public final class PostponedBundles implements LoopStep {
   }
 
   /** Returns the SQS delay for a waiting bundle that does not fit the in-flight quota. */
-  Duration requeueDelay(Duration shortest) {
+  Duration requeueDelay(BundleLease lease, Duration shortest) {
     return Duration.ofSeconds(
-        Math.clamp(hold.waited().toSeconds(), shortest.toSeconds(), Route.MAX_DELAY_SECONDS));
+        Math.clamp(waitedSeconds(targetsOf(lease)), shortest.toSeconds(), Route.MAX_DELAY_SECONDS));
+  }
+
+  /** The shortest wait counts, so that no target is delayed for as long as another has waited. */
+  private long waitedSeconds(List<String> targets) {
+    return targets.stream().mapToLong(target -> hold.waited(target).toSeconds()).min().orElse(0);
   }
 
   public int size() {
@@ -118,17 +182,35 @@ public final class PostponedBundles implements LoopStep {
     List<Postponed> waiting = new ArrayList<>();
     List<Postponed> ready = new ArrayList<>();
     for (Postponed bundle : List.copyOf(bundles)) {
-      (keeps && hold.holdsBack(bundle.dueSecond()) ? waiting : ready).add(bundle);
+      (keeps && isHeldBack(bundle) ? waiting : ready).add(bundle);
     }
-    long timeout =
-        Math.clamp(hold.waited().toSeconds(), MIN_VISIBILITY_SECONDS, MAX_VISIBILITY_SECONDS);
+    usage = Usage.of(waiting);
+    Set<Postponed> evicted = toEvict(waiting);
+    waiting.removeAll(evicted);
+    ready.addAll(evicted);
     int changed =
-        changeVisibility(toRenew(waiting, now), Duration.ofSeconds(timeout))
-            + changeVisibility(ready, Duration.ZERO);
+        changeVisibility(toRenew(waiting, now), this::renewalTimeout)
+            + changeVisibility(ready, _ -> Duration.ZERO);
     if (changed < BUNDLES_PER_ITERATION) {
       sleeper.sleep(waiting.isEmpty() && ready.isEmpty() ? IDLE_SLEEP : CHECK_INTERVAL);
     }
     return true;
+  }
+
+  /** The share is exceeded after the group has grown, or a bundle has displaced another. */
+  private Set<Postponed> toEvict(List<Postponed> waiting) {
+    int excess = waiting.size() - share.limit(waiting.size());
+    return excess <= 0
+        ? Set.of()
+        : waiting.stream()
+            .sorted(Comparator.comparingLong(bundle -> -usage.count(bundle.targets())))
+            .limit(Math.min(excess, EVICTIONS_PER_ITERATION))
+            .collect(Collectors.toCollection(LinkedHashSet::new));
+  }
+
+  private Duration renewalTimeout(List<Postponed> batch) {
+    long waited = batch.stream().mapToLong(each -> waitedSeconds(each.targets())).min().orElse(0);
+    return Duration.ofSeconds(Math.clamp(waited, MIN_VISIBILITY_SECONDS, MAX_VISIBILITY_SECONDS));
   }
 
   /**
@@ -144,14 +226,14 @@ public final class PostponedBundles implements LoopStep {
   }
 
   /** Returns the number of bundles that need no further attempt. */
-  private int changeVisibility(List<Postponed> chosen, Duration timeout)
+  private int changeVisibility(List<Postponed> chosen, Function<List<Postponed>, Duration> timeout)
       throws InterruptedException {
     List<List<Postponed>> batches =
         chosen.stream()
             .limit(BUNDLES_PER_ITERATION)
             .gather(Gatherers.windowFixed(DelayQueue.MAX_BATCH))
             .toList();
-    return ParallelCalls.map(host, Tuning.RENEWAL_CALLS, batches, batch -> call(batch, timeout), 0)
+    return ParallelCalls.map(host, Tuning.RENEWAL_CALLS, batches, batch -> call(batch, timeout.apply(batch)), 0)
         .stream()
         .mapToInt(Integer::intValue)
         .sum();
@@ -169,7 +251,7 @@ public final class PostponedBundles implements LoopStep {
         bundles.remove(bundle);
       }
       if (outcomes.get(i) instanceof SendOutcome.Settled && timeout.isPositive()) {
-        bundles.add(new Postponed(bundle.incoming(), bundle.dueSecond(), deadline));
+        bundles.add(new Postponed(bundle.incoming(), bundle.targets(), bundle.dueSecond(), deadline));
       }
     }
     return finished;

@@ -47,6 +47,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -94,9 +95,10 @@ public final class DrainFixture {
           new FakeHost(clock),
           new FakeSleeper(new ManualClock(SampleMessages.NOON)),
           LEASE_TIMES);
+  private final InFlightShare share = share(queue, clock, () -> 1);
   final PostponedBundles postponed =
       new PostponedBundles(
-          queue, DeliveryHold.NONE, skewMonitor, new FakeHost(clock), new FakeSleeper(clock));
+          queue, DeliveryHold.NONE, share, skewMonitor, new FakeHost(clock), new FakeSleeper(clock));
   public final QueueDrainer drainer;
   final List<String> warnings = new ArrayList<>();
   final DrainMetrics metrics =
@@ -107,6 +109,11 @@ public final class DrainFixture {
   final FakeSleeper prefetchSleeper = new FakeSleeper(new ManualClock(SampleMessages.NOON));
   final PrefetchBuffer prefetch;
   private Runnable duringSleeps = () -> {};
+
+  static InFlightShare share(FakeDelayQueue queue, ManualClock clock, IntSupplier groupSize) {
+    return new InFlightShare(
+        queue.limits().inFlight(), Optional.empty(), groupSize, Runnable::run, clock::nanos);
+  }
 
   public DrainFixture() {
     this(100_000_000, false);
@@ -131,7 +138,7 @@ public final class DrainFixture {
             sender,
             new BundleRerouter(codec, writer, parking, sender, limits, clock, metrics),
             new LeaseFinalizer(
-                queue, deleter(queue), writer, packer, postponed, clock::nanos, metrics),
+                queue, deleter(queue), writer, packer, postponed, share, clock::nanos, metrics),
             new DecodeQueue(budget, queueBudget, Runnable::run),
             new DecodeQueue(budget, budget.newChild(Tuning.PAYLOAD_BUDGET_DIVISOR), Runnable::run),
             new QueueLagTracker(clock, clock::nanos, limits.lead()),

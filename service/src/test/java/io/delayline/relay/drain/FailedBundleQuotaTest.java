@@ -3,13 +3,14 @@ package io.delayline.relay.drain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.codec.SampleMessages;
+import io.delayline.relay.queue.FakeDelayQueue;
 import io.delayline.runtime.ManualClock;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class FailedBundleQuotaTest {
   private final ManualClock clock = new ManualClock(SampleMessages.NOON);
-  private final FailedBundleQuota hidden = new FailedBundleQuota(clock::nanos);
+  private final FailedBundleQuota hidden = new FailedBundleQuota(DrainFixture.share(new FakeDelayQueue(clock), clock, () -> 1), clock::nanos);
 
   @Test
   void staysAtTheLimitUntilVisibilityTimeoutsExpire() {

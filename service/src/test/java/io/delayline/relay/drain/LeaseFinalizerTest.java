@@ -45,10 +45,12 @@ class LeaseFinalizerTest {
   private final QueueWriter writer =
       new QueueWriter(queue, Optional.empty(), clock, skewMonitor, LIMITS, new Random(1));
   private final WatermarkLimit limit = new WatermarkLimit(clock, Duration.ofSeconds(10));
+  private final InFlightShare share = DrainFixture.share(queue, clock, () -> 1);
   private final PostponedBundles postponed =
       new PostponedBundles(
           queue,
           new UnreadRequestHold(limit),
+          share,
           skewMonitor,
           new FakeHost(clock),
           new FakeSleeper(clock));
@@ -59,6 +61,7 @@ class LeaseFinalizerTest {
           writer,
           new BundlePacker(new BundleCodec(), 61_440),
           postponed,
+          share,
           clock::nanos,
           new DrainMetrics(
               new SimpleMeterRegistry(),
