@@ -5,6 +5,7 @@ import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.adapter.kafka.admin.ConsumerGroupMembers;
 import io.delayline.adapter.kafka.consumer.KafkaMessageSource;
 import io.delayline.adapter.kafka.consumer.KafkaRecordReader;
+import io.delayline.adapter.kafka.consumer.LaneMembers;
 import io.delayline.adapter.kafka.consumer.PackingMembers;
 import io.delayline.adapter.kafka.producer.KafkaEventSink;
 import io.delayline.adapter.kafka.producer.KafkaTopicMetadata;
@@ -45,6 +46,9 @@ public record KafkaAdapters(
     long buffer = config.inFlight().bytesPerSide();
     KafkaSettings member =
         ConsumerGroupMembers.advertise(settings, AdvertisedAddress.of(config), httpPort);
+    if (config.cancellation().mode() != Config.CancelMode.OFF) {
+      member = LaneMembers.advertise(member, config.rules().topicTargets());
+    }
     boolean packs = config.cancellation().mode() == Config.CancelMode.PACKED;
     KafkaMessageSource source =
         KafkaMessageSource.open(

@@ -11,6 +11,7 @@ import io.delayline.feature.requests.cancel.WatermarkLimit;
 import io.delayline.feature.requests.intake.IntakeProgressMonitor;
 import io.delayline.feature.requests.intake.RequestIntake;
 import io.delayline.feature.requests.intake.RequestSteps;
+import io.delayline.feature.requests.intake.TableAccess;
 import io.delayline.feature.requests.intake.UnreadRequestHold;
 import io.delayline.feature.requests.series.DefinitionWriter;
 import io.delayline.relay.DeliveryHold;
@@ -36,6 +37,7 @@ final class RequestsFactory {
   private final ReplicaContext context;
   private final boolean isOn;
   private final WatermarkLimit limit;
+  private final TableAccess table;
   private final CancellationService service;
   private final RequestSteps steps;
 
@@ -43,6 +45,7 @@ final class RequestsFactory {
     this.context = context;
     Config config = context.config();
     Host host = context.host();
+    table = new TableAccess(host);
     var reporter =
         new CancelReporter(
             context.registry(),
@@ -119,7 +122,7 @@ final class RequestsFactory {
 
   IntakeExtension createIntake(RecordAcceptor acceptor) {
     watchLogs(service.handler().topicLogs());
-    return new RequestIntake(steps, acceptor, limit, isOn, context.host());
+    return new RequestIntake(steps, acceptor, limit, table, isOn, context.host());
   }
 
   private void watchLogs(TopicLogTracker tracker) {
@@ -144,11 +147,13 @@ final class RequestsFactory {
     var monitor =
         new IntakeProgressMonitor(
             context.ports().source(),
-            context.ports().markers(),
+            service.watermark(),
+            table,
             intake::hasJustCommitted,
             limit,
             config.cancelPolicy(),
             config.cancellation().maxWait(),
+            config.rules().topicTargets(),
             context.clock(),
             context.host(),
             sleeper);

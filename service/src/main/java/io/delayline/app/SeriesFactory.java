@@ -17,6 +17,7 @@ import io.delayline.relay.MessageHandler;
 import io.delayline.runtime.CallPurpose;
 import io.delayline.runtime.Host;
 import io.delayline.runtime.Tuning;
+import java.time.Duration;
 
 /** Builds the parts of the drain that advance series. */
 final class SeriesFactory {
@@ -61,6 +62,7 @@ final class SeriesFactory {
       return new Series(handler, () -> {}, () -> {});
     }
     Host host = context.host();
+    Duration longWait = SeriesContinuer.OVERDUE_AFTER.dividedBy(2);
     var sweep =
         new SeriesSweep(
             new SeriesContinuer(
@@ -73,7 +75,8 @@ final class SeriesFactory {
                 delivery.cluster().available()
                     && context.clock().isTrusted()
                     && !storage.queueLag().hasBacklog()
-                    && limit.waited().compareTo(SeriesContinuer.OVERDUE_AFTER.dividedBy(2)) < 0,
+                    && limit.shortestWait().compareTo(longWait) < 0,
+            () -> limit.targetsWaitingFor(longWait),
             host);
     context.lifecycle().addProblemCheck(sweep::problem);
     return new Series(handler, sweep::start, sweep::stop);

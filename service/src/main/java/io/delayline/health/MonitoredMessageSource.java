@@ -152,6 +152,11 @@ public record MonitoredMessageSource(MessageSource delegate, MonitoredResource t
   }
 
   @Override
+  public boolean membersSupportLanes() {
+    return delegate.membersSupportLanes();
+  }
+
+  @Override
   public void close() {
     delegate.close();
   }

@@ -20,6 +20,7 @@ public final class TopicPatterns {
     this.globs = List.copyOf(globs);
     this.patterns =
         globs.stream()
+            .filter(glob -> glob.contains("*") || glob.contains("?"))
             .map(glob -> glob.replace(".", "\\.").replace("*", ".*").replace('?', '.'))
             .map(Pattern::compile)
             .toList();
@@ -27,6 +28,7 @@ public final class TopicPatterns {
 
   public boolean matches(String topic) {
     return globs.contains("*")
+        || globs.contains(topic)
         || patterns.stream().anyMatch(pattern -> pattern.matcher(topic).matches());
   }
 
@@ -43,6 +45,10 @@ public final class TopicPatterns {
             " %s is a glob, whose dot matches only a dot. To include this target, write %s."
                 .formatted(glob, glob.replace(".*", "*")))
         .orElse("");
+  }
+
+  public List<String> globs() {
+    return globs;
   }
 
   public boolean isEmpty() {

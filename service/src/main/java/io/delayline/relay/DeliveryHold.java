@@ -4,15 +4,15 @@ import io.delayline.model.DelayedMessage;
 import java.time.Duration;
 
 /**
- * Tells the drain that a {@link DeliveryGate} keeps the messages of whole due seconds waiting. The
- * drain then keeps their bundles invisible in SQS, instead of receiving them again and again.
- * Implementations are thread-safe.
+ * Tells the drain that a {@link DeliveryGate} keeps a target's messages of whole due seconds
+ * waiting. The drain then keeps their bundles invisible in SQS, instead of receiving them again and
+ * again. Implementations are thread-safe.
  */
 public interface DeliveryHold {
   DeliveryHold NONE =
       new DeliveryHold() {
         @Override
-        public boolean holdsBack(long dueSecond) {
+        public boolean holdsBack(String target, long dueSecond) {
           return false;
         }
 
@@ -22,27 +22,17 @@ public interface DeliveryHold {
         }
 
         @Override
-        public Duration waited() {
+        public Duration waited(String target) {
           return Duration.ZERO;
         }
       };
 
-  /** Returns whether this epoch second is held back at the moment. */
-  boolean holdsBack(long dueSecond);
-
-  /** Returns whether this epoch second is held back for one target. Must be cheap. */
-  default boolean holdsBack(String target, long dueSecond) {
-    return holdsBack(dueSecond);
-  }
+  /** Returns whether this epoch second is held back for a target at the moment. Must be cheap. */
+  boolean holdsBack(String target, long dueSecond);
 
   /** Returns whether the message waits while its second is held back. */
   boolean appliesTo(DelayedMessage message);
 
-  /** Returns how long the earliest second that is held back has been overdue. */
-  Duration waited();
-
-  /** Returns how long the earliest second that is held back for one target has been overdue. */
-  default Duration waited(String target) {
-    return waited();
-  }
+  /** Returns how long the earliest second that is held back for a target has been overdue. */
+  Duration waited(String target);
 }

@@ -1,11 +1,13 @@
 package io.delayline.resilience;
 
 import io.delayline.feature.requests.marker.CancelMarker;
+import io.delayline.feature.requests.marker.Lane;
 import io.delayline.feature.requests.marker.MarkerPack;
 import io.delayline.feature.requests.marker.MarkerPage;
 import io.delayline.feature.requests.marker.MarkerRange;
 import io.delayline.feature.requests.marker.MarkerState;
 import io.delayline.feature.requests.marker.MarkerStore;
+import io.delayline.feature.requests.marker.Watermarks;
 import io.delayline.health.ExternalCall;
 import io.delayline.model.SendOutcome;
 import io.delayline.order.DelayTopicLog;
@@ -19,13 +21,13 @@ import java.util.function.Supplier;
 public final class ResilientMarkerStore implements MarkerStore {
   private final MarkerStore delegate;
   private final StoreCaller table;
-  private final Supplier<Long> watermark;
+  private final Supplier<Watermarks> watermark;
   private final Supplier<List<DelayTopicLog>> logs;
 
   public ResilientMarkerStore(MarkerStore delegate, StoreCaller table) {
     this.delegate = delegate;
     this.table = table;
-    this.watermark = table.shared(delegate::readWatermark);
+    this.watermark = table.shared(delegate::readWatermarks);
     this.logs = table.shared(delegate::readTopicLogs);
   }
 
@@ -87,13 +89,18 @@ public final class ResilientMarkerStore implements MarkerStore {
   }
 
   @Override
-  public long readWatermark() {
+  public Watermarks readWatermarks() {
     return table.get(ExternalCall.READ_WATERMARK, watermark);
   }
 
   @Override
-  public void raiseWatermark(long second) {
-    table.run(ExternalCall.RAISE_WATERMARK, () -> delegate.raiseWatermark(second));
+  public void raiseWatermark(Lane lane, long second) {
+    table.run(ExternalCall.RAISE_WATERMARK, () -> delegate.raiseWatermark(lane, second));
+  }
+
+  @Override
+  public void removeLane(Lane lane, long second) {
+    table.run(ExternalCall.RAISE_WATERMARK, () -> delegate.removeLane(lane, second));
   }
 
   @Override

@@ -79,7 +79,7 @@ record ChangeResultReader(ChangeCandidates before) {
             .filter(message ->
                 order.isAfter(upTo, message.position()) && !before.cancelled().contains(message))
             .toList();
-    long closedBefore = client.cancelWatermark();
+    long closedBefore = client.cancelWatermark(before.topic());
     CancelStatusQuery cancels = client.cancels();
     Iterator<Boolean> cancelled =
         ConcurrentReads.map(covered, message -> message.isCancelled(cancels)).iterator();

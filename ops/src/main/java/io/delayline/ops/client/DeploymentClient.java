@@ -284,12 +284,13 @@ public final class DeploymentClient implements AutoCloseable {
   }
 
   /**
-   * Returns the cancel watermark. The markers of earlier seconds are final in a later {@link
+   * Returns a target's cancel watermark. The markers of earlier seconds are final in a later {@link
    * #cancels}.
    */
-  public long cancelWatermark() {
+  public long cancelWatermark(String target) {
     SnapshotStatusQuery snapshot = markerSnapshot;
-    return snapshot != null ? snapshot.watermark() : table().markerStore().readWatermark();
+    return (snapshot != null ? snapshot.watermarks() : table().markerStore().readWatermarks())
+        .of(target);
   }
 
   /**

@@ -437,7 +437,7 @@ public record MessageFinder(DeploymentClient client, FindOptions options) {
       return result;
     }
     return new CancelWaitCheck(
-            client.table().markerStore()::readWatermark,
+            () -> client.table().markerStore().readWatermarks().of(topic),
             lookup::replicasWaitForCancels,
             client.config().topics().delayTopics(),
             new IndexedMessageLookup(client).isIndexed(topic),

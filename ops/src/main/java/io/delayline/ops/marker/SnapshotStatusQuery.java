@@ -3,6 +3,7 @@ package io.delayline.ops.marker;
 import io.delayline.feature.requests.cancel.CancelStatusQuery;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.MarkerStore;
+import io.delayline.feature.requests.marker.Watermarks;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
 import io.delayline.runtime.Sleeper;
@@ -14,7 +15,7 @@ import io.delayline.runtime.Sleeper;
 public final class SnapshotStatusQuery extends CancelStatusQuery {
   private static final int HEAP_DIVISOR = 6;
 
-  private final long watermark;
+  private final Watermarks watermarks;
   private final MarkerSnapshot snapshot;
 
   public SnapshotStatusQuery(MarkerStore store) {
@@ -23,14 +24,14 @@ public final class SnapshotStatusQuery extends CancelStatusQuery {
 
   SnapshotStatusQuery(MarkerStore store, long snapshotBytes) {
     super(store, Sleeper::real);
-    this.watermark = store.readWatermark();
+    this.watermarks = store.readWatermarks();
     this.snapshot =
         new MarkerSnapshot(store::read, store::readTopicLogs, snapshotBytes, Sleeper::real);
   }
 
-  /** Returns the watermark from before any marker was read. */
-  public long watermark() {
-    return watermark;
+  /** Returns the watermarks from before any marker was read. */
+  public Watermarks watermarks() {
+    return watermarks;
   }
 
   @Override

@@ -130,7 +130,7 @@ public record ChangeCheck(Installation own, InstantSource wall) {
    */
   private void checkCancels(List<RecordedPeriod> history, Findings findings) {
     Optional<InstallationSettings> then = latest(history, InstallationSettings::readsMarkers);
-    if (then.isPresent() || own.table().markers().readWatermark() > 0) {
+    if (then.isPresent() || own.table().markers().readWatermarks().highest() > 0) {
       report(
           new TableSearch(own.table(), then.orElse(own.settings()), wall).cancelMarkers(),
           "Cancelled messages %s, and replicas with these settings deliver them, because"

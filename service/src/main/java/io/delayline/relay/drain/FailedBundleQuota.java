@@ -47,9 +47,9 @@ final class FailedBundleQuota {
   }
 
   /**
-   * Notes a failed bundle that is requeued instead, and returns its delay. That is about the backoff
-   * that it would have had, so that it does not matter whose bundles have used the share up. Returns
-   * empty if too many bundles have failed.
+   * Notes a failed bundle that is requeued instead, and returns its delay. That is about the
+   * backoff that it would have had, so that it does not matter whose bundles have used the share
+   * up. Returns empty if too many bundles have failed.
    *
    * @param overdue replaces the receive count, which requeueing resets
    */
@@ -64,9 +64,9 @@ final class FailedBundleQuota {
 
   /**
    * Returns the longest backoff for a failed bundle: 5 s while few bundles have failed, rising to
-   * 20 s at 10,000 of them. Records must arrive within 30 s of the end of an outage, and a
-   * record that is retried while a circuit breaker is probing backs off a second time. With many
-   * failed bundles, retries are so frequent that the breakers close at once.
+   * 20 s at 10,000 of them. Records must arrive within 30 s of the end of an outage, and a record
+   * that is retried while a circuit breaker is probing backs off a second time. With many failed
+   * bundles, retries are so frequent that the breakers close at once.
    */
   Duration maxBackoff() {
     return Duration.ofSeconds(Math.max(MIN_BACKOFF_LIMIT_SECONDS, count() / RETRIES_PER_SECOND));

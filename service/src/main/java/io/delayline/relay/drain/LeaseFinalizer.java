@@ -75,7 +75,9 @@ public final class LeaseFinalizer {
    * @param isUrgent see {@link BundleDeleter#delete}
    */
   void finish(List<BundleLease> leases, Instant now, boolean isUrgent) throws InterruptedException {
-    leases.stream().filter(lease -> !lease.allSettled()).forEach(lease -> requeueRemainder(lease, now));
+    leases.stream()
+        .filter(lease -> !lease.allSettled())
+        .forEach(lease -> requeueRemainder(lease, now));
     delete(leases.stream().filter(BundleLease::allSettled).toList(), isUrgent);
     release(leases.stream().filter(lease -> !lease.allSettled()).toList(), now);
   }

@@ -64,7 +64,8 @@ public final class PostponedBundles implements LoopStep {
   private record Usage(Map<List<String>, Long> counts, long highest) {
     static Usage of(List<Postponed> waiting) {
       Map<List<String>, Long> counts =
-          waiting.stream().collect(Collectors.groupingBy(Postponed::targets, Collectors.counting()));
+          waiting.stream()
+              .collect(Collectors.groupingBy(Postponed::targets, Collectors.counting()));
       return new Usage(counts, counts.values().stream().reduce(0L, Math::max));
     }
 
@@ -84,7 +85,12 @@ public final class PostponedBundles implements LoopStep {
   private volatile boolean stopping;
 
   public PostponedBundles(
-      DelayQueue queue, DeliveryHold hold, InFlightShare share, ClockSkewMonitor clock, Host host, Sleeper sleeper) {
+      DelayQueue queue,
+      DeliveryHold hold,
+      InFlightShare share,
+      ClockSkewMonitor clock,
+      Host host,
+      Sleeper sleeper) {
     this.queue = queue;
     this.hold = hold;
     this.share = share;
@@ -233,7 +239,8 @@ public final class PostponedBundles implements LoopStep {
             .limit(BUNDLES_PER_ITERATION)
             .gather(Gatherers.windowFixed(DelayQueue.MAX_BATCH))
             .toList();
-    return ParallelCalls.map(host, Tuning.RENEWAL_CALLS, batches, batch -> call(batch, timeout.apply(batch)), 0)
+    return ParallelCalls.map(
+            host, Tuning.RENEWAL_CALLS, batches, batch -> call(batch, timeout.apply(batch)), 0)
         .stream()
         .mapToInt(Integer::intValue)
         .sum();
@@ -251,7 +258,8 @@ public final class PostponedBundles implements LoopStep {
         bundles.remove(bundle);
       }
       if (outcomes.get(i) instanceof SendOutcome.Settled && timeout.isPositive()) {
-        bundles.add(new Postponed(bundle.incoming(), bundle.targets(), bundle.dueSecond(), deadline));
+        bundles.add(
+            new Postponed(bundle.incoming(), bundle.targets(), bundle.dueSecond(), deadline));
       }
     }
     return finished;

@@ -22,6 +22,11 @@ public interface IntakeExtension {
   /** The partitions belong to other replicas now. */
   default void onReleased(Collection<SourcePartition> partitions) {}
 
+  /** Returns whether intake must leave its partitions to the other replicas for now. */
+  default boolean mustLeaveGroup() {
+    return false;
+  }
+
   /** Returns whether further steps would only wait. Intake then pauses the deferrable records. */
   default boolean isFull() {
     return false;

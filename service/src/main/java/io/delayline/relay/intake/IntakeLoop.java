@@ -108,7 +108,10 @@ public final class IntakeLoop implements LoopStep {
   @Override
   public boolean runOnce() {
     long startNanos = nanos.getAsLong();
-    if (leaving || !clock.isTrusted() || isSessionExpired(startNanos)) {
+    if (leaving
+        || !clock.isTrusted()
+        || isSessionExpired(startNanos)
+        || extension.mustLeaveGroup()) {
       return leave();
     }
     source.join(rebalanceHandler);

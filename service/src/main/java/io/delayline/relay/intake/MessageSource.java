@@ -147,6 +147,14 @@ public interface MessageSource extends AutoCloseable {
     return groupSize() > 0;
   }
 
+  /**
+   * Asks the brokers whether every member obeys the lanes of the cancel watermark, and has this
+   * member's {@code DELAYLINE_TOPIC_TARGETS}. Returns false if that is unknown. Thread-safe.
+   */
+  default boolean membersSupportLanes() {
+    return false;
+  }
+
   /** Calls whose failures {@link #poll} and {@link #commit} do not throw. */
   enum BackgroundCall {
     FETCH,

@@ -52,15 +52,20 @@ public record PartitionOffsets(
 
   /**
    * Returns the positions at which a new owner resumes after this commit. Its read-ahead returns to
-   * the first request that is not applied. If that is far back or unknown, the requests are left to
-   * polling. The result's {@code requests} describe the records that the read-ahead will not see.
+   * the first request that is not applied. If that is far back or unknown, the requests of its
+   * target are left to polling. The result's {@code requests} describe the records that the
+   * read-ahead will not see.
    */
   public PartitionOffsets forNextOwner() {
-    Optional<RequestProgress> near =
-        requests.filter(progress -> readAhead - progress.appliedBelow() <= MAX_RESCAN);
-    long from =
-        Math.clamp(near.map(RequestProgress::appliedBelow).orElse(readAhead), next, readAhead);
-    long earliestDue = near.map(RequestProgress::earliestDue).orElse(RequestProgress.ANY_TIME);
+    RequestProgress progress =
+        requests.orElseGet(() -> new RequestProgress(readAhead, RequestProgress.ANY_TIME, 0));
+    long nearest =
+        progress.byTarget().values().stream()
+            .mapToLong(RequestProgress.Applied::below)
+            .filter(offset -> readAhead - offset <= MAX_RESCAN)
+            .min()
+            .orElse(readAhead);
+    long from = Math.clamp(nearest, next, readAhead);
     var rescanned = new SettledRanges(List.of(), List.of(from, readAhead));
     return new PartitionOffsets(
         next,
@@ -68,7 +73,7 @@ public record PartitionOffsets(
         from == readAhead
             ? settled
             : settled.union(rescanned, new PartitionOffsets(next, from)).fitted(),
-        from == next ? Optional.empty() : Optional.of(new RequestProgress(from, earliestDue, 0)));
+        from == next ? Optional.empty() : Optional.of(progress.resumedAt(from)));
   }
 
   public PartitionOffsets max(PartitionOffsets other) {

@@ -80,12 +80,19 @@ public record SettledRanges(List<Long> polled, List<Long> readAhead) {
 
   /** Drops the last ranges until the rest fits the metadata. Their records are repeated. */
   SettledRanges fitted() {
-    if (polled.size() + readAhead.size() <= MAX_BOUNDS && encode().length() <= MAX_ENCODED_CHARS) {
+    return fittedBeside(0);
+  }
+
+  /** Like {@link #fitted}, but leaves room for this many further characters. */
+  public SettledRanges fittedBeside(int chars) {
+    if (end() == 0
+        || (polled.size() + readAhead.size() <= MAX_BOUNDS
+            && encode().length() + chars <= MAX_ENCODED_CHARS)) {
       return this;
     }
     return polled.size() > readAhead.size()
-        ? new SettledRanges(shortened(polled), readAhead).fitted()
-        : new SettledRanges(polled, shortened(readAhead)).fitted();
+        ? new SettledRanges(shortened(polled), readAhead).fittedBeside(chars)
+        : new SettledRanges(polled, shortened(readAhead)).fittedBeside(chars);
   }
 
   private static List<Long> shortened(List<Long> bounds) {

@@ -47,10 +47,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntSupplier;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 
 /** A drainer over fakes, at noon; the topic {@code orders} exists. */
 public final class DrainFixture {
@@ -98,7 +98,12 @@ public final class DrainFixture {
   private final InFlightShare share = share(queue, clock, () -> 1);
   final PostponedBundles postponed =
       new PostponedBundles(
-          queue, DeliveryHold.NONE, share, skewMonitor, new FakeHost(clock), new FakeSleeper(clock));
+          queue,
+          DeliveryHold.NONE,
+          share,
+          skewMonitor,
+          new FakeHost(clock),
+          new FakeSleeper(clock));
   public final QueueDrainer drainer;
   final List<String> warnings = new ArrayList<>();
   final DrainMetrics metrics =

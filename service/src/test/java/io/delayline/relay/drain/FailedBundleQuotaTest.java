@@ -10,7 +10,9 @@ import org.junit.jupiter.api.Test;
 
 class FailedBundleQuotaTest {
   private final ManualClock clock = new ManualClock(SampleMessages.NOON);
-  private final FailedBundleQuota hidden = new FailedBundleQuota(DrainFixture.share(new FakeDelayQueue(clock), clock, () -> 1), clock::nanos);
+  private final FailedBundleQuota hidden =
+      new FailedBundleQuota(
+          DrainFixture.share(new FakeDelayQueue(clock), clock, () -> 1), clock::nanos);
 
   @Test
   void staysAtTheLimitUntilVisibilityTimeoutsExpire() {

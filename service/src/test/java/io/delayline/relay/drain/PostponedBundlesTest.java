@@ -11,8 +11,8 @@ import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryTarget;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
-import io.delayline.model.RecordOrigin;
 import io.delayline.model.MessageId;
+import io.delayline.model.RecordOrigin;
 import io.delayline.model.Route;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.SourceRecord;
@@ -48,7 +48,8 @@ class PostponedBundlesTest {
   private static final String SHOP = "shop";
 
   private final ManualClock clock = new ManualClock(SampleMessages.NOON);
-  private final Map<String, Duration> waits = new HashMap<>(Map.of(BILLING, Duration.ofMinutes(10)));
+  private final Map<String, Duration> waits =
+      new HashMap<>(Map.of(BILLING, Duration.ofMinutes(10)));
   private final Set<String> failing = new HashSet<>();
   private final List<String> delivered = new ArrayList<>();
   private int replicas = 1;
@@ -61,7 +62,12 @@ class PostponedBundlesTest {
   private final InFlightShare share = DrainFixture.share(queue, clock, () -> replicas);
   private final PostponedBundles postponed =
       new PostponedBundles(
-          queue, new Hold(), share, skewMonitor, new FakeHost(clock), new FakeSleeper(new ManualClock(SampleMessages.NOON)));
+          queue,
+          new Hold(),
+          share,
+          skewMonitor,
+          new FakeHost(clock),
+          new FakeSleeper(new ManualClock(SampleMessages.NOON)));
   private final LeaseFinalizer finalizer =
       new LeaseFinalizer(
           queue,
@@ -84,11 +90,6 @@ class PostponedBundlesTest {
 
   private final class Hold implements DeliveryHold {
     @Override
-    public boolean holdsBack(long dueSecond) {
-      return !waits.isEmpty();
-    }
-
-    @Override
     public boolean holdsBack(String target, long dueSecond) {
       return waits.containsKey(target);
     }
@@ -96,11 +97,6 @@ class PostponedBundlesTest {
     @Override
     public boolean appliesTo(DelayedMessage message) {
       return true;
-    }
-
-    @Override
-    public Duration waited() {
-      return waits.values().stream().max(Duration::compareTo).orElse(Duration.ZERO);
     }
 
     @Override

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class FakeDelayTopics {
+  private volatile boolean hasMemberWithoutLanes;
   private final Map<SourcePartition, List<@Nullable SourceRecord>> logs = new LinkedHashMap<>();
   private final Map<SourcePartition, PartitionOffsets> committed = new HashMap<>();
   private final Map<SourcePartition, FakeMessageSource> owners = new HashMap<>();
@@ -244,5 +245,14 @@ public final class FakeDelayTopics {
       throw new IllegalArgumentException("no such partition: " + partition);
     }
     return log;
+  }
+
+  /** Makes the group look as if one member ran a release before 0.8.0. */
+  public void setMemberWithoutLanes(boolean present) {
+    hasMemberWithoutLanes = present;
+  }
+
+  boolean membersSupportLanes() {
+    return !hasMemberWithoutLanes;
   }
 }

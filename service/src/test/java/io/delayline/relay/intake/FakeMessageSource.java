@@ -171,6 +171,11 @@ public final class FakeMessageSource implements MessageSource {
   }
 
   @Override
+  public boolean membersSupportLanes() {
+    return topics.membersSupportLanes();
+  }
+
+  @Override
   public void close() {
     leave();
   }

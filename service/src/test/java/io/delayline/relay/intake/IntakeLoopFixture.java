@@ -11,6 +11,7 @@ import io.delayline.feature.requests.index.FakeIdIndexStore;
 import io.delayline.feature.requests.index.IdIndexer;
 import io.delayline.feature.requests.intake.RequestIntake;
 import io.delayline.feature.requests.intake.RequestSteps;
+import io.delayline.feature.requests.intake.TableAccess;
 import io.delayline.feature.requests.series.Redefinition;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
@@ -168,7 +169,8 @@ public final class IntakeLoopFixture {
         delivery,
         new IntakeWriters(
             writer, packer, parker(writer, limits), rows, slots, payloads, executors()),
-        new RequestIntake(steps, acceptor(), WatermarkLimit.none(), false, host),
+        new RequestIntake(
+            steps, acceptor(), WatermarkLimit.none(), new TableAccess(host), false, host),
         Optional.empty(),
         limits,
         memory,

@@ -13,7 +13,6 @@ import io.delayline.feature.requests.marker.MarkerShard;
 import io.delayline.feature.requests.marker.MarkerState;
 import io.delayline.feature.requests.marker.StoredMarker;
 import io.delayline.model.RecordOrigin;
-import io.delayline.model.ServiceUnavailableException;
 import io.delayline.order.RecordPosition;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +28,7 @@ import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.enhanced.dynamodb.TableSchema;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
-/** Maps cancel markers, their packs and the cancel watermark to and from table items. */
+/** Maps cancel markers and their packs to and from table items. */
 final class CancelMarkerItemMapper {
   /** A cancel marker or a pack as it is stored. */
   static final class MarkerItem extends AbstractKeyedItem {
@@ -51,16 +50,6 @@ final class CancelMarkerItemMapper {
           .add(NUMBER, TableAttributes.EXPIRES_AT, it -> it.expiresAt, (it, v) -> it.expiresAt = v)
           .build();
 
-  /** The cancel watermark as it is stored. Earlier seconds are closed to cancellation. */
-  static final class WatermarkItem extends AbstractKeyedItem {
-    private @Nullable Long second;
-  }
-
-  static final TableSchema<WatermarkItem> WATERMARK_SCHEMA =
-      new ItemSchemaBuilder<>(WatermarkItem.class, WatermarkItem::new)
-          .add(NUMBER, TableAttributes.SECOND, it -> it.second, (it, v) -> it.second = v)
-          .build();
-
   private CancelMarkerItemMapper() {}
 
   static Map<String, AttributeValue> key(CancelMarker marker) {
@@ -69,10 +58,6 @@ final class CancelMarkerItemMapper {
 
   static Map<String, AttributeValue> key(MarkerPack pack) {
     return TableAttributes.key(pack.place().partitionKey(), pack.sortKey());
-  }
-
-  static Map<String, AttributeValue> watermarkKey() {
-    return TableAttributes.key(TableAttributes.CONTROL, TableAttributes.CANCEL_WATERMARK);
   }
 
   static MarkerItem item(CancelMarker marker, MarkerState state, Instant expiresAt) {
@@ -148,19 +133,5 @@ final class CancelMarkerItemMapper {
           .map(marker -> new CancelMarker(key, marker.subject(), marker.scope(), marker.position()))
           .ifPresent(marker -> stateOf(item).ifPresent(state -> found.put(marker, state)));
     }
-  }
-
-  /** The watermark in epoch seconds; 0 until the item exists. */
-  static long watermark(Map<String, AttributeValue> attributes) {
-    if (attributes.isEmpty()) {
-      return 0;
-    }
-    Long second = AbstractKeyedItem.read(WATERMARK_SCHEMA, attributes).second;
-    if (second == null) {
-      throw new ServiceUnavailableException(
-          "The cancel watermark (pk 'control', sk '%s') has no integer attribute 'second'. Delete the item from the table; nothing can be cancelled until then."
-              .formatted(TableAttributes.CANCEL_WATERMARK));
-    }
-    return second;
   }
 }

@@ -2,11 +2,13 @@ package io.delayline.adapter.aws.dynamodb;
 
 import io.delayline.adapter.aws.AwsAction;
 import io.delayline.feature.requests.marker.CancelMarker;
+import io.delayline.feature.requests.marker.Lane;
 import io.delayline.feature.requests.marker.MarkerPack;
 import io.delayline.feature.requests.marker.MarkerPage;
 import io.delayline.feature.requests.marker.MarkerRange;
 import io.delayline.feature.requests.marker.MarkerState;
 import io.delayline.feature.requests.marker.MarkerStore;
+import io.delayline.feature.requests.marker.Watermarks;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.order.DelayTopicLog;
@@ -143,21 +145,18 @@ final class DynamoMarkerStore implements MarkerStore {
   }
 
   @Override
-  public long readWatermark() {
-    return CancelMarkerItemMapper.watermark(
-        calls.get(GET, CancelMarkerItemMapper.watermarkKey()).item());
+  public Watermarks readWatermarks() {
+    return WatermarkItemMapper.watermarks(calls.get(GET, WatermarkItemMapper.key()).item());
   }
 
   @Override
-  public void raiseWatermark(long second) {
-    calls.update(
-        UPDATE,
-        UpdateItemRequest.builder()
-            .key(CancelMarkerItemMapper.watermarkKey())
-            .updateExpression("SET #second = :second")
-            .conditionExpression("attribute_not_exists(#second) OR #second < :second")
-            .expressionAttributeNames(Map.of("#second", TableAttributes.SECOND))
-            .expressionAttributeValues(Map.of(":second", TableAttributes.number(second))));
+  public void raiseWatermark(Lane lane, long second) {
+    calls.update(UPDATE, WatermarkItemMapper.raise(lane, second));
+  }
+
+  @Override
+  public void removeLane(Lane lane, long second) {
+    calls.update(UPDATE, WatermarkItemMapper.remove(lane, second));
   }
 
   @Override

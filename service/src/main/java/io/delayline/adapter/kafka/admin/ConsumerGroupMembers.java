@@ -4,6 +4,7 @@ import io.delayline.adapter.kafka.ClusterAdmin;
 import io.delayline.adapter.kafka.KafkaClientFactory;
 import io.delayline.adapter.kafka.KafkaProblems;
 import io.delayline.adapter.kafka.KafkaSettings;
+import io.delayline.adapter.kafka.consumer.LaneMembers;
 import io.delayline.adapter.kafka.consumer.PackingMembers;
 import io.delayline.model.ServiceUnavailableException;
 import java.net.InetAddress;
@@ -35,6 +36,8 @@ public record ConsumerGroupMembers(List<String> addresses, boolean isStable) {
           "delayline-http-(?<port>\\d{1,5})"
               + "(?:-at-(?<address>\\d{1,3}(?:\\.\\d{1,3}){3}|[\\da-f]{1,4}(?::[\\da-f]{1,4}){7}))?"
               + "(?:"
+              + LaneMembers.PATTERN
+              + ")?(?:"
               + PackingMembers.SUFFIX
               + ")?");
 

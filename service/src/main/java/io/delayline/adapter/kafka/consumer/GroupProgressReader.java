@@ -11,12 +11,14 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.LongSupplier;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
@@ -147,14 +149,13 @@ final class GroupProgressReader {
         last == null ? PartitionOffsets.at(0) : last.committed());
   }
 
-  /** See {@link io.delayline.relay.intake.MessageSource#groupSize}. */
-  int size() {
+  /** Empty if the call fails, as it does for a new group that does not exist yet. */
+  Optional<ConsumerGroupDescription> describeGroup() {
     try {
-      return await(admin.describeConsumerGroups(List.of(group)).all()).values().stream()
-          .mapToInt(description -> description.members().size())
-          .sum();
+      return Optional.ofNullable(
+          await(admin.describeConsumerGroups(List.of(group)).all()).get(group));
     } catch (KafkaException e) {
-      return 0; // A new group does not exist yet.
+      return Optional.empty();
     }
   }
 

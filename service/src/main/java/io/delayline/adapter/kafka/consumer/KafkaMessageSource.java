@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -68,6 +69,7 @@ public final class KafkaMessageSource implements MessageSource {
   private final ConsumerLagMonitor lag;
   private final Supplier<Map<SourcePartition, PartitionProgress>> groupProgress;
   private final IntSupplier groupSize;
+  private final BooleanSupplier membersSupportLanes;
   private final PollPacer pacer;
   private final Optional<FollowerFetching> followers;
   private final List<String> topics;
@@ -91,6 +93,7 @@ public final class KafkaMessageSource implements MessageSource {
       ConsumerLagMonitor lag,
       Supplier<Map<SourcePartition, PartitionProgress>> groupProgress,
       IntSupplier groupSize,
+      BooleanSupplier membersSupportLanes,
       Collection<String> topics,
       Duration session,
       Optional<String> rack,
@@ -104,6 +107,7 @@ public final class KafkaMessageSource implements MessageSource {
     this.lag = lag;
     this.groupProgress = groupProgress;
     this.groupSize = groupSize;
+    this.membersSupportLanes = membersSupportLanes;
     this.pacer = new PollPacer(nanos);
     this.followers = rack.map(name -> new FollowerFetching(name, internals, nanos, LOG::warn));
     this.topics = List.copyOf(topics);
@@ -132,13 +136,15 @@ public final class KafkaMessageSource implements MessageSource {
     Admin admin = new KafkaClientFactory(settings).consumerAdmin(ADMIN_TIMEOUT);
     lag.start(admin, PackingMembers.isAdvertised(settings));
     var group = new GroupProgressReader(admin, groupId, topics, System::nanoTime);
+    var lanes = new LaneMembers(settings.consumerClientId());
     return new KafkaMessageSource(
         consumer,
         internals,
         () -> ReadAheadConsumer.open(settings),
         lag,
         group::read,
-        group::size,
+        () -> group.describeGroup().map(found -> found.members().size()).orElse(0),
+        () -> group.describeGroup().filter(lanes::allAgree).isPresent(),
         topics,
         settings.maxSafeStall(),
         rack,
@@ -163,6 +169,11 @@ public final class KafkaMessageSource implements MessageSource {
   @Override
   public int groupSize() {
     return groupSize.getAsInt();
+  }
+
+  @Override
+  public boolean membersSupportLanes() {
+    return membersSupportLanes.getAsBoolean();
   }
 
   @Override

@@ -105,9 +105,10 @@ public record ReadAheadMetadata(
   /** Returns the metadata for a commit of this offset. Releases find the log id after the space. */
   String format(long committed) {
     long version1 = version1Offset > committed ? version1Offset : 0;
-    String ranges = settled.end() > 0 ? settled.encode() : "";
     String field =
-        requests.map(progress -> RequestProgressMetadata.append(ranges, progress)).orElse(ranges);
+        requests
+            .map(progress -> RequestProgressMetadata.format(settled, progress))
+            .orElseGet(() -> settled.end() > 0 ? settled.encode() : "");
     return String.format(
         Locale.ROOT,
         "ahead-v2:%d:%d:%d:%d:%s%s %s",

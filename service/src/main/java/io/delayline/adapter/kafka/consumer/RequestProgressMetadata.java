@@ -1,19 +1,33 @@
 package io.delayline.adapter.kafka.consumer;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.delayline.model.TargetRules;
 import io.delayline.relay.intake.RequestProgress;
+import io.delayline.relay.intake.RequestProgress.Applied;
+import io.delayline.relay.intake.SettledRanges;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The {@link RequestProgress} in the metadata of an offset commit. It follows the ranges of {@link
  * ReadAheadMetadata} in the same field, and uses only characters of base64url. Earlier releases
  * decode the whole field, and ignore what follows the zlib stream of the ranges. With a field of
- * its own, they would discard the read-ahead offset and repeat records.
+ * its own, they would discard the read-ahead offset and repeat records. 0.7.0 reads only the last
+ * part, {@code -requests-v1-}.
  */
 final class RequestProgressMetadata {
   private static final Pattern VERSION_1 =
-      Pattern.compile("-requests-v1-(\\d{1,18})-(\\d{1,18})-(\\d{1,18})_?$");
+      Pattern.compile(
+          "(?:-targets-v1-(?<targets>[\\w-]*?))?(?:-table-v1-(?<table>\\d{1,18}))?"
+              + "-requests-v1-(?<applied>\\d{1,18})-(?<due>\\d{1,18})-(?<busy>\\d{1,18})_?$");
+
+  private static final Pattern TARGET = Pattern.compile("([^,]+),(\\d{1,18}),(\\d{1,18})");
 
   private RequestProgressMetadata() {}
 
@@ -23,15 +37,47 @@ final class RequestProgressMetadata {
     return v1.find()
         ? Optional.of(
             new RequestProgress(
-                Long.parseLong(v1.group(1)),
-                Long.parseLong(v1.group(2)),
-                Long.parseLong(v1.group(3))))
+                Long.parseLong(v1.group("applied")),
+                Long.parseLong(v1.group("due")),
+                Long.parseLong(v1.group("busy")),
+                v1.group("targets") == null ? Map.of() : parseTargets(v1.group("targets")),
+                v1.group("table") == null ? 0 : Long.parseLong(v1.group("table"))))
         : Optional.empty();
   }
 
-  static String append(String ranges, RequestProgress progress) {
+  /** Returns no targets for text that is not valid, so that all wait for the slowest. */
+  private static Map<String, Applied> parseTargets(String encoded) {
+    Map<String, Applied> targets = new HashMap<>();
+    try {
+      for (String text :
+          new String(Base64.getUrlDecoder().decode(encoded), US_ASCII).split(" ", -1)) {
+        Matcher entry = TARGET.matcher(text);
+        if (!entry.matches() || !isTarget(entry.group(1))) {
+          return Map.of();
+        }
+        targets.put(
+            entry.group(1),
+            new Applied(Long.parseLong(entry.group(2)), Long.parseLong(entry.group(3))));
+      }
+    } catch (IllegalArgumentException e) {
+      return Map.of();
+    }
+    return targets;
+  }
+
+  private static boolean isTarget(String name) {
+    return name.equals(RequestProgress.OTHER_TARGETS) || TargetRules.isLegalName(name);
+  }
+
+  /** The targets go before the last ranges, whose loss causes only duplicates. */
+  static String format(SettledRanges settled, RequestProgress progress) {
+    String additions =
+        (progress.targets().isEmpty() ? "" : "-targets-v1-" + formatTargets(progress.targets()))
+            + (progress.tableReadAt() == 0 ? "" : "-table-v1-" + progress.tableReadAt());
+    SettledRanges ranges = additions.isEmpty() ? settled : settled.fittedBeside(additions.length());
     String field =
-        ranges
+        (ranges.end() > 0 ? ranges.encode() : "")
+            + additions
             + "-requests-v1-"
             + progress.appliedBelow()
             + "-"
@@ -39,5 +85,14 @@ final class RequestProgressMetadata {
             + "-"
             + progress.busyAt();
     return field.length() % 4 == 1 ? field + "_" : field; // Base64 never has that length.
+  }
+
+  private static String formatTargets(Map<String, Applied> targets) {
+    String text =
+        targets.entrySet().stream()
+            .map(each ->
+                each.getKey() + "," + each.getValue().below() + "," + each.getValue().earliestDue())
+            .collect(Collectors.joining(" "));
+    return Base64.getUrlEncoder().withoutPadding().encodeToString(text.getBytes(US_ASCII));
   }
 }

@@ -2,6 +2,7 @@ package io.delayline.feature.requests.cancel;
 
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
+import io.delayline.feature.requests.marker.Lane;
 import io.delayline.feature.requests.marker.MarkerIndex;
 import io.delayline.feature.requests.marker.MarkerLevel;
 import io.delayline.feature.requests.marker.MarkerRange;
@@ -62,6 +63,11 @@ final class CachedShard {
     this.key = key;
     this.window = window;
     this.source = source;
+  }
+
+  /** Returns the targets for which this shard is valid. */
+  Lane lane() {
+    return window.lane();
   }
 
   /** Returns the next read for the messages with the target and second of this subject. */

@@ -86,12 +86,11 @@ final class CancelLogWriter extends LingeringBatcher<CancelLogWriter.Write, Canc
   @Override
   protected List<SendOutcome> call(List<BatchEntry<Write, CancelMarker>> batch) {
     List<CancelMarker> markers = contents(batch);
-    long earliest = markers.stream().mapToLong(each -> each.shard().second()).min().orElseThrow();
     SendOutcome outcome;
     try {
       outcome =
           MarkerPack.forLog(markers, random, limits.groupMarkers()).stream()
-                  .allMatch(pack -> write(pack, earliest))
+                  .allMatch(pack -> write(pack, markers))
               ? SendOutcome.ACKNOWLEDGED
               : SendOutcome.notApplied("the pack of cancel markers did not take effect");
     } catch (ServiceUnavailableException e) {
@@ -100,9 +99,11 @@ final class CancelLogWriter extends LingeringBatcher<CancelLogWriter.Write, Canc
     return Collections.nCopies(markers.size(), outcome);
   }
 
-  private boolean write(MarkerPack pack, long earliestSecond) {
+  private boolean write(MarkerPack pack, List<CancelMarker> markers) {
     return store.appendPack(pack) instanceof SendOutcome.Acknowledged
-        && store.readWatermark() <= earliestSecond
+        && markers.stream()
+            .map(CancelMarker::subject)
+            .noneMatch(store.readWatermarks()::isClosedFor)
         && store.decidePack(pack, MarkerState.CANCELLED) == MarkerState.CANCELLED;
   }
 

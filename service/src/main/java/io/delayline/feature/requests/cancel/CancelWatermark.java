@@ -1,25 +1,28 @@
 package io.delayline.feature.requests.cancel;
 
+import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.feature.requests.marker.Lane;
 import io.delayline.feature.requests.marker.MarkerPlace;
 import io.delayline.feature.requests.marker.MarkerStore;
+import io.delayline.feature.requests.marker.Watermarks;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.runtime.ClockSkewMonitor;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Raises the shared watermark below which due seconds are closed to cancellation. It raises the
+ * Raises the shared watermarks below which due seconds are closed to cancellation. It raises a
  * watermark slightly further than required, so that it writes only every few seconds. Thread-safe.
  */
-final class CancelWatermark {
+public final class CancelWatermark {
   private final MarkerStore store;
   private final InstantSource wall;
   private final ClockSkewMonitor clock;
   private final CancelPolicy policy;
   private final WatermarkLimit limit;
-  private final AtomicLong known = new AtomicLong(Long.MIN_VALUE);
+  private final AtomicReference<Watermarks> known = new AtomicReference<>(Watermarks.NONE);
 
   CancelWatermark(
       MarkerStore store,
@@ -35,22 +38,28 @@ final class CancelWatermark {
   }
 
   /**
-   * Blocks until the epoch second is closed. Returns a later value that the watermark has reached.
+   * Blocks until the epoch second is closed in the lane. Returns a later value that the lane has
+   * reached.
    *
    * @throws ServiceUnavailableException if the table is unavailable or the second must stay open
    */
-  long close(long second) {
-    if (second >= known.get()) {
-      Optional<String> reason = reasonToStayOpen(second);
+  long close(Lane lane, long second) {
+    if (second >= known.get().of(lane)) {
+      Optional<String> reason = reasonToStayOpen(lane, second);
       if (reason.isPresent()) {
         throw new ServiceUnavailableException(reason.get());
       }
       long lookahead = wall.instant().getEpochSecond() + policy.watermarkLookahead().toSeconds();
-      long watermark = Math.max(second + 1, Math.min(lookahead, limit.second()));
-      store.raiseWatermark(watermark);
-      known.accumulateAndGet(watermark, Math::max);
+      long watermark = Math.max(second + 1, Math.min(lookahead, limit.of(lane)));
+      store.raiseWatermark(lane, watermark);
+      known.updateAndGet(before -> before.raise(lane, watermark));
     }
-    return known.get();
+    return known.get().of(lane);
+  }
+
+  /** Returns the lane in which the subject's second is closed, and its markers are read. */
+  Lane laneFor(CancelKey subject) {
+    return limit.laneFor(subject.topic(), subject.due().getEpochSecond());
   }
 
   /** Returns whether all messages in the window of this epoch second are overdue. */
@@ -59,26 +68,45 @@ final class CancelWatermark {
   }
 
   /**
-   * Reads and remembers the watermark, so that this replica does not raise it for a second that
-   * another replica has already closed.
+   * Reads and remembers the watermarks, so that this replica neither raises them nor waits for a
+   * second that another replica has already closed.
    */
-  long read() {
-    long watermark = store.readWatermark();
-    known.accumulateAndGet(watermark, Math::max);
-    limit.raiseTo(watermark);
-    return watermark;
+  public Watermarks read() {
+    Watermarks stored = store.readWatermarks();
+    known.accumulateAndGet(stored, Watermarks::max);
+    limit.follow(stored);
+    return stored;
   }
 
-  /** Returns whether this replica knows that the epoch second is closed. */
-  boolean isClosed(long second) {
-    return second < known.get();
+  /** Returns whether this replica knows that the subject's second is closed. */
+  boolean isClosed(CancelKey subject) {
+    return known.get().isClosedFor(subject);
+  }
+
+  /** Returns whether {@link #removePassedLanes} has work to do. */
+  public boolean hasPassedLanes() {
+    Watermarks stored = known.get();
+    return stored.lanes().keySet().stream().anyMatch(stored::isPassed);
+  }
+
+  /** Removes the lanes from the table that a wider one has passed. Blocks. */
+  public void removePassedLanes() {
+    Watermarks stored = known.get();
+    stored
+        .lanes()
+        .forEach((lane, second) -> {
+          if (stored.isPassed(lane)) {
+            store.removeLane(lane, stored.of(lane));
+            known.updateAndGet(before -> before.without(lane, second));
+          }
+        });
   }
 
   /**
    * Returns why the second must not be closed yet, since the watermark is never lowered. This is
    * not an exception, because every message of a waiting second asks.
    */
-  Optional<String> reasonToStayOpen(long second) {
+  Optional<String> reasonToStayOpen(Lane lane, long second) {
     if (!clock.isTrusted()) {
       return Optional.of(
           "the cancel watermark cannot be raised while the local clock is skewed; check NTP");
@@ -89,7 +117,7 @@ final class CancelWatermark {
               + second
               + " can still be cancelled; this normal wait ends when their cancel window begins");
     }
-    return limit.keepsOpen(second)
+    return second >= limit.of(lane)
         ? Optional.of("intake has not yet read all cancels for epoch second " + second)
         : Optional.empty();
   }

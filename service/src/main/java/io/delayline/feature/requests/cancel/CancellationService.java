@@ -14,6 +14,7 @@ public final class CancellationService {
   private final CancellationCheck check;
   private final CancelHandler handler;
   private final CancelLog log;
+  private final CancelWatermark watermark;
 
   /**
    * Creates both sides without calling the table.
@@ -32,7 +33,7 @@ public final class CancellationService {
       BooleanSupplier writesPacks,
       CancelReporter reporter) {
     this.log = new CancelLog(store, wall, executors.sleepers(), executors.moves(), policy);
-    var watermark = new CancelWatermark(store, wall, clock, policy, limit);
+    this.watermark = new CancelWatermark(store, wall, clock, policy, limit);
     var resolver = new CancelMarkerResolver(store);
     var source =
         new MarkerSource(
@@ -79,6 +80,10 @@ public final class CancellationService {
   /** Carries out the cancels that intake reads. */
   public CancelHandler handler() {
     return handler;
+  }
+
+  public CancelWatermark watermark() {
+    return watermark;
   }
 
   public CancelLog log() {

@@ -2,6 +2,7 @@ package io.delayline.feature.requests.cancel;
 
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.MarkerStore;
+import io.delayline.feature.requests.marker.Watermarks;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.relay.queue.DeadlineBatcher;
@@ -73,20 +74,21 @@ final class MarkerBatcher extends DeadlineBatcher<MarkerBatcher.Write> {
     List<Write> writes = contents(batch);
     List<CancelMarker> markers = writes.stream().map(Write::marker).toList();
     List<SendOutcome> outcomes = store.putAll(markers, policy.markerRetention());
-    long watermark = outcomes.contains(SendOutcome.ACKNOWLEDGED) ? readWatermark() : Long.MAX_VALUE;
+    Optional<Watermarks> watermarks =
+        outcomes.contains(SendOutcome.ACKNOWLEDGED) ? readWatermarks() : Optional.empty();
     return IntStream.range(0, markers.size())
         .mapToObj(i ->
-            watermark <= markers.get(i).shard().second()
+            watermarks.filter(read -> !read.isClosedFor(markers.get(i).subject())).isPresent()
                 ? outcomes.get(i)
                 : SendOutcome.unknownOutcome("the second may be closed"))
         .toList();
   }
 
-  private long readWatermark() {
+  private Optional<Watermarks> readWatermarks() {
     try {
-      return store.readWatermark();
+      return Optional.of(store.readWatermarks());
     } catch (ServiceUnavailableException e) {
-      return Long.MAX_VALUE; // Each cancel then reads for itself and reports its own failure.
+      return Optional.empty(); // Each cancel then reads for itself and reports its own failure.
     }
   }
 

@@ -74,7 +74,7 @@ final class MarkerReadScheduler {
    * thread if the markers are cached.
    */
   void lookUp(CancelKey subject, Consumer<CancelledMessages> onResult, Consumer<String> onFailure) {
-    advance(new Lookup(shards.get(subject.shard()), subject, onResult, onFailure));
+    advance(new Lookup(shards.of(subject), subject, onResult, onFailure));
   }
 
   /**
@@ -85,7 +85,7 @@ final class MarkerReadScheduler {
    * @throws ServiceUnavailableException if the table is unavailable, or such a read is under way
    */
   CancelledMessages cancelsOf(CancelKey subject) {
-    CachedShard shard = shards.get(subject.shard());
+    CachedShard shard = shards.of(subject);
     while (!shard.readUpToGroup(subject)) {
       Optional<Object> group = shard.nextRead(subject).map(Read::key);
       if (group.filter(this::isScheduled).isEmpty()) {
@@ -113,7 +113,7 @@ final class MarkerReadScheduler {
 
   private void await(Read read, Lookup lookup) {
     long second = lookup.subject().due().getEpochSecond();
-    Optional<String> reason = watermark.reasonToStayOpen(second);
+    Optional<String> reason = watermark.reasonToStayOpen(lookup.shard().lane(), second);
     if (reason.isPresent()) {
       lookup.onFailure().accept(reason.get());
       return;

@@ -1,20 +1,27 @@
 package io.delayline.feature.requests.cancel;
 
+import io.delayline.feature.requests.marker.CancelMarker;
+import io.delayline.feature.requests.marker.Lane;
 import io.delayline.feature.requests.marker.MarkerGroup;
 import io.delayline.feature.requests.marker.MarkerIndex;
+import io.delayline.feature.requests.marker.MarkerPack;
 import io.delayline.feature.requests.marker.MarkerPage;
 import io.delayline.feature.requests.marker.MarkerRange;
+import io.delayline.feature.requests.marker.MarkerState;
 import io.delayline.feature.requests.marker.MarkerStore;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.ThrottledException;
 import io.delayline.runtime.Backoff;
 import io.delayline.runtime.Sleeper;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
@@ -42,6 +49,37 @@ record MarkerSource(
 
   /** The usual size of a single marker's item. */
   private static final int SINGLE_MARKER_BYTES = 290;
+
+  /**
+   * Returns the source for the reader of a lane. It leaves the undecided markers of the excepted
+   * targets to their writers, because their seconds are still open.
+   */
+  MarkerSource forLane(Lane lane) {
+    return lane.isAll()
+        ? this
+        : new MarkerSource(
+            store,
+            page -> decide.apply(inLane(page, lane)),
+            limits,
+            memory,
+            threads,
+            sleepers,
+            random);
+  }
+
+  private static MarkerPage inLane(MarkerPage page, Lane lane) {
+    Predicate<CancelMarker> isIncluded = marker -> lane.includes(marker.subject().topic());
+    Map<CancelMarker, MarkerState> markers = new LinkedHashMap<>(page.markers());
+    markers.keySet().removeIf(isIncluded.negate());
+    List<MarkerPack> packs =
+        page.packs().stream()
+            .filter(pack ->
+                pack.state() != MarkerState.ASKED
+                    || pack.withState(MarkerState.CANCELLED).effectiveMarkers().stream()
+                        .anyMatch(isIncluded))
+            .toList();
+    return new MarkerPage(markers, packs, page.next());
+  }
 
   PageReader newReader(List<MarkerRange> ranges) {
     return new PageReader(ranges, store::read, threads, sleepers);

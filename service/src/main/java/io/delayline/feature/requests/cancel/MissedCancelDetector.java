@@ -20,7 +20,10 @@ final class MissedCancelDetector {
 
   private static final int MAX_WAITING = 10_000;
 
-  private record Delivery(CancelKey subject, RecordPosition position) {}
+  /**
+   * @param shards those of the message's second, in the lane that it was delivered in
+   */
+  private record Delivery(CancelKey subject, RecordPosition position, List<CachedShard> shards) {}
 
   private final ShardCache shards;
   private final MarkerReadScheduler reads;
@@ -40,10 +43,9 @@ final class MissedCancelDetector {
 
   /** Examines a message that no marker cancels. Does not block. */
   void onDelivery(CancelKey subject, RecordPosition position) {
-    var delivery = new Delivery(subject, position);
-    List<CachedShard> second = shards.allOf(subject.due().getEpochSecond());
-    if (second.stream().allMatch(shard -> shard.nextRead(subject).isEmpty())) {
-      examine(delivery, second);
+    var delivery = new Delivery(subject, position, shards.allOf(subject));
+    if (delivery.shards().stream().allMatch(shard -> shard.nextRead(subject).isEmpty())) {
+      examine(delivery);
     } else if (enqueue(delivery)) {
       readNext();
     }
@@ -76,14 +78,13 @@ final class MissedCancelDetector {
       reads.readAlone(
           due,
           () -> {
-            List<CachedShard> second = shards.allOf(due.getEpochSecond());
             for (Delivery delivery : deliveries) {
-              second.forEach(shard -> shard.readUpToGroup(delivery.subject()));
+              delivery.shards().forEach(shard -> shard.readUpToGroup(delivery.subject()));
             }
-            return second;
+            return deliveries;
           },
-          second -> {
-            deliveries.forEach(delivery -> examine(delivery, second));
+          read -> {
+            read.forEach(this::examine);
             readNext();
           },
           _ -> dropWaiting());
@@ -100,8 +101,8 @@ final class MissedCancelDetector {
     isReading = false;
   }
 
-  private void examine(Delivery delivery, List<CachedShard> second) {
-    for (CachedShard shard : second) {
+  private void examine(Delivery delivery) {
+    for (CachedShard shard : delivery.shards()) {
       for (CancelMarker marker : cachedMarkers(shard, delivery.subject())) {
         if (marker.isByDueTime()
             && !marker.subject().equals(delivery.subject())

@@ -134,7 +134,8 @@ final class PackMover {
 
   /**
    * A replica reads a window only once, after it has closed one of its seconds. A copy therefore
-   * counts only if its whole window is still open after the write.
+   * counts only if its whole window is still open after the write. Lanes do not matter, because
+   * their readers read the window again.
    */
   private void checkWindowsAreOpen(List<MarkerPack> copies) {
     long earliest = Long.MAX_VALUE;

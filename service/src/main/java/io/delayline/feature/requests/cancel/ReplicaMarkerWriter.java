@@ -31,7 +31,7 @@ record ReplicaMarkerWriter(
     boolean isLate =
         !now.isBefore(subject.due().minus(policy.window()))
             || (marker.isByDueTime() && requested.isAfter(CancelDecider.deadlineOf(subject)));
-    if (isLate && !limit.holdsBack(marker.shard().second())) {
+    if (isLate && !limit.holdsBack(subject.topic(), marker.shard().second())) {
       closeDueSecond(subject, now);
       return false;
     }
@@ -41,13 +41,17 @@ record ReplicaMarkerWriter(
   @Override
   public CancelledMessages cancelsOf(CancelKey subject) {
     // The refused marker shows that a replica has closed the second, so this read need not wait.
-    limit.raiseTo(subject.due().getEpochSecond() + 1);
+    // The watermarks say in which lane, unless the table has lost them.
+    long second = subject.due().getEpochSecond();
+    if (limit.keepsOpen(subject.topic(), second) && !watermark.read().isClosedFor(subject)) {
+      limit.raiseTo(second + 1);
+    }
     return reads.cancelsOf(subject);
   }
 
   @Override
   public boolean isClosed(CancelKey subject) {
-    return watermark.isClosed(subject.due().getEpochSecond());
+    return watermark.isClosed(subject);
   }
 
   /**
@@ -60,7 +64,7 @@ record ReplicaMarkerWriter(
   private boolean writeAndDecide(CancelMarker marker, Instant expiresAt) {
     MarkerState state = store.createIfAbsent(marker, expiresAt);
     if (state == MarkerState.ASKED) {
-      boolean open = watermark.read() <= marker.shard().second();
+      boolean open = !watermark.read().isClosedFor(marker.subject());
       state = store.decide(marker, open ? MarkerState.CANCELLED : MarkerState.TOO_LATE);
     }
     return state == MarkerState.CANCELLED;
@@ -83,6 +87,6 @@ record ReplicaMarkerWriter(
           ? new ShortWaitException(cause, remaining)
           : new ServiceUnavailableException(cause);
     }
-    watermark.close(second);
+    watermark.close(watermark.laneFor(subject), second);
   }
 }

@@ -1,5 +1,7 @@
 package io.delayline.feature.requests.cancel;
 
+import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.feature.requests.marker.Lane;
 import io.delayline.feature.requests.marker.MarkerPlace;
 import io.delayline.feature.requests.marker.MarkerShard;
 import java.util.LinkedHashMap;
@@ -8,39 +10,56 @@ import java.util.SequencedMap;
 
 /**
  * Keeps the most recently used shards and windows. They never go stale, because a second is closed
- * before it is read. {@link MarkerMemory} limits the size of their markers. Thread-safe.
+ * before it is read. It is closed only for the targets of one lane, so each lane has its own.
+ * {@link MarkerMemory} limits the size of their markers. Thread-safe.
  */
 final class ShardCache {
   static final int MAX_SHARDS = 10_000;
 
+  private record ShardKey(Lane lane, MarkerShard shard) {}
+
+  private record WindowKey(Lane lane, long start) {}
+
   private final MarkerSource source;
   private final CancelWatermark watermark;
-  private final SequencedMap<MarkerShard, CachedShard> shards =
+  private final SequencedMap<ShardKey, CachedShard> shards = new LinkedHashMap<>(16, 0.75f, true);
+  private final SequencedMap<WindowKey, UnmovedMarkers> windows =
       new LinkedHashMap<>(16, 0.75f, true);
-  private final SequencedMap<Long, UnmovedMarkers> windows = new LinkedHashMap<>(16, 0.75f, true);
 
   ShardCache(MarkerSource source, CancelWatermark watermark) {
     this.source = source;
     this.watermark = watermark;
   }
 
-  /** Returns a shard without reading it. It remains usable after its eviction. */
-  synchronized CachedShard get(MarkerShard key) {
-    CachedShard shard = shards.get(key);
-    return shard == null || shard.shouldBeReplaced()
-        ? put(shards, key, new CachedShard(key, windowOf(key.second()), source))
-        : shard;
+  /** Returns a subject's shard without reading it. It remains usable after its eviction. */
+  CachedShard of(CancelKey subject) {
+    return get(watermark.laneFor(subject), subject.shard());
   }
 
-  synchronized List<CachedShard> allOf(long second) {
-    return MarkerShard.allOf(second).stream().map(this::get).toList();
+  /** Returns all shards of a subject's second. */
+  List<CachedShard> allOf(CancelKey subject) {
+    Lane lane = watermark.laneFor(subject);
+    return MarkerShard.allOf(subject.due().getEpochSecond()).stream()
+        .map(shard -> get(lane, shard))
+        .toList();
   }
 
-  private UnmovedMarkers windowOf(long second) {
-    long start = MarkerPlace.Window.startOf(second);
-    UnmovedMarkers window = windows.get(start);
+  synchronized CachedShard get(Lane lane, MarkerShard shard) {
+    var key = new ShardKey(lane, shard);
+    CachedShard cached = shards.get(key);
+    return cached == null || cached.shouldBeReplaced()
+        ? put(
+            shards,
+            key,
+            new CachedShard(shard, windowOf(lane, shard.second()), source.forLane(lane)))
+        : cached;
+  }
+
+  private UnmovedMarkers windowOf(Lane lane, long second) {
+    var key = new WindowKey(lane, MarkerPlace.Window.startOf(second));
+    UnmovedMarkers window = windows.get(key);
     return window == null || window.shouldBeReplaced()
-        ? put(windows, start, new UnmovedMarkers(start, source, watermark))
+        ? put(windows, key, new UnmovedMarkers(lane, key.start(), source.forLane(lane), watermark))
         : window;
   }
 

@@ -90,7 +90,8 @@ public final class TopicLogTracker {
     Instant since;
     if (last.isEmpty()) {
       // An earlier release may have stored records of another log.
-      boolean wasUsed = log.hasCommits() || (logs.isEmpty() && store.readWatermark() > 0);
+      boolean wasUsed =
+          log.hasCommits() || (logs.isEmpty() && store.readWatermarks().highest() > 0);
       since = wasUsed ? sighting.at() : Instant.EPOCH;
     } else if (last.get().id().equals(log.id())) {
       return;

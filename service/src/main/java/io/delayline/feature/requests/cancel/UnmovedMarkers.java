@@ -1,11 +1,13 @@
 package io.delayline.feature.requests.cancel;
 
+import io.delayline.feature.requests.marker.Lane;
 import io.delayline.feature.requests.marker.MarkerLevel;
 import io.delayline.feature.requests.marker.MarkerPlace;
 import io.delayline.feature.requests.marker.MarkerRange;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -13,8 +15,13 @@ import org.jspecify.annotations.Nullable;
  * The markers of one window that the ticks have left in the log or under the window's keys. There
  * are usually none. Thread-safe.
  *
- * <p>Each item is read once. A log pack cannot take effect if it arrives after its earliest second
- * is closed. Once any second of a window is closed, {@link PackMover} moves no marker to it.
+ * <p>For {@link Lane#ALL}, each item is read once. A log pack cannot take effect if it arrives
+ * after its earliest second is closed. Once any second of a window is closed, {@link PackMover}
+ * moves no marker to it.
+ *
+ * <p>Neither holds for another lane: the earliest second of a pack can be that of an excepted
+ * target, and releases before 0.8.0 ignore lanes. Its reader therefore reads the log and the window
+ * again whenever it has closed further seconds.
  */
 final class UnmovedMarkers {
   /**
@@ -22,6 +29,7 @@ final class UnmovedMarkers {
    */
   private record Progress(long end, List<MarkerCache> caches) {}
 
+  private final Lane lane;
   private final long start;
   private final MarkerSource source;
   private final CancelWatermark watermark;
@@ -34,7 +42,8 @@ final class UnmovedMarkers {
   /**
    * @param start the first epoch second of the window
    */
-  UnmovedMarkers(long start, MarkerSource source, CancelWatermark watermark) {
+  UnmovedMarkers(Lane lane, long start, MarkerSource source, CancelWatermark watermark) {
+    this.lane = lane;
     this.start = start;
     this.source = source;
     this.watermark = watermark;
@@ -54,7 +63,7 @@ final class UnmovedMarkers {
   }
 
   private void advance(long second) {
-    Progress step = next == null ? plan(watermark.close(second)) : next;
+    Progress step = next == null ? plan(watermark.close(lane, second)) : next;
     next = step;
     step.caches().forEach(cache -> cache.common().read());
     done =
@@ -74,26 +83,31 @@ final class UnmovedMarkers {
   /** Returns what must still be read at one level for the epoch seconds before {@code end}. */
   private List<MarkerCache> unreadCaches(MarkerLevel level, long end) {
     long from = done.end();
-    boolean isFirstRead = from == start;
+    boolean readsAll = from == start || !lane.isAll();
+    long wantedBefore = lane.isAll() ? start + MarkerPlace.Window.SECONDS : end;
+    LongPredicate isWanted = second -> from <= second && second < wantedBefore;
     return switch (level) {
       case LOG ->
           List.of(
               newCache(
                   level,
                   log ->
-                      isFirstRead
+                      readsAll
                           ? MarkerRange.dueBefore(log, end)
-                          : MarkerRange.dueBetween(log, from, end)));
-      case WINDOW -> isFirstRead ? List.of(newCache(level, MarkerRange::all)) : List.of();
+                          : MarkerRange.dueBetween(log, from, end),
+                  isWanted));
+      case WINDOW -> readsAll ? List.of(newCache(level, MarkerRange::all, isWanted)) : List.of();
       case SECOND -> List.of(); // Each CachedShard reads its own key afterwards.
     };
   }
 
-  private MarkerCache newCache(MarkerLevel level, Function<MarkerPlace, MarkerRange> range) {
-    return new MarkerCache(
-        source,
-        level.placesOf(start).stream().map(range).toList(),
-        second -> MarkerPlace.Window.startOf(second) == start);
+  private MarkerCache newCache(
+      MarkerLevel level, Function<MarkerPlace, MarkerRange> range, LongPredicate isWanted) {
+    return new MarkerCache(source, level.placesOf(start).stream().map(range).toList(), isWanted);
+  }
+
+  Lane lane() {
+    return lane;
   }
 
   boolean shouldBeReplaced() {

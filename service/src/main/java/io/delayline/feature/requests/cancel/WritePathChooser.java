@@ -47,7 +47,7 @@ record WritePathChooser(
     Instant windowStart = marker.subject().due().minus(policy.window());
     boolean cannotLinger =
         replacementDue.filter(now.plus(CancelDecider.MIN_WINDOW)::isAfter).isPresent();
-    boolean isHeldOpen = limit.holdsBack(marker.shard().second());
+    boolean isHeldOpen = limit.holdsBack(marker.subject().topic(), marker.shard().second());
     if (CancelDecider.isPastDeadline(marker)
         || (!isHeldOpen && (cannotLinger || !now.isBefore(windowStart)))) {
       callback.accept(Result.WRITE_ALONE);
@@ -81,7 +81,8 @@ record WritePathChooser(
       CancelMarker marker, Instant windowStart, Instant requestedAt, Instant now) {
     Instant marginStart = windowStart.minus(policy.tickPeriod().multipliedBy(MIN_TICKS));
     boolean staysOpen =
-        limit.keepsOpen(marker.shard().second()) || now.plus(PACK_WRITE_TIME).isBefore(windowStart);
+        limit.keepsOpen(marker.subject().topic(), marker.shard().second())
+            || now.plus(PACK_WRITE_TIME).isBefore(windowStart);
     return now.isBefore(marginStart) || (requestedAt.isBefore(marginStart) && staysOpen);
   }
 

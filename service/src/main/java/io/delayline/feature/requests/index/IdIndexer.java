@@ -51,6 +51,9 @@ public final class IdIndexer {
   /** They share this deadline, so under overload neither kind takes the calls of the other. */
   private static final Duration USUAL_WAIT = Duration.ofSeconds(20);
 
+  /** Lets the bystanders of a bulk overtake even the requests that have waited for minutes. */
+  private static final Duration HEAD_START = Duration.ofMinutes(5);
+
   private static final Duration SHORTEST_WAIT = Duration.ofSeconds(1);
   private static final Instant NO_DEADLINE = Instant.MAX;
 
@@ -119,6 +122,7 @@ public final class IdIndexer {
   private final Counter indexed;
   private final UnansweredRequests unanswered;
   private final UnwrittenEntries unwritten = new UnwrittenEntries();
+  private final TargetShares shares = new TargetShares();
   private final AtomicInteger backlog = new AtomicInteger();
 
   /** A key is present while one of its batches is scheduled or running. */
@@ -203,26 +207,43 @@ public final class IdIndexer {
   public void submit(
       IndexOperation operation, BooleanSupplier mayStart, Consumer<SendOutcome> onResult) {
     backlog.incrementAndGet();
-    submitReadAt(
-        wall.instant(),
-        operation,
-        mayStart,
+    Instant now = wall.instant();
+    IndexEntry entry = operation.entry();
+    boolean isDistant =
+        entry.kind() == IndexEntry.EntryKind.MESSAGE && entry.due().isAfter(now.plus(SOON));
+    Consumer<SendOutcome> onEnd =
         outcome -> {
           backlog.decrementAndGet();
           onResult.accept(outcome);
-        });
+        };
+    if (isDistant) {
+      enqueue(new IndexAttempt(operation, NO_DEADLINE, mayStart, onEnd));
+    } else {
+      submitReadAt(now, operation, mayStart, onEnd);
+    }
   }
 
   /**
-   * Like {@link #submit}, for a record that has waited elsewhere. It keeps its place in the order
-   * of reading, and does not count towards {@link #isFull}.
+   * Like {@link #submit}, for an urgent record that has waited elsewhere. It keeps its place in the
+   * order of reading, and does not count towards {@link #isFull}.
    */
   public void submitReadAt(
       Instant readAt,
       IndexOperation operation,
       BooleanSupplier mayStart,
       Consumer<SendOutcome> onResult) {
-    enqueue(new IndexAttempt(operation, deadline(operation.entry(), readAt), mayStart, onResult));
+    String target = operation.entry().key().topic();
+    shares.add(target);
+    Instant deadline = deadline(operation.entry(), readAt);
+    enqueue(
+        new IndexAttempt(
+            operation,
+            shares.isBystander(target) ? deadline.minus(HEAD_START) : deadline,
+            mayStart,
+            outcome -> {
+              shares.remove(target);
+              onResult.accept(outcome);
+            }));
   }
 
   /**
@@ -242,9 +263,6 @@ public final class IdIndexer {
   private static Instant deadline(IndexEntry entry, Instant readAt) {
     if (entry.scheduled().isEmpty()) {
       return readAt.plus(USUAL_WAIT);
-    }
-    if (entry.kind() == IndexEntry.EntryKind.MESSAGE && entry.due().isAfter(readAt.plus(SOON))) {
-      return NO_DEADLINE;
     }
     long delay = entry.due().toEpochMilli() - entry.position().timestamp().toEpochMilli();
     return readAt.plusMillis(Math.clamp(delay, SHORTEST_WAIT.toMillis(), USUAL_WAIT.toMillis()));

@@ -22,6 +22,9 @@ public final class UnansweredRequests {
    */
   private static final int MAX_ENTRIES = 20_000;
 
+  /** A request that intake reads again takes about 100 bytes. */
+  private static final int MAX_DEFERRED = 100_000;
+
   private static final Comparator<RecordOrigin> BY_OFFSET =
       Comparator.comparing(RecordOrigin::topic)
           .thenComparingInt(RecordOrigin::partition)
@@ -37,11 +40,15 @@ public final class UnansweredRequests {
 
   /**
    * Adds a request that intake will read again. Call it before the request starts. The caller
-   * limits the number of such requests.
+   * limits the number of such requests with {@link #hasRoom}.
    */
   public synchronized void addDeferred(IndexOperation request) {
     request.withholdNotFound();
     deferred.add(request.entry().position().origin());
+  }
+
+  public synchronized boolean hasRoom() {
+    return deferred.size() < MAX_DEFERRED;
   }
 
   /** Adds a request that intake will not read again. Call it before the request starts. */

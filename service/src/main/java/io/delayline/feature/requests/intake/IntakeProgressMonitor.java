@@ -1,9 +1,11 @@
 package io.delayline.feature.requests.intake;
 
 import io.delayline.feature.requests.cancel.CancelPolicy;
+import io.delayline.feature.requests.cancel.CancelWatermark;
 import io.delayline.feature.requests.cancel.WatermarkLimit;
-import io.delayline.feature.requests.marker.MarkerStore;
+import io.delayline.feature.requests.marker.Watermarks;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.model.TopicPatterns;
 import io.delayline.relay.intake.MessageSource;
 import io.delayline.relay.intake.SourcePartition;
 import io.delayline.runtime.ClockSkewMonitor;
@@ -14,18 +16,17 @@ import io.delayline.runtime.Sleeper;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Raises this replica's {@link WatermarkLimit} as the consumer group advances, and reports why
- * messages wait. It calls AWS only while the limit holds a second back.
+ * messages wait. It calls AWS only during and just after a lag.
  */
 public final class IntakeProgressMonitor implements LoopStep {
   private static final Logger log = LoggerFactory.getLogger(IntakeProgressMonitor.class);
@@ -48,10 +49,10 @@ public final class IntakeProgressMonitor implements LoopStep {
   private static final Duration MAX_START_TIME = Duration.ofSeconds(5);
 
   private static final Duration REPORTED_WAIT = Duration.ofSeconds(10);
-  private static final int MAX_NAMED = 5;
 
   private final MessageSource source;
-  private final MarkerStore markers;
+  private final CancelWatermark watermark;
+  private final TableAccess table;
   private final BooleanSupplier hasJustCommitted;
   private final WatermarkLimit limit;
   private final Duration maxClockSkew;
@@ -66,6 +67,8 @@ public final class IntakeProgressMonitor implements LoopStep {
   private long runningSinceNanos;
   private long iteratedAtNanos;
   private long watermarkReadAtNanos;
+  private long membersCheckedAtNanos;
+  private boolean membersSupportLanes;
   private volatile boolean hasStarted;
   private volatile List<String> problems = List.of();
 
@@ -75,16 +78,19 @@ public final class IntakeProgressMonitor implements LoopStep {
    */
   public IntakeProgressMonitor(
       MessageSource source,
-      MarkerStore markers,
+      CancelWatermark watermark,
+      TableAccess table,
       BooleanSupplier hasJustCommitted,
       WatermarkLimit limit,
       CancelPolicy policy,
       Duration maxWait,
+      Map<String, TopicPatterns> topicTargets,
       ClockSkewMonitor clock,
       Host host,
       Sleeper sleeper) {
     this.source = source;
-    this.markers = markers;
+    this.watermark = watermark;
+    this.table = table;
     this.hasJustCommitted = hasJustCommitted;
     this.limit = limit;
     this.maxClockSkew = policy.maxClockSkew();
@@ -96,11 +102,12 @@ public final class IntakeProgressMonitor implements LoopStep {
     long now = host.nanos().getAsLong();
     Duration stuckAfter =
         Collections.max(List.of(STUCK_AFTER, source.session().plus(REBALANCE_TIME)));
-    this.group = new GroupProgress(policy.guaranteedMargin(), stuckAfter, now);
+    this.group = new GroupProgress(policy.guaranteedMargin(), stuckAfter, topicTargets, now);
     this.createdAtNanos = now;
     this.runningSinceNanos = now;
     this.iteratedAtNanos = now;
     this.watermarkReadAtNanos = now - INTERVAL.toNanos();
+    this.membersCheckedAtNanos = watermarkReadAtNanos;
   }
 
   @Override
@@ -111,12 +118,13 @@ public final class IntakeProgressMonitor implements LoopStep {
       hasStarted = !isStarting() || !source.groupHasMembers();
       String cause = readProgress(now);
       boolean hasWaitedTooLong = applyMaxWait(now, nanos);
-      if (limit.holdsBackAnySecond()) {
+      if (limit.holdsBackAnySecond() || table.needsReads() || watermark.hasPassedLanes()) {
         followWatermark(nanos);
       }
-      problems =
-          Stream.concat(describeWait(cause, hasWaitedTooLong).stream(), describeStuck().stream())
-              .toList();
+      if (table.isCutOff() && !source.groupHasMembers()) {
+        table.rejoin(); // Messages without ids need no table.
+      }
+      problems = findProblems(cause, hasWaitedTooLong);
     }
     boolean isBriefWait = limit.holdsBackAnySecond() && limit.waited().compareTo(BRIEF_WAIT) < 0;
     sleeper.sleep(isBriefWait ? INTERVAL_WHILE_WAITING : INTERVAL);
@@ -141,15 +149,29 @@ public final class IntakeProgressMonitor implements LoopStep {
     Instant start = clock.capped(now).minus(maxClockSkew);
     try {
       var readings = source.readGroupProgress();
-      limit.raiseTo(
-          group.update(readings, start, host.nanos().getAsLong(), hasJustCommitted.getAsBoolean()));
-      return group
-          .slowest()
-          .map(partition -> "Intake is furthest behind in " + name(partition))
-          .orElse("Intake is behind");
+      table.update(readings.values());
+      Watermarks closable =
+          group.update(readings, start, host.nanos().getAsLong(), hasJustCommitted.getAsBoolean());
+      limit.raiseTo(closable.ofAll());
+      String cause = group.slowest().map(WaitProblems::cause).orElse("Intake is behind.");
+      if (!closable.lanes().isEmpty() && !membersSupportLanes()) {
+        return cause + " " + WaitProblems.MIXED_GROUP;
+      }
+      closable.lanes().forEach(limit::raiseTo);
+      return cause;
     } catch (ServiceUnavailableException e) {
-      return String.valueOf(e.getMessage()).replaceFirst("\\.$", "");
+      return String.valueOf(e.getMessage()).replaceFirst("\\.?$", ".");
     }
+  }
+
+  /** A member that ignores lanes would report a delivered message as cancelled. */
+  private boolean membersSupportLanes() {
+    long nanos = host.nanos().getAsLong();
+    if (nanos - membersCheckedAtNanos >= INTERVAL.toNanos()) {
+      membersCheckedAtNanos = nanos;
+      membersSupportLanes = source.membersSupportLanes();
+    }
+    return membersSupportLanes;
   }
 
   private boolean applyMaxWait(Instant now, long nanos) {
@@ -158,7 +180,8 @@ public final class IntakeProgressMonitor implements LoopStep {
     }
     iteratedAtNanos = nanos;
     long expired = now.minus(maxWait).getEpochSecond();
-    boolean applies = nanos - runningSinceNanos >= maxWait.toNanos() && limit.holdsBack(expired);
+    boolean applies =
+        nanos - runningSinceNanos >= maxWait.toNanos() && limit.holdsBackAnyTarget(expired);
     if (applies) {
       limit.raiseTo(expired);
     }
@@ -172,7 +195,9 @@ public final class IntakeProgressMonitor implements LoopStep {
       host.urgentThreads()
           .execute(() -> {
             try {
-              limit.raiseTo(markers.readWatermark());
+              watermark.read();
+              table.onRead();
+              watermark.removePassedLanes();
             } catch (ServiceUnavailableException e) {
               // The store's decorator reports the failure.
             } finally {
@@ -182,45 +207,22 @@ public final class IntakeProgressMonitor implements LoopStep {
     }
   }
 
-  private Optional<String> describeWait(String cause, boolean hasWaitedTooLong) {
+  private List<String> findProblems(String cause, boolean hasWaitedTooLong) {
+    Map<String, String> byKind = new LinkedHashMap<>();
     Duration waited = limit.waited();
-    if (waited.compareTo(REPORTED_WAIT) < 0 && !hasWaitedTooLong) {
-      return Optional.empty();
+    if (waited.compareTo(REPORTED_WAIT) >= 0 || hasWaitedTooLong) {
+      byKind.put(
+          "wait", WaitProblems.waiting(waited, limit.punctualLane(), cause, hasWaitedTooLong));
     }
-    String outlook =
-        hasWaitedTooLong
-            ? "They are delivered anyway after DELAYLINE_CANCEL_MAX_WAIT, so their cancels may"
-                + " fail."
-            : "They are delivered when intake has caught up, or after DELAYLINE_CANCEL_MAX_WAIT.";
-    return report(
-        "wait",
-        "Messages that can be cancelled have been waiting for up to %d s, because their cancels may be unread. %s. %s Fix any other problem first, or add replicas."
-            .formatted(waited.toSeconds(), cause, outlook));
-  }
-
-  private Optional<String> describeStuck() {
     List<SourcePartition> stuck = group.stuck();
-    if (stuck.isEmpty()) {
-      return Optional.empty();
+    if (!stuck.isEmpty()) {
+      byKind.put("stuck", WaitProblems.stuck(stuck));
     }
-    return report(
-        "stuck",
-        "Intake is stuck in %s%s. Messages no longer wait for such a partition, so its cancels may fail. Look for an open transaction, an offline partition, or a dead-letter topic that is not writable."
-            .formatted(
-                stuck.stream()
-                    .limit(MAX_NAMED)
-                    .map(IntakeProgressMonitor::name)
-                    .collect(Collectors.joining(", ")),
-                stuck.size() > MAX_NAMED ? " and " + (stuck.size() - MAX_NAMED) + " more" : ""));
-  }
-
-  private Optional<String> report(String kind, String problem) {
-    warnings.log(kind, problem);
-    return Optional.of(problem);
-  }
-
-  private static String name(SourcePartition partition) {
-    return partition.topic() + "-" + partition.partition();
+    if (table.isCutOff()) {
+      byKind.put("cut off", WaitProblems.CUT_OFF);
+    }
+    byKind.forEach(warnings::log);
+    return List.copyOf(byKind.values());
   }
 
   /** Thread-safe. */

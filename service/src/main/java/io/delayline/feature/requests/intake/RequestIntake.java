@@ -18,6 +18,7 @@ public final class RequestIntake implements IntakeExtension {
   private final RequestSteps steps;
   private final RecordAcceptor acceptor;
   private final WatermarkLimit limit;
+  private final TableAccess table;
   private final boolean tracksProgress;
   private final Host host;
   private final EarlyRequests early;
@@ -30,11 +31,13 @@ public final class RequestIntake implements IntakeExtension {
       RequestSteps steps,
       RecordAcceptor acceptor,
       WatermarkLimit limit,
+      TableAccess table,
       boolean tracksProgress,
       Host host) {
     this.steps = steps;
     this.acceptor = acceptor;
     this.limit = limit;
+    this.table = table;
     this.tracksProgress = tracksProgress;
     this.host = host;
     this.early = new EarlyRequests(steps.indexer(), host.nanos());
@@ -44,7 +47,7 @@ public final class RequestIntake implements IntakeExtension {
   public IntakeExtension.Assignment onAssigned(
       SourcePartition partition, BooleanSupplier isActive) {
     return tracksProgress
-        ? new RequestTracker(partition, isActive, steps, early, acceptor, host)
+        ? new RequestTracker(partition, isActive, steps, early, acceptor, table, host)
         : (record, _) -> steps.stepFor(record);
   }
 
@@ -52,6 +55,11 @@ public final class RequestIntake implements IntakeExtension {
   public void onReleased(Collection<SourcePartition> partitions) {
     early.dropUnowned();
     partitions.forEach(each -> steps.indexer().unanswered().forget(each.topic(), each.partition()));
+  }
+
+  @Override
+  public boolean mustLeaveGroup() {
+    return table.isCutOff();
   }
 
   @Override
@@ -64,9 +72,7 @@ public final class RequestIntake implements IntakeExtension {
     isReadAheadBehind = isBehind;
     steps.indexer().pauseBulkWork(isBehind);
     early.joinWaitingMessages();
-    if (!pausesEarlyRequests()) {
-      early.startNext();
-    }
+    early.startNext(isBehind);
   }
 
   /** A bulk of requests by id yields to the read-ahead, as any other backfill does. */
@@ -84,7 +90,7 @@ public final class RequestIntake implements IntakeExtension {
    */
   @Override
   public boolean waitsAnyway(DelayedMessage message) {
-    return limit.holdsBack(message.dueSecond())
+    return limit.holdsBack(message.target().topic(), message.dueSecond())
         && CancellationCheck.canBeCancelled(message)
         && message.due().isBefore(host.wall().instant());
   }

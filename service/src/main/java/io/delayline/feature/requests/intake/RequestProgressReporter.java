@@ -2,10 +2,15 @@ package io.delayline.feature.requests.intake;
 
 import io.delayline.relay.intake.PartitionOffsets;
 import io.delayline.relay.intake.RequestProgress;
+import io.delayline.relay.intake.RequestProgress.Applied;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -15,6 +20,15 @@ import java.util.TreeSet;
 final class RequestProgressReporter {
   /** Longer than the usual time from a poll to the commit of its records. */
   private static final Duration STALLED_AFTER = Duration.ofSeconds(5);
+
+  /** In base64, the targets then take at most half of the 4,096 bytes of a commit's metadata. */
+  private static final int MAX_TARGET_CHARS = 1_500;
+
+  /** The most that the two numbers of a target and their separators usually take. */
+  private static final int NUMBER_CHARS = 30;
+
+  /** What intake knew just before a commit. */
+  private record Status(RequestProgress progress, PartitionOffsets positions, Instant time) {}
 
   /** Measures how long an offset has stood still although there was work. */
   private static final class StallTimer {
@@ -31,13 +45,15 @@ final class RequestProgressReporter {
   }
 
   private final PendingRequests pending;
+  private final TableAccess table;
   private final NavigableSet<Long> rejected = new TreeSet<>();
   private final StallTimer commitTimer = new StallTimer();
   private final StallTimer requestTimer = new StallTimer();
-  private Optional<RequestProgress> latest = Optional.empty();
+  private Optional<Status> latest = Optional.empty();
   private boolean isCommitStalled;
 
-  RequestProgressReporter(PendingRequests pending) {
+  RequestProgressReporter(PendingRequests pending, TableAccess table) {
+    this.table = table;
     this.pending = pending;
   }
 
@@ -57,19 +73,51 @@ final class RequestProgressReporter {
     RequestProgress progress = pending.progress(positions);
     rejected.headSet(committable).clear();
     boolean hasUnsettled = committable < positions.readAhead();
-    boolean waitsForRoom = hasUnsettled && (isFull || progress.needsPolling(now));
+    boolean waitsForRoom = hasUnsettled && (isFull || progress.ofAll().needsPolling(now));
     boolean hasWork = pending.isApplyingAny() || (waitsForRoom && !rejected.contains(committable));
     boolean isBusy = requestTimer.update(progress.awaitedOffset(committable, now), hasWork, nanos);
     isCommitStalled = commitTimer.update(committable, hasUnsettled, nanos);
+    long busyAt = isBusy ? now.getEpochSecond() : 0;
     latest =
         Optional.of(
-            new RequestProgress(
-                progress.appliedBelow(),
-                progress.earliestDue(),
-                isBusy ? now.getEpochSecond() : 0));
+            new Status(
+                new RequestProgress(progress.appliedBelow(), progress.earliestDue(), busyAt),
+                positions,
+                now));
   }
 
   PartitionOffsets addTo(PartitionOffsets commit) {
-    return isCommitStalled || commit.readAhead() > commit.next() ? commit.with(latest) : commit;
+    long tableReadAt = table.readToReport();
+    if (!isCommitStalled && commit.readAhead() == commit.next() && tableReadAt == 0) {
+      return commit;
+    }
+    return commit.with(
+        latest.map(status ->
+            new RequestProgress(
+                status.progress().appliedBelow(),
+                status.progress().earliestDue(),
+                status.progress().busyAt(),
+                slowestOf(pending.progressByTarget(status.positions()), status.time()),
+                tableReadAt)));
+  }
+
+  /** Names as many targets as fit, and counts the faster ones among the others. */
+  static Map<String, Applied> slowestOf(Map<String, Applied> targets, Instant now) {
+    Comparator<Applied> slowestFirst =
+        Comparator.<Applied, Boolean>comparing(each -> !each.needsPolling(now))
+            .thenComparingLong(Applied::below)
+            .thenComparingLong(Applied::earliestDue);
+    Map<String, Applied> named = new HashMap<>();
+    int chars = 0;
+    for (Map.Entry<String, Applied> target :
+        new TreeMap<>(targets)
+            .entrySet().stream().sorted(Map.Entry.comparingByValue(slowestFirst)).toList()) {
+      chars += target.getKey().length() + NUMBER_CHARS;
+      named.merge(
+          chars <= MAX_TARGET_CHARS ? target.getKey() : RequestProgress.OTHER_TARGETS,
+          target.getValue(),
+          Applied::min);
+    }
+    return named.size() > 1 ? named : Map.of();
   }
 }

@@ -6,10 +6,12 @@ import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.headers.SeriesHeaderParser;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexOperation;
+import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
+import io.delayline.model.TargetRules;
 import io.delayline.relay.headers.DecodedRecord;
 import io.delayline.relay.headers.DeferrableRecords;
 import io.delayline.relay.intake.IntakeExtension;
@@ -33,7 +35,8 @@ final class RequestTracker implements IntakeExtension.Assignment, RequestStep.Tr
   private static final Logger log = LoggerFactory.getLogger(RequestTracker.class);
 
   /**
-   * An epoch second that holds back all messages. Unlike {@code ANY_TIME}, it lets requests pass.
+   * An epoch second that holds back all messages of a target. Unlike {@code ANY_TIME}, it lets
+   * requests pass.
    */
   private static final long LONG_AGO = 3_600;
 
@@ -44,7 +47,7 @@ final class RequestTracker implements IntakeExtension.Assignment, RequestStep.Tr
   private final RecordAcceptor acceptor;
   private final Host host;
   private final PendingRequests pending = new PendingRequests();
-  private final RequestProgressReporter reporter = new RequestProgressReporter(pending);
+  private final RequestProgressReporter reporter;
 
   RequestTracker(
       SourcePartition partition,
@@ -52,6 +55,7 @@ final class RequestTracker implements IntakeExtension.Assignment, RequestStep.Tr
       RequestSteps steps,
       EarlyRequests early,
       RecordAcceptor acceptor,
+      TableAccess table,
       Host host) {
     this.partition = partition;
     this.isActive = isActive;
@@ -59,6 +63,7 @@ final class RequestTracker implements IntakeExtension.Assignment, RequestStep.Tr
     this.early = early;
     this.acceptor = acceptor;
     this.host = host;
+    this.reporter = new RequestProgressReporter(pending, table);
   }
 
   PendingRequests pending() {
@@ -74,15 +79,21 @@ final class RequestTracker implements IntakeExtension.Assignment, RequestStep.Tr
     long offset = record.source().origin().offset();
     switch (record.decoded()) {
       case DecodedRecord.Rejected _ -> reporter.onRejected(offset);
-      case IndexedRecord _, CancelRecord _ when !isDeferrable -> pending.add(offset);
+      case IndexedRecord(IndexEntry entry, _) when !isDeferrable ->
+          pending.add(entry.key().topic(), offset);
       case IndexedRecord(IndexEntry entry, _) when isRequest(entry) ->
-          pending.addPolledRequest(offset);
-      case IndexedRecord(IndexEntry entry, _) ->
-          pending.add(
-              offset,
-              entry.movedFrom().filter(entry.due()::isAfter).orElse(entry.due()).getEpochSecond());
+          pending.addPolledRequest(entry.key().topic(), offset);
+      case IndexedRecord(IndexEntry entry, _) -> {
+        pending.remove(offset); // The read-ahead may have added it, to index it early.
+        pending.add(
+            entry.key().topic(),
+            offset,
+            entry.movedFrom().filter(entry.due()::isAfter).orElse(entry.due()).getEpochSecond());
+      }
+      case CancelRecord(CancelRequest cancel, _) when !isDeferrable ->
+          pending.add(cancel.subject().topic(), offset);
       case CancelRecord(CancelRequest cancel, _) ->
-          pending.add(offset, cancel.subject().due().getEpochSecond());
+          pending.add(cancel.subject().topic(), offset, cancel.subject().due().getEpochSecond());
       default -> {}
     }
     return steps.stepFor(record, this);
@@ -95,7 +106,8 @@ final class RequestTracker implements IntakeExtension.Assignment, RequestStep.Tr
         && record.decoded() instanceof IndexedRecord(IndexEntry entry, _)) {
       // The operations of an id must be created in the order of their offsets.
       IndexOperation operation = request.operationFor(entry);
-      if (isRequest(entry) && pending.hasDeferred()) {
+      if (isRequest(entry)
+          && (pending.hasDeferred(entry.key().topic()) || early.hasWaiting(entry.key()))) {
         steps.indexer().unanswered().addReadAhead(operation);
       }
     }
@@ -107,40 +119,50 @@ final class RequestTracker implements IntakeExtension.Assignment, RequestStep.Tr
     if (!HeaderNormalizer.contains(record.headers(), HeaderNames.ID)) {
       return;
     }
-    boolean isRequestById =
-        DeferrableRecords.isRequestById(record) || SeriesHeaderParser.isSeries(record.headers());
-    long offset = record.origin().offset();
-    if (isRequestById && (pending.hasDeferredRequestById() || !early.hasRoom())) {
-      // Once a request has found no room, the later ones wait too, which keeps them in order.
-      pending.defer(offset, RequestProgress.ANY_TIME);
-    } else if (isRequestById && !tryApplyEarly(record)) {
-      pending.defer(offset, LONG_AGO);
-    } else {
-      pending.defer(
-          offset,
-          DeferrableRecords.earliestTime(record)
-              .map(Instant::getEpochSecond)
-              .orElse(RequestProgress.NEVER));
-    }
+    Header.lastText(HeaderNormalizer.normalize(record.headers()), HeaderNames.TOPIC)
+        .filter(TargetRules::isLegalName) // Any other record is rejected, and cancels nothing.
+        .ifPresent(
+            target -> pending.defer(target, record.origin().offset(), applyEarly(record, target)));
   }
 
   /**
-   * Returns false if the request must wait for polling. A definition waits, or the series that it
-   * replaces would end long before the new one starts. A quoted id waits because it needs two
-   * operations.
+   * Applies a deferred record early if it can. Returns the epoch second from which the messages of
+   * its target must wait until polling reaches it.
    */
-  private boolean tryApplyEarly(SourceRecord request) {
-    try {
-      if (acceptor.peek(request) instanceof IndexedRecord(IndexEntry entry, var next)) {
-        if (!isRequest(entry) || entry.isSeries() || next.orElse(null) instanceof IndexedRecord) {
-          return false;
-        }
-        early.add(this, entry, host.wall().instant());
+  private long applyEarly(SourceRecord record, String target) {
+    if (DeferrableRecords.isRequestById(record) || SeriesHeaderParser.isSeries(record.headers())) {
+      // Once a request has found no room, the later ones wait too, which keeps them in order.
+      if (pending.hasDeferredRequestById(target)
+          || !early.hasRoomForRequest(target)
+          || (pending.hasDeferred(target) && !steps.indexer().unanswered().hasRoom())) {
+        return RequestProgress.ANY_TIME;
       }
-    } catch (RuntimeException e) {
-      log.debug("Failed to decode record {} ahead of its turn", request.origin(), e);
+      return tryAddEarly(record) ? RequestProgress.NEVER : LONG_AGO;
     }
-    return true; // An invalid request cancels nothing, and is rejected when polling reaches it.
+    return !pending.hasDeferred(target) && early.hasRoomForMessage(target) && tryAddEarly(record)
+        ? RequestProgress.NEVER
+        : DeferrableRecords.earliestTime(record)
+            .map(Instant::getEpochSecond)
+            .orElse(RequestProgress.NEVER);
+  }
+
+  /**
+   * Returns false if the record must wait for polling, because one index operation is not enough.
+   * That applies to a request by due time, and to a quoted id.
+   */
+  private boolean tryAddEarly(SourceRecord record) {
+    try {
+      DecodedRecord decoded = acceptor.peek(record);
+      if (!(decoded instanceof IndexedRecord(IndexEntry entry, var next))) {
+        return !(decoded instanceof DecodedRecord.NeedsStep);
+      } else if (next.orElse(null) instanceof DecodedRecord.NeedsStep) {
+        return false;
+      }
+      early.add(this, entry, host.wall().instant());
+    } catch (RuntimeException e) {
+      log.debug("Failed to decode record {} ahead of its turn", record.origin(), e);
+    }
+    return true; // An invalid record cancels nothing, and is rejected when polling reaches it.
   }
 
   @Override
@@ -155,10 +177,7 @@ final class RequestTracker implements IntakeExtension.Assignment, RequestStep.Tr
 
   @Override
   public void onPositions(PartitionOffsets positions) {
-    positions
-        .requests()
-        .ifPresent(
-            inherited -> pending.defer(inherited.appliedBelow() - 1, inherited.earliestDue()));
+    positions.requests().ifPresent(pending::inherit);
   }
 
   @Override

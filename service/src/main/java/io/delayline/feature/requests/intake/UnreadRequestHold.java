@@ -15,8 +15,8 @@ public record UnreadRequestHold(WatermarkLimit limit) implements DeliveryHold {
   }
 
   @Override
-  public boolean holdsBack(long dueSecond) {
-    return limit.holdsBack(dueSecond);
+  public boolean holdsBack(String target, long dueSecond) {
+    return limit.holdsBack(target, dueSecond);
   }
 
   @Override
@@ -25,7 +25,7 @@ public record UnreadRequestHold(WatermarkLimit limit) implements DeliveryHold {
   }
 
   @Override
-  public Duration waited() {
-    return limit.waited();
+  public Duration waited(String target) {
+    return limit.waited(target);
   }
 }

@@ -23,7 +23,7 @@ public class InMemoryMarkerStore implements MarkerStore {
   private final NavigableMap<String, Item> items = new TreeMap<>();
   private final NavigableMap<String, MarkerPack> packs = new TreeMap<>();
   private final Map<String, DelayTopicLog> logs = new TreeMap<>();
-  private long watermark;
+  private Watermarks watermarks = Watermarks.NONE;
 
   @Override
   public synchronized MarkerState createIfAbsent(CancelMarker marker, Instant expiresAt) {
@@ -90,13 +90,18 @@ public class InMemoryMarkerStore implements MarkerStore {
   }
 
   @Override
-  public synchronized long readWatermark() {
-    return watermark;
+  public synchronized Watermarks readWatermarks() {
+    return watermarks;
   }
 
   @Override
-  public synchronized void raiseWatermark(long second) {
-    watermark = Math.max(watermark, second);
+  public synchronized void raiseWatermark(Lane lane, long second) {
+    watermarks = watermarks.raise(lane, second);
+  }
+
+  @Override
+  public synchronized void removeLane(Lane lane, long second) {
+    watermarks = watermarks.without(lane, second);
   }
 
   @Override
@@ -133,7 +138,7 @@ public class InMemoryMarkerStore implements MarkerStore {
     items.clear();
     packs.clear();
     logs.clear();
-    watermark = 0;
+    watermarks = Watermarks.NONE;
   }
 
   public synchronized int size() {

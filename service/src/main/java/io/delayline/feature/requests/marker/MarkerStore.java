@@ -63,11 +63,23 @@ public interface MarkerStore {
   /** Deletes up to 25 packs, and returns their outcomes in order instead of throwing. */
   List<SendOutcome> deletePacks(List<MarkerPack> packs);
 
-  /** Reads the watermark with strong consistency. Earlier epoch seconds are closed. Initially 0. */
-  long readWatermark();
+  /** Reads the watermarks of all lanes in one strongly consistent call. Initially none. */
+  Watermarks readWatermarks();
 
-  /** Raises the watermark to this epoch second; never lowers it. */
-  void raiseWatermark(long second);
+  /** Reads the epoch second before which all targets are closed. Initially 0. */
+  default long readWatermark() {
+    return readWatermarks().ofAll();
+  }
+
+  /** Raises the watermark of a lane to this epoch second; never lowers it. */
+  void raiseWatermark(Lane lane, long second);
+
+  default void raiseWatermark(long second) {
+    raiseWatermark(Lane.ALL, second);
+  }
+
+  /** Removes a lane unless it is beyond this epoch second, which a wider lane must have reached. */
+  void removeLane(Lane lane, long second);
 
   /** Reads the log of each delay topic with strong consistency. */
   List<DelayTopicLog> readTopicLogs();

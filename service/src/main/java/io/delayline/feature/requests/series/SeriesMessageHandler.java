@@ -29,7 +29,8 @@ public record SeriesMessageHandler(
   @Override
   public void handle(
       DelayedMessage message, MessageHandler.Delivery delivery, Consumer<SendOutcome> callback) {
-    if (limit.holdsBack(message.dueSecond())) { // A claim cannot be taken back.
+    // A claim cannot be taken back.
+    if (limit.holdsBack(message.target().topic(), message.dueSecond())) {
       callback.accept(SendOutcome.notApplied("intake may not have read the stop of the series"));
       return;
     }

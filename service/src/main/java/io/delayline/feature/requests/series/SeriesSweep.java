@@ -19,6 +19,8 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Reads the list of series, and passes those that can be overdue to {@link SeriesContinuer}. The
@@ -51,6 +53,7 @@ public final class SeriesSweep {
 
   private final SeriesContinuer continuer;
   private final BooleanSupplier isDraining;
+  private final Supplier<Predicate<String>> waitingTargets;
   private final Host host;
   private final Sleeper sleeper;
   private final Executor oneAtATime;
@@ -62,6 +65,9 @@ public final class SeriesSweep {
   /** Saves reading an entry until its next occurrence can be overdue. */
   private final Map<RecordPosition, Instant> nextChecks = new HashMap<>();
 
+  /** The targets that have waited for cancels during the start delay. */
+  private Predicate<String> hasWaited = _ -> false;
+
   private int shard;
   private Optional<IndexEntry> after = Optional.empty();
   private int cannotContinue;
@@ -70,8 +76,15 @@ public final class SeriesSweep {
   /**
    * @param isDraining whether this replica delivers and keeps up with the delay queue. Otherwise,
    *     series are overdue although their occurrences are stored.
+   * @param waitingTargets finds the targets whose series are overdue at the moment because they
+   *     wait for cancels
    */
-  public SeriesSweep(SeriesContinuer continuer, BooleanSupplier isDraining, Host host) {
+  public SeriesSweep(
+      SeriesContinuer continuer,
+      BooleanSupplier isDraining,
+      Supplier<Predicate<String>> waitingTargets,
+      Host host) {
+    this.waitingTargets = waitingTargets;
     this.continuer = continuer;
     this.isDraining = isDraining;
     this.host = host;
@@ -117,10 +130,14 @@ public final class SeriesSweep {
 
   private void awaitStart(long earliestNanos) throws InterruptedException {
     long startNanos = earliestNanos;
+    hasWaited = waitingTargets.get();
     while (nanos() - startNanos < 0 && !stopping) {
       sleeper.sleep(Duration.ofSeconds(1));
-      if (!isDraining.getAsBoolean()) {
+      if (isDraining.getAsBoolean()) {
+        hasWaited = hasWaited.or(waitingTargets.get());
+      } else {
         startNanos = nanos() + START_DELAY.toNanos();
+        hasWaited = _ -> false;
       }
     }
     waiting.set(false);
@@ -153,7 +170,11 @@ public final class SeriesSweep {
   }
 
   private void check(List<IndexEntry> page, Instant now) throws InterruptedException {
-    List<IndexEntry> candidates = page.stream().filter(entry -> mayBeOverdue(entry, now)).toList();
+    Predicate<String> isWaiting = hasWaited.or(waitingTargets.get());
+    List<IndexEntry> candidates =
+        page.stream()
+            .filter(entry -> mayBeOverdue(entry, now) && !isWaiting.test(entry.key().topic()))
+            .toList();
     List<Result> results =
         ParallelCalls.map(
             host,

@@ -76,6 +76,7 @@ class KafkaMessageSourceTest {
           new ConsumerLagMonitor("group", List.of("delay")),
           Map::of,
           () -> 0,
+          () -> false,
           List.of("delay"),
           Duration.ofSeconds(10),
           Optional.empty(),

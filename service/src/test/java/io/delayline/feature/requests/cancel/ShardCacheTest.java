@@ -3,6 +3,7 @@ package io.delayline.feature.requests.cancel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.feature.requests.marker.FakeMarkerStore;
+import io.delayline.feature.requests.marker.Lane;
 import io.delayline.feature.requests.marker.MarkerShard;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.ManualClock;
@@ -38,12 +39,12 @@ class ShardCacheTest {
     var cache =
         new ShardCache(
             source, new CancelWatermark(store, clock, skew, policy, WatermarkLimit.none()));
-    var first = cache.get(new MarkerShard(0, 0));
-    assertThat(cache.get(new MarkerShard(0, 0))).isSameAs(first);
+    var first = cache.get(Lane.ALL, new MarkerShard(0, 0));
+    assertThat(cache.get(Lane.ALL, new MarkerShard(0, 0))).isSameAs(first);
 
     for (int second = 1; second <= ShardCache.MAX_SHARDS; second++) {
-      cache.get(new MarkerShard(second, 0));
+      cache.get(Lane.ALL, new MarkerShard(second, 0));
     }
-    assertThat(cache.get(new MarkerShard(0, 0))).isNotSameAs(first);
+    assertThat(cache.get(Lane.ALL, new MarkerShard(0, 0))).isNotSameAs(first);
   }
 }

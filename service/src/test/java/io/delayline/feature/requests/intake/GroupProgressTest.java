@@ -2,9 +2,14 @@ package io.delayline.feature.requests.intake;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.feature.requests.intake.GroupProgress.Laggard;
+import io.delayline.feature.requests.intake.PartitionWatch.Cause;
+import io.delayline.feature.requests.marker.Watermarks;
+import io.delayline.model.TopicPatterns;
 import io.delayline.relay.intake.MessageSource.PartitionProgress;
 import io.delayline.relay.intake.PartitionOffsets;
 import io.delayline.relay.intake.RequestProgress;
+import io.delayline.relay.intake.RequestProgress.Applied;
 import io.delayline.relay.intake.SourcePartition;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,16 +27,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Each partition gets one record a second, so an offset is also the second of its record. */
 class GroupProgressTest {
   private static final long START = 1_000;
+  private static final SourcePartition BILLING = new SourcePartition("billing", 0);
   private static final PartitionOffsets STILL = PartitionOffsets.at(START);
 
-  private final GroupProgress group =
-      new GroupProgress(Duration.ofSeconds(30), Duration.ofSeconds(50), nanos(START));
+  private GroupProgress group = withLists(Map.of());
   private long now = START;
 
   @Test
   void followsTheSlowestPartition() {
     assertThat(runUntil(1_040, time -> List.of(at(time), at(time - 15)))).isEqualTo(1_055);
-    assertThat(group.slowest()).contains(new SourcePartition("delay", 1));
+    assertThat(group.slowest())
+        .contains(new Laggard(new SourcePartition("delay", 1), Cause.BACKLOG));
   }
 
   @Test
@@ -105,7 +112,7 @@ class GroupProgressTest {
             new PartitionProgress(OptionalLong.of(0), 0, at(0)),
             new SourcePartition("delay", 1),
             new PartitionProgress(OptionalLong.of(9), stableEnd, at(5)));
-    for (; now < 1_200; now++) {
+    for (; now < 2_000; now++) {
       group.update(readings, Instant.ofEpochSecond(now), nanos(now), commits);
     }
     group.update(readings, Instant.ofEpochSecond(now), nanos(now), true); // An outage ends.
@@ -118,6 +125,91 @@ class GroupProgressTest {
     runUntil(1_005, time -> List.of(at(time), STILL));
     now = 1_190;
     assertWaits(time -> List.of(at(time), STILL));
+  }
+
+  @Test
+  void aTransactionMakesAPartitionStuckAfter16Minutes() {
+    assertThat(runBesideShop(1_959, GroupProgressTest::behindTransaction).ofAll()).isEqualTo(1_030);
+    assertThat(group.slowest()).contains(new Laggard(BILLING, Cause.TRANSACTION));
+
+    assertThat(runBesideShop(2_020, GroupProgressTest::behindTransaction).ofAll()).isEqualTo(2_050);
+  }
+
+  @Test
+  void theOwnerGetsTheUsualTimeAfterTheEndOfATransaction() {
+    LongFunction<PartitionProgress> unread =
+        time -> new PartitionProgress(OptionalLong.of(time), time, STILL);
+    runBesideShop(1_300, GroupProgressTest::behindTransaction);
+
+    assertThat(runBesideShop(1_349, unread).ofAll()).isEqualTo(1_030);
+    assertThat(runBesideShop(1_350, unread).ofAll()).isEqualTo(1_380);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void aBlockedTopicWithAListDelaysOnlyItsTargetsAndIsNeverStuck(boolean isDenied) {
+    group =
+        withLists(
+            Map.of(
+                "delay",
+                new TopicPatterns(List.of("orders")),
+                "billing",
+                new TopicPatterns(List.of("invoices.*"))));
+    runBesideShop(START, GroupProgressTest::behindTransaction);
+
+    Watermarks closable =
+        runBesideShop(
+            3_000,
+            isDenied
+                ? _ -> new PartitionProgress(OptionalLong.empty(), Long.MAX_VALUE, STILL)
+                : GroupProgressTest::behindTransaction);
+
+    assertThat(closable.of("orders")).isEqualTo(3_030);
+    assertThat(closable.of("invoices.eu")).isEqualTo(1_030);
+  }
+
+  @Test
+  void eachTargetFollowsItsOwnRequests() {
+    Watermarks closable =
+        runBesideShop(
+            1_040,
+            time -> {
+              Map<String, Applied> targets =
+                  Map.of(
+                      "invoices", new Applied(time, RequestProgress.ANY_TIME),
+                      "mail", new Applied(time - 25, RequestProgress.NEVER),
+                      "orders", new Applied(time - 2, RequestProgress.NEVER),
+                      "*", new Applied(time, RequestProgress.NEVER));
+              var requests =
+                  new RequestProgress(time - 25, RequestProgress.ANY_TIME, 0, targets, 0);
+              return new PartitionProgress(
+                  OptionalLong.of(time), time, STILL.with(Optional.of(requests)));
+            });
+
+    assertThat(Stream.of("invoices", "mail", "orders", "other").map(closable::of))
+        .containsExactly(1_030L, 1_045L, 1_068L, 1_068L);
+  }
+
+  private static PartitionProgress behindTransaction(long time) {
+    return new PartitionProgress(OptionalLong.of(time), START, STILL);
+  }
+
+  private Watermarks runBesideShop(long end, LongFunction<PartitionProgress> billing) {
+    Watermarks closable = Watermarks.NONE;
+    for (; now <= end; now++) {
+      var shop = new PartitionProgress(OptionalLong.of(now), now, at(now));
+      closable =
+          group.update(
+              Map.of(new SourcePartition("delay", 0), shop, BILLING, billing.apply(now)),
+              Instant.ofEpochSecond(now),
+              nanos(now),
+              false);
+    }
+    return closable;
+  }
+
+  private static GroupProgress withLists(Map<String, TopicPatterns> lists) {
+    return new GroupProgress(Duration.ofSeconds(30), Duration.ofSeconds(50), lists, nanos(START));
   }
 
   private void assertWaits(LongFunction<List<PartitionOffsets>> commits) {
@@ -134,7 +226,8 @@ class GroupProgressTest {
             new SourcePartition("delay", readings.size()),
             new PartitionProgress(OptionalLong.of(now), now, commit));
       }
-      closableBefore = group.update(readings, Instant.ofEpochSecond(now), nanos(now), false);
+      closableBefore =
+          group.update(readings, Instant.ofEpochSecond(now), nanos(now), false).ofAll();
     }
     return closableBefore;
   }

@@ -2,13 +2,18 @@ package io.delayline.feature.requests.intake;
 
 import static io.delayline.relay.intake.RequestProgress.ANY_TIME;
 import static io.delayline.relay.intake.RequestProgress.NEVER;
+import static io.delayline.relay.intake.RequestProgress.OTHER_TARGETS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.relay.intake.PartitionOffsets;
 import io.delayline.relay.intake.RequestProgress;
+import io.delayline.relay.intake.RequestProgress.Applied;
 import io.delayline.relay.intake.SettledRanges;
+import java.time.Instant;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -18,14 +23,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PendingRequestsTest {
+  private static final String SHOP = "orders";
+  private static final String BILLING = "invoices";
   private final PendingRequests pending = new PendingRequests();
 
   @Test
   void aDeferredRequestHoldsBackEverySecondUntilPollingHasAppliedIt() {
-    pending.defer(5, ANY_TIME);
+    pending.defer(SHOP, 5, ANY_TIME);
     assertThat(progressAt(5)).isEqualTo(new RequestProgress(9_000, ANY_TIME, 0));
 
-    pending.addPolledRequest(5);
+    pending.addPolledRequest(SHOP, 5);
     assertThat(progressAt(6).earliestDue()).isEqualTo(ANY_TIME);
 
     pending.remove(5);
@@ -34,9 +41,9 @@ class PendingRequestsTest {
 
   @Test
   void aPolledRequestCountsOnlyIfTheReadAheadHasNotAppliedIt() {
-    pending.defer(5, NEVER);
-    pending.addPolledRequest(5);
-    pending.addPolledRequest(6);
+    pending.defer(SHOP, 5, NEVER);
+    pending.addPolledRequest(SHOP, 5);
+    pending.addPolledRequest(SHOP, 6);
 
     assertThat(progressAt(7)).isEqualTo(new RequestProgress(6, NEVER, 0));
   }
@@ -48,7 +55,7 @@ class PendingRequestsTest {
     var random = new Random(1);
     List<Long> times =
         LongStream.range(0, 3_000).mapToObj(i -> 60 + rise * i + random.nextInt(6_000)).toList();
-    IntStream.range(0, times.size()).forEach(i -> pending.defer(i, times.get(i)));
+    IntStream.range(0, times.size()).forEach(i -> pending.defer(SHOP, i, times.get(i)));
 
     for (int i = 0; i < times.size(); i++) {
       long earliest = Collections.min(times.subList(i, times.size()));
@@ -75,6 +82,72 @@ class PendingRequestsTest {
     assertThat(commit.forNextOwner()).isEqualTo(resumed);
     assertThat(commit.with(Optional.of(new RequestProgress(80, 6_000, 0))).forNextOwner())
         .isEqualTo(resumed);
+  }
+
+  @Test
+  void aRecordHoldsBackOnlyItsTarget() {
+    pending.defer(BILLING, 5, ANY_TIME);
+    pending.defer(SHOP, 6, NEVER);
+    pending.addPolledRequest(SHOP, 6);
+    pending.add(SHOP, 8_000);
+    pending.add("mail", 7, 6_000);
+
+    assertThat(pending.hasDeferredRequestById(SHOP)).isFalse();
+    assertThat(pending.progressByTarget(new PartitionOffsets(5, 9_000)))
+        .isEqualTo(
+            Map.of(
+                BILLING,
+                new Applied(9_000, ANY_TIME),
+                SHOP,
+                new Applied(8_000, NEVER),
+                "mail",
+                new Applied(9_000, 6_000),
+                OTHER_TARGETS,
+                new Applied(9_000, NEVER)));
+  }
+
+  @Test
+  void theRecordsOfTooManyTargetsHoldBackAll() {
+    IntStream.range(0, 1_000).forEach(i -> pending.defer("topic" + i, i, 6_000));
+    pending.add(SHOP, 8_000);
+
+    assertThat(pending.progressByTarget(new PartitionOffsets(0, 9_000)))
+        .hasSizeLessThan(200)
+        .containsEntry(SHOP, new Applied(8_000, 6_000))
+        .containsEntry(OTHER_TARGETS, new Applied(9_000, 6_000));
+  }
+
+  @Test
+  void aCommitNamesTheSlowestTargetsAndCountsTheRestAmongTheOthers() {
+    Map<String, Applied> targets = new HashMap<>(Map.of(OTHER_TARGETS, new Applied(9_000, NEVER)));
+    IntStream.range(100, 300).forEach(i -> targets.put("topic" + i, new Applied(i, NEVER)));
+    targets.put(BILLING, new Applied(9_000, ANY_TIME));
+
+    Map<String, Applied> named = RequestProgressReporter.slowestOf(targets, Instant.EPOCH);
+
+    assertThat(named).containsKeys(BILLING, "topic100").hasSizeLessThan(50);
+    assertThat(named.get(OTHER_TARGETS)).isEqualTo(new Applied(100 + named.size() - 2, NEVER));
+  }
+
+  @Test
+  void theNextOwnerLeavesOnlyTheTargetThatIsFarBehindToPolling() {
+    Map<String, Applied> targets =
+        Map.of(
+            BILLING, new Applied(80, NEVER),
+            SHOP, new Applied(99_000, NEVER),
+            OTHER_TARGETS, new Applied(100_000, NEVER));
+    PartitionOffsets resumed =
+        new PartitionOffsets(10, 100_000)
+            .with(Optional.of(new RequestProgress(80, NEVER, 0, targets, 0)))
+            .forNextOwner();
+
+    pending.inherit(resumed.requests().orElseThrow());
+
+    assertThat(resumed.readAhead()).isEqualTo(99_000);
+    assertThat(pending.progressByTarget(resumed))
+        .isEqualTo(
+            Map.of(
+                BILLING, new Applied(99_000, ANY_TIME), OTHER_TARGETS, new Applied(99_000, NEVER)));
   }
 
   private RequestProgress progressAt(long polled) {

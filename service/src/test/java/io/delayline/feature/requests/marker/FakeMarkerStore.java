@@ -197,17 +197,17 @@ public final class FakeMarkerStore extends InMemoryMarkerStore {
   }
 
   @Override
-  public synchronized long readWatermark() {
-    return script.call(Call.CLOSED, super::readWatermark);
+  public synchronized Watermarks readWatermarks() {
+    return script.call(Call.CLOSED, super::readWatermarks);
   }
 
   @Override
-  public synchronized void raiseWatermark(long second) {
+  public synchronized void raiseWatermark(Lane lane, long second) {
     var _ =
         script.call(
             Call.CLOSE,
             () -> {
-              super.raiseWatermark(second);
+              super.raiseWatermark(lane, second);
               return true;
             });
   }

@@ -64,7 +64,8 @@ class SeriesSweepTest {
   private SeriesSweep newSweep() {
     var host = new FakeHost(new ManualClock(SampleMessages.NOON));
     var ender = new SeriesEnder(SeriesStopper.of(store, host.wall(), Duration.ZERO), null);
-    return new SeriesSweep(new SeriesContinuer(ender, null, null, null, host), () -> true, host);
+    return new SeriesSweep(
+        new SeriesContinuer(ender, null, null, null, host), () -> true, () -> _ -> false, host);
   }
 
   private long distinctChecked() {

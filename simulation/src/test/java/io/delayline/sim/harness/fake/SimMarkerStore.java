@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.FakeMarkerStore;
+import io.delayline.feature.requests.marker.Lane;
 import io.delayline.feature.requests.marker.MarkerPack;
 import io.delayline.feature.requests.marker.MarkerPage;
 import io.delayline.feature.requests.marker.MarkerRange;
 import io.delayline.feature.requests.marker.MarkerState;
 import io.delayline.feature.requests.marker.MarkerStore;
 import io.delayline.feature.requests.marker.StoredMarker;
+import io.delayline.feature.requests.marker.Watermarks;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.ThrottledException;
@@ -187,21 +189,33 @@ public final class SimMarkerStore implements MarkerStore {
   }
 
   @Override
-  public long readWatermark() {
+  public Watermarks readWatermarks() {
     return calls.read(
         RemoteOperation.READ_WATERMARK,
         PartitionThroughput.CONTROL,
-        () -> calls.env().isDisabled(Safeguard.CANCEL_WATERMARK) ? 0L : store.readWatermark());
+        () ->
+            calls.env().isDisabled(Safeguard.CANCEL_WATERMARK)
+                ? Watermarks.NONE
+                : store.readWatermarks());
   }
 
   @Override
-  public void raiseWatermark(long second) {
+  public void raiseWatermark(Lane lane, long second) {
+    updateWatermarks(() -> store.raiseWatermark(lane, second));
+  }
+
+  @Override
+  public void removeLane(Lane lane, long second) {
+    updateWatermarks(() -> store.removeLane(lane, second));
+  }
+
+  private void updateWatermarks(Runnable update) {
     var _ =
         calls.write(
             RemoteOperation.RAISE_WATERMARK,
             PartitionThroughput.CONTROL,
             () -> {
-              store.raiseWatermark(second);
+              update.run();
               return true;
             });
   }

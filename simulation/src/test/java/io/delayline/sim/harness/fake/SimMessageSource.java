@@ -286,6 +286,11 @@ public final class SimMessageSource implements MessageSource {
   }
 
   @Override
+  public boolean membersSupportLanes() {
+    return group.membersSupportLanes();
+  }
+
+  @Override
   public void close() {
     leave();
   }

@@ -48,7 +48,8 @@ class InFlightQuotaSimulationTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "4", "20"})
   void messagesWithoutIdsStayOnTimeWhateverTheConfiguredMaximumIs(String maxReplicas) {
-    ScenarioConfig config = maxReplicas.isEmpty() ? CONFIG : CONFIG.with("MAX_REPLICAS", maxReplicas);
+    ScenarioConfig config =
+        maxReplicas.isEmpty() ? CONFIG : CONFIG.with("MAX_REPLICAS", maxReplicas);
 
     runWait(new Scenario(Seeds.exploredOr(0), config.replicas(REPLICAS)));
   }
@@ -109,7 +110,9 @@ class InFlightQuotaSimulationTest {
   private static void stallIntake(Scenario s, IdIndexWorkload ids) {
     var topics = s.env().topics();
     s.at(STALL_BEGINS, () -> topics.partitions().forEach(topics::withhold));
-    topics.partitions().forEach(each -> ids.cancel("unread", on(each.partition(), STALL_BEGINS + 1)));
+    topics
+        .partitions()
+        .forEach(each -> ids.cancel("unread", on(each.partition(), STALL_BEGINS + 1)));
     s.at(STALL_ENDS, () -> topics.partitions().forEach(topics::offer));
   }
 }
