@@ -26,6 +26,7 @@ import io.delayline.feature.requests.index.IndexRange;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.FixtureMarkers;
+import io.delayline.feature.requests.marker.Lane;
 import io.delayline.feature.requests.marker.MarkerPack;
 import io.delayline.feature.requests.marker.MarkerRange;
 import io.delayline.feature.requests.marker.MarkerState;
@@ -202,7 +203,7 @@ class ReleasedItemsIT {
     assertWrites(
         "cancel-markers",
         table -> {
-          table.markerStore().raiseWatermark(SECOND - 60);
+          table.markerStore().raiseWatermark(Lane.ALL, SECOND - 60);
           states.forEach((marker, state) -> {
             table.markerStore().createIfAbsent(marker, EXPIRES_AT);
             if (state != MarkerState.ASKED) {
@@ -212,7 +213,7 @@ class ReleasedItemsIT {
         });
 
     var released = load("cancel-markers").markerStore();
-    assertThat(released.readWatermark()).isEqualTo(SECOND - 60);
+    assertThat(released.readWatermarks().ofAll()).isEqualTo(SECOND - 60);
     states.forEach((marker, state) -> {
       assertThat(FixtureMarkers.read(released, MarkerRange.all(marker.shard())))
           .containsEntry(marker, state);

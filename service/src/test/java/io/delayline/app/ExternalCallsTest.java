@@ -80,7 +80,6 @@ class ExternalCallsTest {
       markers.decide             | UpdateItem                   | parked         | dynamodb:UpdateItem         | unready
       markers.read               | Query                        | parked         | dynamodb:Query              | unready
       markers.readWithoutRetry   | Query                        | parked         | dynamodb:Query              | unready
-      markers.readWatermark             | GetItem                      | parked         | dynamodb:GetItem            | unready
       markers.raiseWatermark              | UpdateItem                   | parked         | dynamodb:UpdateItem         | unready
       markers.readWatermarks     | GetItem                      | parked         | dynamodb:GetItem            | unready
       markers.removeLane         | UpdateItem                   | parked         | dynamodb:UpdateItem         | unready
@@ -156,6 +155,7 @@ class ExternalCallsTest {
           "source.allMembersPack",
           "source.readGroupProgress", // IntakeProgressMonitor reports its failure
           "source.groupHasMembers", // optional: after a failure, the replica joins at once
+          "source.membersSupportLanes", // optional: after a failure, no lane is raised
           "source.groupSize", // optional: after a failure, the last count stands
           "source.watchLogs",
           "source.reportIrregularRecords",

@@ -53,7 +53,7 @@ final class WindowPackWriter {
       return;
     }
     bytes = 0;
-    long watermark = store.readWatermark();
+    long watermark = store.readWatermarks().ofAll();
     List<MarkerPack> packs = new ArrayList<>();
     buffer.stream()
         .collect(

@@ -14,6 +14,7 @@ import io.delayline.feature.requests.index.IdIndexer;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexOperation;
 import io.delayline.feature.requests.marker.CancelMarker;
+import io.delayline.feature.requests.marker.Lane;
 import io.delayline.feature.requests.marker.MarkerState;
 import io.delayline.feature.requests.marker.MarkerStore;
 import io.delayline.feature.requests.series.SeriesState;
@@ -129,8 +130,9 @@ final class RequestReplay {
     var cancellation = context.config().cancellation();
     MarkerStore store = table.stores().markerStore();
     if (cancellation.mode() != Config.CancelMode.OFF
-        && (context.tableIsCopy() || store.readWatermark() == 0)) {
-      store.raiseWatermark(context.startedAt().plus(cancellation.window()).getEpochSecond());
+        && (context.tableIsCopy() || store.readWatermarks().ofAll() == 0)) {
+      store.raiseWatermark(
+          Lane.ALL, context.startedAt().plus(cancellation.window()).getEpochSecond());
     }
   }
 

@@ -7,6 +7,7 @@ import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.FakeMarkerStore;
 import io.delayline.feature.requests.marker.InMemoryMarkerStore;
+import io.delayline.feature.requests.marker.Lane;
 import io.delayline.feature.requests.marker.MarkerPack;
 import io.delayline.feature.requests.marker.MarkerPlace;
 import io.delayline.model.MessageId;
@@ -71,7 +72,7 @@ class WindowPackWriterTest {
   void storesTheOpenSecondsOfAPartlyClosedWindowUnderTheirOwnKeys() {
     var store = new FakeMarkerStore();
     long start = START.getEpochSecond();
-    store.raiseWatermark(start + 10);
+    store.raiseWatermark(Lane.ALL, start + 10);
     var writer = new WindowPackWriter(store, Duration.ofDays(1));
     CancelMarker closed = marker(0, START.plusSeconds(9));
     CancelMarker open = marker(1, START.plusSeconds(10));

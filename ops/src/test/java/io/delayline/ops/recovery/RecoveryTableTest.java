@@ -9,6 +9,7 @@ import io.delayline.feature.backlog.FakeBacklogStore;
 import io.delayline.feature.journal.FakeJournalStore;
 import io.delayline.feature.purge.FakePurgeStore;
 import io.delayline.feature.requests.marker.FakeMarkerStore;
+import io.delayline.feature.requests.marker.Lane;
 import io.delayline.feature.requests.series.InMemoryIdIndexStore;
 import io.delayline.feature.requests.series.SeriesStore;
 import io.delayline.model.ServiceUnavailableException;
@@ -43,14 +44,15 @@ class RecoveryTableTest {
 
   @Test
   void repeatsAReadThatHasTimedOut() {
-    markers.raiseWatermark(7);
+    markers.raiseWatermark(Lane.ALL, 7);
     markers.during(FakeMarkerStore.Call.CLOSED, this::timeOutOnce);
 
     assertThat(
             RecoveryTable.retrying(stores, new NoMaintenance())
                 .stores()
                 .markerStore()
-                .readWatermark())
+                .readWatermarks()
+                .ofAll())
         .isEqualTo(7);
     assertThat(attempts).hasValue(2);
   }

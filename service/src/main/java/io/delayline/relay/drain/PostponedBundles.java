@@ -125,8 +125,8 @@ public final class PostponedBundles implements LoopStep {
 
   /**
    * Returns whether a bundle that is held back may be added although others have used the share up.
-   * It then displaces one of theirs, and the share is exceeded by at most a tenth meanwhile. Targets
-   * with similar numbers do not displace each other, which would only cost calls.
+   * It then displaces one of theirs, and the share is exceeded by at most a tenth meanwhile.
+   * Targets with similar numbers do not displace each other, which would only cost calls.
    *
    * @param failed the failed bundles that are in flight
    */

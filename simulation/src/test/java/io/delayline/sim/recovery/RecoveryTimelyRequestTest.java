@@ -3,6 +3,7 @@ package io.delayline.sim.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.feature.events.LifecycleEvent.EventType;
+import io.delayline.feature.requests.marker.Lane;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
 import io.delayline.sim.harness.workload.IdIndexWorkload.Placement;
@@ -122,7 +123,10 @@ class RecoveryTimelyRequestTest extends IncidentTestBase {
     if (copy == Copy.IN_PLACE) {
       incident.beforeRecovery =
           () ->
-              s.env().table().markers().raiseWatermark(SimEnvironment.instant(50).getEpochSecond());
+              s.env()
+                  .table()
+                  .markers()
+                  .raiseWatermark(Lane.ALL, SimEnvironment.instant(50).getEpochSecond());
     }
     List<TrackedRecord> delivered = cancelledAt(250, 90);
 

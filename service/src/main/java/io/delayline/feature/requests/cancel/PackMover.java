@@ -144,7 +144,7 @@ final class PackMover {
         earliest = Math.min(earliest, window.start());
       }
     }
-    if (earliest != Long.MAX_VALUE && store.readWatermark() > earliest) {
+    if (earliest != Long.MAX_VALUE && store.readWatermarks().ofAll() > earliest) {
       throw new ServiceUnavailableException("A window was closed during the move.");
     }
   }

@@ -66,17 +66,8 @@ public interface MarkerStore {
   /** Reads the watermarks of all lanes in one strongly consistent call. Initially none. */
   Watermarks readWatermarks();
 
-  /** Reads the epoch second before which all targets are closed. Initially 0. */
-  default long readWatermark() {
-    return readWatermarks().ofAll();
-  }
-
   /** Raises the watermark of a lane to this epoch second; never lowers it. */
   void raiseWatermark(Lane lane, long second);
-
-  default void raiseWatermark(long second) {
-    raiseWatermark(Lane.ALL, second);
-  }
 
   /** Removes a lane unless it is beyond this epoch second, which a wider lane must have reached. */
   void removeLane(Lane lane, long second);

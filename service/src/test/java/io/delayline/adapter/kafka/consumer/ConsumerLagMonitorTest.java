@@ -87,20 +87,23 @@ class ConsumerLagMonitorTest {
 
   private static KafkaFuture<ConsumerGroupDescription> group(
       GroupState state, String... clientIds) {
+    return KafkaFuture.completedFuture(groupOf(state, clientIds));
+  }
+
+  static ConsumerGroupDescription groupOf(GroupState state, String... clientIds) {
     List<MemberDescription> members =
         Stream.of(clientIds).map(ConsumerLagMonitorTest::member).toList();
-    return KafkaFuture.completedFuture(
-        new ConsumerGroupDescription(
-            GROUP,
-            false,
-            members,
-            "range",
-            GroupType.CLASSIC,
-            state,
-            Node.noNode(),
-            Set.of(),
-            Optional.empty(),
-            Optional.empty()));
+    return new ConsumerGroupDescription(
+        GROUP,
+        false,
+        members,
+        "range",
+        GroupType.CLASSIC,
+        state,
+        Node.noNode(),
+        Set.of(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   private static MemberDescription member(String clientId) {

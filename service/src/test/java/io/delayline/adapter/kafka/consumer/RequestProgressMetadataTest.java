@@ -1,24 +1,34 @@
 package io.delayline.adapter.kafka.consumer;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.relay.intake.RequestProgress;
+import io.delayline.relay.intake.RequestProgress.Applied;
 import io.delayline.relay.intake.SettledRanges;
+import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RequestProgressMetadataTest {
   /** What the releases from 0.3.0 to 0.6.0 accept. Group 6 has the ranges. */
   private static final Pattern RELEASED =
       Pattern.compile(
           "ahead-v2:(\\d{1,18}):(\\d{1,18}):(\\d{1,9}):(\\d{1,18}):(\\w+)(?::([\\w-]+))? (\\S+)");
+
+  private static final Pattern REQUESTS_OF_0_7_0 =
+      Pattern.compile("-requests-v1-(\\d{1,18})-(\\d{1,18})-(\\d{1,18})_?$");
 
   @ParameterizedTest
   @CsvSource({
@@ -49,6 +59,55 @@ class RequestProgressMetadataTest {
       assertThat(released.matches()).isTrue();
       assertThat(SettledRanges.decode(released.group(6))).isEqualTo(ranges);
       assertThat(ReadAheadMetadata.of(new OffsetAndMetadata(700, stored))).contains(metadata);
+    }
+  }
+
+  @Test
+  void readsAndWritesVersion1OfTheTargetsAndTheTableRead() {
+    String stored =
+        "ahead-v2:700:9000:4:0:2025b:-targets-v1-Kiw5MDAwLDYwMDAwMDAwMDAwMCBpbnZvaWNlcy5ldSw4MDAsMA"
+            + "-table-v1-1800000002-requests-v1-800-0-0 c/t";
+    Map<String, Applied> targets =
+        Map.of("*", new Applied(9_000, RequestProgress.NEVER), "invoices.eu", new Applied(800, 0));
+    var metadata =
+        metadata(SettledRanges.NONE, new RequestProgress(800, 0, 0, targets, 1_800_000_002));
+
+    assertThat(metadata.format(700)).isEqualTo(stored);
+    assertThat(ReadAheadMetadata.of(new OffsetAndMetadata(700, stored))).contains(metadata);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"*,9,9 a*,1,1", "*,9,9 a,1", "a,1,1", ""})
+  void allTargetsShareTheProgressIfTheNamesAreInvalid(String text) {
+    String encoded = Base64.getUrlEncoder().withoutPadding().encodeToString(text.getBytes(UTF_8));
+
+    assertThat(RequestProgressMetadata.parse("-targets-v1-" + encoded + "-requests-v1-1-2-0"))
+        .map(RequestProgress::byTarget)
+        .contains(Map.of("*", new Applied(1, 2)));
+  }
+
+  @Test
+  void theTargetsFitBesideAHandoverAndRelease070IgnoresThem() {
+    var random = new Random(1);
+    for (int i = 1; i < 40; i++) {
+      var ranges =
+          new SettledRanges(
+              random.longs(701, 90_000).distinct().limit(80L * i).sorted().boxed().toList(),
+              List.of());
+      Map<String, Applied> targets = new HashMap<>(Map.of("*", new Applied(9_000, 7)));
+      IntStream.range(0, i)
+          .forEach(n -> targets.put("topic-" + n, new Applied(n, RequestProgress.NEVER)));
+      var progress = new RequestProgress(0, 7, 0, targets, i % 2);
+      String stored = metadata(ranges, progress).format(700);
+
+      Matcher released = RELEASED.matcher(stored);
+      assertThat(released.matches()).isTrue();
+      assertThat(stored).hasSizeLessThan(4_000);
+      assertThat(released.group(6)).containsPattern(REQUESTS_OF_0_7_0);
+      assertThat(ranges.polled())
+          .startsWith(SettledRanges.decode(released.group(6)).polled().toArray(Long[]::new));
+      assertThat(ReadAheadMetadata.of(new OffsetAndMetadata(700, stored)).orElseThrow().requests())
+          .contains(progress);
     }
   }
 

@@ -13,6 +13,7 @@ import io.delayline.feature.requests.marker.FakeMarkerStore;
 import io.delayline.feature.requests.marker.FakeMarkerStore.Call;
 import io.delayline.feature.requests.marker.FixtureMarkers;
 import io.delayline.feature.requests.marker.InMemoryMarkerStore;
+import io.delayline.feature.requests.marker.Lane;
 import io.delayline.feature.requests.marker.MarkerPack;
 import io.delayline.feature.requests.marker.MarkerPlace;
 import io.delayline.feature.requests.marker.MarkerShard;
@@ -328,7 +329,7 @@ class CancelLogTest {
   void aRepeatedCancelFindsItsPackAfterTheSecondWasClosed(int secondsLeft) {
     cancel(messages);
     advanceTo(DUE.minusSeconds(secondsLeft));
-    store.raiseWatermark(DUE.getEpochSecond() + 1);
+    store.raiseWatermark(Lane.ALL, DUE.getEpochSecond() + 1);
 
     assertThat(fixture.cancel(messages.getFirst(), REQUEST)).isEqualTo(SendOutcome.ACKNOWLEDGED);
     assertThat(fixture.lastResult()).isEqualTo(EventType.CANCELLED);

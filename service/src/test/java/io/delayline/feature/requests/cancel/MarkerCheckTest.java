@@ -119,7 +119,8 @@ class MarkerCheckTest {
   @Test
   void aSecondIsNotClosedDaysAhead() {
     assertThat(check("id", EARLIER, NOON.plusSeconds(86_400))).isInstanceOf(Verdict.Wait.class);
-    assertThat(fixture.store.readWatermark()).isLessThan(NOON.plusSeconds(11).getEpochSecond());
+    assertThat(fixture.store.readWatermarks().ofAll())
+        .isLessThan(NOON.plusSeconds(11).getEpochSecond());
     fixture.store.during(
         Call.READ,
         () -> {
@@ -136,6 +137,6 @@ class MarkerCheckTest {
   void doesNotRaiseWatermarkAfterClockJump() {
     clock.step(Duration.ofHours(1));
     assertThat(check("id", EARLIER, clock.instant())).isInstanceOf(Verdict.Wait.class);
-    assertThat(fixture.store.readWatermark()).isZero();
+    assertThat(fixture.store.readWatermarks().ofAll()).isZero();
   }
 }

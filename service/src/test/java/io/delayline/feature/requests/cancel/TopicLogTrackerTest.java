@@ -3,6 +3,7 @@ package io.delayline.feature.requests.cancel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.feature.requests.marker.FakeMarkerStore;
+import io.delayline.feature.requests.marker.Lane;
 import io.delayline.model.SourceLog;
 import io.delayline.order.DelayTopicLog;
 import io.delayline.runtime.ManualClock;
@@ -40,7 +41,7 @@ class TopicLogTrackerTest {
     assertThat(startReplica("a", true)).containsExactly(new DelayTopicLog("delay", "a", NOON));
 
     store.clear();
-    store.raiseWatermark(1); // The topic was recreated, which deletes its commits.
+    store.raiseWatermark(Lane.ALL, 1); // The topic was recreated, which deletes its commits.
     assertThat(startReplica("a", false)).containsExactly(new DelayTopicLog("delay", "a", NOON));
   }
 

@@ -88,6 +88,7 @@ class PendingRequestsTest {
   void aRecordHoldsBackOnlyItsTarget() {
     pending.defer(BILLING, 5, ANY_TIME);
     pending.defer(SHOP, 6, NEVER);
+    pending.addPolledRequest(BILLING, 5);
     pending.addPolledRequest(SHOP, 6);
     pending.add(SHOP, 8_000);
     pending.add("mail", 7, 6_000);

@@ -186,12 +186,42 @@ public abstract class MarkerStoreContract {
 
   @Test
   protected void neverLowersWatermark() {
-    assertThat(store().readWatermark()).isZero();
-    store().raiseWatermark(100);
-    store().raiseWatermark(99);
-    assertThat(store().readWatermark()).isEqualTo(100);
-    store().raiseWatermark(101);
-    assertThat(store().readWatermark()).isEqualTo(101);
+    assertThat(store().readWatermarks().ofAll()).isZero();
+    store().raiseWatermark(Lane.ALL, 100);
+    store().raiseWatermark(Lane.ALL, 99);
+    assertThat(store().readWatermarks().ofAll()).isEqualTo(100);
+    store().raiseWatermark(Lane.ALL, 101);
+    assertThat(store().readWatermarks().ofAll()).isEqualTo(101);
+  }
+
+  @Test
+  protected void keepsAWatermarkForEachLane() {
+    Lane wide = Lane.except(List.of("invoices"));
+    Lane narrow = Lane.except(List.of("mail.*", "invoices"));
+    store().raiseWatermark(wide, 200);
+    store().raiseWatermark(wide, 199);
+    store().raiseWatermark(narrow, 300);
+    assertThat(store().readWatermarks().ofAll()).isZero();
+    store().raiseWatermark(Lane.ALL, 100);
+    store().raiseWatermark(wide, 201);
+
+    assertThat(List.of("invoices", "mail.eu", "orders"))
+        .map(store().readWatermarks()::of)
+        .containsExactly(100L, 201L, 300L);
+  }
+
+  @Test
+  protected void removesALaneOnlyIfItIsNotBeyondTheGivenSecond() {
+    Lane lane = Lane.except(List.of("invoices"));
+    store().removeLane(lane, 200);
+    store().raiseWatermark(lane, 201);
+    store().raiseWatermark(Lane.ALL, 200);
+
+    store().removeLane(lane, 200);
+    assertThat(store().readWatermarks().of("orders")).isEqualTo(201);
+    store().raiseWatermark(Lane.ALL, 201);
+    store().removeLane(lane, 201);
+    assertThat(store().readWatermarks()).isEqualTo(Watermarks.NONE.raise(Lane.ALL, 201));
   }
 
   @Test

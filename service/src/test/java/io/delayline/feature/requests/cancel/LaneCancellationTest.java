@@ -1,0 +1,165 @@
+package io.delayline.feature.requests.cancel;
+
+import static io.delayline.feature.requests.cancel.CancellationFixture.verdict;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.feature.requests.marker.CancelMarker;
+import io.delayline.feature.requests.marker.Lane;
+import io.delayline.feature.requests.marker.MarkerPack;
+import io.delayline.feature.requests.marker.MarkerPlace;
+import io.delayline.feature.requests.marker.MarkerState;
+import io.delayline.model.DelayedMessage;
+import io.delayline.model.DeliveryTarget;
+import io.delayline.model.RecordOrigin;
+import io.delayline.order.RecordPosition;
+import io.delayline.relay.DeliveryGate.Verdict;
+import io.delayline.runtime.ManualClock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Intake is a minute behind for the target invoices, and keeps up for the target orders. */
+class LaneCancellationTest {
+  private static final Instant NOON = Instant.parse("2026-06-01T12:00:00Z");
+  private static final Lane LANE = Lane.except(List.of("invoices"));
+  private static final RecordPosition CANCEL =
+      new RecordPosition(NOON.minusSeconds(60), new RecordOrigin("delay", 0, 8));
+
+  private final ManualClock clock = new ManualClock(NOON);
+  private final CancellationFixture fixture = new CancellationFixture(clock);
+  private final CancellationService reader = replica(true);
+  private final WatermarkLimit readerLimit = fixture.limit;
+  private final DelayedMessage order = message("orders", NOON);
+  private final DelayedMessage invoice = message("invoices", NOON);
+
+  @Test
+  void aLaneClosesASecondOnlyForItsTargets() {
+    assertThat(verdict(reader, order)).isEqualTo(Verdict.DELIVER);
+    assertThat(verdict(reader, invoice)).isInstanceOf(Verdict.Wait.class);
+
+    CancellationService writer = replica(false);
+    assertThat(cancel(writer, order)).isFalse();
+    assertThat(cancel(writer, invoice)).isTrue();
+  }
+
+  @Test
+  void theMarkersThatALaneHasCachedDoNotServeOtherTargets() {
+    IntStream.range(0, 20).forEach(i -> verdict(reader, message("orders", NOON.plusMillis(i))));
+    assertThat(cancel(replica(false), invoice)).isTrue();
+
+    readerLimit.raiseTo(NOON.plusSeconds(1).getEpochSecond());
+
+    assertThat(verdict(reader, invoice)).isEqualTo(CancellationCheck.CANCELLED);
+  }
+
+  @Test
+  void aLaneLeavesTheUndecidedMarkersOfOtherTargetsToTheirWriters() {
+    fixture.store.createIfAbsent(markerOf(invoice), NOON.plusSeconds(600));
+    fixture.store.createIfAbsent(markerOf(order), NOON.plusSeconds(600));
+    MarkerPack ofInvoice = appendPack(invoice);
+    MarkerPack mixed = appendPack(invoice, order);
+
+    IntStream.range(0, 20).forEach(i -> verdict(reader, message("orders", NOON.plusMillis(i))));
+
+    MarkerState wanted = MarkerState.CANCELLED;
+    assertThat(fixture.store.decide(markerOf(invoice), wanted)).isEqualTo(wanted);
+    assertThat(fixture.store.decidePack(ofInvoice, wanted)).isEqualTo(wanted);
+    assertThat(fixture.store.decide(markerOf(order), wanted)).isEqualTo(MarkerState.TOO_LATE);
+    assertThat(fixture.store.decidePack(mixed, wanted)).isEqualTo(MarkerState.TOO_LATE);
+  }
+
+  @Test
+  void aRefusalInALaneLetsNoOtherTargetPass() {
+    fixture.store.createIfAbsent(markerOf(order), NOON.plusSeconds(600));
+    verdict(reader, order);
+    CancellationService writer = replica(false);
+
+    assertThat(cancel(writer, order)).isFalse();
+
+    assertThat(verdict(writer, invoice)).isInstanceOf(Verdict.Wait.class);
+  }
+
+  /** Every release writes such a pack, because its earliest second is open for its own target. */
+  @Test
+  void aLaneFindsAPackWhoseEarliestSecondItHasPassed() {
+    DelayedMessage later = message("orders", NOON.plusSeconds(20));
+    verdict(reader, order);
+    fixture.store.decidePack(appendPack(invoice, later), MarkerState.CANCELLED);
+
+    clock.advance(Duration.ofSeconds(20));
+
+    assertThat(verdict(reader, later)).isEqualTo(CancellationCheck.CANCELLED);
+  }
+
+  /** A tick or a recovery does that, because the window is still open for all targets. */
+  @Test
+  void aLaneFindsAMarkerThatWasCopiedToAWindowWhichItHasRead() {
+    DelayedMessage later = message("orders", NOON.plusSeconds(20));
+    verdict(reader, order);
+    var window = new MarkerPlace.Window(NOON.getEpochSecond(), 0);
+    fixture.store.putPacks(MarkerPack.copies(window, List.of(markerOf(later))), Duration.ofDays(1));
+
+    clock.advance(Duration.ofSeconds(20));
+
+    assertThat(verdict(reader, later)).isEqualTo(CancellationCheck.CANCELLED);
+  }
+
+  @Test
+  void aLaneIsRemovedOnceTheWatermarkOfAllTargetsHasPassedIt() {
+    verdict(reader, order);
+    reader.watermark().removePassedLanes();
+    assertThat(fixture.store.readWatermarks().lanes()).containsOnlyKeys(LANE);
+
+    readerLimit.raiseTo(NOON.plusSeconds(30).getEpochSecond());
+    verdict(reader, invoice);
+    reader.watermark().removePassedLanes();
+
+    assertThat(fixture.store.readWatermarks().lanes()).isEmpty();
+    assertThat(reader.watermark().hasPassedLanes()).isFalse();
+  }
+
+  @Test
+  void theNamesOfTheLanesAreBounded() {
+    long second = NOON.getEpochSecond();
+    List<Lane> lanes =
+        IntStream.range(100, 200).mapToObj(i -> Lane.except(List.of("t".repeat(197) + i))).toList();
+
+    lanes.forEach(lane -> readerLimit.raiseTo(lane, second));
+
+    assertThat(lanes).filteredOn(lane -> readerLimit.of(lane) == second).hasSize(79);
+  }
+
+  private CancellationService replica(boolean hasLane) {
+    fixture.limit = new WatermarkLimit(clock, CancellationFixture.WINDOW);
+    fixture.limit.raiseTo(NOON.minusSeconds(60).getEpochSecond());
+    if (hasLane) {
+      fixture.limit.raiseTo(LANE, NOON.plusSeconds(30).getEpochSecond());
+    }
+    return fixture.newReplica();
+  }
+
+  private static boolean cancel(CancellationService replica, DelayedMessage message) {
+    return replica.handler().decider().cancel(CancelKey.of(message), CANCEL).isPresent();
+  }
+
+  private MarkerPack appendPack(DelayedMessage... messages) {
+    List<CancelMarker> markers =
+        List.of(messages).stream().map(LaneCancellationTest::markerOf).toList();
+    MarkerPack pack = MarkerPack.forLog(markers, new Random(messages.length), 64).getFirst();
+    fixture.store.appendPack(pack);
+    return pack;
+  }
+
+  private static CancelMarker markerOf(DelayedMessage message) {
+    return CancelMarker.of(CancelKey.of(message), CANCEL);
+  }
+
+  private static DelayedMessage message(String target, Instant due) {
+    DelayedMessage sample = CancellationFixture.message("a", NOON.minusSeconds(3_600), due);
+    return new DelayedMessage(sample.source(), new DeliveryTarget(target, null), sample.id());
+  }
+}
