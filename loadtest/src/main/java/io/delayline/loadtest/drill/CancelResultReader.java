@@ -1,6 +1,7 @@
 package io.delayline.loadtest.drill;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.delayline.local.drill.Ledger;
 import io.delayline.testkit.Sleep;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,10 +20,17 @@ final class CancelResultReader {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
   private final DrillContext context;
+  private final Ledger ledger;
   private final Set<String> unanswered = ConcurrentHashMap.newKeySet();
 
   CancelResultReader(DrillContext context) {
+    this(context, context.ledger());
+  }
+
+  /** For the cancels of a target that has its own ledger. */
+  CancelResultReader(DrillContext context, Ledger ledger) {
     this.context = context;
+    this.ledger = ledger;
   }
 
   /** Notes that the drill cancels or replaces this record. Any thread may call it. */
@@ -44,7 +52,7 @@ final class CancelResultReader {
         if (unanswered.remove(event.path("id").asText())
             && event.path("event").asText().equals("too-late")) {
           String id = event.path("delayId").asText();
-          context.ledger().promise(RequestSender.promise(id, event.path("due").asLong()));
+          ledger.promise(RequestSender.promise(id, event.path("due").asLong()));
           tooLate.add(id);
         }
       }

@@ -80,6 +80,7 @@ final class Drills {
           new DynamoDbOutageDrill("table-down", "DynamoDB is unavailable across two ticks."),
           TimelyCancelDrill.FROZEN,
           TimelyCancelDrill.TABLE_DOWN,
+          new CancelIsolationDrill(),
           new SqsOutageDrill("queue-down", "SQS is unavailable for 3 minutes under load."),
           new S3OutageDrill(
               "s3-down", "S3 is unavailable for 3 minutes while its records are due."),

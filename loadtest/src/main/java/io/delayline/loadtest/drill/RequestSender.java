@@ -41,11 +41,18 @@ final class RequestSender implements AutoCloseable {
 
   /** Waits for the broker. */
   void send(String target, String id, Map<String, String> headers, Instant timestamp) {
+    var record = record(delayTopic, target, id, headers, timestamp);
+    Futures.await(producer.send(record), "write to " + delayTopic);
+  }
+
+  /** Builds the record that {@link #send} writes, for another producer or delay topic. */
+  static ProducerRecord<byte[], byte[]> record(
+      String delayTopic, String target, String id, Map<String, String> headers, Instant timestamp) {
     byte[] content = id.getBytes(UTF_8);
     var record = new ProducerRecord<>(delayTopic, null, timestamp.toEpochMilli(), content, content);
     record.headers().add(HeaderNames.TOPIC, target.getBytes(UTF_8)).add(HeaderNames.ID, content);
     headers.forEach((name, value) -> record.headers().add(name, value.getBytes(UTF_8)));
-    Futures.await(producer.send(record), "write to " + delayTopic);
+    return record;
   }
 
   @Override

@@ -17,7 +17,8 @@ import java.util.TreeSet;
  * message in the same partition.
  */
 final class TimelyCancelTraffic {
-  private static final Duration GUARANTEED_MARGIN = Duration.ofSeconds(30);
+  static final Duration GUARANTEED_MARGIN = Duration.ofSeconds(30);
+
   private static final Duration DELIVERY_TIMEOUT = Duration.ofMinutes(3);
   private static final String RENEWED_BY_ID = "renewed-by-id";
   private static final String RENEWED_BY_DUE = "renewed-by-due";
