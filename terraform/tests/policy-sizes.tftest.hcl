@@ -98,7 +98,7 @@ run "too_long_targets" {
   command = plan
 
   variables {
-    targets_allowed = [for i in range(40) : format("%0249d", i)]
+    targets_allowed = [for i in range(160) : format("%0249d", i)]
   }
 
   expect_failures = [aws_iam_policy.relay_targets]
