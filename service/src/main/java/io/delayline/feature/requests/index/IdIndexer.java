@@ -234,16 +234,20 @@ public final class IdIndexer {
       Consumer<SendOutcome> onResult) {
     String target = operation.entry().key().topic();
     shares.add(target);
-    Instant deadline = deadline(operation.entry(), readAt);
     enqueue(
         new IndexAttempt(
             operation,
-            shares.isBystander(target) ? deadline.minus(HEAD_START) : deadline,
+            deadline(operation.entry(), readAt).minus(headStartOf(target)),
             mayStart,
             outcome -> {
               shares.remove(target);
               onResult.accept(outcome);
             }));
+  }
+
+  /** Returns how much earlier the deadlines of a target's calls to the index are at the moment. */
+  public Duration headStartOf(String target) {
+    return shares.isBystander(target) ? HEAD_START : Duration.ZERO;
   }
 
   /**

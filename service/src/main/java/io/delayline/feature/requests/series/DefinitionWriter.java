@@ -28,12 +28,17 @@ public record DefinitionWriter(SeriesStore store, BoundedExecutor executor, Inst
   /**
    * Stores a definition whose index operation is complete, without blocking.
    *
+   * @param headStart lets the write overtake the bulk of another target
    * @param mayStart is asked when the write's turn has come; if it refuses, the write fails
    */
   public void write(
-      DelayedMessage first, BooleanSupplier mayStart, Consumer<SendOutcome> onResult) {
+      DelayedMessage first,
+      Duration headStart,
+      BooleanSupplier mayStart,
+      Consumer<SendOutcome> onResult) {
     Instant now = wall.instant();
-    var calls = executor.dueAt(Collections.min(List.of(first.due(), now.plus(MAX_WAIT))), now);
+    Instant deadline = Collections.min(List.of(first.due(), now.plus(MAX_WAIT)));
+    var calls = executor.dueAt(deadline.minus(headStart), now);
     var once = new OnceOnlyCallback(onResult);
     once.runGuarded(
         () -> calls.execute(() -> once.runGuarded(() -> once.accept(tryWrite(first, mayStart)))));
