@@ -86,15 +86,23 @@ public final class CancelWatermark {
   /** Returns whether {@link #removePassedLanes} has work to do. */
   public boolean hasPassedLanes() {
     Watermarks stored = known.get();
-    return stored.lanes().keySet().stream().anyMatch(stored::isPassed);
+    Watermarks closable = stored.raise(Lane.ALL, limit.of(Lane.ALL));
+    return stored.lanes().keySet().stream().anyMatch(closable::isPassed);
   }
 
-  /** Removes the lanes from the table that a wider one has passed. Blocks. */
+  /**
+   * Removes the lanes from the table that a wider one has passed. After the lag, it first closes
+   * their seconds for all targets, because 0.7.0 would otherwise take them for open. Blocks.
+   */
   public void removePassedLanes() {
-    Watermarks stored = known.get();
-    stored
+    known
+        .get()
         .lanes()
         .forEach((lane, second) -> {
+          if (second <= limit.of(Lane.ALL)) {
+            close(Lane.ALL, second - 1);
+          }
+          Watermarks stored = known.get();
           if (stored.isPassed(lane)) {
             store.removeLane(lane, stored.of(lane));
             known.updateAndGet(before -> before.without(lane, second));

@@ -109,15 +109,16 @@ class LaneCancellationTest {
   }
 
   @Test
-  void aLaneIsRemovedOnceTheWatermarkOfAllTargetsHasPassedIt() {
+  void afterTheLagTheWatermarkOfAllTargetsReplacesTheLane() {
     verdict(reader, order);
     reader.watermark().removePassedLanes();
     assertThat(fixture.store.readWatermarks().lanes()).containsOnlyKeys(LANE);
 
     readerLimit.raiseTo(NOON.plusSeconds(30).getEpochSecond());
-    verdict(reader, invoice);
+    assertThat(reader.watermark().hasPassedLanes()).isTrue();
     reader.watermark().removePassedLanes();
 
+    assertThat(fixture.store.readWatermarks().ofAll()).isGreaterThan(NOON.getEpochSecond());
     assertThat(fixture.store.readWatermarks().lanes()).isEmpty();
     assertThat(reader.watermark().hasPassedLanes()).isFalse();
   }
