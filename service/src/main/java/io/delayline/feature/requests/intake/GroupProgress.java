@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -116,21 +118,26 @@ final class GroupProgress {
     if (followsAGap || !areOthersRead(nanos)) {
       healthySinceNanos = nanos;
     }
-    boolean hasGroupCommitted =
-        hasJustCommitted || partitions.values().stream().anyMatch(PartitionWatch::hasChanged);
-    Set<String> online = new HashSet<>();
+    Set<String> online = topicsWith(each -> !each.isOffline());
+    Set<String> committing = topicsWith(PartitionWatch::hasChanged);
     partitions.forEach((key, partition) -> {
-      if (!partition.isOffline()) {
-        online.add(key.topic());
+      if (!topicTargets.containsKey(key.topic())) {
+        partition.updateStuck(healthySinceNanos, hasJustCommitted || !committing.isEmpty(), nanos);
+      } else if (partition.isBehindTransaction() || !online.contains(key.topic())) {
+        // With a list, a team's transaction or lost ACL delays only the targets of its own topic.
+        partition.updateStuck(nanos, false, nanos);
+      } else {
+        // A topic that may be described but not read looks online. None of its offsets moves.
+        partition.updateStuck(healthySinceNanos, committing.contains(key.topic()), nanos);
       }
     });
-    partitions.forEach((key, partition) -> {
-      // With a list, a team's transaction or lost ACL delays only the targets of its own topic.
-      boolean keepsWaiting =
-          topicTargets.containsKey(key.topic())
-              && (partition.isBehindTransaction() || !online.contains(key.topic()));
-      partition.updateStuck(keepsWaiting ? nanos : healthySinceNanos, hasGroupCommitted, nanos);
-    });
+  }
+
+  private Set<String> topicsWith(Predicate<PartitionWatch> condition) {
+    return partitions.entrySet().stream()
+        .filter(each -> condition.test(each.getValue()))
+        .map(each -> each.getKey().topic())
+        .collect(Collectors.toSet());
   }
 
   /**

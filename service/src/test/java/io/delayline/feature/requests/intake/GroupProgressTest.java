@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each partition gets one record a second, so an offset is also the second of its record. */
 class GroupProgressTest {
@@ -146,8 +147,8 @@ class GroupProgressTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"true", "false"})
-  void aBlockedTopicWithAListDelaysOnlyItsTargetsAndIsNeverStuck(boolean isDenied) {
+  @EnumSource(names = {"TRANSACTION", "OFFLINE", "NO_COMMITS"})
+  void aBlockedTopicWithAListDelaysOnlyItsTargetsAndIsNeverStuck(Cause cause) {
     group =
         withLists(
             Map.of(
@@ -160,12 +161,23 @@ class GroupProgressTest {
     Watermarks closable =
         runBesideShop(
             3_000,
-            isDenied
-                ? _ -> new PartitionProgress(OptionalLong.empty(), Long.MAX_VALUE, STILL)
-                : GroupProgressTest::behindTransaction);
+            time ->
+                switch (cause) {
+                  case TRANSACTION -> behindTransaction(time);
+                  case OFFLINE ->
+                      new PartitionProgress(OptionalLong.empty(), Long.MAX_VALUE, STILL);
+                  default -> new PartitionProgress(OptionalLong.of(time), time, STILL);
+                });
 
     assertThat(closable.of("orders")).isEqualTo(3_030);
     assertThat(closable.of("invoices.eu")).isEqualTo(1_030);
+  }
+
+  @Test
+  void aPartitionOfATopicWithAListIsStuckIfAnotherOfThatTopicIsRead() {
+    group = withLists(Map.of("delay", new TopicPatterns(List.of("orders"))));
+
+    assertThat(runUntil(1_050, time -> List.of(at(time), STILL))).isEqualTo(1_080);
   }
 
   @Test
