@@ -3,9 +3,14 @@ package io.delayline.adapter.kafka.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.kafka.KafkaSettings;
+import io.delayline.adapter.kafka.consumer.LaneMembers;
+import io.delayline.adapter.kafka.consumer.PackingMembers;
+import io.delayline.model.TopicPatterns;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +50,35 @@ class ConsumerGroupMembersTest {
 
     assertThat(ConsumerGroupMembers.address("/203.0.113.9", clientId, 8080)).isEqualTo(expected);
     assertThat(clientId).as("how a test relay detects a real one").startsWith("delayline-http-");
+  }
+
+  /** Later releases must write these client ids, and find the replicas that have them. */
+  @ParameterizedTest
+  @CsvSource({
+    ", delayline-http-8081-lanes1-110792d7, 203.0.113.9:8081",
+    "10.0.1.7, delayline-http-8081-at-10.0.1.7-lanes1-110792d7, 10.0.1.7:8081",
+    "2001:db8::7, delayline-http-8081-at-2001:db8:0:0:0:0:0:7-lanes1-110792d7,"
+        + " [2001:db8:0:0:0:0:0:7]:8081"
+  })
+  void readsAndWritesVersion1OfTheClientIdsWithLanes(
+      @Nullable String address, String clientId, String endpoint) {
+    KafkaSettings member =
+        LaneMembers.advertise(
+            ConsumerGroupMembers.advertise(
+                new KafkaSettings(Map.of(), Map.of(), Map.of(), Map.of()),
+                Optional.ofNullable(address).map(InetAddress::ofLiteral),
+                8081),
+            Map.of(
+                "delay.shop", new TopicPatterns(List.of("orders", "carts.*")),
+                "delay.billing", new TopicPatterns(List.of("invoices"))));
+    String withPacks = PackingMembers.advertise(member).consumerClientId();
+
+    assertThat(member.consumerClientId()).isEqualTo(clientId);
+    assertThat(withPacks).isEqualTo(clientId + "-cancellog1");
+    assertThat(List.of(clientId, withPacks))
+        .allMatch(ConsumerGroupMembers::isReplica)
+        .map(each -> ConsumerGroupMembers.address("/203.0.113.9", each, 8080))
+        .containsOnly(endpoint);
   }
 
   @Test

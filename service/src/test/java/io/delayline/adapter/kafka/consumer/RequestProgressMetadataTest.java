@@ -76,6 +76,27 @@ class RequestProgressMetadataTest {
     assertThat(ReadAheadMetadata.of(new OffsetAndMetadata(700, stored))).contains(metadata);
   }
 
+  @Test
+  void readsAndWritesVersion1OfTheTargetsAlone() {
+    String stored =
+        "ahead-v2:700:9000:4:0:2025b:-targets-v1-Kiw5MDAwLDcgYSw4MDAsMA-requests-v1-800-0-0 c/t";
+    Map<String, Applied> targets = Map.of("*", new Applied(9_000, 7), "a", new Applied(800, 0));
+    var metadata = metadata(SettledRanges.NONE, new RequestProgress(800, 0, 0, targets, 0));
+
+    assertThat(metadata.format(700)).isEqualTo(stored);
+    assertThat(ReadAheadMetadata.of(new OffsetAndMetadata(700, stored))).contains(metadata);
+  }
+
+  @Test
+  void readsAndWritesVersion1OfTheTableReadAlone() {
+    String stored = "ahead-v2:700:9000:4:0:2025b:-table-v1-1800000002-requests-v1-800-0-0 c/t";
+    var metadata =
+        metadata(SettledRanges.NONE, new RequestProgress(800, 0, 0, Map.of(), 1_800_000_002));
+
+    assertThat(metadata.format(700)).isEqualTo(stored);
+    assertThat(ReadAheadMetadata.of(new OffsetAndMetadata(700, stored))).contains(metadata);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"*,9,9 a*,1,1", "*,9,9 a,1", "a,1,1", ""})
   void allTargetsShareTheProgressIfTheNamesAreInvalid(String text) {

@@ -1,0 +1,85 @@
+package io.delayline.local;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.delayline.adapter.aws.dynamodb.DynamoStores;
+import io.delayline.feature.requests.marker.Lane;
+import io.delayline.feature.requests.marker.MarkerStore;
+import io.delayline.feature.requests.marker.Watermarks;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceAccessMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
+
+/** Pins the stored format of the cancel watermark with lanes. */
+@ResourceLock(value = Resources.SYSTEM_PROPERTIES, mode = ResourceAccessMode.READ)
+@Tag("contract")
+class WatermarkFormatIT {
+  private static final Path FIXTURE = Path.of("src/test/resources/watermark-lanes-v1.jsonl");
+
+  @TempDir private static Path directory;
+  private static DynamoTableFixture tables;
+  private static DynamoDbClient client;
+
+  @BeforeAll
+  static void start() {
+    tables = new DynamoTableFixture(directory);
+    client = Tables.client(tables.server);
+  }
+
+  @AfterAll
+  static void stop() {
+    client.close();
+    tables.close();
+  }
+
+  /** A lane that is raised first also creates {@code second}, which earlier releases require. */
+  static Stream<Arguments> items() throws IOException {
+    List<String> lines = Files.readAllLines(FIXTURE);
+    Watermarks oneLane = Watermarks.NONE.raise(Lane.except(List.of("invoices")), 1_800_000_020);
+    Watermarks twoLanes =
+        oneLane
+            .raise(Lane.ALL, 1_800_000_000)
+            .raise(Lane.except(List.of("invoices", "billing.*")), 1_800_000_030);
+    return Stream.of(
+        Arguments.of(twoLanes, DynamoJson.parse(lines.get(0))),
+        Arguments.of(oneLane, DynamoJson.parse(lines.get(1))));
+  }
+
+  @ParameterizedTest
+  @MethodSource("items")
+  void readsFormatVersion1(Watermarks watermarks, Map<String, AttributeValue> item) {
+    DynamoStores table = tables.create();
+    client.putItem(request -> request.tableName(table.name()).item(item));
+
+    assertThat(table.markerStore().readWatermarks()).isEqualTo(watermarks);
+  }
+
+  @ParameterizedTest
+  @MethodSource("items")
+  void writesFormatVersion1(Watermarks watermarks, Map<String, AttributeValue> item) {
+    DynamoStores table = tables.create();
+    MarkerStore store = table.markerStore();
+    if (watermarks.ofAll() > 0) {
+      store.raiseWatermark(Lane.ALL, watermarks.ofAll());
+    }
+    watermarks.lanes().forEach(store::raiseWatermark);
+
+    assertThat(client.scan(request -> request.tableName(table.name())).items())
+        .containsExactly(item);
+  }
+}
