@@ -11,6 +11,7 @@ from chart import ROOT, dashboard, render, rule_file, run
 # Series have one sample a minute, in promtool's notation: "5+2x3" is 5 7 9 11, and "_x3" is three missing samples.
 HEALTHY = {
     "up": "1x400",
+    "delayline_cancels_wait": "0x400",
     "delayline_clock_skew": "0x400",
     "delayline_cost_total": "0+0.01x400",
     "delayline_cursor_age": "90x400",
@@ -57,6 +58,8 @@ SCENARIOS = [
     Scenario({"delayline_kafka_lag": "11001x20"}, {9: "", 10: "kafka-lag"}),
     Scenario({"delayline_kafka_lag": "10999x20"}, {20: ""}),  # 1,000 records are 5 s of traffic
     Scenario({"delayline_kafka_lag": "90000-1000x20"}, {20: ""}),
+    Scenario({"delayline_cancels_wait": "0+60x15 0x5"}, {12: "", 13: "cancel-wait", 16: ""}),  # a hanging transaction
+    Scenario({"delayline_cancels_wait": " ".join(["60+60x5"] * 5)}, {minute: "" for minute in range(30)}),
     Scenario({"delayline_problems": "1x20"}, {2: "", 3: "problems"}),
     Scenario({"delayline_problems": "2x20"}, {2: "", 3: "problems several-problems"}),
     Scenario({"delayline_unready": "1x20"}, {2: "", 3: "not-ready"}),

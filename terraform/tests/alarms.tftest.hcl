@@ -61,3 +61,25 @@ run "last_call_threshold_follows_ttl_grace" {
     error_message = "The threshold must be half of the TTL grace period."
   }
 }
+
+run "no_cancel_wait_alarm_without_cancels" {
+  command = plan
+
+  assert {
+    condition     = !contains(keys(aws_cloudwatch_metric_alarm.this), "cancel-wait")
+    error_message = "An installation without cancels must not pay for the cancel-wait alarm."
+  }
+}
+
+run "cancel_wait_alarm_with_cancels" {
+  command = plan
+
+  variables {
+    settings = { DELAYLINE_CANCEL = "obey" }
+  }
+
+  assert {
+    condition     = aws_cloudwatch_metric_alarm.this["cancel-wait"].treat_missing_data == "notBreaching"
+    error_message = "The cancel-wait alarm must clear without data, because the relay publishes its metric only during a wait."
+  }
+}

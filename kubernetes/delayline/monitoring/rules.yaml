@@ -65,6 +65,15 @@ groups:
           summary: Consumer lag on the delay topics is high and not shrinking.
           runbook_url: ops/runbooks/kafka-lag.md
 
+      # A job that commits its transactions every five minutes stays below the threshold.
+      - alert: DelaylineCancelWait
+        expr: max by (job) (delayline_cancels_wait{job="delayline"}) > 600
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: Messages that can be cancelled have waited over ten minutes for the replicas to read their cancels.
+          runbook_url: ops/runbooks/cancel-wait.md
+
       - alert: DelaylineRejected
         expr: |
           sum by (job) (

@@ -278,7 +278,7 @@ public final class MeterNames {
       define(
           "delayline.cancels.wait",
           "Seconds for which messages that can be cancelled have been waiting for intake to read"
-              + " their cancels.");
+              + " their cancels, in the target that has waited longest.");
 
   public static final String SERIES_CLAIMS =
       define(

@@ -18,10 +18,8 @@ final class TerraformVariables {
 
   private static final int ALARM_ONLY_METRICS = 15;
 
-  /**
-   * CloudWatch bills each metric that an alarm reads. A module without the S3 tier has one less.
-   */
-  private static final int ALARM_METRICS = 41;
+  /** CloudWatch bills each metric that an alarm reads. The S3 tier and cancels each add one. */
+  private static final int ALARM_METRICS = 40;
 
   private static final double MIB_PER_GB = 1024;
   private static final double UNITS_PER_VCPU = 1024;
@@ -50,6 +48,7 @@ final class TerraformVariables {
   private Map<String, String> options() {
     boolean s3 = choice("s3_tier", "off", "read", "on").equals("on");
     boolean alarmsOnly = choice("monitoring", "full", "alarms").equals("alarms");
+    String cancelMode = cancelMode();
     Map<String, Object> options = new HashMap<>();
     options.put("--vcpu", number("cpu", 1024) / UNITS_PER_VCPU);
     options.put("--gb", number("memory", 2048) / MIB_PER_GB);
@@ -59,11 +58,11 @@ final class TerraformVariables {
     options.put("--s3", s3);
     options.put("--burst-queue", choice("burst_queue", "off", "drain", "on").equals("on"));
     options.put("--provisioned", isObject("table_provisioned"));
-    options.put("--cancel-mode", cancelMode());
+    options.put("--cancel-mode", cancelMode.equals("packed") ? cancelMode : "on");
     options.put("--route", route());
     options.put("--own-zone", isTrue("fetch_from_own_zone"));
     options.put("--metrics", alarmsOnly ? ALARM_ONLY_METRICS : ALL_METRICS);
-    options.put("--alarms", s3 ? ALARM_METRICS : ALARM_METRICS - 1);
+    options.put("--alarms", ALARM_METRICS + (s3 ? 1 : 0) + (cancelMode.equals("off") ? 0 : 1));
     options.put("--dashboards", alarmsOnly ? 0 : 1);
     value("queue_message_bytes").ifPresent(bytes -> options.put("--queue-message-bytes", bytes));
     value("DELAYLINE_BUNDLE_BYTES").ifPresent(bytes -> options.put("--bundle-bytes", bytes));
@@ -92,12 +91,12 @@ final class TerraformVariables {
     return Integer.parseInt(value);
   }
 
-  /** The relay ignores the case of this setting. Only packs change the model. */
+  /** The relay ignores the case of this setting. */
   private String cancelMode() {
     String setting = "DELAYLINE_CANCEL";
     String mode = value(setting).orElse("off").toLowerCase(Locale.ROOT);
     requireOneOf(setting, mode, List.of("off", "obey", "on", "packed"));
-    return mode.equals("packed") ? mode : "on";
+    return mode;
   }
 
   /**

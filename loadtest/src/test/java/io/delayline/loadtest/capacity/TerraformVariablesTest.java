@@ -128,6 +128,14 @@ class TerraformVariablesTest {
     assertThat(fleet.get("gb").asDouble()).isEqualTo(0.5);
   }
 
+  @ParameterizedTest
+  @CsvSource({"off, 40", "obey, 41", "packed, 41"})
+  void billsTheAlarmOnTheWaitUnlessCancelsAreOff(String mode, String alarms) throws IOException {
+    Path file = write("settings = {\n  DELAYLINE_CANCEL = \"" + mode + "\"\n}");
+
+    assertThat(TerraformVariables.optionsOf(file)).containsEntry("--alarms", alarms);
+  }
+
   @Test
   void takesTheCancelModeFromTheSettings() throws IOException {
     Path file = write("settings = {\n  DELAYLINE_CANCEL = \"packed\"\n}");

@@ -16,7 +16,7 @@ record MeterAggregator(MeterRegistry source, MeterRegistry target) {
         registerCounter(metric, Tags.empty());
         metric.dimensionTags().forEach(tags -> registerCounter(metric, tags));
       }
-      case GAUGE -> {
+      case GAUGE, NONZERO_GAUGE -> {
         if (metric.hasDimensions()) {
           metric.dimensionTags().forEach(tags -> registerGauge(metric, tags));
         } else {
@@ -35,7 +35,7 @@ record MeterAggregator(MeterRegistry source, MeterRegistry target) {
   }
 
   private void registerGauge(PublishedMetric metric, Tags tags) {
-    Gauge.builder(metric.meter(), source, all -> value(all, metric.meter(), tags))
+    Gauge.builder(metric.meter(), source, all -> value(all, metric, tags))
         .tags(tags)
         .baseUnit(metric.unit())
         .strongReference(true)
@@ -51,10 +51,11 @@ record MeterAggregator(MeterRegistry source, MeterRegistry target) {
             .sum();
   }
 
-  /** Returns NaN, which is not published, for a missing or non-finite gauge. */
-  private static double value(MeterRegistry all, String meter, Tags tags) {
-    Collection<Gauge> gauges = all.find(meter).tags(tags).gauges();
+  /** Returns NaN, which is not published, for a missing or non-finite gauge and an omitted 0. */
+  private static double value(MeterRegistry all, PublishedMetric metric, Tags tags) {
+    Collection<Gauge> gauges = all.find(metric.meter()).tags(tags).gauges();
     double sum = gauges.stream().mapToDouble(Gauge::value).sum();
-    return gauges.isEmpty() || Double.isInfinite(sum) ? Double.NaN : sum;
+    boolean isOmitted = sum == 0 && metric.kind() == PublishedMetric.MetricType.NONZERO_GAUGE;
+    return gauges.isEmpty() || Double.isInfinite(sum) || isOmitted ? Double.NaN : sum;
   }
 }

@@ -26,6 +26,9 @@ record PublishedMetric(String meter, MetricType kind, String unit, List<TagDimen
     /** The current value. */
     GAUGE,
 
+    /** The current value unless it is 0. CloudWatch bills only the hours that have a value. */
+    NONZERO_GAUGE,
+
     /**
      * Every value of the last minute, so that CloudWatch can compute percentiles across replicas.
      */
@@ -64,6 +67,10 @@ record PublishedMetric(String meter, MetricType kind, String unit, List<TagDimen
 
   static PublishedMetric gauge(String meter) {
     return gauge(meter, COUNT);
+  }
+
+  static PublishedMetric nonzeroGauge(String meter, String unit) {
+    return new PublishedMetric(meter, MetricType.NONZERO_GAUGE, unit, List.of());
   }
 
   PublishedMetric by(String tag, List<String> values) {

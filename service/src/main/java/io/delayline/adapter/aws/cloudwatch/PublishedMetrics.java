@@ -2,6 +2,7 @@ package io.delayline.adapter.aws.cloudwatch;
 
 import static io.delayline.adapter.aws.cloudwatch.PublishedMetric.counter;
 import static io.delayline.adapter.aws.cloudwatch.PublishedMetric.gauge;
+import static io.delayline.adapter.aws.cloudwatch.PublishedMetric.nonzeroGauge;
 
 import io.delayline.adapter.aws.ThrottleCause;
 import io.delayline.feature.backlog.BacklogSummary;
@@ -59,6 +60,7 @@ final class PublishedMetrics {
           MeterNames.SKIPPED,
           MeterNames.SLICES_LOST,
           MeterNames.KAFKA_LAG,
+          MeterNames.CANCEL_WAIT,
           MeterNames.CURSOR_AGE,
           MeterNames.CLOCK_SKEW,
           MeterNames.UNREADY,
@@ -108,6 +110,7 @@ final class PublishedMetrics {
         gauge(MeterNames.IN_FLIGHT_BYTES, "Bytes"),
         gauge(MeterNames.UNCOMMITTED),
         gauge(MeterNames.KAFKA_LAG),
+        nonzeroGauge(MeterNames.CANCEL_WAIT, SECONDS),
         gauge(MeterNames.CLOCK_SKEW, SECONDS),
         gauge(MeterNames.UNREADY),
         gauge(MeterNames.PROBLEMS));

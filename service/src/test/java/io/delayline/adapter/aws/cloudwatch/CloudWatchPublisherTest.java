@@ -81,6 +81,22 @@ class CloudWatchPublisherTest {
   }
 
   @Test
+  void publishesTheWaitForCancelsOnlyWhileItLasts() {
+    var wait = new AtomicInteger();
+    source.gauge(MeterNames.CANCEL_WAIT, wait);
+    publishNextMinute();
+    assertThat(cloudWatch.last(MeterNames.CANCEL_WAIT)).isEmpty();
+
+    wait.set(70);
+    publishNextMinute();
+    assertThat(value(MeterNames.CANCEL_WAIT)).isEqualTo(70);
+
+    wait.set(0);
+    publishNextMinute();
+    assertThat(cloudWatch.last(MeterNames.CANCEL_WAIT)).isEmpty();
+  }
+
+  @Test
   void splitsThrottlesByCauseAndAction() {
     String throttles = MeterNames.DYNAMODB_THROTTLES;
     source.counter(throttles, "action", "Query", "cause", "table").increment(2);

@@ -13,14 +13,24 @@ final class MetricsPage {
 
   /** The number of CloudWatch metrics that are published even when zero. */
   static int alwaysPublishedCount(PublishedMetric metric) {
-    return metric.kind() == PublishedMetric.MetricType.GAUGE && metric.hasDimensions() ? 0 : 1;
+    return switch (metric.kind()) {
+      case COUNTER, DISTRIBUTION -> 1;
+      case GAUGE -> metric.hasDimensions() ? 0 : 1;
+      case NONZERO_GAUGE -> 0;
+    };
   }
 
   /** The largest possible number of CloudWatch metrics. */
   static int maxMetricCount(List<PublishedMetric> metrics) {
     return metrics.stream()
-        .mapToInt(metric -> alwaysPublishedCount(metric) + (int) metric.dimensionTags().count())
+        .mapToInt(metric -> totalCount(metric) + (int) metric.dimensionTags().count())
         .sum();
+  }
+
+  private static int totalCount(PublishedMetric metric) {
+    return metric.kind() == PublishedMetric.MetricType.NONZERO_GAUGE
+        ? 1
+        : alwaysPublishedCount(metric);
   }
 
   /** One line for each meter. */
@@ -50,6 +60,7 @@ final class MetricsPage {
         switch (metric.kind()) {
           case COUNTER -> unit + ", Sum";
           case GAUGE -> unit + ", Maximum";
+          case NONZERO_GAUGE -> unit + ", Maximum; only above 0";
           case DISTRIBUTION -> unit + ", p99";
         };
     String splits =
