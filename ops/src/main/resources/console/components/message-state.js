@@ -62,7 +62,7 @@ export function evidenceFacts({ evidence }) {
     ['Replica', replica],
     ['Purge', evidence.purge && userText(evidence.purge)],
     ['Waiting', missingTopic && userText(`Topic ${missingTopic} does not exist`)],
-    ['Overdue', evidence.waitsForCancels && [CANCEL_WAIT, ' ', link('/manual/ops/runbooks/late.md', 'Runbook: late')]],
+    ['Overdue', evidence.waitsForCancels && [CANCEL_WAIT, ' ', link('/manual/ops/runbooks/cancel-wait.md', 'Runbook: cancel-wait')]],
     ['Rejected after', rejectedAfter && time(rejectedAfter)],
     ['Error', code && link(url('/dead-letters', position ? { position } : { code }), code)],
     ['Cause and fix', detail && userText(detail)],

@@ -20,7 +20,8 @@ import org.apache.kafka.common.KafkaException;
 /**
  * Explains an overdue message that waits until the replicas have read the cancels. No replica lists
  * such messages, so this is inferred: the message can be cancelled, its second is open, and a
- * replica reports a wait.
+ * replica reports a wait of its target. An open second alone proves nothing, because a watermark
+ * rises only when a message needs it.
  *
  * @param watermark reads the first due second that is open, in which no such message was delivered
  * @param replicasWait throws if the replicas cannot be asked

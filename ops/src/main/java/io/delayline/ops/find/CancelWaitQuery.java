@@ -1,23 +1,32 @@
 package io.delayline.ops.find;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.delayline.cli.RelayHttpClient;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.ops.client.CancelWaitReport;
 import io.delayline.ops.client.QueryJson;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Asks the replicas whether messages wait for unread cancels. */
+/** Asks the replicas whether the messages of a target wait for unread cancels. */
 final class CancelWaitQuery {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   private enum Reply {
     WAITS,
     DOES_NOT_WAIT,
-    UNKNOWN
+
+    /** A wait is too new to be reported as a problem, which alone names the targets. */
+    NEW_WAIT,
+
+    /** The target may be among those that the problem omits. */
+    UNNAMED,
+    FAILED
   }
 
   private CancelWaitQuery() {}
@@ -25,41 +34,67 @@ final class CancelWaitQuery {
   /**
    * Queries all replicas concurrently.
    *
-   * @throws ServiceUnavailableException if none reports a wait, but one could not be asked
+   * @throws ServiceUnavailableException if none reports a wait of this target, but one may have it
    */
-  static boolean anyWaits(List<String> addresses) {
+  static boolean anyWaits(List<String> addresses, String target) {
+    List<Reply> replies;
     try (var http = new RelayHttpClient()) {
-      var pending = addresses.stream().map(address -> query(http, address)).toList();
-      List<Reply> replies = pending.stream().map(CompletableFuture::join).toList();
-      if (!replies.contains(Reply.WAITS) && replies.contains(Reply.UNKNOWN)) {
-        throw new ServiceUnavailableException(
-            "GET /api/status on replica %s failed. 'delayline backlog' shows the consumer lag."
-                .formatted(addresses.get(replies.indexOf(Reply.UNKNOWN))));
-      }
-      return replies.contains(Reply.WAITS);
+      var pending = addresses.stream().map(address -> query(http, address, target)).toList();
+      replies = pending.stream().map(CompletableFuture::join).toList();
     }
+    if (replies.contains(Reply.WAITS)) {
+      return true;
+    } else if (replies.contains(Reply.FAILED)) {
+      throw new ServiceUnavailableException(
+          "GET /api/status on replica %s failed. 'delayline backlog' shows the consumer lag."
+              .formatted(addresses.get(replies.indexOf(Reply.FAILED))));
+    } else if (replies.contains(Reply.UNNAMED)) {
+      throw new ServiceUnavailableException(
+          "More targets wait than the replicas name, and this may be one of them.");
+    } else if (replies.contains(Reply.NEW_WAIT)) {
+      throw new ServiceUnavailableException(
+          "A wait has just begun, and the replicas do not name its targets yet. Try again in 10"
+              + " s.");
+    }
+    return false;
   }
 
-  private static CompletableFuture<Reply> query(RelayHttpClient http, String address) {
+  private static CompletableFuture<Reply> query(
+      RelayHttpClient http, String address, String target) {
     return http.get(URI.create("http://" + address + "/api/status"), TIMEOUT)
-        .thenApply(CancelWaitQuery::parse)
-        .exceptionally(_ -> Reply.UNKNOWN);
+        .thenApply(response -> parse(response, target))
+        .exceptionally(_ -> Reply.FAILED);
   }
 
-  /**
-   * Parses a replica's status. Replicas up to 0.6.0 never wait, and their status has no field for
-   * it.
-   */
-  private static Reply parse(HttpResponse<String> response) {
+  private static Reply parse(HttpResponse<String> response, String target) {
     if (response.statusCode() != 200) {
-      return Reply.UNKNOWN;
+      return Reply.FAILED;
     }
     try {
-      return QueryJson.MAPPER.readTree(response.body()).path("cancelWaitSeconds").asDouble() > 0
-          ? Reply.WAITS
-          : Reply.DOES_NOT_WAIT;
+      return replyOf(QueryJson.MAPPER.readTree(response.body()), target);
     } catch (JsonProcessingException _) {
-      return Reply.UNKNOWN;
+      return Reply.FAILED;
     }
+  }
+
+  /** Replicas up to 0.6.0 never wait, and their status has no field for it. */
+  private static Reply replyOf(JsonNode status, String target) {
+    if (status.path("cancelWaitSeconds").asDouble() <= 0) {
+      return Reply.DOES_NOT_WAIT;
+    }
+    for (JsonNode problem : status.path("problems")) {
+      Optional<CancelWaitReport> report = CancelWaitReport.parse(problem.asText());
+      if (report.isPresent()) {
+        return replyOf(report.get(), target);
+      }
+    }
+    return Reply.NEW_WAIT;
+  }
+
+  private static Reply replyOf(CancelWaitReport report, String target) {
+    if (report.targets().matches(target)) {
+      return Reply.WAITS;
+    }
+    return report.omitsTargets() ? Reply.UNNAMED : Reply.DOES_NOT_WAIT;
   }
 }

@@ -49,7 +49,7 @@ record KafkaMessageLookup(
   }
 
   boolean replicasWaitForCancels() {
-    return CancelWaitQuery.anyWaits(members().addresses());
+    return CancelWaitQuery.anyWaits(members().addresses(), target);
   }
 
   private ConsumerGroupMembers members() {

@@ -110,7 +110,8 @@ public final class MessageStatusText {
         "WAITING%s until the replicas have read the cancels that were written in time"
             .formatted(status.isSeen() ? "" : ", if it was sent,"),
         "The message is overdue, and is delivered then unless one of them cancels it. 'delayline"
-            + " backlog --partitions' shows the consumer lag.");
+            + " backlog --partitions' shows the consumer lag. The console and the replicas' log"
+            + " name the cause.");
   }
 
   private static List<String> queued(MessageSearchEvidence.InQueue queued) {

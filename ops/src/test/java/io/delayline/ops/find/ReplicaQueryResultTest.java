@@ -6,11 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.delayline.adapter.kafka.admin.ConsumerGroupMembers;
+import io.delayline.feature.requests.intake.WaitProblems;
+import io.delayline.feature.requests.marker.Lane;
 import io.delayline.model.MessageId;
 import io.delayline.ops.OpsFixtures;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -85,11 +88,44 @@ class ReplicaQueryResultTest {
   void findsAWaitForCancelsOnAnyReplica() throws IOException {
     String older = replica("/api/status", 200, "{}");
     String current = replica("/api/status", 200, "{\"cancelWaitSeconds\": 0}");
-    String waiting = replica("/api/status", 200, "{\"cancelWaitSeconds\": 0.5}");
+    String waiting = waitingReplica(waitOf());
     String failing = replica("/api/status", 500, "{}");
-    assertThat(CancelWaitQuery.anyWaits(List.of(older, current))).isFalse();
-    assertThat(CancelWaitQuery.anyWaits(List.of(failing, current, waiting))).isTrue();
-    assertThatThrownBy(() -> CancelWaitQuery.anyWaits(List.of(current, failing)))
+    assertThat(CancelWaitQuery.anyWaits(List.of(older, current), "shop")).isFalse();
+    assertThat(CancelWaitQuery.anyWaits(List.of(failing, current, waiting), "shop")).isTrue();
+    assertThatThrownBy(() -> CancelWaitQuery.anyWaits(List.of(current, failing), "shop"))
         .hasMessageContaining(failing);
+  }
+
+  @Test
+  void findsAWaitOnlyForTheTargetsThatAReplicaNames() throws IOException {
+    List<String> replicas = List.of(waitingReplica(waitOf("billing.*", "mail.v1")));
+    assertThat(CancelWaitQuery.anyWaits(replicas, "billing.reminders")).isTrue();
+    assertThat(CancelWaitQuery.anyWaits(replicas, "mail.v1")).isTrue();
+    assertThat(CancelWaitQuery.anyWaits(replicas, "mail")).isFalse();
+    assertThat(CancelWaitQuery.anyWaits(replicas, "shop")).isFalse();
+  }
+
+  @Test
+  void doesNotGuessWhetherAnUnnamedTargetWaits() throws IOException {
+    List<String> many = List.of(waitingReplica(waitOf("a", "b", "c", "d", "e", "f")));
+    assertThat(CancelWaitQuery.anyWaits(many, "e")).isTrue();
+    assertThatThrownBy(() -> CancelWaitQuery.anyWaits(many, "shop"))
+        .hasMessageStartingWith("More targets wait than the replicas name");
+
+    List<String> fresh = List.of(replica("/api/status", 200, "{\"cancelWaitSeconds\": 0.5}"));
+    assertThatThrownBy(() -> CancelWaitQuery.anyWaits(fresh, "shop"))
+        .hasMessageStartingWith("A wait has just begun");
+  }
+
+  private String waitingReplica(String problem) throws IOException {
+    String status = "{\"cancelWaitSeconds\": 40, \"problems\": [\"Another problem.\", \"%s\"]}";
+    return replica("/api/status", 200, status.formatted(problem));
+  }
+
+  /** Without targets, all wait. */
+  private static String waitOf(String... targets) {
+    Optional<Lane> punctual =
+        Optional.of(Lane.except(List.of(targets))).filter(lane -> !lane.isAll());
+    return WaitProblems.waiting(Duration.ofSeconds(40), punctual, "Intake is behind.", false);
   }
 }

@@ -7,9 +7,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Words the problems of {@link IntakeProgressMonitor}. Runbooks and commands quote their starts.
+ * Words the problems of {@link IntakeProgressMonitor}. Runbooks quote them, and the commands read
+ * the duration and the targets from {@link #waiting}.
  */
-final class WaitProblems {
+public final class WaitProblems {
   static final String CUT_OFF =
       "This replica has left the consumer group, because it cannot read the table while other"
           + " replicas can. They have taken its partitions over, and it returns when a read"
@@ -27,7 +28,7 @@ final class WaitProblems {
    * @param punctual the targets that do not wait
    * @param cause whole sentences
    */
-  static String waiting(
+  public static String waiting(
       Duration waited, Optional<Lane> punctual, String cause, boolean hasWaitedTooLong) {
     return "Messages that can be cancelled have been waiting for up to %d s, because their cancels may be unread. %s %s %s"
         .formatted(
