@@ -5,6 +5,7 @@ import static io.delayline.ops.overview.HealthVerdict.Level.CRITICAL;
 import static io.delayline.ops.overview.HealthVerdict.Level.HEALTHY;
 import static io.delayline.ops.overview.HealthVerdict.Level.WARNING;
 
+import io.delayline.ops.client.CancelWaitReport;
 import io.delayline.ops.overview.HealthVerdict.Level;
 import io.delayline.ops.overview.HealthVerdict.Reason;
 import io.delayline.runtime.MeterNames;
@@ -103,8 +104,13 @@ final class HealthEvaluator {
     }
     status.problems().stream()
         .filter(problem -> !status.whyNotReady().contains(problem))
-        .forEach(
-            problem -> findings.add(WARNING, "problems", address, name + " reports: " + problem));
+        .forEach(problem -> {
+          String text = name + " reports: " + problem;
+          CancelWaitReport.parse(problem)
+              .ifPresentOrElse(
+                  wait -> findings.addCancelWait(address, text, wait.seconds()),
+                  () -> findings.add(WARNING, "problems", address, text));
+        });
     if (Math.abs(status.clockSkewSeconds()) > MAX_CLOCK_SKEW_SECONDS) {
       findings.add(
           WARNING,

@@ -19,10 +19,13 @@ final class ReplicaFindings {
 
   private record Kind(Level level, String runbook, String text) {}
 
-  /** The first report of a kind, and every replica that made one. */
+  /** One report of a kind, and every replica that made one, starting with its author. */
   private record Finding(String text, Set<String> addresses) {}
 
+  private static final Kind CANCEL_WAIT = new Kind(Level.WARNING, "cancel-wait", "");
+
   private final Map<Kind, Finding> findings = new LinkedHashMap<>();
+  private long longestWaitSeconds = -1;
 
   /**
    * @param text one replica's finding, in sentences
@@ -33,6 +36,23 @@ final class ReplicaFindings {
         .computeIfAbsent(kind, _ -> new Finding(text, new LinkedHashSet<>()))
         .addresses()
         .add(address);
+  }
+
+  /**
+   * Keeps only the report of the longest wait. The replicas read the same consumer group at
+   * different moments, so they name different partitions and targets for one wait.
+   */
+  void addCancelWait(String address, String text, long seconds) {
+    var report = new Finding(text, new LinkedHashSet<>(List.of(address)));
+    boolean isLongest = seconds > longestWaitSeconds;
+    longestWaitSeconds = Math.max(longestWaitSeconds, seconds);
+    findings.merge(
+        CANCEL_WAIT, report, (known, _) -> isLongest ? join(report, known) : join(known, report));
+  }
+
+  private static Finding join(Finding shown, Finding other) {
+    shown.addresses().addAll(other.addresses());
+    return shown;
   }
 
   List<Reason> reasons() {

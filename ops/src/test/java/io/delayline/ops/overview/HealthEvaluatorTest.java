@@ -1,15 +1,19 @@
 package io.delayline.ops.overview;
 
 import static io.delayline.ops.overview.ReplicaSamples.counter;
+import static io.delayline.ops.overview.ReplicaSamples.reporting;
 import static io.delayline.ops.overview.ReplicaSamples.running;
 import static io.delayline.ops.overview.ReplicaSamples.unreachable;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.feature.requests.intake.WaitProblems;
+import io.delayline.feature.requests.marker.Lane;
 import io.delayline.ops.overview.HealthVerdict.Level;
 import io.delayline.runtime.MeterNames;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -74,6 +78,26 @@ class HealthEvaluatorTest {
             first -> assertThat(first).contains("a:1", "topic t1").endsWith("(Also on b:1.)"),
             second -> assertThat(second).contains("c:1", "topic t2").doesNotContain("Also"),
             third -> assertThat(third).endsWith("(Also on e:1.)"));
+  }
+
+  @Test
+  void showsTheLongestWaitForCancelsOnceAndWhole() {
+    String longest = waitFor("delay-2", 71);
+    replicas =
+        List.of(
+            reporting("a:1", waitFor("delay-1", 70)),
+            reporting("b:1", longest),
+            reporting("c:1", waitFor("delay-3", 12), "Intake is stuck in delay-4."));
+    assertThat(assertVerdict(Level.WARNING, "cancel-wait", "problems").reasons().getFirst().text())
+        .isEqualTo("Replica b:1 reports: " + longest + " (Also on a:1, c:1.)");
+  }
+
+  private static String waitFor(String partition, int seconds) {
+    return WaitProblems.waiting(
+        Duration.ofSeconds(seconds),
+        Optional.of(Lane.except(List.of("billing"))),
+        partition + " is behind an open transaction.",
+        false);
   }
 
   @ParameterizedTest

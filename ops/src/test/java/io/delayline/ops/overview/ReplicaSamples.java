@@ -17,11 +17,20 @@ final class ReplicaSamples {
   }
 
   static ReplicaSample running(String address, double p99, String... whyNotReady) {
+    return sample(address, p99, List.of(whyNotReady), List.of(whyNotReady));
+  }
+
+  static ReplicaSample reporting(String address, String... problems) {
+    return sample(address, 5, List.of(), List.of(problems));
+  }
+
+  private static ReplicaSample sample(
+      String address, double p99, List<String> whyNotReady, List<String> problems) {
     var status =
         new ReplicaSample.Status(
             "RUNNING",
-            List.of(whyNotReady),
-            List.of(whyNotReady),
+            whyNotReady,
+            problems,
             0,
             new ReplicaSample.Partitions(1, 0),
             new ReplicaSample.Lateness(1.0, p99, p99),
