@@ -1,5 +1,8 @@
 package io.delayline.ops.recovery;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
 import io.delayline.feature.requests.cancel.CancellationCheck;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.series.Occurrence;
@@ -15,23 +18,51 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Tests the assumption that the messages before the cutoff were delivered. Messages that can be
  * cancelled may have been waiting for intake while all others were punctual, which an operator can
  * overlook.
  *
- * <p>Such a wait holds back all due times from some second on. The check therefore goes back
- * through a sample of the messages until it finds one that had arrived by the cutoff. Thread-safe.
+ * <p>Such a wait holds back all due times of a target from some second on, while other targets can
+ * be punctual. The check therefore goes back through a sample of each target's messages until it
+ * finds one that had arrived by the cutoff. Thread-safe.
  */
 final class OverdueMessageCheck {
 
   private static final int SAMPLES_PER_MINUTE = 100;
 
+  /**
+   * Each target gets this many even in a full minute, so that a busy one cannot hide the others.
+   */
+  private static final int SAMPLES_PER_TARGET = 10;
+
+  /** Bounds the memory, because senders choose the targets. */
+  private static final int MAX_SAMPLES_PER_MINUTE = 2_000;
+
+  /** The sample of the messages that were due in one minute. */
+  private static final class Minute {
+    private final List<DelayedMessage> messages = new ArrayList<>();
+    private final Map<String, Integer> countByTarget = new HashMap<>();
+
+    boolean hasRoomFor(String target) {
+      return messages.size() < SAMPLES_PER_MINUTE
+          || (messages.size() < MAX_SAMPLES_PER_MINUTE
+              && countByTarget.getOrDefault(target, 0) < SAMPLES_PER_TARGET);
+    }
+
+    void add(DelayedMessage message) {
+      messages.add(message);
+      countByTarget.merge(message.target().topic(), 1, Integer::sum);
+    }
+  }
+
   private final RecoveryContext context;
   private final PastResults targets;
-  private final Map<Instant, List<DelayedMessage>> samples = new HashMap<>();
+  private final Map<Instant, Minute> samples = new HashMap<>();
 
   /** A false match only makes the sample smaller. */
   private final LatestRequestTimes requests = new LatestRequestTimes();
@@ -58,10 +89,9 @@ final class OverdueMessageCheck {
 
   /** Takes a message that {@link #mayHaveWaited}, and keeps it without its content. */
   synchronized void add(DelayedMessage message) {
-    List<DelayedMessage> minute =
-        samples.computeIfAbsent(
-            message.due().truncatedTo(ChronoUnit.MINUTES), _ -> new ArrayList<>());
-    if (minute.size() < SAMPLES_PER_MINUTE) {
+    Minute minute =
+        samples.computeIfAbsent(message.due().truncatedTo(ChronoUnit.MINUTES), _ -> new Minute());
+    if (minute.hasRoomFor(message.target().topic())) {
       SourceRecord source = message.source();
       List<Header> id = List.of(Header.of(HeaderNames.ID, message.id().delayId()));
       var empty = new SourceRecord(source.origin(), source.timestamp(), null, null, id);
@@ -75,14 +105,22 @@ final class OverdueMessageCheck {
    * @param isSafe whether a message is still stored, or must not arrive
    */
   synchronized Optional<Instant> firstMissing(Predicate<DelayedMessage> isSafe) {
-    return samples.values().stream()
-        .flatMap(List::stream)
-        .sorted(Comparator.comparing(DelayedMessage::due).reversed())
-        .takeWhile(message -> !targets.wasDeliveredBeforeCutoff(message))
+    Map<String, List<DelayedMessage>> byTarget =
+        samples.values().stream()
+            .flatMap(minute -> minute.messages.stream())
+            .collect(groupingBy(message -> message.target().topic(), TreeMap::new, toList()));
+    return byTarget.values().stream()
+        .flatMap(this::afterLastArrival)
         .filter(message -> targets.wasNeverDelivered(message) && !hasRequest(message))
         .filter(isSafe.negate())
         .map(DelayedMessage::due)
         .min(Comparator.naturalOrder());
+  }
+
+  private Stream<DelayedMessage> afterLastArrival(List<DelayedMessage> ofOneTarget) {
+    return ofOneTarget.stream()
+        .sorted(Comparator.comparing(DelayedMessage::due).reversed())
+        .takeWhile(message -> !targets.wasDeliveredBeforeCutoff(message));
   }
 
   private boolean hasRequest(DelayedMessage message) {

@@ -86,7 +86,7 @@ final class RecoveryPlanner {
   private void checkTimes() {
     Instant cutoff = damagedAt.minus(RecoveryContext.MARGIN);
     warnings.add(
-        "Messages that were due before %s (five minutes before --damaged-at) count as delivered. If deliveries or promotion were already late then, pass the time when that began as --damaged-at. Consumer lag can make only the messages with ids late; the metric delayline.cancels.wait shows that."
+        "Messages that were due before %s (five minutes before --damaged-at) count as delivered. If deliveries or promotion were already late then, pass the time when that began as --damaged-at. Consumer lag can make only the messages with ids late, in a single target too; the metric delayline.cancels.wait shows that."
             .formatted(cutoff));
     survey
         .messages()
