@@ -344,8 +344,7 @@ final class RecoveryWorkload {
                 record,
                 at,
                 seconds(at) > incident.recoveredAt
-                    ? staysCancelled(cancelled, writtenInTime, knowsResults)
-                        && (knowsResults || !wasDeliveredOnDamagedTable(record))
+                    ? staysCancelled(record, cancelled, writtenInTime, knowsResults)
                     : reportedInTime.orElse(false) && isResultReliable(record))
                 .stream())
         .findFirst();
@@ -360,7 +359,11 @@ final class RecoveryWorkload {
   }
 
   /** Only its marker and its event show that a late request has succeeded during a wait. */
-  private boolean staysCancelled(boolean cancelled, boolean writtenInTime, boolean knowsResults) {
+  private boolean staysCancelled(
+      TrackedRecord record, boolean cancelled, boolean writtenInTime, boolean knowsResults) {
+    if (!knowsResults && wasDeliveredOnDamagedTable(record)) {
+      return false;
+    }
     boolean keepsMarker = !incident.damagesTable() && incident.copy != Incident.Copy.IN_PLACE;
     return cancelled && (writtenInTime || knowsResults || keepsMarker);
   }
