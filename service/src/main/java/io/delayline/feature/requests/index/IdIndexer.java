@@ -51,9 +51,6 @@ public final class IdIndexer {
   /** They share this deadline, so under overload neither kind takes the calls of the other. */
   private static final Duration USUAL_WAIT = Duration.ofSeconds(20);
 
-  /** Lets the bystanders of a bulk overtake even the requests that have waited for minutes. */
-  private static final Duration HEAD_START = Duration.ofMinutes(5);
-
   private static final Duration SHORTEST_WAIT = Duration.ofSeconds(1);
   private static final Instant NO_DEADLINE = Instant.MAX;
 
@@ -122,7 +119,7 @@ public final class IdIndexer {
   private final Counter indexed;
   private final UnansweredRequests unanswered;
   private final UnwrittenEntries unwritten = new UnwrittenEntries();
-  private final TargetShares shares = new TargetShares();
+  private final TargetLoads loads = new TargetLoads();
   private final AtomicInteger backlog = new AtomicInteger();
 
   /** A key is present while one of its batches is scheduled or running. */
@@ -224,8 +221,8 @@ public final class IdIndexer {
   }
 
   /**
-   * Like {@link #submit}, for an urgent record that has waited elsewhere. It keeps its place in the
-   * order of reading, and does not count towards {@link #isFull}.
+   * Like {@link #submit}, for an urgent record that has waited elsewhere. It keeps its place among
+   * the records of its target, and does not count towards {@link #isFull}.
    */
   public void submitReadAt(
       Instant readAt,
@@ -233,21 +230,24 @@ public final class IdIndexer {
       BooleanSupplier mayStart,
       Consumer<SendOutcome> onResult) {
     String target = operation.entry().key().topic();
-    shares.add(target);
+    Duration age = Duration.between(readAt, wall.instant());
+    loads.add(target, age);
     enqueue(
         new IndexAttempt(
             operation,
-            deadline(operation.entry(), readAt).minus(headStartOf(target)),
+            deadline(operation.entry(), readAt).plus(shiftOf(target)),
             mayStart,
             outcome -> {
-              shares.remove(target);
+              loads.remove(target, age);
               onResult.accept(outcome);
             }));
   }
 
-  /** Returns how much earlier the deadlines of a target's calls to the index are at the moment. */
-  public Duration headStartOf(String target) {
-    return shares.isBystander(target) ? HEAD_START : Duration.ZERO;
+  /**
+   * Returns what to add to the deadline of a target's call to the index. See {@link TargetLoads}.
+   */
+  public Duration shiftOf(String target) {
+    return loads.shiftOf(target);
   }
 
   /**
@@ -258,7 +258,10 @@ public final class IdIndexer {
     AttemptQueue queue = queues.get(IdInPartition.of(request));
     return queue != null
         && queue.scheduled != null
-        && !queue.scheduled.deadline().isAfter(deadline(request, readAt))
+        && !queue
+            .scheduled
+            .deadline()
+            .isAfter(deadline(request, readAt).plus(shiftOf(request.key().topic())))
         && queue.waiting.size() == 1
         && queue.waiting.getFirst().operation().entry().kind() == IndexEntry.EntryKind.MESSAGE;
   }

@@ -173,7 +173,7 @@ final class RequestStep implements IntakeStep {
         .orElseThrow()
         .write(
             first,
-            steps.indexer().headStartOf(first.target().topic()),
+            steps.indexer().shiftOf(first.target().topic()),
             record::tryBegin,
             outcome -> {
               if (outcome instanceof SendOutcome.Acknowledged) {

@@ -28,17 +28,17 @@ public record DefinitionWriter(SeriesStore store, BoundedExecutor executor, Inst
   /**
    * Stores a definition whose index operation is complete, without blocking.
    *
-   * @param headStart lets the write overtake the bulk of another target
+   * @param shift is added to the write's deadline, as it is to the other deadlines of its target
    * @param mayStart is asked when the write's turn has come; if it refuses, the write fails
    */
   public void write(
       DelayedMessage first,
-      Duration headStart,
+      Duration shift,
       BooleanSupplier mayStart,
       Consumer<SendOutcome> onResult) {
     Instant now = wall.instant();
     Instant deadline = Collections.min(List.of(first.due(), now.plus(MAX_WAIT)));
-    var calls = executor.dueAt(deadline.minus(headStart), now);
+    var calls = executor.dueAt(deadline.plus(shift), now);
     var once = new OnceOnlyCallback(onResult);
     once.runGuarded(
         () -> calls.execute(() -> once.runGuarded(() -> once.accept(tryWrite(first, mayStart)))));

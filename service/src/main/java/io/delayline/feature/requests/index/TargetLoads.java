@@ -1,0 +1,59 @@
+package io.delayline.feature.requests.index;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/**
+ * The urgent operations of each target that the indexer has not finished. They decide how a
+ * target's deadlines are shifted, so that its bulk delays no other target. Thread-safe.
+ */
+final class TargetLoads {
+  /** The indexer finishes fewer operations than this within a second, in any order. */
+  private static final int CROWDED = 200;
+
+  /** Puts a bystander ahead of every operation of a bulk. */
+  private static final Duration HEAD_START = Duration.ofMinutes(5);
+
+  private static final class Load {
+    final NavigableMap<Duration, Integer> countsByAge = new TreeMap<>();
+    int count;
+  }
+
+  private final Map<String, Load> loads = new HashMap<>();
+  private int total;
+
+  /**
+   * @param age how long the record has waited outside the indexer
+   */
+  synchronized void add(String target, Duration age) {
+    Load load = loads.computeIfAbsent(target, _ -> new Load());
+    load.countsByAge.merge(age, 1, Integer::sum);
+    load.count++;
+    total++;
+  }
+
+  synchronized void remove(String target, Duration age) {
+    Load load = Objects.requireNonNull(loads.get(target));
+    load.countsByAge.computeIfPresent(age, (_, count) -> count == 1 ? null : count - 1);
+    total--;
+    if (--load.count == 0) {
+      loads.remove(target);
+    }
+  }
+
+  /**
+   * Returns what to add to a target's deadlines. They are later by the age of its backlog, which
+   * keeps their order. The old deadlines of a bulk would otherwise go first until the bulk ends. In
+   * a crowded indexer, they are earlier for a target with under half of an equal share.
+   */
+  synchronized Duration shiftOf(String target) {
+    Load load = loads.get(target);
+    Duration age = load == null ? Duration.ZERO : load.countsByAge.lastKey();
+    long count = load == null ? 0 : load.count;
+    return total >= CROWDED && 2 * count * loads.size() < total ? age.minus(HEAD_START) : age;
+  }
+}
