@@ -25,6 +25,8 @@ public final class WaitProblems {
   private WaitProblems() {}
 
   /**
+   * Describes a wait for cancels.
+   *
    * @param punctual the targets that do not wait
    * @param cause whole sentences
    */
