@@ -92,19 +92,8 @@ public final class RandomFaultInjector {
         new SourcePartition(
             SimEnvironment.DELAY_TOPIC, random.nextInt(settings.config().partitions()));
     descriptions.add("open transaction in %s".formatted(partition));
-    during(
-        from,
-        to,
-        () -> env.topics().openTransaction(partition),
-        () -> env.topics().unblock(partition));
+    env.stalls().transaction(List.of(partition), from, to);
     disrupt(Cause.BROKER_OUTAGE, from, to);
-    noteIfStuck(partition, to - from);
-  }
-
-  private void noteIfStuck(SourcePartition partition, double seconds) {
-    if (seconds + Guarantees.FAILOVER >= Guarantees.STUCK_AFTER) {
-      env.stuckPartitions().add(partition);
-    }
   }
 
   /** Like {@link #injectFrom}, with a given end of the first fault. */
@@ -248,10 +237,9 @@ public final class RandomFaultInjector {
     RemoteService service = operations.iterator().next().service();
     describe("%s of %.1f of %s", mode, share, operations.size() == 1 ? operations : service);
     env.faults().add(from, to, operations, mode, share);
-    if (operations.equals(Set.of(RemoteOperation.POLL)) && mode != CallFault.THROTTLE) {
-      // Polls that return nothing leave the partitions with new records stuck, beside the idle
-      // ones.
-      env.topics().partitions().forEach(partition -> noteIfStuck(partition, to - from));
+    boolean isLost = mode == CallFault.LOST_REQUEST || mode == CallFault.LOST_RESPONSE;
+    if (operations.equals(Set.of(RemoteOperation.POLL)) && isLost && share == 1) {
+      env.stalls().noteLostPolls(from, to);
     }
     disrupt(Cause.outageOf(service), from, to);
   }

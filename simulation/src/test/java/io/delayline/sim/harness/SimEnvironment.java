@@ -26,6 +26,7 @@ import io.delayline.sim.harness.fault.CallFaultSchedule;
 import io.delayline.sim.harness.fault.CallHooks;
 import io.delayline.sim.harness.fault.Disruption;
 import io.delayline.sim.harness.fault.ServiceBehavior;
+import io.delayline.sim.harness.fault.StallSchedule;
 import io.delayline.sim.harness.fault.TargetFaultSchedule;
 import io.delayline.sim.harness.oracle.CancelResultChecker;
 import io.delayline.sim.harness.oracle.DeadLetterOracle;
@@ -81,7 +82,7 @@ public final class SimEnvironment {
   private final DeadLetterOracle deadLetters = new DeadLetterOracle(this);
   private final WrittenRequests requests = new WrittenRequests();
   private final List<Disruption> disruptions = new ArrayList<>();
-  private final Set<SourcePartition> stuckPartitions = new HashSet<>();
+  private final StallSchedule stalls = new StallSchedule(this);
   private final SimFleet fleet;
   private final int partitions;
   private final Map<RecordOrigin, Integer> numbers = new HashMap<>();
@@ -151,6 +152,10 @@ public final class SimEnvironment {
 
   public FakeDelayTopics topics() {
     return topics;
+  }
+
+  public int partitionsPerTopic() {
+    return partitions;
   }
 
   public FakeDelayQueue queue() {
@@ -227,9 +232,8 @@ public final class SimEnvironment {
     return disruptions;
   }
 
-  /** The partitions that a fault has blocked for so long that their cancels may fail. */
-  public Set<SourcePartition> stuckPartitions() {
-    return stuckPartitions;
+  public StallSchedule stalls() {
+    return stalls;
   }
 
   public boolean isDisrupted(Disruption.Cause cause, double from, double to) {

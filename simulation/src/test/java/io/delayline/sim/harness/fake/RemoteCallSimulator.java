@@ -105,7 +105,7 @@ public final class RemoteCallSimulator {
   public <T> SimCallResult<T> tryCall(RemoteOperation operation, Supplier<T> effect) {
     EventScheduler scheduler = env.scheduler();
     beforeRequest(operation);
-    CallPlan plan = env.faults().draw(operation);
+    CallPlan plan = env.faults().draw(operation, process.name());
     PendingResponse<T> call = new PendingResponse<>();
     long begun = monitor.begin();
     long sent = scheduler.now();
@@ -330,7 +330,7 @@ public final class RemoteCallSimulator {
       Supplier<T> take,
       T empty) {
     EventScheduler scheduler = env.scheduler();
-    CallPlan plan = env.faults().draw(operation);
+    CallPlan plan = env.faults().draw(operation, process.name());
     PendingResponse<T> call = new PendingResponse<>();
     long begun = monitor.begin();
     long sent = scheduler.now();

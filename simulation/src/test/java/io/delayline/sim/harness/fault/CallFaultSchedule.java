@@ -4,7 +4,9 @@ import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.engine.EventScheduler;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -64,6 +66,7 @@ public final class CallFaultSchedule {
   private final Set<RemoteOperation> throttleNext = EnumSet.noneOf(RemoteOperation.class);
   private final List<CallFaultWindow> calls = new ArrayList<>();
   private final List<CallFaultWindow> entries = new ArrayList<>();
+  private final Map<String, List<CallFaultWindow>> byReplica = new HashMap<>();
   private double tailFactor = TAIL_FACTOR;
   private int awsMillis;
   private long serviceNanos;
@@ -79,6 +82,14 @@ public final class CallFaultSchedule {
   public void add(
       double from, double to, Set<RemoteOperation> operations, CallFault mode, double p) {
     calls.add(window(from, to, operations, mode, p));
+  }
+
+  /** Like {@link #add}, for every call that one replica makes. It is not among the outages. */
+  public void addForReplica(
+      String name, double from, double to, Set<RemoteOperation> operations, CallFault mode) {
+    byReplica
+        .computeIfAbsent(name, _ -> new ArrayList<>())
+        .add(window(from, to, operations, mode, 1));
   }
 
   /** Between two times single entries of batch calls are refused with probability {@code p}. */
@@ -109,6 +120,15 @@ public final class CallFaultSchedule {
 
   public boolean isThrottlePending() {
     return !throttleNext.isEmpty();
+  }
+
+  public CallPlan draw(RemoteOperation operation, String replica) {
+    for (CallFaultWindow window : byReplica.getOrDefault(replica, List.of())) {
+      if (isOpen(window, operation)) {
+        return new CallPlan(window.mode(), nanos(window.mode(), operation));
+      }
+    }
+    return draw(operation);
   }
 
   public CallPlan draw(RemoteOperation operation) {

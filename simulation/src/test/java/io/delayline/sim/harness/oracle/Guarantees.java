@@ -52,6 +52,15 @@ public final class Guarantees {
   /** The cancels of a partition that is stuck for this long may fail. */
   public static final double STUCK_AFTER = 50;
 
+  /** The same behind an open transaction. A new replica counts this time afresh. */
+  public static final double STUCK_BEHIND_A_TRANSACTION = 16 * 60;
+
+  /** The lateness of a message that can be cancelled while intake lags for another target. */
+  public static final double BESIDE_A_BULK = 5;
+
+  /** The lateness while DynamoDB refuses one replica, and answers the others. */
+  public static final double REPLICA_WITHOUT_TABLE = 60;
+
   /** The lateness of a message that can be cancelled while intake works through long delays. */
   public static final double BESIDE_A_BACKFILL = 20;
 

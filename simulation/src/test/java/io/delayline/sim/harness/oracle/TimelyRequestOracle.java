@@ -28,7 +28,8 @@ public record TimelyRequestOracle(SimEnvironment env, Map<TrackedRecord, Tracked
             .map(event -> event.properties().get(LifecycleEvent.REQUEST))
             .collect(Collectors.toSet());
     requests.forEach((message, request) -> {
-      if (message.delivered() && isTimely(request, message, message.due)) {
+      if (message.delivered()
+          && mustPrevent(request, message, message.due, message.firstDeliveredAt())) {
         violations.add("timely request failed: %s for %s".formatted(request, message));
       }
       if (follows(request, message) && notFound.contains(request.origin().toString())) {
@@ -46,16 +47,19 @@ public record TimelyRequestOracle(SimEnvironment env, Map<TrackedRecord, Tracked
           && later.tracked.target.equals(definition.tracked.target)
           && later.tracked.created.isAfter(definition.tracked.created)
           && definition.outputs.stream()
-              .anyMatch(output -> isTimely(later.tracked, definition.tracked, output.due()))) {
+              .anyMatch(output ->
+                  mustPrevent(later.tracked, definition.tracked, output.due(), output.at()))) {
         violations.add("timely stop failed: %s for %s".formatted(later, definition));
       }
     }
   }
 
-  private boolean isTimely(TrackedRecord request, TrackedRecord message, Instant due) {
+  private boolean mustPrevent(
+      TrackedRecord request, TrackedRecord message, Instant due, Instant deliveredAt) {
+    var stuck = new StuckPartitions(env);
     return seconds(request.written) <= seconds(due) - Guarantees.TIMELY_REQUEST
-        && !env.stuckPartitions().contains(request.partition)
-        && !env.stuckPartitions().contains(message.partition);
+        && !stuck.excuses(request, seconds(due), seconds(deliveredAt))
+        && !stuck.excuses(message, seconds(due), seconds(deliveredAt));
   }
 
   private static boolean follows(TrackedRecord request, TrackedRecord message) {

@@ -65,7 +65,7 @@ public final class CancelGenerator {
   private void cancel(SimLedger.TrackedRecord entry, double at, boolean replaces) {
     Instant due = replaces ? SimEnvironment.instant(Math.max(at + 2, between(at, end))) : entry.due;
     boolean itself = replaces && due.equals(entry.due);
-    int partitions = env.topics().partitions().size();
+    int partitions = env.partitionsPerTopic();
     SourcePartition partition =
         new SourcePartition(SimEnvironment.DELAY_TOPIC, random.nextInt(partitions));
     write(env, partition, at, itself ? due.plusMillis(1) : due, new CancelIntent(entry, replaces));
@@ -99,7 +99,7 @@ public final class CancelGenerator {
    */
   public static Map<SimLedger.TrackedRecord, SimLedger.TrackedRecord> writeGroup(
       SimEnvironment env, Random random, double at, DoubleSupplier timeLeft) {
-    int partitions = env.topics().partitions().size();
+    int partitions = env.partitionsPerTopic();
     var partition = new SourcePartition(SimEnvironment.DELAY_TOPIC, random.nextInt(partitions));
     Map<SimLedger.TrackedRecord, SimLedger.TrackedRecord> requests = new LinkedHashMap<>();
     for (int i = random.nextInt(5, 10); i > 0; i--) {

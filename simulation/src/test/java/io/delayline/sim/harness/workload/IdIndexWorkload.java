@@ -37,6 +37,7 @@ public final class IdIndexWorkload {
 
   private final SimEnvironment env;
   private final String delayTopic;
+  private final String target;
   private final List<IdRecord> records = new ArrayList<>();
 
   public IdIndexWorkload(SimEnvironment env) {
@@ -44,8 +45,13 @@ public final class IdIndexWorkload {
   }
 
   public IdIndexWorkload(SimEnvironment env, String delayTopic) {
+    this(env, delayTopic, "t0");
+  }
+
+  public IdIndexWorkload(SimEnvironment env, String delayTopic, String target) {
     this.env = env;
     this.delayTopic = delayTopic;
+    this.target = target;
   }
 
   public List<IdRecord> records() {
@@ -148,7 +154,7 @@ public final class IdIndexWorkload {
     Instant created = SimEnvironment.instant(at.created());
     TrackedRecord record =
         env.ledger()
-            .register(partition, created, created.plusMillis(Math.round(delay * 1000)), "t0");
+            .register(partition, created, created.plusMillis(Math.round(delay * 1000)), target);
     List<Header> headers = new ArrayList<>(more);
     headers.add(Header.of(HeaderNames.TOPIC, record.target));
     env.at(

@@ -86,7 +86,7 @@ public final class RetryingConsumer implements SimLedger.OutputListener {
     SourcePartition partition =
         new SourcePartition(
             SimEnvironment.DELAY_TOPIC,
-            env.scheduler().random().nextInt(env.topics().partitions().size()));
+            env.scheduler().random().nextInt(env.partitionsPerTopic()));
     Instant created = SimEnvironment.instant(env.now() + FAILS_AFTER);
     boolean last = order.retries == POLICY.steps().size();
     SimLedger.TrackedRecord entry =

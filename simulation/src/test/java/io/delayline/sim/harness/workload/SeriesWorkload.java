@@ -143,9 +143,15 @@ public final class SeriesWorkload {
   private final Map<String, Request> definitions = new HashMap<>();
   private final List<LifecycleEvent> events = new ArrayList<>();
   private final Set<String> cancelled = new HashSet<>();
+  private final Map<String, String> delayTopics = new HashMap<>();
 
   public SeriesWorkload(SimEnvironment env) {
     this.env = env;
+  }
+
+  /** Writes the requests for a target to another delay topic than the usual one. */
+  public void useDelayTopic(String target, String delayTopic) {
+    delayTopics.put(target, delayTopic);
   }
 
   public Request define(String id, String target, Placement at, Timetable times, Header... more) {
@@ -191,7 +197,8 @@ public final class SeriesWorkload {
   private Request plan(
       String id, String target, Placement at, @Nullable Timetable times, List<Header> more) {
     Instant created = SimEnvironment.instant(at.created());
-    var partition = new SourcePartition(SimEnvironment.DELAY_TOPIC, at.partition());
+    String delayTopic = delayTopics.getOrDefault(target, SimEnvironment.DELAY_TOPIC);
+    var partition = new SourcePartition(delayTopic, at.partition());
     TrackedRecord tracked = env.ledger().register(partition, created, created, target);
     tracked.cancelsById = true; // The ledger expects no delivery of the record itself.
     env.catalog().keepSmall(tracked.number);

@@ -38,7 +38,7 @@ public final class ShopLoad {
   public ShopLoad(Scenario scenario) {
     this.env = scenario.env();
     this.ids = new IdIndexWorkload(env);
-    this.partitions = env.topics().partitions().size();
+    this.partitions = env.partitionsPerTopic();
     scenario.skipFirstPromotion();
   }
 

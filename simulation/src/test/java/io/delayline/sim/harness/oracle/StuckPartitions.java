@@ -1,0 +1,95 @@
+package io.delayline.sim.harness.oracle;
+
+import static io.delayline.sim.harness.SimEnvironment.seconds;
+
+import io.delayline.relay.intake.SourcePartition;
+import io.delayline.sim.harness.SimEnvironment;
+import io.delayline.sim.harness.fault.Disruption;
+import io.delayline.sim.harness.fault.PartitionStall;
+import io.delayline.sim.harness.fault.PartitionStall.Kind;
+import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * The exception of docs/cancellation.md: replicas stop waiting for a partition that is stuck while
+ * at least half of the partitions are read. All times are in seconds.
+ */
+record StuckPartitions(SimEnvironment env) {
+
+  /** A partition still counts as read for this long after it has stopped. */
+  private static final double UNNOTICED = 10;
+
+  /**
+   * Returns whether a message may have been delivered without a wait for the record, which is that
+   * message or its request.
+   */
+  boolean excuses(TrackedRecord record, double due, double deliveredAt) {
+    return env.stalls().all().stream()
+        .filter(stall -> hides(stall, record))
+        .anyMatch(stall -> {
+          double stuckAt = stuckAt(stall, record.partition);
+          double noticedEnd = stall.to() + Guarantees.FAILOVER;
+          return stuckAt <= Math.min(deliveredAt, noticedEnd)
+              && due <= noticedEnd + Guarantees.TIMELY_REQUEST
+              && isHalfRead(stall, stuckAt);
+        });
+  }
+
+  /** Returns whether the stall can keep the replicas from reading the record. */
+  boolean hides(PartitionStall stall, TrackedRecord record) {
+    double written = seconds(record.written);
+    if (!stall.partitions().contains(record.partition) || written > stall.to() + 1e-3) {
+      return false;
+    }
+    // The records before a transaction stay readable, also for the partition's next owner.
+    return stall.kind() == Kind.OPEN_TRANSACTION
+        ? written >= stall.from() - 1e-3
+        : committedBy(written, stall) >= stall.from();
+  }
+
+  /** Until its offset is committed, a record may have to be read again. */
+  private double committedBy(double written, PartitionStall stall) {
+    List<Disruption> earlier =
+        env.disruptions().stream().filter(each -> each.from() < stall.from()).toList();
+    return new FailureTable(earlier).deadline(written, Guarantees.ON_TIME, _ -> true, false);
+  }
+
+  /** A partition can already have stood still for a failover when the stall begins. */
+  private double stuckAt(PartitionStall stall, SourcePartition partition) {
+    return switch (stall.kind()) {
+      case OPEN_TRANSACTION -> stall.from() + Guarantees.STUCK_BEHIND_A_TRANSACTION;
+      case OFFLINE -> stall.from() + Guarantees.STUCK_AFTER - failoverBefore(stall);
+      case LOST_POLLS ->
+          Math.max(
+                  firstWrite(partition, record -> hides(stall, record)),
+                  stall.from() - failoverBefore(stall))
+              + Guarantees.STUCK_AFTER;
+    };
+  }
+
+  private double failoverBefore(PartitionStall stall) {
+    return env.isDisrupted(Disruption.Cause.CRASH, stall.from() - Guarantees.FAILOVER, stall.from())
+        ? Guarantees.FAILOVER
+        : Guarantees.ON_TIME;
+  }
+
+  private boolean isHalfRead(PartitionStall stall, double time) {
+    long unread =
+        stall.partitions().stream()
+            .filter(partition ->
+                stall.kind() != Kind.LOST_POLLS
+                    || firstWrite(partition, record -> seconds(record.written) > stall.from())
+                        < time - UNNOTICED - Guarantees.FAILOVER)
+            .count();
+    return 2 * unread <= env.topics().partitions().size();
+  }
+
+  private double firstWrite(SourcePartition partition, Predicate<TrackedRecord> counts) {
+    return env.ledger().entries().stream()
+        .filter(record -> record.partition.equals(partition) && counts.test(record))
+        .mapToDouble(record -> seconds(record.written))
+        .min()
+        .orElse(Double.POSITIVE_INFINITY);
+  }
+}
