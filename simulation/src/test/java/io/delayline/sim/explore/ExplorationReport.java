@@ -21,6 +21,7 @@ final class ExplorationReport {
 
   private static final class Tally {
     final List<TestMethod> notRun = new ArrayList<>();
+    final Map<String, Integer> observations = new TreeMap<>();
     Duration time = Duration.ZERO;
     int runs;
     int failures;
@@ -49,6 +50,10 @@ final class ExplorationReport {
       tally.runs++;
       tally.failures += result.failed() ? 1 : 0;
       tally.seeded |= result.seeded();
+      result
+          .observations()
+          .forEach((statement, holds) ->
+              tally.observations.merge(statement, holds ? 1 : 0, Integer::sum));
     }
     if (result.failed()) {
       failures.add(new Failure(run, result.failure()));
@@ -73,6 +78,14 @@ final class ExplorationReport {
     out.println(ROW.formatted("Family", "Runs", "Failures", "Seconds", "").stripTrailing());
     families.forEach(this::printRow);
     printRow("Total", total);
+    families.forEach(this::printObservations);
+  }
+
+  private void printObservations(String family, Tally tally) {
+    tally.observations.forEach((statement, runs) ->
+        out.printf(
+            "%n%s: in %d of %d runs (%d %%), %s.%n",
+            family, runs, tally.runs, 100 * runs / tally.runs, statement));
   }
 
   synchronized void printVerdict() {

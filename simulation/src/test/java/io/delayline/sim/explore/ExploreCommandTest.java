@@ -8,8 +8,10 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +32,8 @@ class ExploreCommandTest {
     }
 
     @Test
-    void takesNoSeed() {
+    void takesNoSeed(TestReporter reporter) {
+      reporter.publishEntry(Map.of("a replica crashed", "true", "a target waited", "false"));
       LoggerFactory.getLogger(Sample.class).error("a replica's log");
     }
 
@@ -80,6 +83,15 @@ class ExploreCommandTest {
 
     assertThat(outcome.output()).contains("takes no seed").doesNotContain("a replica's log");
     assertThat(outcome.exitCode()).isZero();
+  }
+
+  @Test
+  void reportsInWhatShareOfTheRunsAnObservationHeld() {
+    Outcome outcome = explore("--seed 1 -Dsample=on Sample#takesNoSeed Sample#fails");
+
+    assertThat(outcome.output())
+        .contains("Sample: in 1 of 2 runs (50 %), a replica crashed.")
+        .contains("Sample: in 0 of 2 runs (0 %), a target waited.");
   }
 
   @Test

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class TimeSharingScheduleTest {
@@ -44,7 +45,7 @@ class TimeSharingScheduleTest {
       now += Duration.ofSeconds(method.equals(SLOW) ? 10 : 1).toNanos();
       schedule.finished(
           next.get(),
-          new WorkerResult(WorkerResult.Status.PASSED, !method.equals(UNSEEDED), "", ""));
+          new WorkerResult(WorkerResult.Status.PASSED, !method.equals(UNSEEDED), "", Map.of(), ""));
     }
     return runs;
   }

@@ -58,18 +58,25 @@ final class WorkerMain {
     System.setProperty(Seeds.PROPERTY, Long.toString(run.seed()));
     long requests = Seeds.requests();
     var listener = new SummaryGeneratingListener();
+    var observer = new ObservationListener();
     launcher.execute(
         LauncherDiscoveryRequestBuilder.request()
             .selectors(DiscoverySelectors.selectUniqueId(run.method().id()))
             .build(),
-        listener);
+        listener,
+        observer);
     TestExecutionSummary summary = listener.getSummary();
     String failure =
         summary.getFailures().stream()
             .limit(MAX_FAILURES)
             .map(WorkerMain::describe)
             .collect(Collectors.joining("\n"));
-    return new WorkerResult(status(summary), Seeds.requests() > requests, failure, takeProbes());
+    return new WorkerResult(
+        status(summary),
+        Seeds.requests() > requests,
+        failure,
+        observer.observations(),
+        takeProbes());
   }
 
   private static WorkerResult.Status status(TestExecutionSummary summary) {

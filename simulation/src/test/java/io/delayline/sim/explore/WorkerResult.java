@@ -1,13 +1,21 @@
 package io.delayline.sim.explore;
 
+import java.util.Map;
+
 /**
  * The result of a {@link SeededRun}.
  *
  * @param seeded whether another seed may give another result
  * @param failure what went wrong, or empty
+ * @param observations what the test has reported as true or false of this run
  * @param probes JaCoCo's execution data in Base64, or empty
  */
-record WorkerResult(Status status, boolean seeded, String failure, String probes) {
+record WorkerResult(
+    Status status,
+    boolean seeded,
+    String failure,
+    Map<String, Boolean> observations,
+    String probes) {
   enum Status {
     PASSED,
     FAILED,
@@ -16,7 +24,7 @@ record WorkerResult(Status status, boolean seeded, String failure, String probes
   }
 
   static WorkerResult ofLostWorker(String failure) {
-    return new WorkerResult(Status.FAILED, true, failure, "");
+    return new WorkerResult(Status.FAILED, true, failure, Map.of(), "");
   }
 
   boolean failed() {
