@@ -91,9 +91,9 @@ public final class RandomFaultInjector {
     var partition =
         new SourcePartition(
             SimEnvironment.DELAY_TOPIC, random.nextInt(settings.config().partitions()));
-    descriptions.add("open transaction in %s".formatted(partition));
+    descriptions.add("open transaction in %s from %.1f to %.1f".formatted(partition, from, to));
     env.stalls().transaction(List.of(partition), from, to);
-    disrupt(Cause.BROKER_OUTAGE, from, to);
+    end = Math.max(end, to);
   }
 
   /** Like {@link #injectFrom}, with a given end of the first fault. */

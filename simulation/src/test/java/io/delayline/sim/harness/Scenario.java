@@ -15,6 +15,7 @@ import io.delayline.sim.harness.fault.RemoteOperation;
 import io.delayline.sim.harness.oracle.DeliveryDeadlines;
 import io.delayline.sim.harness.oracle.Guarantees;
 import io.delayline.sim.harness.oracle.InvariantChecker;
+import io.delayline.sim.harness.oracle.PermittedTargets;
 import io.delayline.sim.harness.oracle.ScriptedBounds;
 import io.delayline.sim.harness.oracle.SimLedger;
 import java.time.Duration;
@@ -52,6 +53,7 @@ public final class Scenario {
             setup.partitions(),
             traced == null ? Set.of() : Set.of(traced),
             setup.variables().getOrDefault("TOPIC", SimEnvironment.DELAY_TOPIC).split(","));
+    env.permittedTargets(new PermittedTargets(setup.variables().getOrDefault("TOPIC_TARGETS", "")));
     this.allowedEarly =
         Math.min(setup.skews().stream().reduce(0.0, Math::max), Guarantees.CLOCK_SKEW);
     for (String target : List.of("t0", "t1", "t2")) {

@@ -8,6 +8,7 @@ import io.delayline.model.DeadLetter;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryTarget;
 import io.delayline.model.Header;
+import io.delayline.model.HeaderNames;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.RejectReason;
@@ -22,6 +23,7 @@ import io.delayline.sim.harness.engine.EventScheduler;
 import io.delayline.sim.harness.engine.SimProcess;
 import io.delayline.sim.harness.fake.LongPollWaiters;
 import io.delayline.sim.harness.fake.SimDynamoTable;
+import io.delayline.sim.harness.fault.BacklogSchedule;
 import io.delayline.sim.harness.fault.CallFaultSchedule;
 import io.delayline.sim.harness.fault.CallHooks;
 import io.delayline.sim.harness.fault.Disruption;
@@ -32,6 +34,7 @@ import io.delayline.sim.harness.oracle.CancelResultChecker;
 import io.delayline.sim.harness.oracle.DeadLetterOracle;
 import io.delayline.sim.harness.oracle.ForwardedSliceTracker;
 import io.delayline.sim.harness.oracle.LateWriteTracker;
+import io.delayline.sim.harness.oracle.PermittedTargets;
 import io.delayline.sim.harness.oracle.PurgeOracle;
 import io.delayline.sim.harness.oracle.SimLedger;
 import io.delayline.sim.harness.oracle.WrittenRequests;
@@ -61,6 +64,7 @@ public final class SimEnvironment {
   private final CallFaultSchedule faults;
   private final ServiceBehavior behavior;
   private final TargetFaultSchedule targetFaults;
+  private final BacklogSchedule backlogs;
   private final FakeDelayTopics topics;
   private final FakeDelayQueue queue;
   private final LongPollWaiters queuePolls;
@@ -88,6 +92,7 @@ public final class SimEnvironment {
   private final Map<RecordOrigin, Integer> numbers = new HashMap<>();
   private final Set<Safeguard> disabled = EnumSet.noneOf(Safeguard.class);
   private final Set<Integer> refused = new HashSet<>();
+  private PermittedTargets permittedTargets = new PermittedTargets("");
   private double redeliveryProbability;
   private boolean burstQueueHangs;
   private Consumer<DelayedMessage> occurrenceListener = _ -> {};
@@ -103,6 +108,7 @@ public final class SimEnvironment {
     this.faults = new CallFaultSchedule(scheduler);
     this.behavior = new ServiceBehavior(scheduler.random());
     this.targetFaults = new TargetFaultSchedule(scheduler);
+    this.backlogs = new BacklogSchedule(scheduler);
     this.topics = new FakeDelayTopics(partitions, delayTopics);
     this.queue = new FakeDelayQueue(scheduler::instant);
     this.queuePolls = new LongPollWaiters(scheduler);
@@ -230,6 +236,18 @@ public final class SimEnvironment {
   /** The changes of the fleet, and the faults that a {@code RandomFaultInjector} has drawn. */
   public List<Disruption> disruptions() {
     return disruptions;
+  }
+
+  public PermittedTargets permittedTargets() {
+    return permittedTargets;
+  }
+
+  void permittedTargets(PermittedTargets lists) {
+    permittedTargets = lists;
+  }
+
+  public BacklogSchedule backlogs() {
+    return backlogs;
   }
 
   public StallSchedule stalls() {
@@ -360,6 +378,7 @@ public final class SimEnvironment {
     numbers.put(record.origin(), entry.number);
     entry.offset = record.origin().offset();
     entry.written = instant(now());
+    entry.hasId = Header.lastText(headers, HeaderNames.ID).isPresent();
     requests.add(entry, headers);
     if (entry.number % 5 == 4) {
       topics.addOffsetGap(entry.partition); // the commit marker of a transactional sender

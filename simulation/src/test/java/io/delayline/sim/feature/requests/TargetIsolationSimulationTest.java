@@ -156,7 +156,7 @@ class TargetIsolationSimulationTest {
 
   /** A definition is deferred if its series starts in over 15 minutes. */
   @Test
-  void aDefinitionBehindABackfillDelaysNoOtherTarget() {
+  void aDefinitionBehindBillingsBackfillDelaysNoMessageOfTheShop() {
     Teams teams = besideABulk(BulkKind.BACKFILL, config(2));
     SeriesWorkload series = teams.s.env().series();
     TeamLoad owner = random.nextBoolean() ? teams.billing : teams.shop;
@@ -183,17 +183,20 @@ class TargetIsolationSimulationTest {
    * The timeouts become due before polling reaches them. Their old timestamps spare the run the
    * first 14 minutes of the backfill.
    */
-  @Test
-  void aLongTimeoutBehindABackfillDelaysNoOtherTarget() {
+  @ParameterizedTest
+  @ValueSource(strings = {"invoices", "orders"})
+  void aLongTimeoutBehindBillingsBackfillDelaysNoOtherMessageOfTheShop(String target) {
     Teams teams = besideABulk(BulkKind.BACKFILL, config(2));
+    var timeouts = new TeamLoad(teams.s, DELAY_TOPIC, target);
     double age = 880;
     for (int partition = 0; partition < teams.s.env().partitionsPerTopic(); partition++) {
-      teams.billing.message(new Placement(partition, START + 1 - age, age), 901);
+      timeouts.message(new Placement(partition, START + 1 - age, age), 901);
     }
 
     teams.runUntilCaughtUp(BULK_END + TIMEOUT);
 
-    teams.assertIsolated(Guarantees.BESIDE_A_BULK, "A timeout of 901 s behind a backfill");
+    teams.assertIsolated(Guarantees.BESIDE_A_BULK, "A timeout of 901 s for " + target);
+    assertThat(timeouts.kept()).allMatch(TrackedRecord::delivered);
   }
 
   @Test
@@ -225,7 +228,7 @@ class TargetIsolationSimulationTest {
     teams.assertIsolated(Guarantees.ON_TIME, "A hanging transaction");
   }
 
-  /** Two topics are over half of the partitions, so they never count as stuck. */
+  /** One topic is half of the partitions, and two are the majority. */
   @ParameterizedTest
   @ValueSource(strings = {BILLING_TOPIC, BILLING_TOPIC + ",dunning"})
   void deniedDelayTopicsDelayNoOtherTopic(String denied) {

@@ -190,6 +190,10 @@ public final class RemoteCallSimulator {
 
   /** Like {@link #call}, for a query that is charged for the size of its result. */
   <T> T read(RemoteOperation operation, String key, Supplier<T> effect, ToLongFunction<T> bytes) {
+    long delay = operation == RemoteOperation.READ_INDEX ? env.backlogs().lookupDelay(key) : 0;
+    if (delay > 0) {
+      waitUntil(env.scheduler().now() + delay, () -> {});
+    }
     PartitionThroughput.Capacity reads = env.table().throughput().reads();
     return limited(
         operation, reads, key, effect, found -> reads.consume(key, bytes.applyAsLong(found)));

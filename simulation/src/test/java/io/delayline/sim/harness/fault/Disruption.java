@@ -16,7 +16,9 @@ public record Disruption(Cause cause, double from, double to) {
     BUCKET_OUTAGE,
     QUEUE_OUTAGE,
     BROKER_OUTAGE,
-    TARGET_OUTAGE;
+    TARGET_OUTAGE,
+    /** Reaches only some partitions and targets, so the oracle derives it for each record. */
+    INTAKE_LAG;
 
     public static Cause outageOf(RemoteOperation.RemoteService service) {
       return switch (service) {

@@ -24,6 +24,7 @@ public final class DeliveryDeadlines {
   private final ScenarioConfig setup;
   private final Config config;
   private final FailureTable failures;
+  private final IntakeWaits waits;
   private final ToDoubleFunction<TrackedRecord> overload;
 
   /**
@@ -38,6 +39,7 @@ public final class DeliveryDeadlines {
     this.setup = setup;
     this.config = setup.scale().config(setup.variables());
     this.failures = new FailureTable(disruptions);
+    this.waits = new IntakeWaits(env);
     this.overload = overload;
   }
 
@@ -106,8 +108,15 @@ public final class DeliveryDeadlines {
         (lostCopy ? Guarantees.SWEEP : 0)
             + overload.applyAsDouble(record)
             + env.ledger().delayBySlowSend(record)
+            + waits.slowdown(record)
             + slowestClock();
-    return failures.deadline(
+    boolean waitsForRequests =
+        config.cancellation().waitsForIntake() && record.hasId && isCancellable(record);
+    FailureTable reaching =
+        failures
+            .with(waits.unread(record))
+            .with(waitsForRequests ? waits.waitsOf(record.target) : List.of());
+    return reaching.deadline(
             due,
             extra,
             disruption -> affects(disruption, record),
@@ -127,31 +136,48 @@ public final class DeliveryDeadlines {
     var dueAtOnce =
         new TrackedRecord(
             request.number, request.partition, request.written, request.written, request.target);
-    return failures.deadline(
-        seconds(request.written),
-        Math.max(overload.applyAsDouble(request), overload.applyAsDouble(dueAtOnce)),
-        disruption ->
-            hasTinyLimits()
-                || switch (disruption.cause()) {
-                  case BUCKET_OUTAGE, TARGET_OUTAGE -> false;
-                  case QUEUE_OUTAGE -> heavy || env.fleet().waitedForAStartDuring(disruption);
-                  case HANDOVER,
-                      CRASH,
-                      LOST_RESPONSE,
-                      SLOW_CALLS,
-                      NO_REPLICA,
-                      TABLE_OUTAGE,
-                      BROKER_OUTAGE ->
-                      true;
-                },
-        false);
+    return failures
+        .with(waits.unread(request))
+        .deadline(
+            seconds(request.written),
+            Math.max(overload.applyAsDouble(request), overload.applyAsDouble(dueAtOnce))
+                + waits.slowdown(dueAtOnce),
+            disruption ->
+                hasTinyLimits()
+                    || switch (disruption.cause()) {
+                      case BUCKET_OUTAGE, TARGET_OUTAGE -> false;
+                      case QUEUE_OUTAGE -> heavy || env.fleet().waitedForAStartDuring(disruption);
+                      case HANDOVER,
+                          CRASH,
+                          LOST_RESPONSE,
+                          SLOW_CALLS,
+                          NO_REPLICA,
+                          TABLE_OUTAGE,
+                          BROKER_OUTAGE,
+                          INTAKE_LAG ->
+                          true;
+                    },
+            false);
+  }
+
+  /** Like {@link #appliedBy(TrackedRecord, boolean)}, if the request also needs its message. */
+  public double appliedBy(TrackedRecord request, TrackedRecord message, boolean heavy) {
+    return Math.max(
+        appliedBy(request, heavy), waits.unread(message).isEmpty() ? 0 : appliedBy(message, heavy));
   }
 
   private boolean affects(Disruption disruption, TrackedRecord record) {
     boolean large = env.catalog().isLarge(record.number);
     return hasTinyLimits()
         || switch (disruption.cause()) {
-          case HANDOVER, CRASH, LOST_RESPONSE, NO_REPLICA, QUEUE_OUTAGE, BROKER_OUTAGE -> true;
+          case HANDOVER,
+              CRASH,
+              LOST_RESPONSE,
+              NO_REPLICA,
+              QUEUE_OUTAGE,
+              BROKER_OUTAGE,
+              INTAKE_LAG ->
+              true;
           case TARGET_OUTAGE -> env.targetFaults().hasFaults(record.target);
           case BUCKET_OUTAGE ->
               config.tier().bucket().isPresent() && (large || mayWaitInTheBucket(record));
@@ -192,11 +218,15 @@ public final class DeliveryDeadlines {
   }
 
   private boolean needsTableAtDelivery(TrackedRecord record) {
+    return isCancellable(record) || env.purges().covers(record);
+  }
+
+  private boolean isCancellable(TrackedRecord record) {
     double delay = seconds(Duration.between(record.created, record.due));
     boolean cancellable =
         config.cancellation().mode() != Config.CancelMode.OFF
             && (delay < 0 || delay + slowestClock() >= Guarantees.UNCANCELLABLE_DELAY);
-    return cancellable || env.requests().includes(record) || env.purges().covers(record);
+    return cancellable || env.requests().includes(record);
   }
 
   private boolean isParked(TrackedRecord record) {

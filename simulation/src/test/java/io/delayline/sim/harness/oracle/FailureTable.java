@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The lateness that the table of failures in docs/guarantees.md and docs/limits.md allows. All
@@ -16,6 +17,12 @@ record FailureTable(List<Disruption> disruptions) {
   FailureTable {
     disruptions =
         disruptions.stream().sorted(Comparator.comparingDouble(Disruption::from)).toList();
+  }
+
+  FailureTable with(List<Disruption> more) {
+    return more.isEmpty()
+        ? this
+        : new FailureTable(Stream.concat(disruptions.stream(), more.stream()).toList());
   }
 
   /** A failure counts only if it begins while the record may still be pending. */
@@ -58,7 +65,8 @@ record FailureTable(List<Disruption> disruptions) {
       case SLOW_CALLS -> disruption.to() + Guarantees.ON_TIME;
       case NO_REPLICA, TABLE_OUTAGE, QUEUE_OUTAGE ->
           disruption.to() + Guarantees.AFTER_OUTAGE + promotion;
-      case BUCKET_OUTAGE, BROKER_OUTAGE, TARGET_OUTAGE -> disruption.to() + Guarantees.AFTER_OUTAGE;
+      case BUCKET_OUTAGE, BROKER_OUTAGE, TARGET_OUTAGE, INTAKE_LAG ->
+          disruption.to() + Guarantees.AFTER_OUTAGE;
     };
   }
 
@@ -80,7 +88,8 @@ record FailureTable(List<Disruption> disruptions) {
                         Cause.TABLE_OUTAGE,
                         Cause.QUEUE_OUTAGE,
                         Cause.BROKER_OUTAGE,
-                        Cause.NO_REPLICA)
+                        Cause.NO_REPLICA,
+                        Cause.INTAKE_LAG)
                     .contains(outage.cause()))
             .mapToDouble(outage -> failure.to() - outage.from())
             .max()

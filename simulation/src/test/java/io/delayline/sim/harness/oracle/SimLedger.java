@@ -57,6 +57,7 @@ public final class SimLedger {
     public boolean wasInTheBucket;
     public boolean wasPromotedAgain;
     public boolean cancelsById;
+    public boolean hasId = true;
 
     /** It was read ahead, and its partition changed its owner before polling had passed it. */
     public boolean mayLoseNotFound;

@@ -59,13 +59,24 @@ record StuckPartitions(SimEnvironment env) {
   private double stuckAt(PartitionStall stall, SourcePartition partition) {
     return switch (stall.kind()) {
       case OPEN_TRANSACTION -> stall.from() + Guarantees.STUCK_BEHIND_A_TRANSACTION;
-      case OFFLINE -> stall.from() + Guarantees.STUCK_AFTER - failoverBefore(stall);
+      case OFFLINE ->
+          isDeniedWithAList(stall, partition.topic())
+              ? Double.POSITIVE_INFINITY
+              : stall.from() + Guarantees.STUCK_AFTER - failoverBefore(stall);
       case LOST_POLLS ->
           Math.max(
                   firstWrite(partition, record -> hides(stall, record)),
                   stall.from() - failoverBefore(stall))
               + Guarantees.STUCK_AFTER;
     };
+  }
+
+  /** Only the targets in its list wait for such a topic, so the replicas never give it up. */
+  private boolean isDeniedWithAList(PartitionStall stall, String topic) {
+    return env.permittedTargets().hasLists()
+        && env.topics().partitions().stream()
+            .filter(partition -> partition.topic().equals(topic))
+            .allMatch(stall.partitions()::contains);
   }
 
   private double failoverBefore(PartitionStall stall) {

@@ -67,7 +67,7 @@ public final class CancelGenerator {
     boolean itself = replaces && due.equals(entry.due);
     int partitions = env.partitionsPerTopic();
     SourcePartition partition =
-        new SourcePartition(SimEnvironment.DELAY_TOPIC, random.nextInt(partitions));
+        new SourcePartition(entry.partition.topic(), random.nextInt(partitions));
     write(env, partition, at, itself ? due.plusMillis(1) : due, new CancelIntent(entry, replaces));
   }
 

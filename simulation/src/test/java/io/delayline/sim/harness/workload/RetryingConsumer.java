@@ -85,8 +85,7 @@ public final class RetryingConsumer implements SimLedger.OutputListener {
   private void writeBack(RetriedOrder order, List<Header> received, Instant previousDue) {
     SourcePartition partition =
         new SourcePartition(
-            SimEnvironment.DELAY_TOPIC,
-            env.scheduler().random().nextInt(env.partitionsPerTopic()));
+            SimEnvironment.DELAY_TOPIC, env.scheduler().random().nextInt(env.partitionsPerTopic()));
     Instant created = SimEnvironment.instant(env.now() + FAILS_AFTER);
     boolean last = order.retries == POLICY.steps().size();
     SimLedger.TrackedRecord entry =
