@@ -51,6 +51,7 @@ record CombinedOracle(
     violations.addAll(late());
     violations.addAll(new TimelyRequestOracle(env, workload.cancelRequests()).violations());
     if (settings.has(Feature.ID_INDEX)) {
+      workload.teams().forEach(team -> violations.addAll(team.violationsOfResults()));
       var results = env.cancelResults().resultsById();
       violations.addAll(new IdIndexOracle(workload.idRecords(), results, Instant.MIN).violations());
       violations.addAll(
@@ -86,12 +87,15 @@ record CombinedOracle(
     List<String> violations = series.late(ofOccurrence);
     violations.addAll(series.skipped(ofOccurrence));
     violations.addAll(deadlines.late());
-    boolean heavy = settings.has(Feature.BULK_LOAD) || settings.has(Feature.HUGE_RECORDS);
+    boolean heavy =
+        settings.has(Feature.BULK_LOAD)
+            || settings.has(Feature.LAGGING_BULK)
+            || settings.has(Feature.HUGE_RECORDS);
     workload
         .cancelRequests()
         .forEach((message, request) -> {
           if (message.delivered()
-              && deadlines.appliedBy(request, heavy)
+              && deadlines.appliedBy(request, message, heavy)
                   < seconds(message.due) - CancelGenerator.WINDOW) {
             violations.add("not cancelled: %s by %s".formatted(message, request));
           }

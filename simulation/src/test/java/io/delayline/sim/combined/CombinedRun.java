@@ -50,9 +50,12 @@ public final class CombinedRun {
 
   private CombinedRun(long seed, boolean withFeatures) {
     this.seed = seed;
-    this.random = new Random(new SplittableRandom(seed).nextLong());
+    var seeds = new SplittableRandom(seed);
+    this.random = new Random(seeds.nextLong());
     this.settings =
-        withFeatures ? CombinedSettings.draw(random) : CombinedSettings.drawForRelayAlone(random);
+        withFeatures
+            ? CombinedSettings.draw(random).drawLaggingTeams(new Random(seeds.nextLong()))
+            : CombinedSettings.drawForRelayAlone(random);
     this.scenario = new Scenario(random.nextLong(), settings.config());
     this.env = scenario.env();
     env.faults().awsLatency(random.nextInt(10, 51));
@@ -71,6 +74,7 @@ public final class CombinedRun {
     if (random.nextInt(8) == 0) {
       faults.injectOpenTransaction(start);
     }
+    workload.addLaggingTeams();
     workload.continueBeyond(faults.end());
     workload.writeTimeouts(start, faults.end());
     if (withFeatures) {
@@ -79,11 +83,19 @@ public final class CombinedRun {
       env.fleet().omitFeatures();
     }
     if (settings.has(Feature.EXPIRING_ITEMS)) {
-      boolean sweeps = faults.kinds().contains(RandomFaultInjector.FaultKind.LOST_SUCCESSORS);
-      expireItems(
-          Duration.ofSeconds(
-              (long) (1.1 * (faults.end() - start) + 90 + (sweeps ? Guarantees.SWEEP : 0))));
+      expireItems(retention(start));
     }
+  }
+
+  private Duration retention(double faultsStart) {
+    double from = faultsStart;
+    double to = faults.end();
+    for (LaggingTeam team : workload.teams()) {
+      from = Math.min(from, team.lagStart());
+      to = Math.max(to, team.lagEnd());
+    }
+    boolean sweeps = faults.kinds().contains(RandomFaultInjector.FaultKind.LOST_SUCCESSORS);
+    return Duration.ofSeconds((long) (1.1 * (to - from) + 90 + (sweeps ? Guarantees.SWEEP : 0)));
   }
 
   /** Leaves out t0, whose records the consumer and the id index oracle expect to arrive. */
@@ -138,6 +150,11 @@ public final class CombinedRun {
         .isEmpty();
   }
 
+  /** Call it after the run. */
+  boolean hasIsolatedATarget() {
+    return workload.teams().stream().anyMatch(LaggingTeam::waitedWhileOthersWereDelivered);
+  }
+
   /** The number of violations of each kind, with the first as an example. */
   private static List<String> summary(List<String> violations) {
     Map<String, List<String>> byKind =
@@ -154,7 +171,7 @@ public final class CombinedRun {
 
   @Override
   public String toString() {
-    return "settings: %s%nbulk loads: %s%nfaults: %s%ndisruptions: %s%npurges: %s"
-        .formatted(settings, workload.bulk(), faults, env.disruptions(), purges);
+    return "settings: %s%nbulk loads: %s%nlagging: %s%nfaults: %s%ndisruptions: %s%npurges: %s"
+        .formatted(settings, workload.bulk(), workload.teams(), faults, env.disruptions(), purges);
   }
 }

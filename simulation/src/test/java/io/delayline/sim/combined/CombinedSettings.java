@@ -4,10 +4,12 @@ import static io.delayline.Fuzz.pick;
 
 import io.delayline.config.Config;
 import io.delayline.sim.harness.ScenarioConfig;
+import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.SimMarkerLimits;
 import io.delayline.sim.harness.SimTimeScale;
 import io.delayline.sim.harness.oracle.Guarantees;
 import io.delayline.sim.harness.workload.RetryingConsumer;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Random;
 import java.util.Set;
@@ -39,7 +41,11 @@ public record CombinedSettings(Set<Feature> features, int inFlightRecords, Scena
     /** Records of up to 1.5 MB, of which a few fill the smallest allowed memory. */
     HUGE_RECORDS(5),
     /** A few markers form a group, are skipped, or exceed the cache. */
-    CROWDED_MARKERS(40);
+    CROWDED_MARKERS(40),
+    /** A {@link LaggingTeam} has a delay topic of its own, whose partitions stall. */
+    OWN_DELAY_TOPIC(22),
+    /** A {@link LaggingTeam} writes a bulk with ids. Only half of the runs can draw this. */
+    LAGGING_BULK(12);
 
     private final int percent;
 
@@ -49,7 +55,43 @@ public record CombinedSettings(Set<Feature> features, int inFlightRecords, Scena
   }
 
   static CombinedSettings draw(Random random) {
-    return draw(random, EnumSet.allOf(Feature.class));
+    return draw(
+        random, EnumSet.complementOf(EnumSet.of(Feature.OWN_DELAY_TOPIC, Feature.LAGGING_BULK)));
+  }
+
+  /** Adds the lagging teams that the other features allow. */
+  CombinedSettings drawLaggingTeams(Random random) {
+    boolean hasRoomForABulk =
+        Collections.disjoint(
+            features, Set.of(Feature.BULK_LOAD, Feature.TINY_LIMITS, Feature.HUGE_RECORDS));
+    CombinedSettings settings = this;
+    if (has(Feature.CANCELLATION)) {
+      settings = settings.drawAlso(Feature.OWN_DELAY_TOPIC, random);
+    }
+    if (has(Feature.ID_INDEX) && hasRoomForABulk) {
+      settings = settings.drawAlso(Feature.LAGGING_BULK, random);
+    }
+    return settings;
+  }
+
+  private CombinedSettings drawAlso(Feature feature, Random random) {
+    if (random.nextInt(100) >= feature.percent) {
+      return this;
+    }
+    Set<Feature> more = EnumSet.copyOf(features);
+    more.add(feature);
+    return new CombinedSettings(more, inFlightRecords, enable(feature, config, random));
+  }
+
+  /** Without lists, all targets wait for the topic. With t1 in both lists, t1 does. */
+  private static ScenarioConfig addOwnDelayTopic(ScenarioConfig config, Random random) {
+    ScenarioConfig both =
+        config.with("TOPIC", SimEnvironment.DELAY_TOPIC + "," + LaggingTeam.OWN_TOPIC);
+    String own = pick(random, LaggingTeam.OWN_TARGET, "inv*", LaggingTeam.OWN_TARGET + ",t1");
+    String lists =
+        "%s=t*,re*,missing; %s=%s"
+            .formatted(SimEnvironment.DELAY_TOPIC, LaggingTeam.OWN_TOPIC, own);
+    return random.nextInt(10) == 0 ? both : both.with("TOPIC_TARGETS", lists);
   }
 
   /**
@@ -125,7 +167,9 @@ public record CombinedSettings(Set<Feature> features, int inFlightRecords, Scena
       case BURST_QUEUE -> config.with("BURST_QUEUE", "bursts");
       case TINY_LIMITS -> config.with("MAX_UNCOMMITTED", "100");
       case HUGE_RECORDS -> config.with("MAX_IN_FLIGHT_BYTES", "4194304");
+      case OWN_DELAY_TOPIC -> addOwnDelayTopic(config, random);
       case LARGE_RECORDS,
+          LAGGING_BULK,
           PRODUCER_CLOCKS,
           REPLICA_CLOCKS,
           EXPIRING_ITEMS,
@@ -161,6 +205,7 @@ public record CombinedSettings(Set<Feature> features, int inFlightRecords, Scena
                     "BUNDLE_BYTES",
                     "MAX_IN_FLIGHT_RECORDS",
                     "MAX_UNCOMMITTED",
+                    "TOPIC_TARGETS",
                     SimMarkerLimits.VARIABLE)
                 .map(name -> name + "=" + config.variables().get(name))
                 .toList());

@@ -2,6 +2,7 @@ package io.delayline.sim.combined;
 
 import io.delayline.sim.harness.engine.Seeds;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -36,7 +37,13 @@ class CombinedSimulationTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void keepsTheGuarantees(long seed) {
-    new CombinedRun(seed).assertKeepsTheGuarantees();
+  void keepsTheGuarantees(long seed, TestReporter reporter) {
+    var run = new CombinedRun(seed);
+
+    run.assertKeepsTheGuarantees();
+
+    reporter.publishEntry(
+        "one target waited while another was delivered",
+        Boolean.toString(run.hasIsolatedATarget()));
   }
 }

@@ -26,11 +26,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +73,15 @@ final class CombinedWorkload {
   private static final double TRAFFIC_END = 40;
 
   private static final double SERIES_END = 85;
+  private static final Set<RecordKind> BESIDE_A_LAG =
+      EnumSet.of(
+          RecordKind.HELD,
+          RecordKind.QUEUED,
+          RecordKind.CANCEL,
+          RecordKind.REPLACEMENT,
+          RecordKind.CANCEL_AT_ANY_TIME,
+          RecordKind.CANCEL_BY_ID,
+          RecordKind.REPLACEMENT_BY_ID);
   private static final List<Double> PRODUCER_SKEWS =
       List.of(0.0, 0.3, -0.3, 5.0, -5.0, 50.0, -7_200.0);
 
@@ -84,6 +95,8 @@ final class CombinedWorkload {
   private final RetryingConsumer consumer;
   private final BulkLoads bulk;
   private final Map<TrackedRecord, TrackedRecord> cancelRequests = new LinkedHashMap<>();
+  private final List<RecordKind> kinds;
+  private final List<LaggingTeam> teams = new ArrayList<>();
   private double end;
 
   CombinedWorkload(Scenario scenario, CombinedSettings settings, Random random) {
@@ -104,7 +117,7 @@ final class CombinedWorkload {
               new SourceLog(
                   SimEnvironment.DELAY_TOPIC, "log", false, settings.has(Feature.PRODUCER_CLOCKS)));
     }
-    List<RecordKind> kinds =
+    this.kinds =
         Arrays.stream(RecordKind.values())
             .filter(kind -> kind.needs == null || settings.has(kind.needs))
             .filter(kind -> kind == RecordKind.QUEUED || random.nextInt(4) > 0)
@@ -120,6 +133,21 @@ final class CombinedWorkload {
     end = Math.max(SERIES_END, scenario.lastDue());
     if (settings.has(Feature.BULK_LOAD)) {
       bulk.write(random);
+    }
+  }
+
+  /** Adds the lagging teams, and the other targets' traffic that must pass them. */
+  void addLaggingTeams() {
+    List<RecordKind> passing = kinds.stream().filter(BESIDE_A_LAG::contains).toList();
+    for (LaggingTeam team : LaggingTeam.draw(scenario, settings)) {
+      teams.add(team);
+      cancelRequests.putAll(team.requests());
+      end = Math.max(end, team.end());
+      for (double at = TRAFFIC_END;
+          at < team.lagEnd();
+          at += scenario.between(0, (team.lagEnd() - team.lagStart()) / 30)) {
+        write(passing.get(random.nextInt(passing.size())), at);
+      }
     }
   }
 
@@ -364,6 +392,10 @@ final class CombinedWorkload {
   /** Only a backfill and retries are due after this time. */
   double end() {
     return end;
+  }
+
+  List<LaggingTeam> teams() {
+    return teams;
   }
 
   BulkLoads bulk() {
