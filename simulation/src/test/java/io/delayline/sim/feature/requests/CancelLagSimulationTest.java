@@ -18,6 +18,7 @@ import io.delayline.sim.harness.oracle.InvariantChecker;
 import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
 import io.delayline.sim.harness.workload.IdIndexWorkload.Placement;
 import io.delayline.sim.harness.workload.ShopLoad;
+import io.delayline.sim.harness.workload.TeamLoad;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -93,15 +94,24 @@ class CancelLagSimulationTest {
     writeBackfill(s, shop, 50_000);
     shop.orders(5, 300, 1, 1_800, 120);
     List<TrackedRecord> probes = shop.probes(1, 1_500, 1_700);
-    shop.probes(1, 1_800, 2_100);
+    List<TrackedRecord> waiting = shop.probes(1, 1_800, 2_100);
+    var otherTeam = new TeamLoad(s, SimEnvironment.DELAY_TOPIC, "t1");
+    for (double at = 1_800; at < 2_100; at += 3) {
+      otherTeam.message(on(1, at), ShopLoad.PROBE_DELAY);
+    }
     s.at(1_000, () -> s.env().fleet().kill("a", 1));
 
     double lag = runUntilCaughtUp(s, 2_200) - START;
+    s.run(START + lag + Guarantees.AFTER_OUTAGE);
 
     System.out.printf(
         "After %.0f s of a backfill, messages with ids are %.1f s late.%n",
         lag, maxLateness(probes));
     assertThat(lag).isGreaterThan(2_400);
+    // Once the timeouts are due, their target waits for polling, and no other does.
+    assertThat(maxLateness(otherTeam.kept())).isLessThan(Guarantees.BESIDE_A_BACKFILL);
+    assertThat(maxLateness(waiting))
+        .isLessThan(START + lag + Guarantees.AFTER_OUTAGE - (1_800 + ShopLoad.PROBE_DELAY));
     assertThat(maxLateness(probes)).isLessThan(Guarantees.BESIDE_A_BACKFILL);
     assertThat(shop.violations()).isEmpty();
     assertThat(shop.requests.keySet()).allMatch(s.env().cancelResults()::isCancelled);

@@ -648,7 +648,7 @@ public class SeriesSimulationTest {
    * limits are the lowest that docs/limits.md allows for a backfill.
    */
   @Test
-  void aBackfillNeitherDelaysNorInterruptsASeries() {
+  void aBackfillDelaysNeitherASeriesNorItsReplacement() {
     Scenario s =
         exactScenario(
             ScenarioConfig.DEFAULT
@@ -661,20 +661,26 @@ public class SeriesSimulationTest {
     SeriesWorkload load = s.env().series();
     s.skipFirstPromotion();
     s.env().behavior().withoutPartiQl();
-    s.env().faults().awsCapacity(200); // Indexing the backfill takes 30 s.
-    s.stream("t1", 6_000, 3, 0, () -> 1_000);
+    s.env().faults().awsCapacity(200); // Indexing the backfill takes 70 s.
+    s.stream("t1", 14_000, 3, 0, () -> 1_000);
     Request stopped = load.define("stopped", "t0", on(0, 5), TENS);
-    load.stop("stopped", "t0", on(0, 12.01)); // behind the definition that waits
+    load.stop("stopped", "t0", on(0, 12.01)); // behind the deferred definition
+    Request running = load.define("running", "t0", on(0, 5), TENS);
     Request old = load.define("replaced", "t0", on(0, 5), TENS);
     load.define(
         "replaced", "t0", on(0, 12), every(10, 1_000), Header.of(HeaderNames.REPLACES, "any"));
 
     SimulationRunner.withoutLogs(() -> s.run(22));
 
-    assertThat(s.env().topics().committed(old.tracked.partition)).isLessThan(old.tracked.offset);
-    assertThat(old.delivered()).containsExactly(10.0, 20.0);
-    assertThat(stopped.delivered()).containsExactly(10.0);
     assertThat(new SeriesOracle(s.env()).late(ON_TIME)).isEmpty();
+
+    SimulationRunner.withoutLogs(() -> s.run(65)); // A wait would begin after 30 s.
+
+    assertThat(s.env().topics().committed(old.tracked.partition)).isLessThan(old.tracked.offset);
+    assertThat(old.delivered()).containsExactly(10.0);
+    assertThat(stopped.delivered()).containsExactly(10.0);
+    assertThat(running.delivered()).containsExactly(10.0, 20.0, 30.0, 40.0, 50.0, 60.0);
+    assertThat(new SeriesOracle(s.env()).late((_, _) -> Guarantees.BESIDE_A_BULK)).isEmpty();
   }
 
   @Test

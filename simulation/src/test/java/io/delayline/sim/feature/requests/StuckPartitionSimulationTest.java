@@ -33,7 +33,6 @@ class StuckPartitionSimulationTest {
   private static final double START = 20;
 
   enum Cause {
-    OPEN_TRANSACTION,
     OFFLINE,
     UNASSIGNED
   }
@@ -60,7 +59,6 @@ class StuckPartitionSimulationTest {
     FakeDelayTopics topics = s.env().topics();
     s.run(START);
     switch (cause) {
-      case OPEN_TRANSACTION -> topics.openTransaction(partition(2));
       case OFFLINE -> topics.takeOffline(partition(2));
       case UNASSIGNED -> topics.withhold(partition(2));
     }
@@ -79,6 +77,37 @@ class StuckPartitionSimulationTest {
     assertThat(maxLateness(withoutIds)).isLessThan(Guarantees.ON_TIME);
     assertThat(shop.problems()).isEmpty();
     shop.requests.keySet().removeIf(message -> message.partition.equals(partition(2)));
+    assertThat(shop.violationsOfResults()).isEmpty();
+  }
+
+  /** Kafka aborts a transaction after 15 minutes, unless the brokers allow more. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aPartitionBehindATransactionIsStuckOnlyAfter16Minutes(boolean restarts) {
+    Scenario s = scenario(ShopLoad.CONFIG.replicas(1));
+    var shop = new ShopLoad(s);
+    double countedFrom = restarts ? 200 : START;
+    double stuckAt = countedFrom + Guarantees.STUCK_BEHIND_A_TRANSACTION;
+    double end = stuckAt + 120;
+    shop.orders(5, end, 0.2, 60, 20);
+    List<TrackedRecord> waiting = shop.probes(1, START + 20, START + 50);
+    List<TrackedRecord> later = shop.probes(1, stuckAt, end);
+    List<TrackedRecord> withoutIds = shop.probesWithoutIds(1, 210, end);
+    s.env().stalls().transaction(List.of(partition(2)), START, end);
+    if (restarts) {
+      s.at(countedFrom, () -> s.env().fleet().stop("a", 0.1));
+    }
+
+    s.run(stuckAt - 5);
+    assertThat(waiting).noneMatch(TrackedRecord::delivered);
+    s.run(stuckAt + Guarantees.AFTER_OUTAGE);
+    assertThat(waiting).allMatch(TrackedRecord::delivered);
+    assertThat(shop.problems()).singleElement().asString().contains("delay-2", "cancels may fail");
+    s.run(end + 100);
+
+    assertThat(maxLateness(later)).isLessThan(Guarantees.ON_TIME);
+    assertThat(maxLateness(withoutIds)).isLessThan(Guarantees.ON_TIME);
+    assertThat(shop.problems()).isEmpty();
     assertThat(shop.violationsOfResults()).isEmpty();
   }
 

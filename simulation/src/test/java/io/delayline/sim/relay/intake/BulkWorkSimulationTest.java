@@ -73,7 +73,8 @@ class BulkWorkSimulationTest {
     List<TrackedRecord> soon = new ArrayList<>();
     List<TrackedRecord> cancelled = new ArrayList<>();
     List<TrackedRecord> byId = new ArrayList<>();
-    // Requests by id do not overtake each other, so these need the guaranteed margin.
+    var otherTeam = new IdIndexWorkload(s.env(), SimEnvironment.DELAY_TOPIC, "t1");
+    // The requests of one target do not overtake each other, so these need the guaranteed margin.
     boolean keepsOrder = kind == BulkKind.CANCELS_BY_ID || kind == BulkKind.REPLACEMENTS_BY_ID;
     for (int i = 0; i < 6; i++) { // The first are written in the middle of the bulk.
       double at = START + 0.1 + i * 0.3;
@@ -84,6 +85,11 @@ class BulkWorkSimulationTest {
           i % 2 == 0
               ? load.cancel("urgent" + i, on(0, at + 0.01))
               : load.replace("urgent" + i, on(0, at + 0.01), DAY);
+      cancelled.add(otherTeam.message("other" + i, on(i % 2, at), 14));
+      var _ =
+          i % 2 == 0
+              ? otherTeam.cancel("other" + i, on(0, at + 0.01))
+              : otherTeam.replace("other" + i, on(0, at + 0.01), DAY);
       TrackedRecord byDueTime = s.env().produce(at, 14, "t1");
       cancelled.add(byDueTime);
       CancelGenerator.write(
@@ -99,6 +105,37 @@ class BulkWorkSimulationTest {
       run(s, START + 60);
     }
     assertThat(byId).allMatch(s.env().cancelResults()::isCancelled);
+  }
+
+  /** The replica has not read these messages: as if they were parked long ago and are due now. */
+  @Test
+  void requestsOfAnotherTargetOvertakeWhenTheirMessagesAreUnknown() {
+    Scenario s = scenario(INDEXED);
+    var otherTeam = new IdIndexWorkload(s.env(), SimEnvironment.DELAY_TOPIC, "t1");
+    List<TrackedRecord> messages =
+        List.of(otherTeam.message("a", on(0, 1), 22), otherTeam.message("b", on(1, 1), 22));
+    s.at(2.5, () -> s.env().fleet().stop("a", 0.1));
+    bulk(s, new IdIndexWorkload(s.env()), BulkKind.CANCELS_BY_ID, BULK);
+    otherTeam.cancel("a", on(0, 8));
+    otherTeam.replace("b", on(1, 8), DAY);
+
+    run(s, 12.5);
+
+    assertThat(s.env().topics().committed(partition(0))).isLessThan(BULK / 2);
+    assertThat(messages).allMatch(s.env().cancelResults()::isCancelled);
+  }
+
+  @Test
+  void aRequestOfAnotherTargetInTheBulkOvertakesAlthoughItsMessageArrivesLater() {
+    Scenario s = scenario(INDEXED);
+    var otherTeam = new IdIndexWorkload(s.env(), SimEnvironment.DELAY_TOPIC, "t1");
+    bulk(s, new IdIndexWorkload(s.env()), BulkKind.CANCELS_BY_ID, BULK);
+    TrackedRecord message = otherTeam.message("a", new Placement(0, START + 0.4, 1.5), 16);
+    otherTeam.cancel("a", on(1, START + 0.45));
+
+    run(s, START + 6.5);
+
+    assertThat(s.env().cancelResults().isCancelled(message)).isTrue();
   }
 
   /** The bulk exceeds what the read-ahead applies early, so these requests wait for polling. */
