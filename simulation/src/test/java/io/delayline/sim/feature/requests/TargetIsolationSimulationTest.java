@@ -87,7 +87,7 @@ class TargetIsolationSimulationTest {
 
     void assertIsolated(double bound, String trouble) {
       assertShopIsAtMostLate(bound, trouble);
-      assertThat(billing.failedRequests()).isEmpty();
+      assertThat(deliveredDespiteARequest(billing)).isEmpty();
     }
 
     private static List<TrackedRecord> deliveredDespiteARequest(TeamLoad team) {
@@ -215,7 +215,7 @@ class TargetIsolationSimulationTest {
     teams.assertIsolated(Guarantees.ON_TIME, "Transactions of %.0f s".formatted(period));
   }
 
-  /** The transaction outlasts the time after which its partitions count as stuck. */
+  /** Without a list of targets, the replicas would give up on a transaction of this length. */
   @Test
   void aHangingTransactionInAnotherDelayTopicDelaysNothing() {
     Teams teams = withOwnTopics(BILLING_TOPIC);

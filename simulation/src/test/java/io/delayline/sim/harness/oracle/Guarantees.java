@@ -52,7 +52,7 @@ public final class Guarantees {
   /** The cancels of a partition that is stuck for this long may fail. */
   public static final double STUCK_AFTER = 50;
 
-  /** The same behind an open transaction. A new replica counts this time afresh. */
+  /** The same behind an open transaction, without lists of targets. New replicas count afresh. */
   public static final double STUCK_BEHIND_A_TRANSACTION = 16 * 60;
 
   /** The lateness of a message that can be cancelled while intake lags for another target. */

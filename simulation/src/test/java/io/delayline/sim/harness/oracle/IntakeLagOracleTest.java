@@ -81,10 +81,19 @@ class IntakeLagOracleTest {
   })
   void aTransactionExcusesAFailedRequestOnlyAfter16Minutes(
       int partition, double written, double due, double deliveredAt, boolean excused) {
+    env = new Scenario(0, WITHOUT_LISTS).env();
     env.stalls().transaction(List.of(shared(0)), 100, 1_100);
     TrackedRecord request = env.produce(shared(partition), written, 0, "orders");
 
     assertThat(new StuckPartitions(env).excuses(request, due, deliveredAt)).isEqualTo(excused);
+  }
+
+  @Test
+  void aTransactionInATopicWithAListExcusesNoFailedRequest() {
+    env.stalls().transaction(List.of(BILLING), 100, 1_100);
+    TrackedRecord request = env.produce(BILLING, 110, 0, "invoices");
+
+    assertThat(new StuckPartitions(env).excuses(request, 150, 1_070)).isFalse();
   }
 
   @ParameterizedTest

@@ -26,7 +26,7 @@ record StuckPartitions(SimEnvironment env) {
    */
   boolean excuses(TrackedRecord record, double due, double deliveredAt) {
     return env.stalls().all().stream()
-        .filter(stall -> hides(stall, record))
+        .filter(stall -> hides(stall, record) && !isAwaitedToItsEnd(stall, record.partition.topic()))
         .anyMatch(stall -> {
           double stuckAt = stuckAt(stall, record.partition);
           double noticedEnd = stall.to() + Guarantees.FAILOVER;
@@ -59,10 +59,7 @@ record StuckPartitions(SimEnvironment env) {
   private double stuckAt(PartitionStall stall, SourcePartition partition) {
     return switch (stall.kind()) {
       case OPEN_TRANSACTION -> stall.from() + Guarantees.STUCK_BEHIND_A_TRANSACTION;
-      case OFFLINE ->
-          isDeniedWithAList(stall, partition.topic())
-              ? Double.POSITIVE_INFINITY
-              : stall.from() + Guarantees.STUCK_AFTER - failoverBefore(stall);
+      case OFFLINE -> stall.from() + Guarantees.STUCK_AFTER - failoverBefore(stall);
       case LOST_POLLS ->
           Math.max(
                   firstWrite(partition, record -> hides(stall, record)),
@@ -71,12 +68,14 @@ record StuckPartitions(SimEnvironment env) {
     };
   }
 
-  /** Only the targets in its list wait for such a topic, so the replicas never give it up. */
-  private boolean isDeniedWithAList(PartitionStall stall, String topic) {
-    return env.permittedTargets().hasLists()
-        && env.topics().partitions().stream()
-            .filter(partition -> partition.topic().equals(topic))
-            .allMatch(stall.partitions()::contains);
+  /** The replicas give up neither a transaction nor a denial in a topic with a list of targets. */
+  private boolean isAwaitedToItsEnd(PartitionStall stall, String topic) {
+    boolean isDenial =
+        stall.kind() == Kind.OFFLINE
+            && env.topics().partitions().stream()
+                .filter(partition -> partition.topic().equals(topic))
+                .allMatch(stall.partitions()::contains);
+    return env.permittedTargets().hasLists() && (isDenial || stall.kind() == Kind.OPEN_TRANSACTION);
   }
 
   private double failoverBefore(PartitionStall stall) {

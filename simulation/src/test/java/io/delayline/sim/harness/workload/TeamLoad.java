@@ -5,7 +5,6 @@ import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.oracle.IdIndexOracle;
 import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
-import io.delayline.sim.harness.oracle.TimelyRequestOracle;
 import io.delayline.sim.harness.workload.IdIndexWorkload.Placement;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -133,11 +132,6 @@ public final class TeamLoad {
   /** Each message with the request that cancels or replaces it. */
   public Map<TrackedRecord, TrackedRecord> requests() {
     return requests;
-  }
-
-  /** Describes each timely request that has failed. */
-  public List<String> failedRequests() {
-    return new TimelyRequestOracle(env, requests).violations();
   }
 
   /** Compares the result events with the deliveries, so every message must be past due. */
