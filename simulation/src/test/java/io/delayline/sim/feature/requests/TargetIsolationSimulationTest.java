@@ -132,6 +132,17 @@ class TargetIsolationSimulationTest {
     teams.assertIsolated(Guarantees.BESIDE_A_BULK, "Bulk cancels");
   }
 
+  /** For a moment, the shop has about as many records in the indexer as the bulk. */
+  @Test
+  void aBusySecondOfTheShopDoesNotQueueBehindTheBulk() {
+    Teams teams = besideABulk(anyBulkOfRequests(), config(1));
+    teams.shop.timeouts(START + 5, START + 5.1, 0.1 / 800, TIMEOUT, 20);
+
+    teams.runUntilCaughtUp(BULK_END + TIMEOUT);
+
+    teams.assertIsolated(Guarantees.BESIDE_A_BULK, "800 timeouts at once");
+  }
+
   /** No wait protects these requests, so they must overtake the bulk. */
   @Test
   void requestsOfAnotherTargetTakeEffect20SecondsAheadDuringABulk() {
