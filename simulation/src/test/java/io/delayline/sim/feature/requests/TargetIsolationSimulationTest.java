@@ -289,8 +289,11 @@ class TargetIsolationSimulationTest {
     teams.s.env().faults().addForReplica("b", START, end, RemoteService.TABLE.operations(), fault);
     teams.writeTimeouts(end, 1);
 
+    teams.s.run(end);
+    assertThat(teams.s.env().topics().memberCount()).isEqualTo(3);
     teams.runUntilCaughtUp(end + TIMEOUT);
 
+    assertThat(teams.s.env().topics().memberCount()).isEqualTo(4);
     teams.assertIsolated(Guarantees.REPLICA_WITHOUT_TABLE, "One replica gets " + fault);
     assertThat(maxLateness(teams.billing.kept())).isLessThan(Guarantees.REPLICA_WITHOUT_TABLE);
   }
