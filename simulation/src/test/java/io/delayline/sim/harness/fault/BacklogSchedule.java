@@ -26,7 +26,9 @@ public final class BacklogSchedule {
     this.scheduler = scheduler;
   }
 
-  /** A replica then indexes at most 180 of the target's records a second, unless they share reads. */
+  /**
+   * A replica then indexes at most 180 of the target's records a second, unless they share reads.
+   */
   public void add(String target, double from, double to) {
     backlogs.add(new TargetBacklog(target, from, to));
   }

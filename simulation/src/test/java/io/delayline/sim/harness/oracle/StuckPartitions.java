@@ -26,7 +26,8 @@ record StuckPartitions(SimEnvironment env) {
    */
   boolean excuses(TrackedRecord record, double due, double deliveredAt) {
     return env.stalls().all().stream()
-        .filter(stall -> hides(stall, record) && !isAwaitedToItsEnd(stall, record.partition.topic()))
+        .filter(
+            stall -> hides(stall, record) && !isAwaitedToItsEnd(stall, record.partition.topic()))
         .anyMatch(stall -> {
           double stuckAt = stuckAt(stall, record.partition);
           double noticedEnd = stall.to() + Guarantees.FAILOVER;
