@@ -102,7 +102,7 @@ final class LaggingTeam {
         random.nextInt(4) == 0 ? load.allPartitions() : load.onePartition();
     int records = random.nextInt(3_500, 5_000);
     env.behavior().withoutPartiQl();
-    env.backlogs().add(load.target(), from, to);
+    env.backlogs().add(load.target(), partitions, from, to);
     load.bulk(kind, records, partitions, from);
     if (kind == BulkKind.BACKFILL) {
       double age = scenario.between(870, 895);

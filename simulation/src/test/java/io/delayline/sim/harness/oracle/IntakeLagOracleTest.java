@@ -66,9 +66,20 @@ class IntakeLagOracleTest {
   @ParameterizedTest
   @CsvSource({"invoices, 150, 80", "orders, 150, 5", "orders, 210, 2"})
   void aBacklogMakesOnlyItsTargetWait(String target, double due, double allowed) {
-    env.backlogs().add("invoices", 100, 200);
+    env.backlogs().add("invoices", List.of(shared(0)), 100, 200);
 
     assertThat(allowedLateness(env.produce(shared(0), due - 20, 20, target))).isEqualTo(allowed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 901, 83", "1, 901, 5", "0, 900, 5"})
+  void aLongDelayOfAnotherTargetIsLateOnlyBehindTheBacklog(
+      int partition, double delay, double allowed) {
+    env.backlogs().add("invoices", List.of(shared(0)), 1_100, 1_200);
+    TrackedRecord record = env.produce(shared(partition), 1_150 - delay, delay, "orders");
+    record.written = SimEnvironment.instant(1_110);
+
+    assertThat(allowedLateness(record)).isEqualTo(allowed);
   }
 
   @ParameterizedTest

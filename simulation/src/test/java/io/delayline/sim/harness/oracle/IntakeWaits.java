@@ -26,10 +26,19 @@ record IntakeWaits(SimEnvironment env) {
     return Stream.concat(
             stalls().filter(stall -> stuck.hides(stall, record)).map(this::lagOf),
             env.backlogs().all().stream()
-                .filter(backlog -> record.hasId && backlog.target().equals(targetOf(record)))
+                .filter(backlog -> holdsUp(backlog, record))
                 .map(IntakeWaits::lagOf))
         .map(lag -> new Disruption(Cause.INTAKE_LAG, lag.from(), lag.to()))
         .toList();
+  }
+
+  /** A long delay of any target overtakes nothing, and is stored only when polling reaches it. */
+  private static boolean holdsUp(TargetBacklog backlog, TrackedRecord record) {
+    boolean isDeferred =
+        backlog.partitions().contains(record.partition)
+            && seconds(record.written) >= backlog.from() - Guarantees.ON_TIME
+            && seconds(record.due) - seconds(record.created) > Guarantees.OVERTAKING_DELAY;
+    return isDeferred || (record.hasId && backlog.target().equals(targetOf(record)));
   }
 
   /** Returns the times in which the target's messages may wait for requests that are unread. */
