@@ -203,25 +203,31 @@ public final class IdIndexer {
    */
   public void submit(
       IndexOperation operation, BooleanSupplier mayStart, Consumer<SendOutcome> onResult) {
-    backlog.incrementAndGet();
-    Instant now = wall.instant();
     IndexEntry entry = operation.entry();
-    boolean isDistant =
-        entry.kind() == IndexEntry.EntryKind.MESSAGE && entry.due().isAfter(now.plus(SOON));
-    Consumer<SendOutcome> onEnd =
-        outcome -> {
-          backlog.decrementAndGet();
-          onResult.accept(outcome);
-        };
-    if (isDistant) {
-      enqueue(new IndexAttempt(operation, NO_DEADLINE, mayStart, onEnd));
+    if (entry.kind() == IndexEntry.EntryKind.MESSAGE
+        && entry.due().isAfter(wall.instant().plus(SOON))) {
+      enqueue(new IndexAttempt(operation, NO_DEADLINE, mayStart, countInBacklog(onResult)));
     } else {
-      submitReadAt(now, operation, mayStart, onEnd);
+      submitUrgent(operation, mayStart, onResult);
     }
   }
 
+  /** Like {@link #submit}, but even a distant message does not yield to other work. */
+  public void submitUrgent(
+      IndexOperation operation, BooleanSupplier mayStart, Consumer<SendOutcome> onResult) {
+    submitReadAt(wall.instant(), operation, mayStart, countInBacklog(onResult));
+  }
+
+  private Consumer<SendOutcome> countInBacklog(Consumer<SendOutcome> onResult) {
+    backlog.incrementAndGet();
+    return outcome -> {
+      backlog.decrementAndGet();
+      onResult.accept(outcome);
+    };
+  }
+
   /**
-   * Like {@link #submit}, for an urgent record that has waited elsewhere. It keeps its place among
+   * Like {@link #submitUrgent}, for a record that has waited elsewhere. It keeps its place among
    * the records of its target, and does not count towards {@link #isFull}.
    */
   public void submitReadAt(
@@ -368,8 +374,9 @@ public final class IdIndexer {
   private Optional<IndexOperationBatch> takeBatch(ScheduledBatch scheduled, Instant groupDeadline) {
     Instant deadline = scheduled.deadline().equals(NO_DEADLINE) ? NO_DEADLINE : groupDeadline;
     Instant now = wall.instant();
-    Executor calls =
-        executor.dueAt(Collections.min(List.of(deadline, now.plus(STARTED_WAIT))), now);
+    Instant latest = now.plus(STARTED_WAIT);
+    Instant shifted = latest.plus(shiftOf(scheduled.key().id().topic()));
+    Executor calls = executor.dueAt(Collections.min(List.of(deadline, latest, shifted)), now);
     return take(scheduled.key(), MAX_BATCH_SIZE)
         .map(batch ->
             new IndexOperationBatch(

@@ -114,6 +114,10 @@ final class PendingRequests {
     }
   }
 
+  synchronized boolean countsByOffset(long offset) {
+    return targetByOffset.containsKey(offset);
+  }
+
   synchronized boolean isApplyingAny() {
     return !targetByOffset.isEmpty() || !dueByOffset.isEmpty();
   }

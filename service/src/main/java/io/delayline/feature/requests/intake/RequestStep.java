@@ -35,6 +35,11 @@ final class RequestStep implements IntakeStep {
       wasApplied.accept(false);
     }
 
+    /** Returns whether all messages of the record's target may have to wait for it. */
+    default boolean holdsBackTarget(long offset) {
+      return false;
+    }
+
     /** Notes that the record can cancel no further message. */
     default void markApplied(long offset) {}
   }
@@ -106,7 +111,11 @@ final class RequestStep implements IntakeStep {
           if (wasApplied) {
             current.markWritten(); // It has found nothing so far, and looks once more.
           }
-          steps.indexer().submit(current, record::tryBegin, onResult);
+          if (tracker.holdsBackTarget(offset)) {
+            steps.indexer().submitUrgent(current, record::tryBegin, onResult);
+          } else {
+            steps.indexer().submit(current, record::tryBegin, onResult);
+          }
         });
   }
 

@@ -171,6 +171,11 @@ final class RequestTracker implements IntakeExtension.Assignment, RequestStep.Tr
   }
 
   @Override
+  public boolean holdsBackTarget(long offset) {
+    return pending.countsByOffset(offset);
+  }
+
+  @Override
   public void markApplied(long offset) {
     pending.remove(offset);
   }

@@ -153,6 +153,21 @@ class LaneSimulationTest {
     assertShopIsIsolated();
   }
 
+  /**
+   * Its timestamp makes the record a short delay, which must be indexed before any is delivered.
+   */
+  @Test
+  void aShortDelayFromAFastClockDoesNotQueueBehindTheBulk() {
+    sendBulk(BulkKind.CANCELS);
+    var ids = new IdIndexWorkload(s.env(), DELAY_TOPIC, shop.target());
+    double ahead = 20;
+    ids.message("early", new Placement(0, START + 5 + ahead, -ahead), 899);
+
+    runUntilCaughtUp();
+
+    assertShopIsIsolated();
+  }
+
   private void assertShopIsIsolated() {
     assertThat(maxLateness(shop.kept())).isLessThan(Guarantees.BESIDE_A_BULK);
     for (TeamLoad team : List.of(shop, billing)) {
