@@ -139,11 +139,15 @@ public final class InMemoryTable implements Fault {
 
   private static ObjectNode updated(ObjectNode old, JsonNode request) {
     String update = request.path("UpdateExpression").asText();
-    if (!update.matches("SET #\\w+ = :\\w+")) {
+    String[] words = update.split("[ (,)]+", -1);
+    ObjectNode item = old.deepCopy().setAll((ObjectNode) request.path("Key"));
+    if (update.matches("REMOVE #\\w+")) {
+      return item.without(name(words[1], request));
+    } else if (update.matches("SET #\\w+ = :\\w+, (#\\w+) = if_not_exists\\(\\1, :\\w+\\)")) {
+      item.putIfAbsent(name(words[4], request), value(words[8], request));
+    } else if (!update.matches("SET #\\w+ = :\\w+")) {
       throw new UnsupportedOperationException(update);
     }
-    String[] words = update.split(" ", -1);
-    ObjectNode item = old.deepCopy().setAll((ObjectNode) request.path("Key"));
     return item.set(name(words[1], request), value(words[3], request));
   }
 
@@ -165,6 +169,7 @@ public final class InMemoryTable implements Fault {
       case "begins_with" -> stored.path("S").asText().startsWith(given.path("S").asText());
       case "=" -> stored.equals(given);
       case "<" -> !stored.isMissingNode() && compare(stored, given) < 0;
+      case "<=" -> !stored.isMissingNode() && compare(stored, given) <= 0;
       case ">=" -> !stored.isMissingNode() && compare(stored, given) >= 0;
       case "BETWEEN" ->
           compare(stored, value(words[2], request)) >= 0 && compare(stored, given) <= 0;
