@@ -30,6 +30,12 @@ final class BillingTraffic {
   /** The reminders are due over this time, and each is postponed by as much. */
   private static final Duration REMINDER_SPREAD = Duration.ofSeconds(10);
 
+  /**
+   * Reminders have long delays, which other records overtake. Old timestamps give them such delays,
+   * although they are due during the drill.
+   */
+  private static final Duration REMINDER_AGE = Duration.ofHours(1);
+
   private static final Duration DELIVERY_TIMEOUT = Duration.ofMinutes(8);
   private static final Duration UNEXPECTED_WAIT = Duration.ofSeconds(2);
 
@@ -75,8 +81,10 @@ final class BillingTraffic {
       List<ProducerRecord<byte[], byte[]>> cancels = new ArrayList<>();
       for (int i = 0; i < INVOICES; i++) {
         String id = "invoice-" + i;
-        invoices.add(message(ownDelayTopic, id, due, Map.of()));
-        cancels.add(record(ownDelayTopic, id, Map.of(HeaderNames.CANCEL, "true")));
+        invoices.add(message(ownDelayTopic, id, due, Map.of(), Instant.now()));
+        cancels.add(
+            RequestSender.record(
+                ownDelayTopic, target, id, Map.of(HeaderNames.CANCEL, "true"), Instant.now()));
         results.expect(id, due.toEpochMilli());
       }
       write(invoices);
@@ -84,7 +92,8 @@ final class BillingTraffic {
       job.beginTransaction();
       ledger.promise(RequestSender.promise("statement", due.toEpochMilli()));
       Futures.await(
-          job.send(message(ownDelayTopic, "statement", due, Map.of())), "open a transaction");
+          job.send(message(ownDelayTopic, "statement", due, Map.of(), Instant.now())),
+          "open a transaction");
       Instant end = Instant.now().plus(openFor);
       writeInTime(cancels, due);
       Sleep.until(end);
@@ -95,14 +104,16 @@ final class BillingTraffic {
   /** In the shared delay topic, writes reminders, and then replaces each by id. */
   void replaceReminders(int count, Instant firstDue) {
     String shared = context.site().delayTopic();
+    Instant written = Instant.now().minus(REMINDER_AGE);
     List<ProducerRecord<byte[], byte[]>> originals = new ArrayList<>();
     List<ProducerRecord<byte[], byte[]>> replacements = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       String id = REMINDER + i;
       Instant due = firstDue.plus(REMINDER_SPREAD.multipliedBy(i).dividedBy(count));
       Instant later = due.plus(REMINDER_SPREAD);
-      originals.add(message(shared, id, due, Map.of()));
-      replacements.add(message(shared, id, later, Map.of(HeaderNames.REPLACES, "any")));
+      originals.add(message(shared, id, due, Map.of(), written));
+      replacements.add(
+          message(shared, id, later, Map.of(HeaderNames.REPLACES, "any"), written.plusSeconds(1)));
       results.expect(id, due.toEpochMilli());
       ledger.promise(RequestSender.promise(id, later.toEpochMilli()));
     }
@@ -132,15 +143,10 @@ final class BillingTraffic {
   }
 
   private ProducerRecord<byte[], byte[]> message(
-      String delayTopic, String id, Instant due, Map<String, String> headers) {
+      String delayTopic, String id, Instant due, Map<String, String> headers, Instant written) {
     Map<String, String> all = new HashMap<>(headers);
     all.put(HeaderNames.UNTIL, Long.toString(due.toEpochMilli()));
-    return record(delayTopic, id, all);
-  }
-
-  private ProducerRecord<byte[], byte[]> record(
-      String delayTopic, String id, Map<String, String> headers) {
-    return RequestSender.record(delayTopic, target, id, headers, Instant.now());
+    return RequestSender.record(delayTopic, target, id, all, written);
   }
 
   private void writeInTime(List<ProducerRecord<byte[], byte[]>> requests, Instant due) {
