@@ -50,7 +50,7 @@ class RecoveryPackedCancelTest extends IncidentTestBase {
     incident.onCall =
         call -> {
           if ((call.contains(" markers ") || call.contains(" index "))
-              && !call.endsWith("Watermark")) {
+              && !call.contains("Watermark")) {
             calls.add(call);
           }
         };
