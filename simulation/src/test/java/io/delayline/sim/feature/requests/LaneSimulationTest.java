@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
  * The life of a lane in which the shop's messages pass billing's: its start, its handover and its
  * end. All times are in seconds.
  */
+@SuppressWarnings("NullAway.Init") // Each test begins with start.
 class LaneSimulationTest {
   private static final String BILLING_TOPIC = "billing";
   private static final double START = 30;
