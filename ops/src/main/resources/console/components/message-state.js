@@ -62,7 +62,14 @@ export function evidenceFacts({ evidence }) {
     ['Replica', replica],
     ['Purge', evidence.purge && userText(evidence.purge)],
     ['Waiting', missingTopic && userText(`Topic ${missingTopic} does not exist`)],
-    ['Overdue', evidence.waitsForCancels && [CANCEL_WAIT, ' ', link('/manual/ops/runbooks/cancel-wait.md', 'Runbook: cancel-wait')]],
+    [
+      'Overdue',
+      evidence.waitsForCancels && [
+        CANCEL_WAIT,
+        ' ',
+        link('/manual/ops/runbooks/cancel-wait.md', 'Runbook: cancel-wait'),
+      ],
+    ],
     ['Rejected after', rejectedAfter && time(rejectedAfter)],
     ['Error', code && link(url('/dead-letters', position ? { position } : { code }), code)],
     ['Cause and fix', detail && userText(detail)],
