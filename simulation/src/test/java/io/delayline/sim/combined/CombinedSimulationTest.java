@@ -24,6 +24,9 @@ class CombinedSimulationTest {
   /** After an outage of DynamoDB, a stopping replica cannot finish the slices that it regroups. */
   private static final long STOP_AFTER_A_TABLE_OUTAGE = 582_172_782;
 
+  /** The last operations of a backfill are slow, and other targets must still overtake them. */
+  private static final long SLOW_END_OF_A_BACKFILL = 615_326_741;
+
   static LongStream seeds() {
     return Seeds.exploredOr(
         LongStream.concat(
@@ -32,7 +35,8 @@ class CombinedSimulationTest {
                 WAIT_FOR_A_FAILOVER,
                 SLOW_CALL_AFTER_A_FAILOVER,
                 REQUEST_AT_THE_START_OF_THE_WINDOW,
-                STOP_AFTER_A_TABLE_OUTAGE)));
+                STOP_AFTER_A_TABLE_OUTAGE,
+                SLOW_END_OF_A_BACKFILL)));
   }
 
   @ParameterizedTest(name = "seed {0}")

@@ -1,5 +1,6 @@
 package io.delayline.feature.requests.index;
 
+import io.delayline.relay.queue.DeadlineBatcher;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,8 +13,8 @@ import java.util.TreeMap;
  * target's deadlines are shifted, so that its bulk delays no other target. Thread-safe.
  */
 final class TargetLoads {
-  /** The indexer finishes fewer operations than this within a second, in any order. */
-  private static final int CROWDED = 200;
+  /** Fewer operations share one write, and end within seconds even if the table is slow. */
+  private static final int CROWDED = DeadlineBatcher.MAX_WRITES;
 
   /** Puts a bystander ahead of every operation of a bulk. */
   private static final Duration HEAD_START = Duration.ofMinutes(5);

@@ -1,0 +1,33 @@
+package io.delayline.feature.requests.index;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class TargetLoadsTest {
+  private final TargetLoads loads = new TargetLoads();
+
+  /** A slow table leaves four concurrent calls, for which even this rest takes many seconds. */
+  @Test
+  void aBystanderOvertakesTheLastOperationsOfABulk() {
+    IntStream.range(0, 30).forEach(_ -> loads.add("invoices", Duration.ZERO));
+    loads.add("orders", Duration.ZERO);
+
+    assertThat(loads.shiftOf("orders")).isNegative();
+    assertThat(loads.shiftOf("invoices")).isZero();
+  }
+
+  @Test
+  void theAgeOfABacklogPostponesOnlyItsOwnTarget() {
+    Duration age = Duration.ofMinutes(1);
+    loads.add("invoices", age);
+    loads.add("invoices", Duration.ZERO);
+    assertThat(loads.shiftOf("invoices")).isEqualTo(age);
+    assertThat(loads.shiftOf("orders")).isZero();
+
+    loads.remove("invoices", age);
+    assertThat(loads.shiftOf("invoices")).isZero();
+  }
+}
