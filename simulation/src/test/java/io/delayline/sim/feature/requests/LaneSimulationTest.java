@@ -162,7 +162,9 @@ class LaneSimulationTest {
     sendBulk(BulkKind.CANCELS);
     var ids = new IdIndexWorkload(s.env(), DELAY_TOPIC, shop.target());
     double ahead = 20;
-    ids.message("early", new Placement(0, START + 5 + ahead, -ahead), 899);
+    for (int i = 0; i < 60; i++) { // More than can share the calls of other records.
+      ids.message("early" + i, new Placement(0, START + 5 + ahead, -ahead), 899);
+    }
 
     runUntilCaughtUp();
 
