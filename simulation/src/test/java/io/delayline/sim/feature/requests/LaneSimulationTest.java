@@ -91,6 +91,7 @@ class LaneSimulationTest {
   void lateRequestsInALaneGetTrueResults() {
     blockBillingUntil(200);
     shop.timeouts(40, 130, 0.25, 20, 9);
+    shop.timeouts(40, 130, 5, 20, 18); // These are late even if no owner freezes.
     for (double at = 80; at < 140; at += 20) {
       String replica = random.nextBoolean() ? "a" : "b";
       s.at(at, () -> s.env().fleet().pause(replica, 14));
