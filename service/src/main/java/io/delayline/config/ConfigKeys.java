@@ -224,8 +224,8 @@ final class ConfigKeys {
           "MAX_UNCOMMITTED",
           "10000",
           ConfigValueType.number("records per partition", 100, 1_000_000),
-          "The number of uncommitted records at which a partition is paused. A crash duplicates at"
-              + " most this many, plus one poll.");
+          "The number of uncommitted records at which a partition is paused. It bounds the"
+              + " duplicates of a crash.");
 
   static final ConfigKey<Integer> HTTP_PORT =
       PROCESS.define(

@@ -243,10 +243,15 @@ final class AssignedPartitions {
   }
 
   /**
-   * Returns the partitions with at least {@code limit} polled records without a confirmed commit.
+   * Returns the partitions with at least {@code limit} polled records without a confirmed commit,
+   * each with the number of further ones.
    */
-  Set<SourcePartition> withUncommitted(int limit) {
-    return matching(offsets -> offsets.uncommitted() >= limit);
+  synchronized Map<SourcePartition, Integer> uncommittedBeyond(int limit) {
+    Map<SourcePartition, Integer> beyond = new HashMap<>();
+    owned.forEach(
+        (partition, assignment) -> beyond.put(partition, assignment.tracker.uncommitted() - limit));
+    beyond.values().removeIf(count -> count < 0);
+    return beyond;
   }
 
   synchronized Set<SourcePartition> all() {

@@ -3,8 +3,10 @@ package io.delayline.relay.intake;
 import io.delayline.runtime.InFlightBudget;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -49,6 +51,12 @@ final class IntakeBackPressure {
   private final LongSupplier nanos;
   private final Set<SourcePartition> heldBack = new HashSet<>();
   private final List<InFlightRecord> oversized = new ArrayList<>();
+
+  /**
+   * What polling took beyond its share during a stall, until the partition is back at that share.
+   */
+  private final Map<SourcePartition, Integer> stallExcess = new HashMap<>();
+
   private long parkingFreeNanos;
 
   IntakeBackPressure(
@@ -79,6 +87,7 @@ final class IntakeBackPressure {
 
   /** Returns the partitions to pause in the next poll. */
   Set<SourcePartition> toPause() {
+    updateStallExcess();
     boolean waitsForParking = waitsForParking();
     Set<SourcePartition> withDeferrable = withDeferrable();
     if (withDeferrable.isEmpty()) {
@@ -124,19 +133,45 @@ final class IntakeBackPressure {
     return lagging;
   }
 
-  /** Returns the partitions in which not even the read-ahead may take more records. */
+  /**
+   * Returns the partitions in which not even the read-ahead may take more records. It keeps its
+   * share of the limit after a stall, because one failed call can let polling take thousands of
+   * records of a bulk.
+   */
   Set<SourcePartition> full() {
-    return exhausted(1);
+    return exhausted(1, stallExcess);
   }
 
   private Set<SourcePartition> exhausted(double share) {
+    return exhausted(share, Map.of());
+  }
+
+  private Set<SourcePartition> exhausted(double share, Map<SourcePartition, Integer> uncounted) {
     if (budget.isFilledTo(share, excessBytes())) {
       return partitions.all();
+    } else if (isLimitLifted(share)) {
+      return Set.of();
     }
+    Map<SourcePartition, Integer> beyond =
+        partitions.uncommittedBeyond((int) (maxUncommitted * share));
+    beyond.entrySet().removeIf(each -> each.getValue() < uncounted.getOrDefault(each.getKey(), 0));
+    return beyond.keySet();
+  }
+
+  private boolean isLimitLifted(double share) {
     return stalledByTable.getAsBoolean()
-            && partitions.uncommitted() < MAX_UNCOMMITTED_WHILE_STALLED * share
-        ? Set.of()
-        : partitions.withUncommitted((int) (maxUncommitted * share));
+        && partitions.uncommitted() < MAX_UNCOMMITTED_WHILE_STALLED * share;
+  }
+
+  private void updateStallExcess() {
+    Map<SourcePartition, Integer> beyond =
+        partitions.uncommittedBeyond((int) (maxUncommitted * POLLING_SHARE));
+    if (isLimitLifted(POLLING_SHARE)) {
+      stallExcess.putAll(beyond);
+    }
+    stallExcess.keySet().retainAll(beyond.keySet());
+    stallExcess.replaceAll(
+        (partition, excess) -> Math.min(excess, beyond.getOrDefault(partition, 0)));
   }
 
   /**

@@ -95,13 +95,15 @@ class AssignedPartitionsTest {
     settled(ZERO, 10); // offsets in between were aborted
     polled(ZERO, 11);
     polled(ONE, 0);
-    assertThat(partitions.withUncommitted(3)).containsExactly(ZERO);
+    assertThat(partitions.uncommittedBeyond(3)).containsOnlyKeys(ZERO);
 
     partitions.onCommitSent(partitions.committable(false));
-    assertThat(partitions.withUncommitted(3)).as("the commit is unconfirmed").containsExactly(ZERO);
+    assertThat(partitions.uncommittedBeyond(3))
+        .as("the commit is unconfirmed")
+        .containsOnlyKeys(ZERO);
     assertThat(partitions.uncommitted()).isEqualTo(4);
     partitions.onCommitAcknowledged(Map.of(ZERO, PartitionOffsets.at(11)));
-    assertThat(partitions.withUncommitted(3)).isEmpty();
+    assertThat(partitions.uncommittedBeyond(3)).isEmpty();
     assertThat(partitions.uncommitted()).isEqualTo(2);
   }
 

@@ -19,6 +19,7 @@ class IntakeBackPressureTest {
   private long nanos;
   private boolean parkingFull;
   private boolean indexFull;
+  private boolean stalled;
   private final AssignedPartitions partitions =
       new AssignedPartitions(
           Duration.ofSeconds(10),
@@ -32,7 +33,7 @@ class IntakeBackPressureTest {
           1_000,
           () -> parkingFull,
           () -> indexFull,
-          () -> false,
+          () -> stalled,
           () -> nanos);
 
   @Test
@@ -41,6 +42,28 @@ class IntakeBackPressureTest {
     assertThat(backPressure.toPause()).containsExactly(ZERO);
     assertThat(backPressure.lagging()).containsExactly(ZERO);
     assertThat(backPressure.full()).isEmpty();
+  }
+
+  @Test
+  void theReadAheadKeepsItsQuarterAfterAStall() {
+    pollDuringAStall(3_000);
+    assertThat(backPressure.toPause()).containsExactly(ZERO);
+
+    readAhead(3_000, 3_249);
+    assertThat(backPressure.full()).isEmpty();
+    readAhead(3_249, 3_250);
+    assertThat(backPressure.full()).containsExactly(ZERO);
+  }
+
+  @Test
+  void theUsualLimitReturnsWithTheNextAssignment() {
+    pollDuringAStall(3_000);
+    pollDeferrable(750);
+    assertThat(backPressure.toPause()).containsExactly(ZERO);
+
+    readAhead(750, 1_000);
+
+    assertThat(backPressure.full()).containsExactly(ZERO);
   }
 
   /**
@@ -103,6 +126,19 @@ class IntakeBackPressureTest {
 
     partitions.track(new RecordOrigin(ONE.topic(), ONE.partition(), 0), true);
     assertThat(backPressure.toPause()).containsOnly(ZERO, ONE);
+  }
+
+  private void pollDuringAStall(int records) {
+    stalled = true;
+    pollDeferrable(records);
+    assertThat(backPressure.toPause()).isEmpty();
+    stalled = false;
+  }
+
+  private void readAhead(int from, int to) {
+    for (int offset = from; offset < to; offset++) {
+      partitions.trackReadAhead(new RecordOrigin(ZERO.topic(), ZERO.partition(), offset));
+    }
   }
 
   private void pollDeferrable(int records) {

@@ -27,6 +27,9 @@ class CombinedSimulationTest {
   /** The last operations of a backfill are slow, and other targets must still overtake them. */
   private static final long SLOW_END_OF_A_BACKFILL = 615_326_741;
 
+  /** One failed call lets polling take more of a bulk than the limit of uncommitted records. */
+  private static final long FAILED_CALL_IN_A_BULK = 361_237_465;
+
   static LongStream seeds() {
     return Seeds.exploredOr(
         LongStream.concat(
@@ -36,7 +39,8 @@ class CombinedSimulationTest {
                 SLOW_CALL_AFTER_A_FAILOVER,
                 REQUEST_AT_THE_START_OF_THE_WINDOW,
                 STOP_AFTER_A_TABLE_OUTAGE,
-                SLOW_END_OF_A_BACKFILL)));
+                SLOW_END_OF_A_BACKFILL,
+                FAILED_CALL_IN_A_BULK)));
   }
 
   @ParameterizedTest(name = "seed {0}")
