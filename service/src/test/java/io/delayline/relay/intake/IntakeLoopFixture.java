@@ -88,7 +88,7 @@ public final class IntakeLoopFixture {
   public final FakeEmitter emitter = new FakeEmitter(clock);
   final FakeDeadLetterSink deadLetters = new FakeDeadLetterSink();
   public final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-  final QueuedExecutor calls = new QueuedExecutor();
+  public final QueuedExecutor calls = new QueuedExecutor();
   public final InFlightBudget budget;
   final FakeParkedStore store = new FakeParkedStore(clock);
   final FakeCheckpointStore checkpoints = new FakeCheckpointStore();
@@ -103,7 +103,7 @@ public final class IntakeLoopFixture {
   public final CancellationFixture cancels =
       new CancellationFixture(clock, skewMonitor, calls, registry);
   private final FakeIdIndexStore index = new FakeIdIndexStore();
-  private final IdIndexer indexer = indexer();
+  public final IdIndexer indexer = indexer();
   private final Executor lingerTimer;
   final RecordDispatcher dispatcher;
   public final IntakeLoop intake;
@@ -216,9 +216,17 @@ public final class IntakeLoopFixture {
         () -> {});
   }
 
+  public RequestDecoder decoder() {
+    return new RequestDecoder(
+        new MessageDecoder(rules, List.of(Duration.ofSeconds(1)), Duration.ofDays(400), Map.of()),
+        true);
+  }
+
   private RecordAcceptor acceptor() {
-    var messages =
-        new MessageDecoder(rules, List.of(Duration.ofSeconds(1)), Duration.ofDays(400), Map.of());
+    return acceptor(decoder());
+  }
+
+  public RecordAcceptor acceptor(RequestDecoder decoder) {
     var listener =
         new RelayListener() {
           @Override
@@ -227,12 +235,7 @@ public final class IntakeLoopFixture {
           }
         };
     return new RecordAcceptor(
-        new RequestDecoder(messages, true),
-        packer,
-        listener,
-        clock,
-        registry,
-        new RateLimitedLogger(clock::nanos, _ -> {}));
+        decoder, packer, listener, clock, registry, new RateLimitedLogger(clock::nanos, _ -> {}));
   }
 
   /** An intake that reads from this source. */
