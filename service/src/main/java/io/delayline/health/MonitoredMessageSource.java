@@ -147,11 +147,6 @@ public record MonitoredMessageSource(MessageSource delegate, MonitoredResource t
   }
 
   @Override
-  public boolean groupHasMembers() {
-    return delegate.groupHasMembers();
-  }
-
-  @Override
   public boolean membersSupportLanes() {
     return delegate.membersSupportLanes();
   }

@@ -154,9 +154,8 @@ class ExternalCallsTest {
           "source.join",
           "source.allMembersPack",
           "source.readGroupProgress", // IntakeProgressMonitor reports its failure
-          "source.groupHasMembers", // optional: after a failure, the replica joins at once
           "source.membersSupportLanes", // optional: after a failure, no lane is raised
-          "source.groupSize", // optional: after a failure, the last count stands
+          "source.groupSize", // optional: after a failure, the replica joins at once
           "source.watchLogs",
           "source.reportIrregularRecords",
           "source.changedPositions",

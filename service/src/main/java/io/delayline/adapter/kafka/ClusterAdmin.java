@@ -87,13 +87,13 @@ public final class ClusterAdmin implements AutoCloseable {
 
   /**
    * Returns when any broker has answered. A request stays with a silent broker until it times out,
-   * so a second one follows after {@code patience}, which the client sends to a less busy broker.
+   * so a second one follows, which the client sends to a less busy broker.
    */
-  public void ping(Duration patience, int timeoutMs) {
+  public void ping(Duration secondRequestAfter, int timeoutMs) {
     await(
         () -> {
           CompletableFuture<String> first = requestClusterId(timeoutMs);
-          return completesWithin(first, patience)
+          return completesWithin(first, secondRequestAfter)
               ? first
               : first.applyToEither(requestClusterId(timeoutMs), id -> id);
         },

@@ -142,11 +142,6 @@ public interface MessageSource extends AutoCloseable {
     return 0;
   }
 
-  /** See {@link #groupSize}. */
-  default boolean groupHasMembers() {
-    return groupSize() > 0;
-  }
-
   /**
    * Asks the brokers whether every member obeys the lanes of the cancel watermark, and has this
    * member's {@code DELAYLINE_TOPIC_TARGETS}. Returns false if that is unknown. Thread-safe.

@@ -164,7 +164,6 @@ public abstract class MessageSourceContract extends MessageSourceFixture {
     var busy = PartitionOffsets.at(0).with(Optional.of(new RequestProgress(1, 1_800_000_000, 7)));
     member.source.commit(
         Map.of(partition(0, 0), PartitionOffsets.at(1), partition(1, 0), busy), true);
-    assertThat(member.source.groupHasMembers()).isTrue();
     assertThat(member.source.groupSize()).isOne();
     member.source.leave();
 
@@ -185,7 +184,7 @@ public abstract class MessageSourceContract extends MessageSourceFixture {
   @Test
   void aNewGroupHasNoMembers() {
     try (MessageSource source = open()) {
-      assertThat(source.groupHasMembers()).isFalse();
+      assertThat(source.groupSize()).isZero();
     }
   }
 

@@ -115,13 +115,13 @@ public final class IntakeProgressMonitor implements LoopStep {
     Instant now = host.wall().instant();
     long nanos = host.nanos().getAsLong();
     if (clock.isTrusted()) {
-      hasStarted = !isStarting() || !source.groupHasMembers();
+      hasStarted = !isStarting() || source.groupSize() == 0;
       String cause = readProgress(now);
       boolean hasWaitedTooLong = applyMaxWait(now, nanos);
       if (limit.holdsBackAnySecond() || table.needsReads() || watermark.hasPassedLanes()) {
         followWatermark(nanos);
       }
-      if (table.isCutOff() && !source.groupHasMembers()) {
+      if (table.isCutOff() && source.groupSize() == 0) {
         table.rejoin(); // Messages without ids need no table.
       }
       problems = findProblems(cause, hasWaitedTooLong);

@@ -28,7 +28,7 @@ final class RequestProgressReporter {
   private static final int NUMBER_CHARS = 30;
 
   /** What intake knew just before a commit. */
-  private record Status(RequestProgress progress, PartitionOffsets positions, Instant time) {}
+  private record Status(Applied applied, long busyAt, PartitionOffsets positions, Instant time) {}
 
   /** Measures how long an offset has stood still although there was work. */
   private static final class StallTimer {
@@ -78,12 +78,7 @@ final class RequestProgressReporter {
     boolean isBusy = requestTimer.update(progress.awaitedOffset(committable, now), hasWork, nanos);
     isCommitStalled = commitTimer.update(committable, hasUnsettled, nanos);
     long busyAt = isBusy ? now.getEpochSecond() : 0;
-    latest =
-        Optional.of(
-            new Status(
-                new RequestProgress(progress.appliedBelow(), progress.earliestDue(), busyAt),
-                positions,
-                now));
+    latest = Optional.of(new Status(progress.ofAll(), busyAt, positions, now));
   }
 
   PartitionOffsets addTo(PartitionOffsets commit) {
@@ -94,9 +89,9 @@ final class RequestProgressReporter {
     return commit.with(
         latest.map(status ->
             new RequestProgress(
-                status.progress().appliedBelow(),
-                status.progress().earliestDue(),
-                status.progress().busyAt(),
+                status.applied().below(),
+                status.applied().earliestDue(),
+                status.busyAt(),
                 slowestOf(pending.progressByTarget(status.positions()), status.time()),
                 tableReadAt)));
   }
