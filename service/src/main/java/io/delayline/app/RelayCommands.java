@@ -4,6 +4,7 @@ import io.delayline.adapter.aws.dynamodb.DynamoStores;
 import io.delayline.adapter.kafka.admin.TopicSetup;
 import io.delayline.adapter.kafka.admin.TopicSetupOptions;
 import io.delayline.adapter.kafka.admin.TopicValidator;
+import io.delayline.cli.ManifestVersion;
 import io.delayline.config.Config;
 import io.delayline.health.CallFailureLogger;
 import io.delayline.health.CallFailureMonitor;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
 
 /** Implements the default run command, {@code --check}, {@code --setup} and {@code --shards}. */
 public final class RelayCommands implements RelayCli.CommandHandler {
@@ -42,6 +44,7 @@ public final class RelayCommands implements RelayCli.CommandHandler {
    * @throws ConfigurationException if the environment does not match the configuration
    */
   public static int run(Config config, ReplicaLifecycle lifecycle) throws InterruptedException {
+    LoggerFactory.getLogger(RelayCommands.class).info("{}", startLine(config));
     StartupConnector connector = new StartupConnector(lifecycle);
     Host host = Host.real();
     CallFailureMonitor calls = new CallFailureMonitor(host.nanos());
@@ -63,6 +66,21 @@ public final class RelayCommands implements RelayCli.CommandHandler {
       }
     }
     return lifecycle.failed() ? RelayCli.EXIT_FATAL : EXIT_OK;
+  }
+
+  /** Names the version and the resources. */
+  static String startLine(Config config) {
+    return "%s is starting with Kafka %s, delay topic %s, consumer group %s, delay queue %s%s, tick queue %s, table %s%s"
+        .formatted(
+            new ManifestVersion().getVersion()[0],
+            KafkaAdapters.settings(config).bootstrapServers(),
+            String.join(" and ", config.topics().inOrder().keySet()),
+            config.topics().groupId(),
+            config.shortDelay().delayQueue(),
+            config.burst().queue().map(", burst queue "::concat).orElse(""),
+            config.parking().tickQueue(),
+            config.parking().table(),
+            config.tier().bucket().map(", bucket "::concat).orElse(""));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.delayline.app;
 
+import io.delayline.model.DurationFormat;
 import io.delayline.runtime.Host;
 import io.delayline.runtime.ReplicaLifecycle;
 import io.delayline.runtime.ReplicaLifecycle.LifecycleState;
@@ -171,7 +172,7 @@ final class Replica {
               + " unfinished work, possibly with duplicates. If this recurs, check the latency of"
               + " Kafka and SQS or raise DELAYLINE_SHUTDOWN_BUDGET.",
           name,
-          timeout);
+          DurationFormat.of(timeout));
       running.interrupt();
     }
   }

@@ -182,7 +182,8 @@ public final class ClockSkewMonitor {
   }
 
   private synchronized String describeSkew(String other) {
-    return "the clock differs by " + skew + " from " + other;
+    return "the clock is %d ms %s %s"
+        .formatted(skew.abs().toMillis(), skew.isNegative() ? "behind" : "ahead of", other);
   }
 
   /** Local time minus AWS time; zero if within the measurement error. */

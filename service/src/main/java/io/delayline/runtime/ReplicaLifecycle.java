@@ -52,7 +52,7 @@ public final class ReplicaLifecycle {
   public synchronized void enter(LifecycleState next) {
     if (next.compareTo(state) > 0) {
       state = next;
-      log.info("{}", next);
+      log.info("The replica is {}", next.name().toLowerCase(Locale.ROOT));
     }
   }
 

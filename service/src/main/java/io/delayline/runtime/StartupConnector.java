@@ -1,8 +1,10 @@
 package io.delayline.runtime;
 
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -24,6 +26,7 @@ public final class StartupConnector {
   private final ReplicaLifecycle lifecycle;
   private final LongSupplier nanos;
   private final RandomGenerator random = RandomGenerator.getDefault();
+  private final Set<String> connected = new HashSet<>();
   private volatile String waitingFor = "";
 
   public StartupConnector(ReplicaLifecycle lifecycle) {
@@ -51,7 +54,9 @@ public final class StartupConnector {
       try {
         T opened = open.get();
         waitingFor = "";
-        log.info("Connected to {}", service);
+        if (connected.add(service) || failures > 1) {
+          log.info("Connected to {}", service);
+        }
         return Optional.of(opened);
       } catch (RuntimeException e) {
         if (e instanceof AccessRejectedException) {

@@ -2,6 +2,7 @@ package io.delayline.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.CapturedLog;
 import io.delayline.runtime.ReplicaLifecycle;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Exit codes of a run that stops before it has connected. */
+/** The log and the exit codes of a run that stops before it has connected. */
 @Timeout(120)
 class RelayCommandsTest {
   private static final Map<String, String> ACCESS =
@@ -47,6 +48,36 @@ class RelayCommandsTest {
   void requestedStopExitsWith0() throws Exception {
     lifecycle.requestStop();
     assertThat(run()).isZero();
+  }
+
+  @Test
+  void logsTheVersionAndTheResourcesBeforeItConnects() throws Exception {
+    lifecycle.requestStop();
+    try (var log = new CapturedLog(RelayCommands.class)) {
+      run();
+      assertThat(log.lines())
+          .singleElement()
+          .asString()
+          .matches("Delayline .+ is starting with Kafka 127.0.0.1:\\d+, delay topic delay, .*");
+    }
+  }
+
+  @Test
+  void namesEveryQueueAndStore() {
+    var names =
+        Map.of(
+            "DELAY_QUEUE",
+            "q",
+            "BURST_QUEUE",
+            "b",
+            "TICK_QUEUE",
+            "t.fifo",
+            "TABLE",
+            "rows",
+            "S3_BUCKET",
+            "slices");
+    assertThat(RelayCommands.startLine(ReplicaFixture.config(names)))
+        .endsWith("delay queue q, burst queue b, tick queue t.fifo, table rows, bucket slices");
   }
 
   @Test

@@ -45,9 +45,11 @@ class ClockSkewMonitorTest {
     call(Duration.ofSeconds(-4), CALL);
     assertThat(monitor.isTrusted()).isFalse();
     assertThat(monitor.skew()).isBetween(Duration.ofSeconds(3), Duration.ofSeconds(4));
+    assertThat(monitor.unreadyReason().orElseThrow()).matches("the clock is \\d{4} ms ahead of .*");
     call(Duration.ofSeconds(4), CALL);
     assertThat(monitor.isTrusted()).isFalse();
     assertThat(monitor.skew()).isBetween(Duration.ofSeconds(-4), Duration.ofSeconds(-3));
+    assertThat(monitor.unreadyReason().orElseThrow()).matches("the clock is \\d{4} ms behind .*");
     call(Duration.ZERO, CALL);
     assertThat(monitor.isTrusted()).isTrue();
     assertThat(monitor.skew()).isZero();

@@ -3,6 +3,7 @@ package io.delayline.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.delayline.CapturedLog;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -20,6 +21,18 @@ class StartupConnectorTest {
   void retriesRejectedAccess() throws InterruptedException {
     assertThat(connector.connect("Kafka", failing(1, new AccessRejectedException("denied"))))
         .contains("open");
+  }
+
+  @Test
+  void logsAConnectionOncePerServiceAndAfterEachWait() throws InterruptedException {
+    try (var log = new CapturedLog(StartupConnector.class)) {
+      connector.connect("SQS", () -> "delay queue");
+      connector.connect("SQS", () -> "burst queue");
+      assertThat(log.lines()).containsExactly("Connected to SQS");
+
+      connector.connect("SQS", failing(1, new AccessRejectedException("denied")));
+      assertThat(log.lines()).hasSize(3).endsWith("Connected to SQS");
+    }
   }
 
   @Test

@@ -142,7 +142,7 @@ public final class PurgeMonitor implements DeliveryGate, LoopStep {
     try {
       PurgeRules rules = store.read();
       if (!rules.equals(snapshot.rules()) || problem.isPresent()) {
-        log.info("The purge rules are now {}", rules.rules());
+        log.info("The purge rules are now {}", rules.describe());
       }
       snapshot = new Snapshot(rules, start, lastAttempt);
       problem = Optional.empty();

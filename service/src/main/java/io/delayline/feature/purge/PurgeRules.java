@@ -3,6 +3,7 @@ package io.delayline.feature.purge;
 import io.delayline.model.DelayedMessage;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * All purge rules of an installation.
@@ -15,6 +16,17 @@ public record PurgeRules(long revision, List<PurgeRule> rules) {
 
   public PurgeRules {
     rules = List.copyOf(rules);
+  }
+
+  /** Describes the rules for the log. */
+  public String describe() {
+    return rules.isEmpty()
+        ? "empty"
+        : rules.stream()
+            .map(rule ->
+                "%s (%s, written from %s to %s)"
+                    .formatted(rule.id(), rule.target(), rule.writtenFrom(), rule.writtenTo()))
+            .collect(Collectors.joining(", "));
   }
 
   /** Returns the first rule that covers the message. */

@@ -200,10 +200,10 @@ public final class CheckpointMonitor implements LoopStep {
     Frontier first = new Frontier(second, shardCount);
     if (checkpoints.createFrontier(first)) {
       log.warn(
-          "The table had no checkpoint; created {}. This is expected for a new table. On an"
+          "The table had no checkpoint; created one at {}. This is expected for a new table. On an"
               + " existing table, rows due before that second are not promoted: stop all replicas"
               + " and run 'delayline recover'.",
-          first);
+          Instant.ofEpochSecond(second));
     }
   }
 
@@ -226,9 +226,10 @@ public final class CheckpointMonitor implements LoopStep {
     Frontier recreated = new Frontier(safeFrontierSecond(cursors, now), shardCount);
     if (checkpoints.createFrontier(recreated)) {
       log.warn(
-          "The frontier was missing from the table; recreated it from the cursors as {}. No rows"
-              + " are skipped. Find out who deleted the item.",
-          recreated);
+          "The frontier was missing from the table; recreated it from the cursors at {} with {}"
+              + " shards. No rows are skipped. Find out who deleted the item.",
+          Instant.ofEpochSecond(recreated.second()),
+          shardCount);
     }
   }
 

@@ -2,6 +2,7 @@ package io.delayline.feature.purge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.CapturedLog;
 import io.delayline.codec.SampleMessages;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.SendOutcome;
@@ -45,6 +46,21 @@ class PurgeMonitorTest {
           MESSAGE,
           outcome -> results.add(outcome == SendOutcome.Dropped.PURGED ? "dropped" : "kept"),
           () -> results.add("undone"));
+    }
+  }
+
+  @Test
+  void logsTheRulesWhenTheyChange() throws InterruptedException {
+    try (var log = new CapturedLog(PurgeMonitor.class)) {
+      store.set(List.of(RULE));
+      awaitRead();
+      store.set(List.of());
+      awaitRead();
+      assertThat(log.lines())
+          .containsExactly(
+              "The purge rules are now p (%s, written from %s to %s)"
+                  .formatted(TARGET, WRITTEN, WRITTEN),
+              "The purge rules are now empty");
     }
   }
 

@@ -3,6 +3,7 @@ package io.delayline.relay.checkpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.delayline.CapturedLog;
 import io.delayline.codec.SampleMessages;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.relay.checkpoint.FakeCheckpointStore.CheckpointCall;
@@ -39,6 +40,15 @@ class CheckpointMonitorTest {
     assertThat(fixture.shards.isKnown()).as("unknown until the frontier is read back").isFalse();
     fixture.runChecks(1);
     assertThat(fixture.shards.orOne()).isEqualTo(4);
+  }
+
+  @Test
+  void logsTheTimeOfANewCheckpoint() throws Exception {
+    fixture.confirmClock();
+    try (var log = new CapturedLog(CheckpointMonitor.class)) {
+      fixture.monitor.runOnce();
+      assertThat(log.lines()).singleElement().asString().contains("one at 2026-06-01T12:00:00Z.");
+    }
   }
 
   @Test

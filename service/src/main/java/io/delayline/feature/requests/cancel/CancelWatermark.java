@@ -121,12 +121,12 @@ public final class CancelWatermark {
     }
     if (Instant.ofEpochSecond(second).isAfter(wall.instant().plus(policy.window()))) {
       return Optional.of(
-          "messages due in epoch second "
-              + second
+          "messages due at "
+              + Instant.ofEpochSecond(second)
               + " can still be cancelled; this normal wait ends when their cancel window begins");
     }
     return second >= limit.of(lane)
-        ? Optional.of("intake has not yet read all cancels for epoch second " + second)
+        ? Optional.of("intake has not yet read all cancels for " + Instant.ofEpochSecond(second))
         : Optional.empty();
   }
 }
