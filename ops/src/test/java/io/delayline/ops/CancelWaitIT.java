@@ -71,7 +71,8 @@ class CancelWaitIT {
       await(cli, findMoved, "WAITING, if it was sent,");
       awaitWaitInOverview(cli);
       assertThat(cli.run(1, "cancel --timeout 1s --id paid " + indexed))
-          .contains("TIMED OUT", "at least 30s after the request waits up to 6h");
+          .contains(
+              "TIMED OUT", "open transaction", "at least 30s after the request waits up to 6h");
 
       // With one partition free, overdue messages still wait, so late requests take effect.
       firstBlocker.abortTransaction();

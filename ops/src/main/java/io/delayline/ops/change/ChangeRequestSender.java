@@ -54,7 +54,9 @@ record ChangeRequestSender(DeploymentClient client, Duration timeout, Consumer<S
     private final ChangeRequest request;
     private final RecordPosition position;
     private volatile @Nullable ChangeResult result;
-    private volatile String causeOfWait = "Check that replicas run and have no consumer lag.";
+    private volatile String causeOfWait =
+        "Check that replicas run and have no consumer lag, and that no open transaction blocks the"
+            + " delay topic.";
 
     private WrittenRequest(ChangeRequest request, RecordPosition position) {
       this.request = request;
@@ -209,14 +211,14 @@ record ChangeRequestSender(DeploymentClient client, Duration timeout, Consumer<S
         ChangeOutcome.TIMED_OUT,
         origin,
         "The request %s had no result within %s, but can still take effect. %s%s"
-            .formatted(origin, DurationFormat.of(timeout), guarantee(), request.causeOfWait));
+            .formatted(origin, DurationFormat.of(timeout), request.causeOfWait, guarantee()));
   }
 
   private String guarantee() {
     Duration maxWait = client.config().cancellation().maxWait();
     return maxWait.isZero()
         ? ""
-        : "A message that is due at least %s after the request waits up to %s for it, unless the request's partition is stuck or a replica runs 0.6.0 or older. "
+        : " A message that is due at least %s after the request waits up to %s for it, unless the request's partition is stuck or a replica runs 0.6.0 or older."
             .formatted(
                 DurationFormat.of(client.config().cancelPolicy().guaranteedMargin()),
                 DurationFormat.of(maxWait));
