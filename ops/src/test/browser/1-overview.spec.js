@@ -8,6 +8,7 @@ test('the overview shows a healthy installation and follows its traffic', async 
   await expect(page.getByRole('heading', { name: 'Healthy', exact: true })).toBeVisible();
   await expect(panel(page, 'Replicas').getByText('Ready', { exact: true })).toHaveCount(2);
   await expect(panel(page, 'Delivery').locator('.figure')).toHaveText('0/s');
+  await expect(panel(page, 'Waiting')).toContainText(/No waiting messages were counted \d+ s ago/);
 
   await page.request.post('/api/messages', { data: { topic: 'orders', due: '1s' } });
   await expect(panel(page, 'Delivery').locator('.figure')).toHaveText(/^0\.\d+\/s$/);

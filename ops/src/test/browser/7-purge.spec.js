@@ -16,6 +16,7 @@ test('a purge is listed in the overview, its message is shown as purged, and a r
 
   await page.goto('/');
   await expect(panel(page, 'Purges').locator('tbody tr')).toContainText('orders');
+  await expect(panel(page, 'Waiting')).toContainText(/Counted [\d.]+ s ago.*that purge \w+ of orders will drop/);
   await expectWellFormed(page);
   await page.goto('/message?topic=orders&id=wrong');
   await expect(page.getByText('Purged', { exact: true })).toBeVisible();

@@ -376,8 +376,9 @@ components:
     Backlog:
       type: object
       description: Approximate counts of records due within 1m, 15m, 1h, 1d and 7d (cumulative), and later.
-      required: [waiting, cancelled, lastDue]
+      required: [asOf, waiting, cancelled, lastDue]
       properties:
+        asOf: { type: string, format: date-time }
         waiting: { type: object, additionalProperties: { type: integer } }
         cancelled: { type: object, additionalProperties: { type: integer } }
         lastDue: { type: [string, 'null'], format: date-time }

@@ -131,7 +131,7 @@ function messageTable({ messages, next, searchedTo, isSearching }, actions) {
     if (isSearching) return null;
     return next
       ? empty(`Nothing found up to ${localTime(searchedTo)}`, 'The next page continues the search.')
-      : empty('No parked messages in this range', 'Messages that are due soon wait in SQS, which cannot be listed.');
+      : empty('No parked messages in this range', '');
   }
   return table(messages, [
     ['Due', ({ due }) => time(due)],

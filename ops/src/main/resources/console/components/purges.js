@@ -3,10 +3,21 @@ import { SECOND } from '../lib/format.js';
 import { url } from '../lib/router.js';
 import { hint, link, loaded, panel, table, time, userText } from './elements.js';
 
+/** @type {() => Query<Api['PurgeList']>} */
+const usePurges = () => useQuery('/api/purges', () => 10 * SECOND);
+
+/** Names the purges whose messages a count may include. */
+export function PurgeHint() {
+  const purges = usePurges().value?.purges ?? [];
+  const latest = purges.at(-1);
+  if (!latest) return null;
+  const more = purges.length > 1 ? ` and ${purges.length - 1} more` : '';
+  return hint(`The counts include any messages that purge ${latest.id} of ${latest.topic}${more} will drop.`);
+}
+
 /** Lists the active purges, and shows nothing while there is none. */
 export function Purges() {
-  /** @type {Query<Api['PurgeList']>} */
-  const query = useQuery('/api/purges', () => 10 * SECOND);
+  const query = usePurges();
   if (!query.error && !query.value?.purges.length) return null;
   return panel(
     'Purges',

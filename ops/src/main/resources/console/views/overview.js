@@ -1,8 +1,8 @@
 import { badge, empty, facts, figure, hint, link, loaded, panel, table, time } from '../components/elements.js';
 import { LineChart } from '../components/line-chart.js';
-import { Purges } from '../components/purges.js';
+import { PurgeHint, Purges } from '../components/purges.js';
 import { useQuery } from '../lib/api.js';
-import { bothTimes, compact, count, duration, plural, rate, SECOND, sentenceCase, usd } from '../lib/format.js';
+import { bothTimes, compact, count, duration, plural, rate, relative, SECOND, sentenceCase, usd } from '../lib/format.js';
 import { h, html } from '../vendor/preact.js';
 
 /** @type {Record<Api['HealthLevel'], {tone: Tone, title: string, summary: string}>} */
@@ -62,7 +62,6 @@ function verdict({ level, reasons }) {
         ${time(Date.now())}
       </div>
       ${items.length > 0 && html`<ul>${items}</ul>`}
-      ${items.length > 0 && hint('The findings use the alarms’ thresholds over the last minute, so they appear before an alarm does.')}
     </section>
   `;
 }
@@ -149,8 +148,9 @@ const plots = (points) => [
 ];
 
 /** @param {Api['Backlog']} counts */
-function backlog({ waiting, cancelled, lastDue }) {
-  if (!lastDue) return empty('No waiting messages are counted', 'The counts omit delays under a minute.');
+function backlog({ asOf, waiting, cancelled, lastDue }) {
+  const age = relative(Math.min(Date.parse(asOf), Date.now() - SECOND));
+  if (!lastDue) return empty(`No waiting messages were counted ${age}`, 'The counts omit delays under a minute.');
   const figures = Object.entries(waiting).map(([due, records]) =>
     figure(compact(records), due === 'later' ? due : `within ${due}`),
   );
@@ -165,20 +165,20 @@ function backlog({ waiting, cancelled, lastDue }) {
       : [];
   return [
     html`<div class="figures">${figures}${cancels}</div>`,
-    hint(`Approximate. The last is due ${bothTimes(lastDue)}, rounded down to the minute.`),
-    cancels.length > 0 &&
-      hint('More or fewer can remain: a cancel by due time counts once, even if it covers no record or several.'),
+    hint(`Counted ${age}. The last is due ${bothTimes(lastDue)}, rounded down to the minute.`),
+    h(PurgeHint, {}),
+    cancels.length > 0 && hint('The remainder is an estimate: cancels by due time can be miscounted.'),
   ];
 }
 
 /** @param {Api['Overview']['cost']} figures */
 const cost = ({ perMonth, shortPerMillion, parkedPerMillion, indexPerMillion }) => html`
   <div class="figures">
-    ${figure(usd(perMonth), 'per month at this load')}
+    ${figure(usd(perMonth), 'per month at the plotted load')}
     ${figure(usd(shortPerMillion), 'per million short delays')} ${figure(usd(parkedPerMillion), 'per million parked')}
     ${indexPerMillion != null && figure(usd(indexPerMillion), 'per million indexed ids')}
   </div>
-  ${hint('The month extrapolates the plots, which cover at most 15 minutes since the console started. A price per million appears once a message has completed that path.')}
+  ${[shortPerMillion, parkedPerMillion].includes(null) && hint('A price per million appears once a message has completed that path.')}
 `;
 
 /** @param {Api['Replica'][]} replicas */

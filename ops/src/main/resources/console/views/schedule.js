@@ -1,6 +1,7 @@
 import { button, heading, hint, link, loaded, notice, panel } from '../components/elements.js';
 import { Histogram } from '../components/histogram.js';
 import { ParkedMessages } from '../components/parked-messages.js';
+import { PurgeHint } from '../components/purges.js';
 import { useQuery } from '../lib/api.js';
 import { bothTimes, count, DAY, duration, HOUR, MINUTE, plural, relative, timeRange } from '../lib/format.js';
 import { navigate, url } from '../lib/router.js';
@@ -39,6 +40,7 @@ export function ScheduleView({ session, parameters }) {
   `;
   const chart = loaded(counts, ({ buckets, note }) => [
     html`<p><b>${total(buckets)}</b> in bars of ${duration(step)}${hint(timeRange(from, from + span))}</p>`,
+    buckets.some(({ records }) => records > 0) && h(PurgeHint, {}),
     h(Histogram, {
       bars: buckets.map((bucket) => toBar(bucket, step, bar, forecast.value)),
       step,

@@ -117,7 +117,9 @@ class ChangeCommandsIT {
     Instant due = send(indexed, "reminder-7", Duration.ofDays(3), new byte[0]);
     String message = indexed + " --id reminder-7";
     assertThat(await("pending --to 7d --payload", "reminder-7"))
-        .contains("key: line one\\nline two", "may be incomplete");
+        .contains("key: line one\\nline two", "Not listed: messages in SQS");
+    assertThat(cli.run(0, "pending")).contains("--to shows later ones");
+    assertThat(cli.run(0, "pending --from 500d")).doesNotContain("later ones");
     assertThat(await("find --json " + message, "\"state\":\"PARKED\""))
         .contains("\"due\":\"" + due)
         .doesNotContain("line one");
@@ -362,10 +364,29 @@ class ChangeCommandsIT {
     }
     // Other tests add a message that is due within minutes, and cancel it.
     assertThat(cli.run(0, "backlog"))
-        .contains("more records remain if cancels by due time were repeated")
-        .contains("fewer remain if one cancel covered a message that was sent twice")
-        .containsPattern("latest counted due time: \\S+:00Z \\(rounded down to the minute\\)")
+        .contains("'remaining' is an estimate")
+        .containsPattern("last due: \\S+:00Z \\(rounded down to the minute\\)")
         .containsPattern("(?s)cancelled +remaining\n.*1h +10\\d +[\\d,]+ +9\\d +1[01]\n");
+  }
+
+  @Test
+  void backlogCountsNoCancelsWhileTheReplicasIgnoreThem(OpsTestDeployment deployment)
+      throws Exception {
+    try (Site off = PromotedSite.in(deployment.world(), "cancels-off");
+        var client = DeploymentClient.create(null, off.environment())) {
+      long hour = BacklogMinute.hour(Instant.now().plus(Duration.ofDays(20)).getEpochSecond());
+      client.table().backlog().add(List.of(new BacklogMinute(hour, 20, 1, 1, 5)));
+      var command = new InProcessCli(off.environment());
+      assertThat(command.run("backlog").output())
+          .as("the replicas' settings are unknown")
+          .containsPattern("later +20 +1 +5 +15");
+
+      off.awaitServing(List.of(off.start(Map.of("DELAYLINE_CANCEL", "off"))));
+      Awaitility.await()
+          .atMost(TIMEOUT)
+          .untilAsserted(
+              () -> assertThat(command.run(0, "backlog")).containsPattern("later +20 +1 +0 +20"));
+    }
   }
 
   /** The first count is too high only for single markers, which the replica does not write. */

@@ -154,7 +154,7 @@ class OpsCommandsIT {
     site.awaitServing(List.of(site.start(settings)));
     assertThat(script("ops/backlog"))
         .containsPattern("1h +0 +0 +0 +0\\n1d +1 +\\d+ +0 +1\\n")
-        .containsPattern("not settled in the delay topics: [0-2] offsets"); // two were sent again
+        .containsPattern("consumer lag: [0-2]\\n"); // two were sent again
   }
 
   @Test

@@ -74,11 +74,13 @@ class PurgeCommandIT {
               cli.run(0, "pending --from %s --to %s".formatted(tomorrow, tomorrow.plusSeconds(1))))
           .contains("outside")
           .doesNotContain("tomorrow");
+      assertThat(cli.run(0, "backlog")).contains("purge %s of %s will drop".formatted(id, target));
       Awaitility.await()
           .atMost(TIMEOUT)
           .until(() -> count(relay, "purged") >= 2 && site.rows().chunks().isEmpty());
 
       assertThat(cli.run(0, "purge undo " + id)).contains("is undone");
+      assertThat(cli.run(0, "backlog")).doesNotContain("will drop");
       send(producer, "restored", from, Instant.now(), 1);
       Awaitility.await()
           .atMost(TIMEOUT)

@@ -1,15 +1,19 @@
 package io.delayline.ops.backlog;
 
 import io.delayline.adapter.kafka.admin.ConsumerGroupLag;
+import io.delayline.config.Config;
 import io.delayline.feature.backlog.BacklogMinute;
 import io.delayline.feature.backlog.BacklogSummary;
 import io.delayline.feature.backlog.CancelForecast;
+import io.delayline.feature.purge.PurgeRule;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.client.KnownPurges;
 import io.delayline.ops.client.ReplicaRules;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +28,28 @@ public record BacklogQuery(DeploymentClient client) {
   }
 
   private List<BacklogMinute> minutesFrom(Instant now) {
-    return client.table().backlog().read(now.getEpochSecond(), Long.MAX_VALUE);
+    return minutes(now.getEpochSecond(), Long.MAX_VALUE);
+  }
+
+  /** Counts no cancels while the replicas ignore them, because those messages will arrive. */
+  private List<BacklogMinute> minutes(long from, long to) {
+    List<BacklogMinute> minutes = client.table().backlog().read(from, to);
+    return minutes.stream().anyMatch(minute -> minute.cancelled() > 0) && replicasIgnoreCancels()
+        ? minutes.stream()
+            .map(it -> new BacklogMinute(it.start(), it.records(), it.bytes(), it.secondMask()))
+            .toList()
+        : minutes;
+  }
+
+  private boolean replicasIgnoreCancels() {
+    ReplicaRules rules = ReplicaRules.read(client);
+    return rules.warning().isEmpty()
+        && rules.client().config().cancellation().mode() == Config.CancelMode.OFF;
+  }
+
+  /** Returns whether any record is counted in a minute that ends after this time. */
+  public boolean hasRecordsAfter(Instant time) {
+    return summary(time).last().isPresent();
   }
 
   /** Returns the delay topic partitions that have lag, largest lag first. */
@@ -43,7 +68,7 @@ public record BacklogQuery(DeploymentClient client) {
    * @throws IllegalArgumentException unless the range has 1 to 1,500 steps of whole minutes
    */
   public DueHistogram histogram(Instant from, Instant to, Duration step) {
-    return DueHistogram.read(client.table().backlog(), from, to, step, Instant.now());
+    return DueHistogram.read(this::minutes, from, to, step, Instant.now());
   }
 
   /** Combines counts, promotion and consumer lag. A Kafka failure affects only the lag. */
@@ -66,7 +91,26 @@ public record BacklogQuery(DeploymentClient client) {
         lag,
         lagError,
         cancelWarning(minutes, now).orElse(null),
+        summary
+            .last()
+            .flatMap(_ -> purgeNote(KnownPurges.read(client.table().purges()::read)))
+            .orElse(null),
         BacklogSummary.ACCURACY_NOTE);
+  }
+
+  /** The counts have no targets or timestamps, so a purge cannot be subtracted from them. */
+  static Optional<String> purgeNote(KnownPurges purges) {
+    List<PurgeRule> rules = purges.rules().rules();
+    if (rules.isEmpty()) {
+      return purges.note();
+    }
+    PurgeRule latest = Collections.max(rules, Comparator.comparing(PurgeRule::createdAt));
+    return Optional.of(
+        "'remaining' includes any messages that purge %s of %s%s will drop."
+            .formatted(
+                latest.id(),
+                latest.target(),
+                rules.size() == 1 ? "" : " and %d more".formatted(rules.size() - 1)));
   }
 
   /**

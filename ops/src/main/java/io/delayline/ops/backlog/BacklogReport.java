@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param lag the delay topic partitions that have lag, largest first; null if Kafka failed
  * @param lagError why {@code lag} is null
  * @param cancelWarning names the first minute that has a second with too many cancels
+ * @param purgeNote names the purges whose messages the counts may include
  */
 public record BacklogReport(
     Instant asOf,
@@ -24,6 +25,7 @@ public record BacklogReport(
     @Nullable List<LaggingPartition> lag,
     @Nullable String lagError,
     @Nullable String cancelWarning,
+    @Nullable String purgeNote,
     String exactness) {
 
   /** The position of the slowest shard. */

@@ -1,13 +1,13 @@
 package io.delayline.ops.backlog;
 
 import io.delayline.feature.backlog.BacklogMinute;
-import io.delayline.feature.backlog.BacklogStore;
 import io.delayline.feature.backlog.BacklogSummary;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +42,11 @@ public record DueHistogram(
   }
 
   static DueHistogram read(
-      BacklogStore counts, Instant from, Instant to, Duration step, Instant now) {
+      BiFunction<Long, Long, List<BacklogMinute>> counts,
+      Instant from,
+      Instant to,
+      Duration step,
+      Instant now) {
     if (!step.isPositive() || !step.equals(step.truncatedTo(ChronoUnit.MINUTES))) {
       throw new IllegalArgumentException("The histogram's step must be a whole number of minutes.");
     }
@@ -57,7 +61,7 @@ public record DueHistogram(
       buckets.add(new DueBucket(start, 0, 0, 0, 0, null));
     }
     Instant end = buckets.getLast().start().plus(step);
-    for (BacklogMinute minute : counts.read(first.getEpochSecond(), end.getEpochSecond())) {
+    for (BacklogMinute minute : counts.apply(first.getEpochSecond(), end.getEpochSecond())) {
       int index = (int) Math.floorDiv(minute.start() - first.getEpochSecond(), step.toSeconds());
       if (index >= 0 && index < buckets.size() && minute.start() + 60 > now.getEpochSecond()) {
         buckets.set(index, buckets.get(index).plus(minute));

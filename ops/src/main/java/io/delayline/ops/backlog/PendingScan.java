@@ -93,19 +93,16 @@ final class PendingScan {
     position = start;
     remaining = limit;
     table.purges().note().ifPresent(notes::add);
-    if (filter.from() == null || from.isBefore(firstParked)) {
+    Optional<Instant> fromS3 =
+        table
+            .slices()
+            .map(slices -> Instant.ofEpochSecond(slices.queuedBefore(firstParked.getEpochSecond())))
+            .filter(queued -> queued.isAfter(from) && queued.isAfter(firstParked));
+    if (filter.from() == null || from.isBefore(firstParked) || fromS3.isPresent()) {
       notes.add(
-          "Messages due before %s are in the delay queue, which cannot be listed. Later messages also wait there for a while if DynamoDB was too slow to store them."
-              .formatted(firstParked));
+          "Not listed: messages in SQS (due before %s%s)."
+              .formatted(firstParked, fromS3.map(time -> "; from S3, " + time).orElse("")));
     }
-    table
-        .slices()
-        .map(slices -> Instant.ofEpochSecond(slices.queuedBefore(firstParked.getEpochSecond())))
-        .filter(queued -> queued.isAfter(from) && queued.isAfter(firstParked))
-        .ifPresent(queued ->
-            notes.add(
-                "Messages from the S3 tier due before %s are in the delay queue."
-                    .formatted(queued)));
   }
 
   /** Runs the scan, once per instance. It always advances before it consults {@code proceed}. */
@@ -174,9 +171,7 @@ final class PendingScan {
     if (filter.thorough() || end - first <= MAX_EXHAUSTIVE_SECONDS) {
       return LongUnaryOperator.identity();
     }
-    notes.add(
-        "Only due times in the backlog counts were read. The counts lag by seconds, or by up to"
-            + " an hour under load, and a killed replica loses its latest counts.");
+    notes.add("Recent messages can be missing; 'pending --thorough' finds them.");
     SortedMap<Long, BacklogMinute> minutes = new TreeMap<>();
     table.counts().read(first, end).forEach(minute -> minutes.put(minute.start(), minute));
     // Records due within a minute are not counted, but a small short-delay limit parks them.
@@ -265,9 +260,7 @@ final class PendingScan {
     if (table.slices().isEmpty()) {
       notes.add("The table refers to the S3 tier. Set DELAYLINE_S3_BUCKET to list all of it.");
     } else if (table.slices().get().schedule().isMixed(slice)) {
-      notes.add(
-          "Recent messages in the S3 tier are not yet in due order. While a replica regroups them,"
-              + " they can be missed or listed twice.");
+      notes.add("S3 messages being regrouped can be missing or repeated.");
     }
   }
 

@@ -23,7 +23,11 @@ import picocli.CommandLine.Option;
     footer =
         """
 
-        Purged messages count as remaining until their due time. A series counts once.
+        Replicas count messages by due minute, within seconds of accepting them, or
+        within an hour under load. They omit delays under a minute and overdue messages.
+        A crash can lose counts or double them. A series counts once, and a purged
+        message remains until its due time. A cancel by due time counts once, even if it
+        matches no message or several. A transaction marker adds 1 to the consumer lag.
 
         Example: delayline backlog --partitions
 

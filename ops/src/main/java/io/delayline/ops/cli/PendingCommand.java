@@ -1,5 +1,6 @@
 package io.delayline.ops.cli;
 
+import io.delayline.ops.backlog.BacklogQuery;
 import io.delayline.ops.backlog.PendingFilter;
 import io.delayline.ops.backlog.PendingPage;
 import io.delayline.ops.backlog.PendingQuery;
@@ -30,10 +31,10 @@ import picocli.CommandLine.Option;
         """
 
         Messages due within about 15 minutes (20 from S3) are in SQS, which cannot be
-        listed. For a range over two minutes, it reads only the due times in the
-        backlog counts, which lag by seconds, or by up to an hour under load. A page
-        ends after 5 s without a match. The output says what may be missing.
-
+        listed. So are later ones while DynamoDB is slow. For a range over two minutes,
+        it reads only the due times in the backlog counts, which lag by seconds, or by
+        up to an hour under load, and which a crash can lose. A page ends after 5 s
+        without a match.
         Example: delayline pending --topic orders --to 7d
 
         Exit codes: 0 success, 1 failure, 2 invalid usage.\
@@ -104,7 +105,10 @@ public final class PendingCommand implements Callable<Integer> {
       PendingPage page =
           new PendingQuery(client)
               .stream(filter, after, limit, this::show, reached -> proceed(reached, progress));
-      output.print(page.withMessages(jsonMessages), PendingText.footer(page, filter, shown));
+      boolean hasLater =
+          to == null && !output.isJson() && new BacklogQuery(client).hasRecordsAfter(page.to());
+      output.print(
+          page.withMessages(jsonMessages), PendingText.footer(page, shown, limit, hasLater));
       return 0;
     }
   }

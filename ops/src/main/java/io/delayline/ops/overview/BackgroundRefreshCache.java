@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -19,19 +20,27 @@ final class BackgroundRefreshCache<T> {
 
   private final String name;
   private final Supplier<T> reader;
-  private final Duration period;
+  private final Function<T, Duration> periodAfter;
   private final InstantSource clock;
   private final Executor executor;
 
   private ValueOrError<T> latest = ValueOrError.pending();
   private Instant startedAt = Instant.EPOCH;
+  private Duration period = RETRY_DELAY;
   private boolean isReading;
 
+  /**
+   * @param periodAfter gives the period that follows a value
+   */
   BackgroundRefreshCache(
-      String name, Supplier<T> reader, Duration period, InstantSource clock, Executor executor) {
+      String name,
+      Supplier<T> reader,
+      Function<T, Duration> periodAfter,
+      InstantSource clock,
+      Executor executor) {
     this.name = name;
     this.reader = reader;
-    this.period = period;
+    this.periodAfter = periodAfter;
     this.clock = clock;
     this.executor = executor;
   }
@@ -64,6 +73,7 @@ final class BackgroundRefreshCache<T> {
 
   private synchronized void complete(ValueOrError<T> result) {
     latest = result;
+    period = result.optional().map(periodAfter).orElse(RETRY_DELAY);
     isReading = false;
   }
 }

@@ -7,6 +7,7 @@ import io.delayline.ops.backlog.BacklogQuery;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.PromotionProgress;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +27,7 @@ public final class InstallationMonitor implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(InstallationMonitor.class);
   private static final Duration SAMPLE_PERIOD = Duration.ofSeconds(2);
   private static final Duration SERVICE_PERIOD = Duration.ofSeconds(5);
-  private static final Duration BACKLOG_PERIOD = Duration.ofSeconds(30);
+  private static final Duration LONG_BACKLOG_PERIOD = Duration.ofSeconds(30);
 
   private final DeploymentClient client;
   private final InstantSource clock = InstantSource.system();
@@ -51,14 +52,14 @@ public final class InstallationMonitor implements AutoCloseable {
     String table = "DynamoDB table " + client.config().parking().table();
     members =
         cached(
-            "The Kafka consumer group",
-            SERVICE_PERIOD,
-            addresses.isEmpty() ? this::readMembers : () -> addresses);
-    consumerLag = cached("Kafka", SERVICE_PERIOD, this::readConsumerLag);
-    promotion = cached(table, SERVICE_PERIOD, this::readPromotion);
-    queue = cached("The SQS delay queue", SERVICE_PERIOD, queueReader::readDelayQueue);
-    burstQueue = cached("The SQS burst queue", SERVICE_PERIOD, queueReader::readBurstQueue);
-    backlog = cached(table, BACKLOG_PERIOD, this::readBacklog);
+            "The Kafka consumer group", addresses.isEmpty() ? this::readMembers : () -> addresses);
+    consumerLag = cached("Kafka", this::readConsumerLag);
+    promotion = cached(table, this::readPromotion);
+    queue = cached("The SQS delay queue", queueReader::readDelayQueue);
+    burstQueue = cached("The SQS burst queue", queueReader::readBurstQueue);
+    backlog =
+        new BackgroundRefreshCache<>(
+            table, this::readBacklog, InstallationMonitor::periodAfter, clock, readers);
   }
 
   /**
@@ -150,8 +151,16 @@ public final class InstallationMonitor implements AutoCloseable {
     return InstallationOverview.Backlog.of(new BacklogQuery(client).summary(clock.instant()));
   }
 
-  private <T> BackgroundRefreshCache<T> cached(String name, Duration period, Supplier<T> reader) {
-    return new BackgroundRefreshCache<>(name, reader, period, clock, readers);
+  /** The counts cost about one read per day of backlog, so a long one is read less often. */
+  static Duration periodAfter(InstallationOverview.Backlog counts) {
+    Instant last = counts.lastDue();
+    return last == null || last.isBefore(counts.asOf().plus(Duration.ofDays(7)))
+        ? SERVICE_PERIOD
+        : LONG_BACKLOG_PERIOD;
+  }
+
+  private <T> BackgroundRefreshCache<T> cached(String name, Supplier<T> reader) {
+    return new BackgroundRefreshCache<>(name, reader, _ -> SERVICE_PERIOD, clock, readers);
   }
 
   @Override

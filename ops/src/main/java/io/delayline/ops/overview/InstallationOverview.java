@@ -46,7 +46,10 @@ public record InstallationOverview(
    * @param cancelled those of the waiting records that are cancelled or moved
    */
   record Backlog(
-      Map<String, Long> waiting, Map<String, Long> cancelled, @Nullable Instant lastDue) {
+      Instant asOf,
+      Map<String, Long> waiting,
+      Map<String, Long> cancelled,
+      @Nullable Instant lastDue) {
     static Backlog of(BacklogSummary summary) {
       Map<String, Long> waiting = new LinkedHashMap<>();
       Map<String, Long> cancelled = new LinkedHashMap<>();
@@ -54,7 +57,7 @@ public record InstallationOverview(
         waiting.put(total.due(), total.records());
         cancelled.put(total.due(), total.cancelled());
       }
-      return new Backlog(waiting, cancelled, summary.last().orElse(null));
+      return new Backlog(summary.asOf(), waiting, cancelled, summary.last().orElse(null));
     }
   }
 

@@ -23,43 +23,43 @@ public final class BacklogText {
                   total.cancelled(),
                   total.remaining()));
     }
-    if (report.waiting().stream().anyMatch(total -> total.cancelled() > 0)) {
-      lines.add(
-          "'remaining' is an estimate: more records remain if cancels by due time were repeated or"
-              + " named no message, or if a cancel was counted twice; fewer remain if one cancel"
-              + " covered a message that was sent twice");
-    }
-    if (report.cancelWarning() != null) {
-      lines.add("warning  " + report.cancelWarning());
-    }
     if (report.lastDue() != null) {
-      lines.add("latest counted due time: " + report.lastDue() + " (rounded down to the minute)");
+      lines.add("last due: " + report.lastDue() + " (rounded down to the minute)");
     }
-    BacklogReport.PromotionLag promotion = report.promotion();
-    if (promotion != null) {
-      lines.add(
-          "promoted: all records due before %s; the slowest shard is %d s behind"
-              .formatted(promotion.promotedBefore(), promotion.lagSeconds()));
-      if (promotion.warning() != null) {
-        lines.add("WRONG  " + promotion.warning());
-      }
+    if (report.promotion() != null) {
+      lines.add("promotion lag: " + report.promotion().lagSeconds() + " s");
     }
     if (report.lag() != null) {
-      lines.add(totalLag(report.lag()));
+      long offsets = report.lag().stream().mapToLong(BacklogReport.LaggingPartition::offsets).sum();
+      lines.add("consumer lag: %,d".formatted(offsets));
       if (listPartitions) {
         report.lag().forEach(lag -> lines.add(partitionLag(lag)));
       }
     }
-    lines.add("");
-    lines.add(report.exactness());
+    lines.addAll(notes(report));
     return lines;
   }
 
-  private static String totalLag(List<BacklogReport.LaggingPartition> lag) {
-    return ("not settled in the delay topics: %,d offsets in %d partitions (a trailing "
-            + "transaction marker, as left by 'dead-letters resend', counts as one)")
-        .formatted(
-            lag.stream().mapToLong(BacklogReport.LaggingPartition::offsets).sum(), lag.size());
+  private static List<String> notes(BacklogReport report) {
+    List<String> notes = new ArrayList<>();
+    if (report.promotion() != null && report.promotion().warning() != null) {
+      notes.add("warning  " + report.promotion().warning());
+    }
+    if (report.cancelWarning() != null) {
+      notes.add("warning  " + report.cancelWarning());
+    }
+    if (report.purgeNote() != null) {
+      notes.add(report.purgeNote());
+    }
+    if (report.waiting().stream().anyMatch(total -> total.cancelled() > 0)) {
+      notes.add("'remaining' is an estimate: cancels by due time can be miscounted.");
+    }
+    if (report.lastDue() == null) {
+      notes.add(
+          "New messages are counted within seconds, or an hour under load. Delays under a minute"
+              + " are not counted.");
+    }
+    return notes;
   }
 
   private static String partitionLag(BacklogReport.LaggingPartition lag) {

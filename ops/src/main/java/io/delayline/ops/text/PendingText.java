@@ -1,6 +1,5 @@
 package io.delayline.ops.text;
 
-import io.delayline.ops.backlog.PendingFilter;
 import io.delayline.ops.backlog.PendingPage;
 import io.delayline.ops.client.MessageView;
 import java.util.ArrayList;
@@ -26,27 +25,23 @@ public final class PendingText {
     return lines;
   }
 
-  /** Returns the lines after the messages: how to continue, the count, and what may be missing. */
-  public static List<String> footer(PendingPage page, PendingFilter filter, int shown) {
+  /**
+   * Returns the lines after the messages: the count, how to continue, and what may be missing.
+   *
+   * @param limit the size of a full page
+   * @param hasLater whether messages are due after a range that the user has not chosen
+   */
+  public static List<String> footer(PendingPage page, int shown, int limit, boolean hasLater) {
     List<String> lines = new ArrayList<>();
+    String later = hasLater && page.next() == null ? "; --to shows later ones" : "";
+    lines.add("%d shown, due from %s to %s%s".formatted(shown, page.from(), page.to(), later));
     if (page.next() != null) {
+      if (shown < limit) {
+        lines.add("The search reached its time limit at the due time " + page.searchedTo() + ".");
+      }
       lines.add("For more: --after '" + page.next() + "'");
     }
-    lines.add("%d shown, due from %s to %s".formatted(shown, page.from(), page.to()));
-    List<String> reasons = new ArrayList<>(page.notes());
-    if (page.next() != null) {
-      reasons.addFirst("This page ends at " + page.searchedTo() + ".");
-    }
-    if (filter.to() == null) {
-      reasons.addFirst(
-          "The default range is one hour. For later messages add, for example, --to 7d.");
-    }
-    if (!reasons.isEmpty()) {
-      lines.add(
-          "The list may be incomplete"
-              + (filter.thorough() ? ":" : " (--thorough reads every second):"));
-      reasons.forEach(reason -> lines.add("  " + reason));
-    }
+    lines.addAll(page.notes());
     return lines;
   }
 }

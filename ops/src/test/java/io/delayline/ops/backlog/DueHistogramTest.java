@@ -27,7 +27,8 @@ class DueHistogramTest {
         .forEach((minute, records) ->
             counts.add(List.of(new BacklogMinute(at(minute).getEpochSecond(), records, 10))));
     assertThat(
-            DueHistogram.read(counts, at(10).plusSeconds(5), at(20), Duration.ofMinutes(5), NOON)
+            DueHistogram.read(
+                    counts::read, at(10).plusSeconds(5), at(20), Duration.ofMinutes(5), NOON)
                 .buckets())
         .containsExactly(
             new DueHistogram.DueBucket(at(10), 7, 20, 0, 5, at(14)),
@@ -41,7 +42,8 @@ class DueHistogramTest {
             new BacklogMinute(at(0).getEpochSecond(), 100, 10),
             new BacklogMinute(at(1).getEpochSecond(), 2, 10)));
     assertThat(
-            DueHistogram.read(counts, NOON, at(5), Duration.ofMinutes(5), at(1).plusSeconds(30))
+            DueHistogram.read(
+                    counts::read, NOON, at(5), Duration.ofMinutes(5), at(1).plusSeconds(30))
                 .buckets())
         .containsExactly(new DueHistogram.DueBucket(NOON, 2, 10, 0, 2, at(1)));
   }
@@ -50,6 +52,6 @@ class DueHistogramTest {
   @CsvSource({"10, PT0S", "10, PT90S", "0, PT1M", "1501, PT1M"})
   void rejectsInvalidRangesAndSteps(int minutes, Duration step) {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> DueHistogram.read(counts, NOON, at(minutes), step, NOON));
+        .isThrownBy(() -> DueHistogram.read(counts::read, NOON, at(minutes), step, NOON));
   }
 }

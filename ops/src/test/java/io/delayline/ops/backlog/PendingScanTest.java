@@ -26,6 +26,7 @@ import io.delayline.ops.TierFixture;
 import io.delayline.ops.client.KnownPurges;
 import io.delayline.ops.client.PromotionProgress;
 import io.delayline.ops.client.SliceLocator;
+import io.delayline.ops.text.PendingText;
 import io.delayline.relay.checkpoint.CheckpointSnapshot;
 import io.delayline.relay.checkpoint.Cursor;
 import io.delayline.relay.checkpoint.Frontier;
@@ -158,6 +159,38 @@ class PendingScanTest {
   }
 
   @Test
+  void addsAtMostFortyWordsToAnyPageOfAHealthyInstallation() {
+    slices = Optional.of(tier.locator);
+    tier.fill().forEach(counter::accepted);
+    tier.fillFiveMinutesLater().forEach(counter::accepted);
+    counter.flushAndRefresh();
+    var filter = new PendingFilter(null, LATER, null, false, false);
+
+    for (int limit : List.of(1, 100_000)) {
+      listed.clear();
+      PendingPage page = page(filter, null, limit, true);
+      String footer = String.join(" ", PendingText.footer(page, listed.size(), limit, true));
+      assertThat(footer).contains("in SQS", limit == 1 ? "--after" : "--to shows later ones");
+      assertThat(footer.split(" ")).hasSizeLessThanOrEqualTo(40);
+    }
+  }
+
+  @Test
+  void printsOnlyTheCountForACompletePage() {
+    var filter = new PendingFilter(LATER, LATER.plusSeconds(60), null, false, false);
+    assertThat(PendingText.footer(page(filter, null, 100, true), 0, 100, false))
+        .containsExactly("0 shown, due from 2026-06-04T12:00:00Z to 2026-06-04T12:01:00Z");
+  }
+
+  @Test
+  void saysWhereTheSearchOfAShortPageHasEnded() {
+    var filter = new PendingFilter(LATER, LATER.plusSeconds(3_600), null, true, false);
+    PendingPage page = page(filter, null, 100, false);
+    assertThat(PendingText.footer(page, 0, 100, false))
+        .contains("The search reached its time limit at the due time " + page.searchedTo() + ".");
+  }
+
+  @Test
   void reportsUnreadableRowsAndTheDelayQueue() {
     var key = new RowPartitionKey(NOON.getEpochSecond() + 901, 0);
     store.insertMalformed(key, new ParkedStore.MalformedItem("a", new byte[0], "No bundle."));
@@ -165,11 +198,7 @@ class PendingScanTest {
             page(new PendingFilter(NOON, NOON.plusSeconds(910), null, false, false), null, 9, true)
                 .notes())
         .satisfiesExactly(
-            note ->
-                assertThat(note)
-                    .contains(
-                        "before 2026-06-01T12:15:00Z are in the delay queue",
-                        "DynamoDB was too slow"),
+            note -> assertThat(note).contains("in SQS (due before 2026-06-01T12:15:00Z)"),
             note -> assertThat(note).contains(key + " is unreadable"));
   }
 

@@ -17,7 +17,11 @@ class BackgroundRefreshCacheTest {
   private Supplier<Integer> service = () -> 1;
   private final BackgroundRefreshCache<Integer> source =
       new BackgroundRefreshCache<>(
-          "Table t", () -> service.get(), Duration.ofSeconds(5), () -> now, reads::add);
+          "Table t",
+          () -> service.get(),
+          value -> Duration.ofSeconds(5L * value),
+          () -> now,
+          reads::add);
 
   @BeforeEach
   void readOnce() {
@@ -32,6 +36,18 @@ class BackgroundRefreshCacheTest {
 
     getAfter(1);
     getAfter(0);
+    assertThat(reads).hasSize(1);
+  }
+
+  @Test
+  void takesThePeriodFromTheLatestValue() {
+    service = () -> 6;
+    getAfter(5);
+    reads.remove().run();
+
+    getAfter(29);
+    assertThat(reads).isEmpty();
+    getAfter(1);
     assertThat(reads).hasSize(1);
   }
 

@@ -38,7 +38,7 @@ public record BacklogSummary(Instant asOf, List<BucketTotal> amounts, Optional<I
           + " overdue records, records that were due within a minute of acceptance, and counts not"
           + " yet flushed. Replicas flush within seconds, or under load within an hour; a killed"
           + " replica's unflushed counts are lost. Records reread after a crash are counted twice."
-          + " The records include the cancelled and the moved ones until their due time. A cancel"
+          + " The records include cancelled, moved and purged ones until their due time. A cancel"
           + " by due time counts once, whether it covers one record, several copies or none, so"
           + " the remaining count can be too high or too low.";
 
