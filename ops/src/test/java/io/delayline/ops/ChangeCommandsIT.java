@@ -117,7 +117,8 @@ class ChangeCommandsIT {
     Instant due = send(indexed, "reminder-7", Duration.ofDays(3), new byte[0]);
     String message = indexed + " --id reminder-7";
     assertThat(await("pending --to 7d --payload", "reminder-7"))
-        .contains("key: line one\\nline two", "Not listed: messages in SQS");
+        .contains("key: line one\\nline two", "Not listed: messages in SQS")
+        .doesNotContainPattern("\\.\\d{4,}Z");
     assertThat(cli.run(0, "pending")).contains("--to shows later ones");
     assertThat(cli.run(0, "pending --from 500d")).doesNotContain("later ones");
     assertThat(await("find --json " + message, "\"state\":\"PARKED\""))

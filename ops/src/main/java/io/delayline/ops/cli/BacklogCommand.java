@@ -25,10 +25,10 @@ import picocli.CommandLine.Option;
 
         Replicas count messages by due minute, within seconds of accepting them, or
         within an hour under load. They omit delays under a minute and overdue messages.
-        A crash can lose counts or double them. A series counts once, and a purged
-        message remains until its due time. A cancel by due time counts once, even if it
-        matches no message or several. A transaction marker adds 1 to the consumer lag.
-
+        A crash can lose counts or double them. A series counts once. A purged message,
+        or the first occurrence of a stopped series, remains until its due time. A
+        cancel by due time counts once, even if it matches no message or several. A
+        transaction marker adds 1 to the consumer lag.
         Example: delayline backlog --partitions
 
         Exit codes: 0 success, 1 failure, 2 invalid usage.\

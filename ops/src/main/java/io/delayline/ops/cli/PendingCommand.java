@@ -12,6 +12,7 @@ import io.delayline.ops.terminal.ProgressReporter;
 import io.delayline.ops.text.PendingText;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -92,7 +93,7 @@ public final class PendingCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Instant now = Instant.now();
+    Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
     var filter =
         new PendingFilter(
             from == null ? null : TimeArguments.future(from, now),
