@@ -30,6 +30,9 @@ class CombinedSimulationTest {
   /** One failed call lets polling take more of a bulk than the limit of uncommitted records. */
   private static final long FAILED_CALL_IN_A_BULK = 361_237_465;
 
+  /** The calls of a backfill wait so long that their deadlines precede those of new cancels. */
+  private static final long OLD_CALLS_OF_A_BACKFILL = 669_050_227;
+
   static LongStream seeds() {
     return Seeds.exploredOr(
         LongStream.concat(
@@ -40,7 +43,8 @@ class CombinedSimulationTest {
                 REQUEST_AT_THE_START_OF_THE_WINDOW,
                 STOP_AFTER_A_TABLE_OUTAGE,
                 SLOW_END_OF_A_BACKFILL,
-                FAILED_CALL_IN_A_BULK)));
+                FAILED_CALL_IN_A_BULK,
+                OLD_CALLS_OF_A_BACKFILL)));
   }
 
   @ParameterizedTest(name = "seed {0}")

@@ -206,7 +206,8 @@ public final class IdIndexer {
     IndexEntry entry = operation.entry();
     if (entry.kind() == IndexEntry.EntryKind.MESSAGE
         && entry.due().isAfter(wall.instant().plus(SOON))) {
-      enqueue(new IndexAttempt(operation, NO_DEADLINE, mayStart, countInBacklog(onResult)));
+      Consumer<SendOutcome> counted = countInLoad(entry, Duration.ZERO, countInBacklog(onResult));
+      enqueue(new IndexAttempt(operation, NO_DEADLINE, mayStart, counted));
     } else {
       submitUrgent(operation, mayStart, onResult);
     }
@@ -226,6 +227,15 @@ public final class IdIndexer {
     };
   }
 
+  private Consumer<SendOutcome> countInLoad(
+      IndexEntry entry, Duration age, Consumer<SendOutcome> onResult) {
+    loads.add(entry.key().topic(), age);
+    return outcome -> {
+      loads.remove(entry.key().topic(), age);
+      onResult.accept(outcome);
+    };
+  }
+
   /**
    * Like {@link #submitUrgent}, for a record that has waited elsewhere. It keeps its place among
    * the records of its target, and does not count towards {@link #isFull}.
@@ -235,18 +245,11 @@ public final class IdIndexer {
       IndexOperation operation,
       BooleanSupplier mayStart,
       Consumer<SendOutcome> onResult) {
-    String target = operation.entry().key().topic();
-    Duration age = Duration.between(readAt, wall.instant());
-    loads.add(target, age);
-    enqueue(
-        new IndexAttempt(
-            operation,
-            deadline(operation.entry(), readAt).plus(shiftOf(target)),
-            mayStart,
-            outcome -> {
-              loads.remove(target, age);
-              onResult.accept(outcome);
-            }));
+    IndexEntry entry = operation.entry();
+    Consumer<SendOutcome> counted =
+        countInLoad(entry, Duration.between(readAt, wall.instant()), onResult);
+    Instant deadline = deadline(entry, readAt).plus(shiftOf(entry.key().topic()));
+    enqueue(new IndexAttempt(operation, deadline, mayStart, counted));
   }
 
   /**

@@ -9,8 +9,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * The urgent operations of each target that the indexer has not finished. They decide how a
- * target's deadlines are shifted, so that its bulk delays no other target. Thread-safe.
+ * The operations of each target that the indexer has not finished. They decide how a target's
+ * deadlines are shifted, so that its bulk delays no other target. Thread-safe.
  */
 final class TargetLoads {
   /** Fewer operations share one write, and end within seconds even if the table is slow. */

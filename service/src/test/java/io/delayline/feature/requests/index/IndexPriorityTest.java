@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.delayline.feature.requests.index.IdIndexStore.ExpiringEntry;
 import io.delayline.feature.requests.series.InMemoryIdIndexStore;
 import io.delayline.model.SendOutcome;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The order of the work of a busy indexer, which makes one call at a time here. */
@@ -42,5 +44,26 @@ class IndexPriorityTest {
 
     assertThat(fixture.completed)
         .endsWith("message urgent", "message started", "message next", "message distant");
+  }
+
+  /** With a slow table, the calls of a backfill wait until their deadlines are the earliest. */
+  @Test
+  void aCancelOvertakesTheOldCallsOfAnotherTargetsBackfill() {
+    duringWrite.add(() -> {
+      fixture.target = "invoices";
+      IntStream.range(0, 50).forEach(i -> fixture.message("reminder " + i, 86_400));
+      fixture.endLingers();
+    });
+    duringWrite.add(() -> {
+      fixture.clock.advance(Duration.ofSeconds(50));
+      fixture.target = "orders";
+      fixture.cancel("timeout");
+      fixture.endLingers();
+    });
+
+    fixture.message("first", 1_800);
+    fixture.endLingers();
+
+    assertThat(fixture.completed).hasSize(52).startsWith("message first", "cancel timeout");
   }
 }

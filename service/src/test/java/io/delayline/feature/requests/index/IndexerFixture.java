@@ -33,6 +33,9 @@ final class IndexerFixture {
   private final IdIndexer indexer;
   private long offset;
 
+  /** The target of the next records. */
+  String target = "orders";
+
   IndexerFixture(SeriesStore store) {
     this(store, Integer.MAX_VALUE);
   }
@@ -64,7 +67,7 @@ final class IndexerFixture {
   IndexEntry entry(String id, EntryKind kind, Optional<MessageId> scheduled) {
     clock.advance(Duration.ofMillis(1));
     var position = new RecordPosition(clock.instant(), new RecordOrigin("delay", 0, offset++));
-    return new IndexEntry(new IndexKey("orders", new ApplicationId(id)), kind, position, scheduled);
+    return new IndexEntry(new IndexKey(target, new ApplicationId(id)), kind, position, scheduled);
   }
 
   private void submit(String name, IndexEntry entry) {
