@@ -53,7 +53,14 @@ final class IdListReader {
    */
   record IdList(List<String> ids, int duplicates, List<String> warnings) {}
 
-  private record Line(long number, String text) {}
+  /**
+   * @param cell the text without its padding
+   */
+  record Line(long number, String text, String cell) {
+    boolean isQuoted() {
+      return QUOTED.matcher(cell).matches();
+    }
+  }
 
   private final Predicate<String> isKnown;
 
@@ -71,6 +78,7 @@ final class IdListReader {
    */
   IdList read(InputStream in) {
     List<Line> lines = nonEmptyLines(in);
+    new QueryOutputDetector(isKnown).check(lines);
     List<String> ids = new ArrayList<>(ConcurrentReads.map(lines, this::idOf));
     List<String> warnings = new ArrayList<>();
     if (!ids.isEmpty()
@@ -96,7 +104,7 @@ final class IdListReader {
       for (byte[] bytes = reader.next(); bytes != null; bytes = reader.next()) {
         String text = decode(bytes, reader.number());
         if (!EMPTY_ROW.matcher(text).matches()) {
-          lines.add(new Line(reader.number(), text));
+          lines.add(new Line(reader.number(), text, unpadded(text)));
         }
         if (lines.size() > MAX_IDS + 1) {
           // The limit allows one extra line for a header.
@@ -132,7 +140,7 @@ final class IdListReader {
   }
 
   private String idOf(Line line) {
-    String cell = unpadded(line.text());
+    String cell = line.cell();
     Matcher quoted = QUOTED.matcher(cell);
     boolean isQuoted = quoted.matches();
     String content = isQuoted ? quoted.group(1).replace("\"\"", "\"") : cell;
@@ -190,7 +198,7 @@ final class IdListReader {
     return PADDING.matcher(text).replaceAll("");
   }
 
-  private static IllegalArgumentException invalid(long line, String problem) {
+  static IllegalArgumentException invalid(long line, String problem) {
     return new IllegalArgumentException(describe(line, problem));
   }
 

@@ -5,13 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class IdListReaderTest {
@@ -58,6 +64,45 @@ class IdListReaderTest {
       strings = {"paid", "order-1#1", "@@ops", "#7", "auth0|7", "1e234", "two words", "5\" disk"})
   void keepsAnUnknownIdThatShowsNoDamage(String id) {
     assertThat(read(id).ids()).containsExactly(id);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"---", "(3 rows)", "a|b", "+1", "+---+", "x = y", "(7)", "Time: noon"})
+  void keepsAnIdThatOnlyLooksLikeAClientsOutput(String id) {
+    assertThat(read(id).ids()).containsExactly(id);
+    assertThat(read("order-1\n" + id + "\norder-2").ids())
+        .containsExactly("order-1", id, "order-2");
+    assertThat(read("a\n" + id, "a").ids()).containsExactly("a", id);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-----", "(1 row)", "a|b", "NULL", "1 row selected.", "Time: 1 ms"})
+  void keepsAClientsOutputThatIsAKnownIdOrInQuotes(String id) {
+    assertThat(read("x\n" + id, id, "a").ids()).containsExactly("x", id);
+    assertThat(read("x\n\"" + id + '"', "a").ids()).containsExactly("x", id);
+  }
+
+  /** A sample starts with {@code ## COMMAND => LINE CAUSE}, or with "read" after the arrow. */
+  static Stream<Arguments> clientOutputs() throws IOException {
+    String samples = Files.readString(Path.of("src/test/resources/database-clients.txt"));
+    return Stream.of(samples.split("(?m)^## "))
+        .skip(1)
+        .map(sample -> Arguments.of((Object[]) sample.split(" => |\n", 3)));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("clientOutputs")
+  void readsOrRefusesWhatADatabaseClientPrints(String command, String result, String output) {
+    String[] ids = {"order-1", "order-2", "order-3"};
+    if (result.equals("read")) {
+      assertThat(read(output, ids).ids()).as(command).containsExactly(ids);
+      return;
+    }
+    String[] expected = result.split(" ", 2);
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> read(output, ids))
+        .withMessageStartingWith("Line " + expected[0] + ": ")
+        .withMessageContainingAll(expected[1], "column", "Nothing was cancelled");
   }
 
   @Test
