@@ -3,12 +3,13 @@ package io.delayline.dev;
 import io.delayline.ops.client.Deadline;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.watch.DeliveryTableFormatter;
+import io.delayline.ops.watch.DeliveryWatcher;
 import io.delayline.ops.watch.RouteLabeler;
-import io.delayline.ops.watch.TopicWatcher;
 import io.delayline.ops.watch.WatchedRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -28,7 +29,7 @@ final class LiveDeliveryView {
   private final boolean demo;
   private final RelayWarnings warnings;
   private final DeliveryTableFormatter table;
-  private final TopicWatcher watcher;
+  private final DeliveryWatcher watcher;
 
   /** Starts to watch the target and dead-letter topics, and every topic that is created later. */
   LiveDeliveryView(DeploymentClient client, DevOptions options, RelayWarnings warnings) {
@@ -39,8 +40,7 @@ final class LiveDeliveryView {
     this.table = new DeliveryTableFormatter(ZoneId.systemDefault(), new RouteLabeler(limits));
     Set<String> topics = new HashSet<>(options.targets());
     topics.addAll(client.config().deadLetterTopics());
-    this.watcher = TopicWatcher.open(client, topics, false);
-    watcher.followNewTopics();
+    this.watcher = new DeliveryWatcher(client, topics);
   }
 
   void run() {
@@ -81,9 +81,9 @@ final class LiveDeliveryView {
   }
 
   private List<WatchedRecord> show() {
-    List<WatchedRecord> batch =
-        watcher.pollFor(POLL).stream().filter(WatchedRecord::isFromRelay).toList();
-    warnings.poll().forEach(System.out::println);
+    List<String> failures = new ArrayList<>();
+    List<WatchedRecord> batch = watcher.pollFor(POLL, failures);
+    warnings.poll(failures).forEach(System.out::println);
     table.rows(batch, MAX_ROWS).forEach(System.out::println);
     return batch;
   }

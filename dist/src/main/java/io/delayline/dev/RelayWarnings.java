@@ -38,9 +38,12 @@ final class RelayWarnings {
     this.logs = List.copyOf(logs);
   }
 
-  /** Returns the warnings that were logged since the previous call. */
-  List<String> poll() {
+  /** Returns the new ones among these warnings and those logged since the previous call. */
+  List<String> poll(List<String> own) {
     List<String> warnings = new ArrayList<>();
+    own.stream()
+        .filter(this::isNew)
+        .forEach(text -> warnings.add("warning  " + TerminalText.line(text)));
     for (Path log : logs) {
       for (String line : readNewLines(log)) {
         Matcher parts = LOG_LINE.matcher(line);

@@ -21,10 +21,18 @@ class RelayWarningsTest {
     Path second = Files.writeString(directory.resolve("2"), missing + "12:01 ERROR Main - Ha");
     var warnings = new RelayWarnings(List.of(first, second));
 
-    assertThat(warnings.poll()).containsExactly("warning  Topic a is missing");
+    assertThat(warnings.poll(List.of())).containsExactly("warning  Topic a is missing");
     Files.writeString(second, "lted\n", APPEND);
-    assertThat(warnings.poll()).containsExactly("error    Halted");
-    assertThat(warnings.poll()).isEmpty();
+    assertThat(warnings.poll(List.of())).containsExactly("error    Halted");
+    assertThat(warnings.poll(List.of())).isEmpty();
+  }
+
+  @Test
+  void returnsARepeatedFailureOfTheViewOnce() {
+    var warnings = new RelayWarnings(List.of());
+
+    assertThat(warnings.poll(List.of("Denied", "Denied"))).containsExactly("warning  Denied");
+    assertThat(warnings.poll(List.of("Denied"))).isEmpty();
   }
 
   @Test
@@ -34,7 +42,7 @@ class RelayWarningsTest {
             directory.resolve("1"),
             IntStream.range(0, 25).mapToObj(n -> "12:00 WARN  Main - Problem " + n).toList());
 
-    assertThat(new RelayWarnings(List.of(log)).poll())
+    assertThat(new RelayWarnings(List.of(log)).poll(List.of()))
         .hasSize(11)
         .endsWith("… and 15 more warnings in the replicas' logs");
   }

@@ -85,7 +85,10 @@ public record WatchedRecord(
 
   private static Optional<Instant> instant(ConsumerRecord<byte[], byte[]> record, String header) {
     try {
-      return text(record, header).map(Long::parseLong).map(Instant::ofEpochMilli);
+      return text(record, header)
+          .map(Long::parseLong)
+          .filter(millis -> millis >= 0)
+          .map(Instant::ofEpochMilli);
     } catch (NumberFormatException e) {
       return Optional.empty();
     }

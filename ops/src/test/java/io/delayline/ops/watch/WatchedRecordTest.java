@@ -103,6 +103,12 @@ class WatchedRecordTest {
   }
 
   @Test
+  void ignoresADueTimeWhoseLatenessWouldOverflow() {
+    assertThat(WatchedRecordFixtures.on("orders", DUE, "delayed-until", "" + Long.MIN_VALUE).due())
+        .isEmpty();
+  }
+
+  @Test
   void toleratesMalformedHeaders() {
     WatchedRecord arrival =
         WatchedRecordFixtures.on("orders", DUE, "delayed-until", "soon", "delayed-id", "");
