@@ -1,7 +1,7 @@
 # The container image of the relay, from a checkout: docker build -f service/Dockerfile -t delayline .
 #
 # Without arguments, it runs a replica. Otherwise pass a subcommand such as `backlog`, or the flags of the jar. Its root file system
-# can be read-only, without /tmp. Allow 30 s for a stop. JDK_JAVA_OPTIONS takes -Xmx and the options that image/java.options does not set.
+# can be read-only, without /tmp. Allow 30 s for a stop. JAVA_OPTS adds JVM options.
 #
 # Build for arm64 on an ARM machine. Under QEMU (docker buildx build --platform linux/arm64), the training replica below was not
 # ready after five minutes. `.ci/run arm64` runs the stage "files" without Docker, and delivers records with its result under QEMU.
@@ -62,6 +62,7 @@ COPY ops/target ops/target
 FROM ${JARS} AS files
 COPY service/image /opt/delayline/
 COPY dist/src/main/bin /opt/delayline/bin
+COPY dist/src/main/libexec/jvm-options.sh /opt/delayline/libexec/
 COPY ops/log ops/metric ops/settings /opt/delayline/scripts/
 RUN cd /opt/delayline \
   && chmod +x healthy entrypoint bin/delayline scripts/* \
@@ -96,6 +97,7 @@ COPY --from=files /opt/delayline/delayline.jar /opt/delayline/java.options /opt/
 # The operator commands. The relay loads only the libraries that its manifest lists.
 COPY --from=files /opt/delayline/ops /opt/delayline/lib
 COPY --from=files /opt/delayline/bin /opt/delayline/bin
+COPY --from=files /opt/delayline/libexec /opt/delayline/libexec
 COPY --from=files /opt/delayline/scripts /opt/delayline/ops
 COPY --from=files /opt/delayline/entrypoint /opt/delayline/compiler.options /opt/delayline/compiler.json /opt/delayline/logback-tools.xml /opt/delayline/
 ENV PATH=/opt/delayline/bin:$PATH JAVA_HOME=/opt/java LANG=C.UTF-8

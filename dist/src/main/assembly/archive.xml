@@ -17,6 +17,11 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
+      <source>src/main/libexec/jvm-options.sh</source>
+      <outputDirectory>libexec</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>../localstack/src/main/resources/logback.xml</source>
       <destName>logback-tools.xml</destName>
       <fileMode>0644</fileMode>

@@ -25,7 +25,7 @@ use_class_cache() {
   [[ -O $directory ]] || return 0 # an archive is code
 
   local dump_options=("${options[@]}" -cp "$classpath")
-  options+=('-Xlog:cds*=off,aot*=off')
+  options+=('-Xlog:cds*=off,aot*=off:stderr')
   if has_class_archive "$directory"; then
     options+=(-XX:SharedArchiveFile="$directory/classes.jsa")
     # Listing the classes costs a command about 0.1 s, so it pauses after a run that has found too few new ones.

@@ -24,6 +24,8 @@ class ImageEntrypointTest {
     String script =
         Files.readString(Path.of("../service/image/entrypoint"))
             .replace("/sys/", "sys/")
+            .replace(
+                "/opt/delayline/libexec", Path.of("src/main/libexec").toAbsolutePath().toString())
             .replace("/opt/java/bin/java", "echo");
 
     Process process = new ProcessBuilder("bash", "-c", script).directory(root.toFile()).start();

@@ -26,6 +26,8 @@ class StartScriptTest {
   void install() throws IOException {
     Path bin = Files.createDirectory(home.resolve("bin"));
     Files.copy(Path.of("src/main/bin/delayline"), bin.resolve("delayline"));
+    Path libexec = Files.createDirectory(home.resolve("libexec"));
+    Files.copy(Path.of("src/main/libexec/jvm-options.sh"), libexec.resolve("jvm-options.sh"));
     Files.writeString(home.resolve("release"), "JAVA_VERSION=\"25\"");
     Files.writeString(bin.resolve("java"), "#!/bin/sh\nlocale charmap\nprintf '%s\\n' \"$@\"\n");
     Files.setPosixFilePermissions(

@@ -10,6 +10,7 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,8 +46,10 @@ class LaunchTest {
     }
     Files.createFile(root.resolve("pom.xml"));
     Files.copy(Path.of("launch"), root.resolve("localstack/launch"));
-    String cacheScript = "dist/src/main/libexec/class-cache.sh";
-    program(cacheScript, Files.readString(Path.of("..", cacheScript)));
+    for (String name : List.of("class-cache.sh", "jvm-options.sh")) {
+      String script = "dist/src/main/libexec/" + name;
+      program(script, Files.readString(Path.of("..", script)));
+    }
     program("localstack/jdk25", "echo '" + root + "'");
     program("localstack/node20", "");
     program("bin/java", "echo started");
@@ -117,6 +120,26 @@ class LaunchTest {
         .isEqualTo(isAllowed);
   }
 
+  @Test
+  void theUsersCollectorReachesTheCommandButNotTheBuild() throws IOException {
+    program("bin/mvn", MAVEN + "echo \"$JAVA_TOOL_OPTIONS\" > seen");
+    program("bin/java", "echo \"$JAVA_TOOL_OPTIONS $*\"");
+    var variables =
+        Map.of(
+            "JAVA_TOOL_OPTIONS",
+            "-XX:+UseG1GC -Da=b",
+            "JAVA_OPTS",
+            "-Dc=d",
+            "DELAYLINE_HEAP",
+            "2g");
+
+    assertThat(launch("up", variables).getInputStream())
+        .asString(UTF_8)
+        .containsSubsequence("-XX:+UseG1GC -Da=b", "-Xmx2g -Dc=d")
+        .doesNotContain("UseSerialGC");
+    assertThat(root.resolve("seen")).hasContent(" -Da=b");
+  }
+
   private static void assertStarted(Process... commands) throws IOException, InterruptedException {
     for (Process command : commands) {
       assertThat(new String(command.getInputStream().readAllBytes(), UTF_8)).endsWith("started\n");
@@ -125,12 +148,17 @@ class LaunchTest {
   }
 
   private Process launch(String command) throws IOException {
+    return launch(command, Map.of());
+  }
+
+  private Process launch(String command, Map<String, String> variables) throws IOException {
     ProcessBuilder launch =
         new ProcessBuilder("/bin/bash", root.resolve("localstack/launch").toString(), command)
             .redirectErrorStream(true);
     launch.environment().merge("PATH", root.resolve("bin") + ":", (path, first) -> first + path);
     launch.environment().put("XDG_CACHE_HOME", root.resolve("cache").toString());
     launch.environment().put("LC_ALL", "C");
+    launch.environment().putAll(variables);
     return launch.start();
   }
 

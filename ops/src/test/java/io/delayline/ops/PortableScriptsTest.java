@@ -41,7 +41,8 @@ class PortableScriptsTest {
         "ops/settings",
         "terraform/start",
         "dist/src/main/bin/delayline",
-        "dist/src/main/libexec/class-cache.sh"
+        "dist/src/main/libexec/class-cache.sh",
+        "dist/src/main/libexec/jvm-options.sh"
       })
   void usesNothingThatMacOsLacks(String script) throws IOException {
     String text = Files.readString(BashRunner.root().resolve(script));

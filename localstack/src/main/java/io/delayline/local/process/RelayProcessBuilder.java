@@ -23,7 +23,7 @@ public final class RelayProcessBuilder {
 
   /** Prefixes of the relay, SDK and JVM variables that must not leak from the caller's shell. */
   private static final List<String> NOT_INHERITED =
-      List.of("DELAYLINE_", "AWS_", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS");
+      List.of("DELAYLINE_", "AWS_", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
   private RelayProcessBuilder() {}
 
