@@ -2,7 +2,18 @@ import { badge, empty, facts, figure, hint, link, loaded, panel, table, time } f
 import { LineChart } from '../components/line-chart.js';
 import { PurgeHint, Purges } from '../components/purges.js';
 import { useQuery } from '../lib/api.js';
-import { bothTimes, compact, count, duration, plural, rate, relative, SECOND, sentenceCase, usd } from '../lib/format.js';
+import {
+  bothTimes,
+  compact,
+  count,
+  duration,
+  plural,
+  rate,
+  relative,
+  SECOND,
+  sentenceCase,
+  usd,
+} from '../lib/format.js';
 import { h, html } from '../vendor/preact.js';
 
 /** @type {Record<Api['HealthLevel'], {tone: Tone, title: string, summary: string}>} */
