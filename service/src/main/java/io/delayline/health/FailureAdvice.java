@@ -8,7 +8,6 @@ enum FailureAdvice {
   OPEN_TRANSACTION("^an open transaction"),
   ENCRYPTION_KEY("Kms\\.?(AccessDenied|Disabled|Invalid|NotFound)|kms:(Decrypt|GenerateDataKey)"),
   MISSING_QUEUE("QueueDoesNotExist|NonExistentQueue"),
-  MISSING_OR_DENIED("does not exist or is not authorized"),
   MISSING("does ?not ?exist|NoSuchBucket|ResourceNotFound|UnknownTopic|not present in metadata"),
   PERMISSION("AccessDenied|AuthorizationException|not authori[sz]ed|IAM action"),
   CREDENTIALS(
@@ -46,8 +45,6 @@ enum FailureAdvice {
       case CREDENTIALS -> "Renew or correct the relay's credentials.";
       case MISSING_QUEUE ->
           "If the queue was deleted, run delayline recover to create it and restore its messages.";
-      case MISSING_OR_DENIED ->
-          "Grant " + call.permission() + ", or create the topic if it was deleted.";
       case MISSING -> "Create the resource or correct its name.";
       case KAFKA_QUOTA -> "Raise the relay's Kafka quota, or spread the due times.";
       case THROTTLED -> "Raise the capacity or quota, or reduce the load.";

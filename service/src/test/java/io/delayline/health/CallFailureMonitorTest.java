@@ -145,14 +145,6 @@ class CallFailureMonitorTest {
   }
 
   @Test
-  void advisesThePermissionForADelayTopicThatTheAclsMayHide() {
-    assertThat(
-            FailureAdvice.of("delay topic delay does not exist or is not authorized")
-                .fix(ExternalCall.FETCH))
-        .isEqualTo("Grant Read on the topic, or create the topic if it was deleted.");
-  }
-
-  @Test
   void reportsAMissingTargetUntilItIsCreated() {
     FakeTopicMetadata cluster = new FakeTopicMetadata();
     TopicMetadataLookup topics =

@@ -154,6 +154,19 @@ class KafkaSecurityIT {
     }
   }
 
+  @Test
+  void advisesThePermissionForADeniedDelayTopic() throws Exception {
+    AclBinding acl = deny(ResourceType.TOPIC, site.delayTopic(), AclOperation.ALL);
+    admin.createAcls(List.of(acl)).all().get();
+    try {
+      awaitProblem("Grant Read on the topic. Cause: delay topic " + site.delayTopic());
+      assertThat(problems()).doesNotContain("Create the resource");
+    } finally {
+      admin.deleteAcls(List.of(acl.toFilter())).all().get();
+    }
+    Awaitility.await().until(() -> relay.isReady() && !problems().contains("Grant Read"));
+  }
+
   /** Short transactions follow each other in another partition until the report appears. */
   @Test
   void reportsOnlyATransactionThatStaysOpen() throws Exception {

@@ -1,5 +1,6 @@
 package io.delayline.relay.intake;
 
+import io.delayline.model.DurationFormat;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
 import io.delayline.relay.headers.DeferrableRecords;
@@ -182,7 +183,7 @@ public final class IntakeLoop implements LoopStep {
       log.warn(
           "Poll loop stalled for more than {}; partitions may have been reassigned. Rejoining the"
               + " consumer group. If this recurs, check for long GC pauses or CPU starvation.",
-          source.session());
+          DurationFormat.of(source.session()));
     }
     return expired;
   }

@@ -115,7 +115,9 @@ final class FetchFailureDetector {
     }
     for (String topic : topics) {
       if (cluster.partitionCountForTopic(topic) == null) {
-        return Optional.of("delay topic " + topic + " does not exist or is not authorized");
+        boolean isDenied = cluster.unauthorizedTopics().contains(topic);
+        return Optional.of(
+            "delay topic " + topic + (isDenied ? " is not authorized" : " does not exist"));
       }
       for (var partition : cluster.partitionsForTopic(topic)) {
         if (partition.leader() == null) {

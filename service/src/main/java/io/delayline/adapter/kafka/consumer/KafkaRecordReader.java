@@ -4,6 +4,7 @@ import io.delayline.adapter.kafka.KafkaClientFactory;
 import io.delayline.adapter.kafka.KafkaErrorClassifier;
 import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.adapter.kafka.internals.ClassicConsumerInternals;
+import io.delayline.model.DurationFormat;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
 import io.delayline.relay.intake.RecordReader;
@@ -62,7 +63,7 @@ public final class KafkaRecordReader implements RecordReader, AutoCloseable {
     while (consumer.position(partition) == offset) {
       Duration left = Duration.ofNanos(end - System.nanoTime());
       if (!left.isPositive()) {
-        throw new TimeoutException("no response within " + READ_TIMEOUT);
+        throw new TimeoutException("no response within " + DurationFormat.of(READ_TIMEOUT));
       }
       for (ConsumerRecord<byte[], byte[]> record : consumer.poll(left)) {
         return Optional.of(record);
