@@ -102,8 +102,8 @@ class CancelLogFormatIT {
         .containsExactlyInAnyOrderElementsOf(
             cancelled.stream().flatMap(subject -> markers(subject).stream()).toList());
     var status = new CancelStatusQuery(table.markerStore(), Sleeper::real);
-    assertThat(cancelled).allMatch(subject -> status.isCancelled(subject, WRITTEN));
-    assertThat(status.isCancelled(UNDECIDED, WRITTEN)).isFalse();
+    assertThat(cancelled).allMatch(subject -> status.isCancelled(subject, WRITTEN, false));
+    assertThat(status.isCancelled(UNDECIDED, WRITTEN, false)).isFalse();
   }
 
   @Test

@@ -74,7 +74,7 @@ class IdIndexStoreContractIT extends IdIndexStoreContract {
     }
     var status = new CancelStatusQuery(table.markerStore(), Sleeper::real);
     assertThat(ENTRIES)
-        .filteredOn(entry -> status.isCancelled(subject, entry.position()))
+        .filteredOn(entry -> status.isCancelled(subject, entry.position(), false))
         .containsExactly(ENTRIES.getFirst());
   }
 
@@ -92,7 +92,7 @@ class IdIndexStoreContractIT extends IdIndexStoreContract {
           .isEqualTo(Files.readAllLines(Path.of("src/test/resources/tagged-marker.jsonl")));
     }
     var status = new CancelStatusQuery(table.markerStore(), Sleeper::real);
-    assertThat(ENTRIES).allMatch(entry -> status.isCancelled(subject, entry.position()));
+    assertThat(ENTRIES).allMatch(entry -> status.isCancelled(subject, entry.position(), false));
   }
 
   @Test

@@ -430,10 +430,10 @@ class ReleasedItemsIT {
         .isEqualTo(Map.of(decided, MarkerState.CANCELLED, undecided, MarkerState.ASKED));
     var status = new CancelStatusQuery(released, Sleeper::real);
     var later = new RecordOrigin("delay", 3, 10);
-    assertThat(status.isCancelled(subject, new RecordPosition(CREATED, later)))
+    assertThat(status.isCancelled(subject, new RecordPosition(CREATED, later), false))
         .as("a copy in the same millisecond is cancelled")
         .isTrue();
-    assertThat(status.isCancelled(subject, new RecordPosition(CREATED.plusMillis(1), later)))
+    assertThat(status.isCancelled(subject, new RecordPosition(CREATED.plusMillis(1), later), false))
         .as("a message of the next millisecond is cancelled")
         .isFalse();
     assertThat(released.decide(undecided, MarkerState.TOO_LATE)).isEqualTo(MarkerState.TOO_LATE);
@@ -462,7 +462,7 @@ class ReleasedItemsIT {
     List<String> ids = List.of("undecided", "too-late", "größe 😀@#", "window", "second");
     var status = new CancelStatusQuery(released, Sleeper::real);
     assertThat(ids)
-        .filteredOn(id -> status.isCancelled(subject(id), position))
+        .filteredOn(id -> status.isCancelled(subject(id), position, false))
         .containsExactly("größe 😀@#", "window", "second");
     assertThat(FixtureMarkers.readPacks(released, MarkerRange.all(inSecond.place())))
         .flatMap(MarkerPack::effectiveMarkers)
@@ -471,7 +471,7 @@ class ReleasedItemsIT {
     released.decidePack(tooLate, MarkerState.CANCELLED);
     var afterwards = new CancelStatusQuery(released, Sleeper::real);
     assertThat(ids)
-        .filteredOn(id -> !afterwards.isCancelled(subject(id), position))
+        .filteredOn(id -> !afterwards.isCancelled(subject(id), position, false))
         .containsExactly("too-late");
   }
 
@@ -499,8 +499,8 @@ class ReleasedItemsIT {
     var status = new CancelStatusQuery(load("0.6.0/packs-by-target").markerStore(), Sleeper::real);
     assertThat(List.of(oneSecond, twoSeconds, inWindow, inSecond))
         .flatMap(markers -> markers)
-        .allMatch(marker -> status.isCancelled(marker.subject(), position), "is in effect");
-    assertThat(status.isCancelled(subject("other"), position)).isFalse();
+        .allMatch(marker -> status.isCancelled(marker.subject(), position, false), "is in effect");
+    assertThat(status.isCancelled(subject("other"), position, false)).isFalse();
   }
 
   /** Returns enough markers for a pack that names its target. They all have the same shard. */

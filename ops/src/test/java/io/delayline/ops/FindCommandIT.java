@@ -174,7 +174,7 @@ class FindCommandIT {
     String first = send("twice", LATER, Map.of());
     await(byId("twice", LATER), "PARKED");
     send("twice", LATER, Map.of("delay-cancel", "true"));
-    assertThat(await(byId("twice", LATER), "CANCELLED")).contains("that record is unaffected");
+    assertThat(await(byId("twice", LATER), "CANCELLED")).contains("records written up to then");
     String second = send("twice", LATER, Map.of());
     String[] events = {
       "accepted   " + first, "cancelled  records written up to", "accepted   " + second
@@ -193,16 +193,16 @@ class FindCommandIT {
     String nobody = byId("nobody", Instant.now());
     assertThat(find(nobody))
         .startsWith(
-            "NOT FOUND in the table, topic " + target + ", the replicas, the dead-letter topics\n");
+            "NOT FOUND: the search found no message for target " + target + " with the id 'nobody'")
+        .hasLineCount(2);
     assertThat(find(nobody, without(SERVERS)))
-        .contains(
-            "NOT FOUND in the table\n", "replicas were not checked: " + SERVERS + " is not set");
+        .contains("NOT FOUND: ", "replicas were not checked: " + SERVERS + " is not set");
     Map<String, String> wrong = without(SERVERS);
     try (Socket notListening = new Socket()) {
       notListening.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
       wrong.put(SERVERS, "127.0.0.1:" + notListening.getLocalPort());
       assertThat(findOnce(nobody, wrong))
-          .contains("NOT FOUND in the table\n", "replicas were not checked: Cannot reach Kafka at");
+          .contains("NOT FOUND: ", "replicas were not checked: Cannot reach Kafka at");
     }
   }
 
@@ -237,9 +237,7 @@ class FindCommandIT {
     String moved = "MOVED to " + now + "; that message is DELIVERED\n";
     String handle = new MessageHandle<>(target, "moved", "moved", LATER).toText();
 
-    assertThat(await(handle, moved))
-        .contains("DELIVERED at")
-        .doesNotContain("CANCELLED", "produced again");
+    assertThat(await(handle, moved)).contains("DELIVERED at").doesNotContain("CANCELLED");
     assertThat(find(first)).startsWith(moved).doesNotContain("was not seen");
     assertThat(find(target + " --id moved")).startsWith("DELIVERED at").contains(moved);
     assertThat(find(handle.substring(0, 20))).contains("is not a handle");
@@ -254,8 +252,9 @@ class FindCommandIT {
         .contains("only if the message is due at exactly " + named);
     assertThat(find(target + " --id unknown"))
         .startsWith(
-            "NOT FOUND in the delay topics, the events, the dead-letter topics\n"
-                + "The message may still exist");
+            "NOT FOUND: the search found no message for target %s with the id 'unknown'.\n"
+                    .formatted(target)
+                + "Check the target and the id, or add --due");
   }
 
   /** The relay delivers such a message without looking for a cancel. */

@@ -191,7 +191,7 @@ class ResendIT {
         .untilAsserted(() ->
             assertThat(index.latest(target, id, 10))
                 .filteredOn(message ->
-                    !message.isCancelled(index.client().cancels()) && daysAhead(message) > 0)
+                    !index.client().arrivals().isCancelled(message) && daysAhead(message) > 0)
                 .map(ResendIT::daysAhead)
                 .containsExactlyInAnyOrder(days));
   }

@@ -83,7 +83,7 @@ final class RequestsFactory {
     context.lifecycle().addProblemCheck(reporter::problem);
     context.lifecycle().addProblemCheck(reporter.uncertainOrder()::problem);
     context.lifecycle().addProblemCheck(service.log()::problem);
-    isOn = config.cancellation().mode() != Config.CancelMode.OFF;
+    isOn = config.cancellation().mode().honoursMarkers();
     var definitions = new DefinitionWriter(wiring.index(), wiring.indexCalls(), context.wall());
     steps =
         new RequestSteps(

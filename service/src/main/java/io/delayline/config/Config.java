@@ -316,6 +316,10 @@ public record Config(
     /** Like {@link #ON}, and markers share items while every replica has this mode. */
     PACKED;
 
+    public boolean honoursMarkers() {
+      return this != OFF;
+    }
+
     public boolean acceptsCancels() {
       return this == ON || this == PACKED;
     }

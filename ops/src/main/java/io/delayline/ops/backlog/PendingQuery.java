@@ -1,15 +1,9 @@
 package io.delayline.ops.backlog;
 
-import io.delayline.feature.requests.cancel.CancelStatusQuery;
-import io.delayline.feature.requests.marker.CancelKey;
-import io.delayline.feature.requests.series.Occurrence;
-import io.delayline.model.DelayedMessage;
+import io.delayline.ops.client.ArrivalQuery;
 import io.delayline.ops.client.Deadline;
 import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.client.KnownPurges;
 import io.delayline.ops.client.MessageView;
-import io.delayline.ops.series.SeriesQuery;
-import io.delayline.order.RecordPosition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -63,22 +57,15 @@ public record PendingQuery(DeploymentClient client) {
 
   private PendingScan newScan(PendingFilter filter, @Nullable String cursor, int limit) {
     Optional<PendingCursor> after = Optional.ofNullable(cursor).map(PendingCursor::parse);
-    SeriesQuery series = SeriesQuery.of(client);
-    CancelStatusQuery cancels = client.cancels();
+    ArrivalQuery arrivals = client.arrivals();
     var table =
         new PendingScan.TableSources(
             client.rows(),
             client.slices(),
             client.table().backlog(),
-            message -> isCancelled(message, cancels) || series.isStoppedOccurrence(message),
-            KnownPurges.read(client.table().purges()::read),
+            arrivals::willArrive,
+            arrivals.purges().note(),
             client.progress());
     return new PendingScan(table, filter, after, Math.max(1, limit), Instant.now());
-  }
-
-  private static boolean isCancelled(DelayedMessage message, CancelStatusQuery cancels) {
-    return Occurrence.is(message)
-        ? cancels.isOccurrenceCancelled(CancelKey.of(message), RecordPosition.of(message.source()))
-        : cancels.isCancelled(message);
   }
 }

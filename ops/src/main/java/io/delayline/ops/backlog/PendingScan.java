@@ -7,7 +7,6 @@ import io.delayline.model.RowPartitionKey;
 import io.delayline.model.SliceReference;
 import io.delayline.ops.client.ConcurrentReads;
 import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.client.KnownPurges;
 import io.delayline.ops.client.MessageView;
 import io.delayline.ops.client.ParkedRowReader;
 import io.delayline.ops.client.PromotionProgress;
@@ -54,8 +53,8 @@ final class PendingScan {
       ParkedRowReader rows,
       Optional<SliceLocator> slices,
       BacklogStore counts,
-      Predicate<DelayedMessage> isCancelled,
-      KnownPurges purges,
+      Predicate<DelayedMessage> willArrive,
+      Optional<String> purgeNote,
       Optional<PromotionProgress> progress) {}
 
   /** A row with its messages; none if it is unreadable. */
@@ -92,7 +91,7 @@ final class PendingScan {
                 promoted > 0 ? promoted : Math.min(from.getEpochSecond(), now.getEpochSecond())));
     position = start;
     remaining = limit;
-    table.purges().note().ifPresent(notes::add);
+    table.purgeNote().ifPresent(notes::add);
     Optional<Instant> fromS3 =
         table
             .slices()
@@ -270,12 +269,10 @@ final class PendingScan {
             .filter(message -> !message.due().isBefore(from) && message.dueSecond() < endSecond)
             .filter(message ->
                 filter.topic() == null || message.target().topic().equals(filter.topic()))
-            .filter(message -> table.purges().rules().find(message).isEmpty())
             .toList();
-    Iterator<Boolean> cancelled =
-        ConcurrentReads.map(selected, table.isCancelled()::test).iterator();
+    Iterator<Boolean> arrives = ConcurrentReads.map(selected, table.willArrive()::test).iterator();
     for (DelayedMessage message : selected) {
-      if (!cancelled.next()) {
+      if (arrives.next()) {
         sink.accept(MessageView.of(message, filter.payload()));
         remaining--;
       }

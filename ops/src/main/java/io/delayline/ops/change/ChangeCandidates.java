@@ -151,7 +151,7 @@ record ChangeCandidates(
         positions()
             .findFirst()
             .filter(latest -> latest.origin().topic().equals(request.topic()))
-            .filter(latest -> client.cancels().writeOrder().includes(latest))
+            .filter(latest -> client.arrivals().writeOrder().includes(latest))
             .map(latest -> latest.origin().partition())
             .orElse(null);
     return new ProducerRecord<>(

@@ -1,6 +1,5 @@
 package io.delayline.ops.change;
 
-import io.delayline.feature.requests.cancel.CancelStatusQuery;
 import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.model.ApplicationId;
 import io.delayline.ops.change.ChangeResult.AffectedMessage;
@@ -49,7 +48,7 @@ record ChangeResultReader(ChangeCandidates before) {
         ? result.flatMap(others ->
             SeriesStopResult.of(
                 request,
-                client.cancels().writeOrder(),
+                client.arrivals().writeOrder(),
                 SeriesQuery.of(client).definitions(before.topic(), before.id()),
                 others))
         : result;
@@ -73,16 +72,16 @@ record ChangeResultReader(ChangeCandidates before) {
       RecordPosition upTo,
       @Nullable Instant movedTo) {
     DeploymentClient client = before.client();
-    WriteOrder order = client.cancels().writeOrder();
+    WriteOrder order = client.arrivals().writeOrder();
     List<IndexedMessage> covered =
         latest.stream()
             .filter(message ->
                 order.isAfter(upTo, message.position()) && !before.cancelled().contains(message))
             .toList();
     long closedBefore = client.cancelWatermark(before.topic());
-    CancelStatusQuery cancels = client.cancels();
+
     Iterator<Boolean> cancelled =
-        ConcurrentReads.map(covered, message -> message.isCancelled(cancels)).iterator();
+        ConcurrentReads.map(covered, client.arrivals()::hasCancel).iterator();
     ChangeOutcome success = movedTo == null ? ChangeOutcome.CANCELLED : ChangeOutcome.MOVED;
     List<AffectedMessage> affected = new ArrayList<>();
     for (IndexedMessage message : covered) {

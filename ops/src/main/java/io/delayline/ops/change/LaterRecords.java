@@ -35,7 +35,7 @@ record LaterRecords(boolean mayExist, Optional<RecordOrigin> unprocessedRequest)
   static LaterRecords after(IndexedMessage message, IndexKey key, DeploymentClient client) {
     List<RecordOrigin> later = new ArrayList<>();
     List<RecordOrigin> requests = new ArrayList<>();
-    WriteOrder order = client.cancels().writeOrder();
+    WriteOrder order = client.arrivals().writeOrder();
     // The cancel of a retry by its due time has the retry's id in its header.
     var ownKey = new IndexKey(key.topic(), new ApplicationId(message.subject().id().delayId()));
     boolean complete;

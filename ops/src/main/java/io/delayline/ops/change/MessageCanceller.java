@@ -1,6 +1,7 @@
 package io.delayline.ops.change;
 
 import io.delayline.client.DelayedRecordFactory;
+import io.delayline.feature.requests.cancel.CancelledMessages;
 import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.model.ApplicationId;
@@ -124,10 +125,11 @@ record MessageCanceller(ChangeRequestSender sender) {
 
   private ChangeResult unconfirmed(CancelKey subject, RecordPosition request) {
     Instant due = subject.id().due();
+    CancelledMessages cancels = sender.client().arrivals().markers().cancelsOf(subject);
     // The marker of a late request has an earlier timestamp, so it does not cover the request.
     boolean isInEffect =
-        sender.client().cancels().isCancelled(subject, request)
-            || sender.client().cancels().markersOf(subject, Optional.empty()).stream()
+        cancels.contains(request)
+            || cancels.markers().stream()
                 .anyMatch(marker -> marker.position().origin().equals(request.origin()));
     return isInEffect
         ? ChangeResult.of(

@@ -59,8 +59,7 @@ record MessageRescheduler(ChangeRequestSender sender) {
           ChangeOutcome.TOO_LATE, null, ChangeResult.LATE_TIMESTAMP + " Nothing was changed.");
     }
     Instant written = pending.position().timestamp();
-    if (sender.client().table().purges().read().rules().stream()
-        .anyMatch(rule -> rule.covers(topic, written, pending.due()))) {
+    if (sender.client().table().purges().read().find(topic, written, pending.due()).isPresent()) {
       return ChangeResult.of(
           ChangeOutcome.REJECTED,
           null,

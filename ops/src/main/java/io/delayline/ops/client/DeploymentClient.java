@@ -12,13 +12,14 @@ import io.delayline.app.KafkaAdapters;
 import io.delayline.config.Config;
 import io.delayline.config.ConfigReader;
 import io.delayline.config.ConfigSources;
-import io.delayline.feature.requests.cancel.CancelStatusQuery;
+import io.delayline.feature.requests.marker.MarkerStore;
+import io.delayline.feature.requests.marker.Watermarks;
 import io.delayline.feature.tier.ObjectStore;
 import io.delayline.feature.tier.SliceSchedule;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
-import io.delayline.ops.marker.SnapshotStatusQuery;
+import io.delayline.ops.marker.MarkerSnapshot;
 import io.delayline.ops.table.DynamoTableMaintenance;
 import io.delayline.ops.table.TableMaintenance;
 import io.delayline.order.RecordPosition;
@@ -41,6 +42,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +59,7 @@ public final class DeploymentClient implements AutoCloseable {
   /** Bounds the memory of a query, because a decoded slice takes up to 2 MiB. */
   public static final int MAX_CONCURRENT_SLICES = 8;
 
+  private static final int SNAPSHOT_HEAP_DIVISOR = 6;
   private static final String BOOTSTRAP_SERVERS = "DELAYLINE_KAFKA_BOOTSTRAP_SERVERS";
 
   private final Map<String, String> settings;
@@ -68,7 +71,13 @@ public final class DeploymentClient implements AutoCloseable {
   private @Nullable SqsClients sqs;
   private @Nullable DynamoStores table;
   private @Nullable S3ObjectStore objects;
-  private volatile @Nullable SnapshotStatusQuery markerSnapshot;
+  private Supplier<SettingsHistory> history = () -> SettingsHistory.read(table().journal());
+  private volatile @Nullable SharedReads shared;
+
+  /**
+   * @param watermarks from before any marker was read
+   */
+  private record SharedReads(Watermarks watermarks, ArrivalQuery arrivals) {}
 
   private DeploymentClient(Map<String, String> settings, Config config) {
     this.settings = Map.copyOf(settings);
@@ -131,6 +140,7 @@ public final class DeploymentClient implements AutoCloseable {
             config.recordedValues());
     var copy = new DeploymentClient(settings, merged);
     copy.table = table;
+    copy.history = ArrivalQuery.once(history);
     return copy;
   }
 
@@ -270,45 +280,67 @@ public final class DeploymentClient implements AutoCloseable {
     }
   }
 
-  /** Decodes a delay topic record as a replica did, whose horizon may have been longer. */
+  /**
+   * Decodes a delay topic record as a replica did, whose horizon may have been longer, and which
+   * may have accepted requests that the replicas now reject.
+   */
   public DecodedRecord decode(SourceRecord record) {
-    return decoder.decode(record, record.timestamp());
+    DecodedRecord decoded = decoder.decode(record, record.timestamp());
+    return decoded instanceof DecodedRecord.Rejected
+        ? history
+            .get()
+            .since(record.timestamp())
+            .findFirst()
+            .map(then ->
+                then.recordDecoder().withLongestHorizon().decode(record, record.timestamp()))
+            .orElse(decoded)
+        : decoded;
   }
 
-  /** Returns a query that reads the cancel log once. Use it for one page or one poll. */
-  public CancelStatusQuery cancels() {
-    SnapshotStatusQuery snapshot = markerSnapshot;
-    return snapshot != null
-        ? snapshot
-        : new CancelStatusQuery(table().markerStore(), Sleeper::real);
+  /** Returns a query for one page or one poll. */
+  public ArrivalQuery arrivals() {
+    SharedReads reads = shared;
+    return reads != null ? reads.arrivals() : newArrivals(Optional.empty());
+  }
+
+  private ArrivalQuery newArrivals(Optional<MarkerSnapshot> snapshot) {
+    DynamoStores stores = table();
+    return new ArrivalQuery(
+        stores.markerStore(), snapshot, stores.idIndex(), stores.purges(), history);
   }
 
   /**
    * Returns a target's cancel watermark. The markers of earlier seconds are final in a later {@link
-   * #cancels}.
+   * #arrivals}.
    */
   public long cancelWatermark(String target) {
-    SnapshotStatusQuery snapshot = markerSnapshot;
-    return (snapshot != null ? snapshot.watermarks() : table().markerStore().readWatermarks())
-        .of(target);
+    SharedReads reads = shared;
+    return (reads != null ? reads.watermarks() : table().markerStore().readWatermarks()).of(target);
   }
 
   /**
-   * Returns a client for looking up thousands of messages. Its {@link #cancels} share their reads,
+   * Returns a client for looking up thousands of messages. Its {@link #arrivals} share their reads,
    * and so miss later cancels until {@link #renewMarkerSnapshot}. Close it before this client.
    */
   public DeploymentClient withMarkerSnapshot() {
-    var snapshot = new SnapshotStatusQuery(table().markerStore());
+    SharedReads reads = newSharedReads();
     DeploymentClient copy = withRulesOf(config);
-    copy.markerSnapshot = snapshot;
+    copy.shared = reads;
     return copy;
   }
 
-  /** Makes {@link #cancels} see all cancels up to now. No lookup may be under way. */
+  /** Makes {@link #arrivals} see all cancels up to now. No lookup may be under way. */
   public void renewMarkerSnapshot() {
-    if (markerSnapshot != null) {
-      markerSnapshot = new SnapshotStatusQuery(table().markerStore());
+    if (shared != null) {
+      shared = newSharedReads();
     }
+  }
+
+  private SharedReads newSharedReads() {
+    MarkerStore store = table().markerStore();
+    long bytes = Runtime.getRuntime().maxMemory() / SNAPSHOT_HEAP_DIVISOR;
+    var snapshot = new MarkerSnapshot(store::read, store::readTopicLogs, bytes, Sleeper::real);
+    return new SharedReads(store.readWatermarks(), newArrivals(Optional.of(snapshot)));
   }
 
   /** Returns the checkpoint store, with the plausibility checks that replicas apply. */

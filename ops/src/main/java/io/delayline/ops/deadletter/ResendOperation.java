@@ -69,7 +69,7 @@ record ResendOperation(ReplicaRules rules, RecordReader reader, HeaderOverrides 
         client().config().topics().inOrder(),
         overrides,
         rules.decoder(),
-        () -> cancellation ? client().cancels()::isCancelled : _ -> false,
+        () -> cancellation ? client().arrivals().markers()::isCancelled : _ -> false,
         cancellation ? intake::laggingPartition : Optional::empty);
   }
 
@@ -161,7 +161,7 @@ record ResendOperation(ReplicaRules rules, RecordReader reader, HeaderOverrides 
   /** A resend also works without access to the table. Timestamps then decide. */
   static WriteOrder writeOrder(DeploymentClient client) {
     try {
-      return client.cancels().writeOrder();
+      return client.arrivals().writeOrder();
     } catch (ConfigurationException | ServiceUnavailableException e) {
       return WriteOrder.BY_TIMESTAMP;
     }

@@ -49,7 +49,7 @@ record CancelWaitCheck(
     if (inference == null
         || id.due().isAfter(now)
         || !canBeCancelled(id, record)
-        || result.warnings().stream().anyMatch(text -> text.startsWith(MessageSearch.NO_KAFKA))) {
+        || result.has(FindWarning.Kind.NO_KAFKA)) {
       return result;
     }
     try {
@@ -58,10 +58,8 @@ record CancelWaitCheck(
               List.of(status.with(new InQueue(inference, true, true))), result.warnings())
           : result;
     } catch (ConfigurationException | ServiceUnavailableException | KafkaException e) {
-      return result.with(
-          List.of(),
-          List.of(
-              "Could not check whether the message waits for unread cancels: " + e.getMessage()));
+      return result.withWarnings(
+          List.of(FindWarning.unchecked("whether the message waits for unread cancels", e)));
     }
   }
 

@@ -21,8 +21,8 @@ public record FindResult(
     @Nullable SeriesView series,
     List<MessageStatus> messages,
     List<HistoryEvent> history,
-    List<String> warnings) {
-  static FindResult of(List<MessageStatus> messages, Collection<String> warnings) {
+    List<FindWarning> warnings) {
+  static FindResult of(List<MessageStatus> messages, Collection<FindWarning> warnings) {
     return new FindResult(
         messages.stream().anyMatch(message -> message.state() != MessageState.NOT_FOUND),
         null,
@@ -31,16 +31,28 @@ public record FindResult(
         List.copyOf(warnings));
   }
 
+  static FindResult of(MessageStatus status) {
+    return of(List.of(status), List.of());
+  }
+
   FindResult with(SeriesView view) {
     return new FindResult(found, view, messages, history, warnings);
   }
 
-  FindResult with(List<HistoryEvent> events, List<String> moreWarnings) {
+  FindResult withHistory(List<HistoryEvent> events) {
+    return new FindResult(found, series, messages, events, warnings);
+  }
+
+  FindResult withWarnings(List<FindWarning> more) {
     return new FindResult(
-        found,
-        series,
-        messages,
-        events,
-        Stream.concat(warnings.stream(), moreWarnings.stream()).toList());
+        found, series, messages, history, Stream.concat(warnings.stream(), more.stream()).toList());
+  }
+
+  FindResult withNotes(List<String> texts) {
+    return withWarnings(texts.stream().map(FindWarning::of).toList());
+  }
+
+  public boolean has(FindWarning.Kind kind) {
+    return warnings.stream().anyMatch(warning -> warning.kind() == kind);
   }
 }

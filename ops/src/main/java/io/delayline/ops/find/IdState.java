@@ -1,10 +1,10 @@
 package io.delayline.ops.find;
 
-import io.delayline.feature.requests.cancel.CancelStatusQuery;
 import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.model.MessageId;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.ops.client.ArrivalQuery;
 import io.delayline.ops.client.ConcurrentReads;
 import io.delayline.ops.client.Deadline;
 import io.delayline.ops.series.StoredSeries;
@@ -33,7 +33,7 @@ public final class IdState {
   private final IdSelector selector;
   private final List<IndexedMessage> messages;
   private final List<StoredSeries> definitions;
-  private final CancelStatusQuery cancels;
+  private final ArrivalQuery arrivals;
   private final CancelCauseLookup causes;
   private final Map<IndexedMessage, Boolean> isCancelled = new ConcurrentHashMap<>();
 
@@ -41,25 +41,17 @@ public final class IdState {
       IdSelector selector,
       List<IndexedMessage> messages,
       List<StoredSeries> definitions,
-      CancelStatusQuery cancels,
+      ArrivalQuery arrivals,
       CancelCauseLookup causes) {
     this.selector = selector;
     this.messages = messages;
     this.definitions = definitions;
-    this.cancels = cancels;
+    this.arrivals = arrivals;
     this.causes = causes;
   }
 
   IdState withMessages(List<IndexedMessage> found) {
-    return new IdState(selector, found, definitions, cancels, causes);
-  }
-
-  /**
-   * Returns a copy with the given series, whose definition may be older than the index entries that
-   * were read.
-   */
-  IdState withSeries(StoredSeries series) {
-    return new IdState(selector, messages, List.of(series), cancels, causes);
+    return new IdState(selector, found, definitions, arrivals, causes);
   }
 
   public IdSelector selector() {
@@ -111,11 +103,7 @@ public final class IdState {
   boolean isCancelled(IndexedMessage message) {
     Boolean known = isCancelled.get(message);
     if (known == null) {
-      known =
-          definitions.stream()
-                  .anyMatch(each ->
-                      each.position().equals(message.position()) && each.endedBefore(message.due()))
-              || message.isCancelled(cancels);
+      known = arrivals.isCancelled(message);
       isCancelled.put(message, known);
     }
     return known;
@@ -152,9 +140,10 @@ public final class IdState {
    * marker can be the only trace of the message.
    */
   private Optional<IdSummary> summaryOfUnseen(MessageId id) {
-    return cancels
+    return arrivals
+        .markers()
         .latestCancel(selector.topic(), id)
-        .filter(cancel -> cancel.matches(id.due()))
+        .filter(cancel -> cancel.matches(id.due()) && arrivals.settings().honoursCancels(id.due()))
         .map(cancel -> summaryOfCancelled(new MessageId(id.delayId(), cancel.due())));
   }
 
@@ -237,6 +226,7 @@ public final class IdState {
   private boolean hasMarker(CancelKey subject, Optional<RecordPosition> position) {
     return position.isPresent()
         ? isCancelled(new IndexedMessage(subject, position.get()))
-        : !cancels.markersOf(subject, position).isEmpty();
+        : !arrivals.markers().markersOf(subject, position).isEmpty()
+            && arrivals.settings().honoursCancels(subject.due());
   }
 }

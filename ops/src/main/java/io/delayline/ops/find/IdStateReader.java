@@ -1,9 +1,9 @@
 package io.delayline.ops.find;
 
-import io.delayline.feature.requests.cancel.CancelStatusQuery;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.model.TopicPatterns;
+import io.delayline.ops.client.ArrivalQuery;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.series.SeriesQuery;
 import io.delayline.ops.series.StoredSeries;
@@ -21,7 +21,7 @@ import java.util.function.Function;
  */
 public record IdStateReader(
     SeriesQuery series,
-    CancelStatusQuery cancels,
+    ArrivalQuery arrivals,
     TopicPatterns indexedTargets,
     RequestSearch requests) {
 
@@ -32,7 +32,7 @@ public record IdStateReader(
   public static IdStateReader of(DeploymentClient client, Duration scanTime) {
     return new IdStateReader(
         SeriesQuery.of(client),
-        client.cancels(),
+        client.arrivals(),
         client.config().cancellation().idIndex(),
         new KafkaRequestSearch(client, scanTime));
   }
@@ -65,7 +65,7 @@ public record IdStateReader(
   private IdState fromIndex(IdSelector selector) {
     List<IndexEntry> entries =
         indexedTargets.matches(selector.topic())
-            ? new IdIndexQuery(series.index(), cancels.writeOrder())
+            ? new IdIndexQuery(series.index(), arrivals.writeOrder())
                 .entries(selector.key(), MAX_MESSAGES)
             : List.of();
     List<StoredSeries> definitions =
@@ -83,7 +83,7 @@ public record IdStateReader(
         selector,
         selector.select(messages),
         definitions,
-        cancels,
-        new CancelCauseLookup(cancels, entries, requests));
+        arrivals,
+        new CancelCauseLookup(arrivals.markers(), entries, requests));
   }
 }

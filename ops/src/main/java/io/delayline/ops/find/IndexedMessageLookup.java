@@ -23,7 +23,7 @@ public record IndexedMessageLookup(DeploymentClient client) {
    */
   public List<IndexedMessage> latest(String topic, String id, int limit) {
     requireIndexed(topic);
-    return new IdIndexQuery(client.table().idIndex(), client.cancels().writeOrder())
+    return new IdIndexQuery(client.table().idIndex(), client.arrivals().writeOrder())
         .latest(new IndexKey(topic, new ApplicationId(id)), limit);
   }
 

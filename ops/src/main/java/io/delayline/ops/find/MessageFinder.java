@@ -2,14 +2,12 @@ package io.delayline.ops.find;
 
 import io.delayline.adapter.kafka.OperatorClients;
 import io.delayline.client.MessageHandle;
-import io.delayline.config.Config;
 import io.delayline.feature.requests.headers.CancelRecord;
 import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.feature.requests.marker.CancelKey;
-import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.model.ApplicationId;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
@@ -21,20 +19,16 @@ import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.client.ConcurrentReads;
 import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.client.MessageView;
 import io.delayline.ops.client.ReplicaRules;
 import io.delayline.ops.client.TopicScanner;
 import io.delayline.ops.deadletter.DeadLetterMetadata;
 import io.delayline.ops.series.SeriesQuery;
 import io.delayline.ops.series.StoredSeries;
 import io.delayline.ops.terminal.TerminalText;
-import io.delayline.order.RecordPosition;
 import io.delayline.relay.headers.DecodedRecord;
 import io.delayline.runtime.ConfigurationException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -50,14 +44,15 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
-/** Finds messages by their id, their handle or their position in a delay topic. */
+/**
+ * Selects messages by their id, their handle or their position in a delay topic, and has the {@link
+ * MessageLocator} find each of them.
+ */
 public record MessageFinder(DeploymentClient client, FindOptions options) {
   static final String ID_INDEX = "the id index";
 
   /** Bounds the calls of a search, however often an id was reused or replaced. */
   private static final int MAX_MESSAGES = 10;
-
-  private static final Duration MIN_SLICE_TIME = Duration.ofSeconds(10);
 
   private static final int NEXT_OCCURRENCES = 3;
 
@@ -151,8 +146,8 @@ public record MessageFinder(DeploymentClient client, FindOptions options) {
   private FindResult findReplacement(CancelCause.Replacement next, IdState state) {
     var key = new CancelKey(state.selector().topic(), next.id());
     return next.position()
-        .map(known -> findIndexed(new IndexedMessage(key, known), state))
-        .orElseGet(() -> search(key.topic(), key.id(), Optional.empty(), false));
+        .map(known -> locator().find(new IndexedMessage(key, known), state))
+        .orElseGet(() -> locator().find(key));
   }
 
   private FindResult withTargetCheck(FindResult result) {
@@ -166,25 +161,12 @@ public record MessageFinder(DeploymentClient client, FindOptions options) {
     MessageId id = message.map(each -> each.subject().id()).orElse(given);
     FindResult result =
         message
-            .map(each ->
-                state.isCancelled(each) && !each.series()
-                    ? findCancelled(each)
-                    : findIndexed(each, state))
-            .orElseGet(() -> search(topic, id, Optional.empty(), false));
+            .map(each -> locator().findByDueTime(each, state))
+            .orElseGet(() -> locator().find(new CancelKey(topic, id)));
     return withHistory(
         withMoves(result, state),
         new EventHistory(topic, id.delayId(), id.due()),
         result.messages().getFirst().written());
-  }
-
-  /** The message may have been sent again, with a delay that is too short for the id index. */
-  private FindResult findCancelled(IndexedMessage message) {
-    CancelKey key = message.subject();
-    FindResult result = search(key.topic(), key.id(), Optional.empty(), false);
-    MessageStatus status = result.messages().getFirst().withSeenDueTimes(List.of(message.due()));
-    return status.isSeen()
-        ? FindResult.of(List.of(status), result.warnings())
-        : cancelled(key.topic(), key.id(), message.position());
   }
 
   /**
@@ -195,20 +177,19 @@ public record MessageFinder(DeploymentClient client, FindOptions options) {
     String id = state.selector().delayId();
     List<IndexedMessage> latest = state.messages().stream().limit(MAX_MESSAGES + 1L).toList();
     List<Supplier<FindResult>> searches = new ArrayList<>();
-    occurrences()
+    new OccurrenceLookup(client, options)
         .withCurrentOccurrences(latest)
-        .forEach(message -> searches.add(() -> findIndexed(message, state)));
+        .forEach(message -> searches.add(() -> locator().find(message, state)));
     if (scan.isPresent() && state.selector().isWholeId()) {
       for (Instant due : scan.get().otherDueTimes()) {
-        searches.add(() -> search(topic, new MessageId(id, due), Optional.empty(), false));
+        searches.add(() -> locator().find(new CancelKey(topic, new MessageId(id, due))));
       }
     }
+    List<FindWarning> warnings = scan.map(UnindexedIdSearch::warnings).orElse(List.of());
     if (searches.isEmpty()
-        && scan.isPresent()
-        && scan.get().warnings().stream()
-            .anyMatch(text -> text.startsWith(MessageSearch.NO_KAFKA))) {
+        && warnings.stream().anyMatch(each -> each.kind() == FindWarning.Kind.NO_KAFKA)) {
       return unidentified(new MessageSearchEvidence.Absent(List.of(), false))
-          .with(List.of(), scan.get().warnings());
+          .withWarnings(warnings);
     }
     FindResult result =
         searches.isEmpty()
@@ -216,7 +197,7 @@ public record MessageFinder(DeploymentClient client, FindOptions options) {
                 topic, id, scan.map(UnindexedIdSearch::checked).orElse(List.of(ID_INDEX)))
             : withMoves(runAll(searches), state);
     return withHistory(
-        result.with(List.of(), scan.map(UnindexedIdSearch::warnings).orElse(List.of())),
+        result.withWarnings(warnings),
         historyOf(state),
         latest.stream()
             .map(message -> message.position().timestamp())
@@ -290,43 +271,34 @@ public record MessageFinder(DeploymentClient client, FindOptions options) {
     return withHistory(result, historyOf(state), Optional.of(definition.position().timestamp()));
   }
 
-  private OccurrenceLookup occurrences() {
-    return new OccurrenceLookup(
-        client, options, (topic, id, accepted) -> locate(topic, id, Optional.empty(), accepted));
+  private MessageLocator locator() {
+    return new MessageLocator(client, options);
   }
 
   private static FindResult unidentified(MessageSearchEvidence evidence) {
-    return FindResult.of(List.of(MessageStatus.withoutDue(null, null, evidence)), List.of());
+    return FindResult.of(MessageStatus.withoutDue(null, null, evidence));
   }
 
-  /** Reports a cancelled record as cancelled, even if a later record has the same message ID. */
   private FindResult findRecord(DelayedMessage record) {
     String topic = record.target().topic();
-    RecordPosition position = RecordPosition.of(record.source());
     IdState state = stateOf(topic, record.id().delayId(), record.due());
-    FindResult result =
-        record.hasProducerId()
-                && state.isCancelled(
-                    new IndexedMessage(CancelKey.of(record), position, Occurrence.is(record)))
-            ? cancelled(topic, record.id(), position)
-            : search(topic, record.id(), Optional.of(position), false);
     return withHistory(
-        withMoves(withContent(result, record), state),
+        withMoves(locator().find(record, state), state),
         new EventHistory(topic, record.id().delayId(), record.due()),
         Optional.of(record.source().timestamp()));
   }
 
   private FindResult findOccurrences(StoredSeries series, IdState state) {
-    IdState own = state.withSeries(series);
+
     return runAll(
         series.currentOccurrences(Instant.now()).stream()
-            .<Supplier<FindResult>>map(each -> () -> findIndexed(each, own))
+            .<Supplier<FindResult>>map(each -> () -> locator().find(each, state))
             .toList());
   }
 
   private static FindResult runAll(List<Supplier<FindResult>> searches) {
     List<MessageStatus> messages = new ArrayList<>();
-    Set<String> warnings = new LinkedHashSet<>();
+    Set<FindWarning> warnings = new LinkedHashSet<>();
     for (FindResult result :
         ConcurrentReads.map(searches.stream().limit(MAX_MESSAGES).toList(), Supplier::get)) {
       messages.addAll(result.messages());
@@ -334,47 +306,17 @@ public record MessageFinder(DeploymentClient client, FindOptions options) {
     }
     if (searches.size() > MAX_MESSAGES) {
       warnings.add(
-          "Only the last %d messages with this id are shown. Find an earlier one by its due time."
-              .formatted(MAX_MESSAGES));
+          FindWarning.of(
+              "Only the last %d messages with this id are shown. Find an earlier one by its due time."
+                  .formatted(MAX_MESSAGES)));
     }
     return FindResult.of(messages, warnings);
-  }
-
-  private FindResult findIndexed(IndexedMessage message, IdState state) {
-    FindResult result =
-        state.isCancelled(message)
-            ? cancelled(message.subject().topic(), message.subject().id(), message.position())
-            : occurrences().find(message).orElseGet(() -> findSingle(message));
-    MessageView parked = result.messages().getFirst().message();
-    if (!options.content() || (parked != null && parked.content() != null)) {
-      return result;
-    }
-    try {
-      return new MessageContentReader(client)
-          .fromDelayTopic(message)
-          .map(record ->
-              new DelayedMessage(record.source(), record.target(), message.subject().id()))
-          .map(record -> withContent(result, record))
-          .orElse(result);
-    } catch (ConfigurationException | ServiceUnavailableException | KafkaException e) {
-      return result.with(
-          List.of(), List.of("Could not read the record from its delay topic: " + e.getMessage()));
-    }
-  }
-
-  private FindResult findSingle(IndexedMessage message) {
-    CancelKey subject = message.subject();
-    return search(
-        subject.topic(),
-        subject.id(),
-        Optional.of(message.position()),
-        new IndexedMessageLookup(client).isIndexed(subject.topic()));
   }
 
   /** A record that intake rejects is not indexed. */
   private FindResult findRejected(String topic, String id, List<String> checkedBefore) {
     List<String> checked = new ArrayList<>(checkedBefore);
-    List<String> warnings = new ArrayList<>();
+    List<FindWarning> warnings = new ArrayList<>();
     Optional<MessageSearchEvidence> letter =
         deadLetter(
             each ->
@@ -390,65 +332,29 @@ public record MessageFinder(DeploymentClient client, FindOptions options) {
   }
 
   private FindResult findRejected(RecordOrigin origin, Rejection expected) {
-    List<String> warnings = new ArrayList<>();
+    List<FindWarning> warnings = new ArrayList<>();
     var inferred =
         new MessageSearchEvidence.DeadLettered(
             expected.reason().name(), expected.detail(), null, null);
     return unidentified(
             deadLetter(each -> each.origin().equals(origin.toString()), warnings).orElse(inferred))
-        .with(List.of(), warnings);
+        .withWarnings(warnings);
   }
 
   private Optional<MessageSearchEvidence> deadLetter(
-      Predicate<DeadLetterMetadata> filter, List<String> warnings) {
+      Predicate<DeadLetterMetadata> filter, List<FindWarning> warnings) {
+    try {
+      OperatorClients.requireReachable(client.kafka(), KafkaMessageLookup.TIMEOUT);
+    } catch (ConfigurationException | ServiceUnavailableException | KafkaException e) {
+      warnings.add(FindWarning.noKafka(e));
+      return Optional.empty();
+    }
     try {
       return KafkaMessageLookup.latestRejection(client, options.scanTime(), filter);
     } catch (ConfigurationException | ServiceUnavailableException | KafkaException e) {
-      warnings.add("Could not check the dead-letter topics: " + e.getMessage());
+      warnings.add(FindWarning.unchecked("the dead-letter topics", e));
       return Optional.empty();
     }
-  }
-
-  private static FindResult cancelled(String topic, MessageId id, RecordPosition position) {
-    var evidence = MessageSearchEvidence.RecordCancelled.at(position);
-    return FindResult.of(List.of(MessageStatus.of(topic, id, evidence)), List.of());
-  }
-
-  private FindResult search(
-      String topic, MessageId id, Optional<RecordPosition> record, boolean indexed) {
-    FindResult result = locate(topic, id, record, indexed);
-    return new PurgeLookup(client, options.scanTime())
-        .apply(result, topic, id, record.map(RecordPosition::timestamp));
-  }
-
-  private FindResult locate(
-      String topic, MessageId id, Optional<RecordPosition> record, boolean indexed) {
-    Optional<RecordOrigin> origin = record.map(RecordPosition::origin);
-    var lookup = new KafkaMessageLookup(client, topic, id, origin, options.scanTime());
-    FindResult result =
-        new MessageSearch(
-                ParkedMessageLookup.of(
-                    client, origin, Collections.max(List.of(options.scanTime(), MIN_SLICE_TIME))),
-                lookup,
-                client.config().shortDelay(),
-                Instant.now())
-            .run(topic, id, indexed, options.payload());
-    if (client.config().cancellation().mode() == Config.CancelMode.OFF) {
-      return result;
-    }
-    return new CancelWaitCheck(
-            () -> client.table().markerStore().readWatermarks().of(topic),
-            lookup::replicasWaitForCancels,
-            client.config().topics().delayTopics(),
-            new IndexedMessageLookup(client).isIndexed(topic),
-            Instant.now())
-        .apply(result, id, record);
-  }
-
-  private FindResult withContent(FindResult result, DelayedMessage record) {
-    return FindResult.of(
-        List.of(result.messages().getFirst().with(MessageView.of(record, options.payload()))),
-        result.warnings());
   }
 
   private FindResult withHistory(
@@ -459,6 +365,6 @@ public record MessageFinder(DeploymentClient client, FindOptions options) {
     List<String> notes =
         history.read(
             client, Optional.ofNullable(options.since()).or(() -> written), options.scanTime());
-    return result.with(history.events(), notes);
+    return result.withHistory(history.events()).withNotes(notes);
   }
 }

@@ -1,6 +1,7 @@
 package io.delayline.ops.find;
 
 import io.delayline.config.Config;
+import io.delayline.feature.requests.cancel.CancelStatusQuery;
 import io.delayline.model.MessageId;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.MessageView;
@@ -22,17 +23,12 @@ final class MessageSearch {
   /** Allows for clock skew and for messages received shortly before the lead time. */
   private static final Duration LEAD_MARGIN = Duration.ofSeconds(5);
 
-  static final String PRODUCED_AGAIN =
-      "If the message was produced again later, that record is unaffected.";
-
-  static final String NO_KAFKA = "Topics and replicas were not checked: ";
-
   private final ParkedMessageLookup parked;
   private final KafkaAndReplicaLookup lookup;
   private final Config.ShortDelaySettings waiting;
   private final Instant now;
   private final List<String> checked = new ArrayList<>(List.of("the table"));
-  private final List<String> warnings = new ArrayList<>();
+  private final List<FindWarning> warnings = new ArrayList<>();
 
   MessageSearch(
       ParkedMessageLookup parked,
@@ -60,7 +56,7 @@ final class MessageSearch {
       if (id.due().getEpochSecond() >= parked.queuedBefore()) {
         throw new ServiceUnavailableException(problem);
       }
-      warnings.add(problem);
+      warnings.add(FindWarning.of(problem));
     }
     MessageSearchEvidence evidence =
         state
@@ -69,20 +65,11 @@ final class MessageSearch {
             .map(this::parked)
             .or(() -> searchKafkaAndReplicas(target, id.due()))
             .orElseGet(() -> infer(state, id.due(), indexed));
-    if (!indexed
-        && !isPast(id.due())
-        && (evidence.state() == MessageState.CANCELLED
-            || evidence.state() == MessageState.REJECTED)) {
-      warnings.addFirst(PRODUCED_AGAIN);
-    }
     Instant dueOfFound = state.active().map(row -> row.message().due()).orElse(id.due());
     state
         .cancelled()
-        .filter(cancel -> !cancel.due().equals(dueOfFound))
-        .ifPresent(cancel ->
-            warnings.add(
-                "A cancel names the due time %s. It has no effect on a message that is due in another millisecond."
-                    .formatted(cancel.due())));
+        .flatMap(cancel -> whyWithoutEffect(cancel, dueOfFound, evidence))
+        .ifPresent(text -> warnings.add(FindWarning.of(text)));
     MessageStatus status =
         MessageStatus.of(target, id, evidence).withSeenDueTimes(state.dueTimes());
     return FindResult.of(
@@ -92,6 +79,20 @@ final class MessageSearch {
                 .map(row -> status.with(MessageView.of(row.message(), payload)))
                 .orElse(status)),
         warnings);
+  }
+
+  private Optional<String> whyWithoutEffect(
+      CancelStatusQuery.Cancel cancel, Instant due, MessageSearchEvidence evidence) {
+    if (evidence.state() != MessageState.CANCELLED
+        && parked.arrivals().settings().hasIgnoredCancels(due)) {
+      return Optional.of(
+          "This id and due time have a cancel, but replicas with DELAYLINE_CANCEL=off ignore it.");
+    }
+    return cancel.due().equals(due)
+        ? Optional.empty()
+        : Optional.of(
+            "A cancel names the due time %s. It has no effect on a message that is due in another millisecond."
+                .formatted(cancel.due()));
   }
 
   private boolean isPast(Instant due) {
@@ -108,7 +109,7 @@ final class MessageSearch {
     try {
       lookup.checkConnection();
     } catch (ConfigurationException | ServiceUnavailableException | KafkaException e) {
-      warnings.add(NO_KAFKA + e.getMessage());
+      warnings.add(FindWarning.noKafka(e));
       return Optional.empty();
     }
     Optional<MessageSearchEvidence> delivered =
@@ -132,7 +133,7 @@ final class MessageSearch {
       }
       return found;
     } catch (ConfigurationException | ServiceUnavailableException | KafkaException e) {
-      warnings.add("Could not check " + source + ": " + e.getMessage());
+      warnings.add(FindWarning.unchecked(source, e));
       return Optional.empty();
     }
   }
@@ -140,7 +141,7 @@ final class MessageSearch {
   private Optional<MessageSearchEvidence> held() {
     ReplicaQueryResult replicas = lookup.queryReplicas();
     if (replicas.holder().isEmpty()) {
-      warnings.addAll(replicas.warnings());
+      replicas.warnings().forEach(text -> warnings.add(FindWarning.of(text)));
     }
     return replicas.holder().map(MessageSearchEvidence.OnReplica::new);
   }
@@ -157,9 +158,12 @@ final class MessageSearch {
     }
     // The caller has found that no cancel covers the record at a known origin.
     var cancel = state.cancelled().filter(each -> each.matches(due) && parked.origin().isEmpty());
-    if (cancel.isPresent()) {
+    if (cancel.isPresent() && parked.arrivals().settings().honoursCancels(due)) {
       return new MessageSearchEvidence.CancelledUpTo(
           cancel.get().upTo().timestamp(), cancel.get().due());
+    }
+    if (state.dropped().isPresent()) {
+      return MessageSearchEvidence.RecordCancelled.at(state.dropped().get());
     }
     return !isPast(due) && due.getEpochSecond() < parked.queuedBefore()
         ? new MessageSearchEvidence.InQueue(MessageSearchEvidence.QueueInference.DUE_TIME, false)

@@ -42,7 +42,7 @@ public final class MessageStatusText {
       case MessageSearchEvidence.Purged purged -> purged(purged);
       case MessageSearchEvidence.DeadLettered letter -> rejected(letter);
       case MessageSearchEvidence.Absent(var checked, boolean overdue) ->
-          List.of("NOT FOUND in " + String.join(", ", checked), advice(status, checked, overdue));
+          List.of(notFound(status), advice(status, checked, overdue));
       case MessageSearchEvidence.NoRecord(var position, boolean partitionExists) ->
           List.of(
               partitionExists
@@ -58,7 +58,7 @@ public final class MessageStatusText {
     String place = parked.slice() == null ? "the table" : parked.slice().toString();
     return List.of(
         "PARKED in " + place + ", row " + parked.row() + ", due " + message.due(),
-        "written to %s at %s, and parked soon after".formatted(message.origin(), message.written()),
+        "written to %s at %s".formatted(message.origin(), message.written()),
         parked.promotionOverdue()
             ? "promotion was expected at the first tick after "
                 + parked.promotesAfter()
@@ -109,9 +109,8 @@ public final class MessageStatusText {
     return List.of(
         "WAITING%s until the replicas have read the cancels that were written in time"
             .formatted(status.isSeen() ? "" : ", if it was sent,"),
-        "The message is overdue, and is delivered then unless one of them cancels it. 'delayline"
-            + " backlog --partitions' shows the consumer lag. The console and the replicas' log"
-            + " name the cause.");
+        "The message is overdue. It is delivered when the replicas have caught up, unless they find"
+            + " a cancel for it. The console and the replicas' log name the cause of the lag.");
   }
 
   private static List<String> queued(MessageSearchEvidence.InQueue queued) {
@@ -141,33 +140,30 @@ public final class MessageStatusText {
     return lines;
   }
 
-  /** Omits the guesses at why a message is absent if a warning names the cause. */
-  public static List<String> lines(MessageStatus status, List<String> warnings) {
-    String topic = status.topic();
-    boolean isExplained =
-        status.evidence() instanceof MessageSearchEvidence.Absent
-            && topic != null
-            && warnings.contains(missingTopic(topic));
-    return isExplained ? lines(status).subList(0, 1) : lines(status);
-  }
-
-  static String missingTopic(String topic) {
-    return "Topic " + topic + " does not exist.";
+  private static String notFound(MessageStatus status) {
+    if (status.id() == null) {
+      return "NOT FOUND: the search found no such message.";
+    }
+    return "NOT FOUND: the search found no message for target %s with the id '%s'%s."
+        .formatted(
+            status.topic(),
+            status.id(),
+            status.due() == null ? "" : " that is due at " + status.due());
   }
 
   private static String advice(MessageStatus status, List<String> checked, boolean overdue) {
     if (status.due() == null && !checked.contains(MessageFinder.ID_INDEX)) {
-      return "The message may still exist: its target has no id index, and topics keep records only"
-          + " for their retention. Search by its due time or its handle.";
+      return "Check the target and the id, or add --due: the target has no id index, and Kafka may"
+          + " have deleted the record.";
     }
     if (status.due() == null) {
-      return "The index omits messages that no replica has read yet, that were sent before it was"
-          + " enabled, or that had a delay under 5 s. Search for those by due time or by origin.";
+      return "Check the target and the id. Add --due if the message was just sent, had a delay"
+          + " under 5 s, or is older than the id index.";
     }
     return overdue
-        ? "If the message was sent, it is overdue in the delay queue or a delay topic, or "
-            + "the target topic no longer retains it. Check for lag with 'delayline backlog'."
-        : "If the message was just sent, retry in a few seconds. While DynamoDB is slow, "
-            + "messages overflow to the delay queue for up to 15 minutes.";
+        ? "Check the id and the due time, and run 'delayline backlog' to see any lag. The target"
+            + " may also have deleted the delivered record."
+        : "Check the id and the due time. If the message was just sent, try again: while DynamoDB"
+            + " is slow, it can take 15 minutes to appear.";
   }
 }

@@ -1,13 +1,11 @@
 package io.delayline.ops.find;
 
-import io.delayline.adapter.kafka.KafkaProblems;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.TopicAdmin;
 import io.delayline.ops.client.TopicScanner;
 import io.delayline.order.RecordPosition;
-import io.delayline.relay.headers.RecordDecoder;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,7 +32,7 @@ record MissingTargetCheck(
     String topic = result.messages().getFirst().topic();
     if (topic == null
         || result.messages().stream().noneMatch(status -> isUnexplained(status, now))
-        || result.warnings().stream().anyMatch(text -> text.contains(KafkaProblems.UNREACHABLE))) {
+        || result.has(FindWarning.Kind.NO_KAFKA)) {
       return result;
     }
     try (TopicAdmin admin = client.topics()) {
@@ -57,8 +55,8 @@ record MissingTargetCheck(
             .toList();
     boolean waiting = !messages.equals(known.messages());
     return FindResult.of(messages, known.warnings())
-        .with(
-            known.history(), waiting ? List.of() : List.of(MessageStatusText.missingTopic(topic)));
+        .withHistory(known.history())
+        .withWarnings(waiting ? List.of() : List.of(FindWarning.missingTarget(topic)));
   }
 
   /** Returns the status unchanged unless the message is within its grace period. */
@@ -86,19 +84,19 @@ record MissingTargetCheck(
   /** Scans the delay topics for the latest message with this id that can still be waiting. */
   private Optional<DelayedMessage> recentlyWritten(MessageStatus wanted, Instant now) {
     Instant since = now.minus(client.config().rules().targetGrace()).minus(RETRY_MARGIN);
-    RecordDecoder decoder = client.config().recordDecoder();
+
     List<DelayedMessage> found = new ArrayList<>();
     client.scanDelayTopics(
         since,
         TopicScanner.ScanLimit.of(scanTime),
         record ->
-            decoder
-                .decode(record, record.timestamp())
+            client
+                .decode(record)
                 .messageToDeliver()
                 .filter(message -> matches(message, wanted))
                 .ifPresent(found::add));
     return found.stream()
-        .reduce(client.cancels().writeOrder().laterBy(each -> RecordPosition.of(each.source())));
+        .reduce(client.arrivals().writeOrder().laterBy(each -> RecordPosition.of(each.source())));
   }
 
   private static boolean matches(DelayedMessage message, MessageStatus wanted) {

@@ -26,7 +26,7 @@ record MoveFollower(IdState state, Function<CancelCause.Replacement, FindResult>
   FindResult apply(FindResult result) {
     List<MessageStatus> listed = result.messages();
     List<MessageStatus> messages = new ArrayList<>(listed);
-    Set<String> warnings = new LinkedHashSet<>(result.warnings());
+    Set<FindWarning> warnings = new LinkedHashSet<>(result.warnings());
     for (int i = 0; i < listed.size(); i++) {
       MessageStatus status = listed.get(i);
       if (status.state() != MessageState.CANCELLED) {
@@ -34,11 +34,10 @@ record MoveFollower(IdState state, Function<CancelCause.Replacement, FindResult>
       }
       IdState.Moves moves =
           state.movesOf(idOf(status), positionOf(status), next -> find(messages, next).isPresent());
-      moves.warning().ifPresent(warnings::add);
+      moves.warning().map(FindWarning::of).ifPresent(warnings::add);
       List<CancelCause.Replacement> chain = moves.replacements();
       if (!chain.isEmpty()) {
         messages.set(i, moved(status, chain.getFirst(), add(chain, messages, warnings)));
-        warnings.remove(MessageSearch.PRODUCED_AGAIN); // It would be taken for the replacement.
       }
     }
     return FindResult.of(messages, warnings);
@@ -46,7 +45,9 @@ record MoveFollower(IdState state, Function<CancelCause.Replacement, FindResult>
 
   /** Adds the replacements to the messages, and returns the state of the first. */
   private MessageState add(
-      List<CancelCause.Replacement> chain, List<MessageStatus> messages, Set<String> warnings) {
+      List<CancelCause.Replacement> chain,
+      List<MessageStatus> messages,
+      Set<FindWarning> warnings) {
     Optional<MessageStatus> listed = find(messages, chain.getLast());
     MessageStatus last = listed.orElseGet(() -> locate(chain.getLast(), warnings));
     for (int i = 0; i < Math.min(chain.size(), MAX_ADDED) - 1; i++) {
@@ -55,7 +56,8 @@ record MoveFollower(IdState state, Function<CancelCause.Replacement, FindResult>
     }
     if (chain.size() > MAX_ADDED) {
       warnings.add(
-          "The message was moved %d times. Not all moves are shown.".formatted(chain.size()));
+          FindWarning.of(
+              "The message was moved %d times. Not all moves are shown.".formatted(chain.size())));
     }
     if (listed.isEmpty()) {
       messages.add(last);
@@ -63,7 +65,7 @@ record MoveFollower(IdState state, Function<CancelCause.Replacement, FindResult>
     return chain.size() == 1 ? last.state() : MessageState.MOVED;
   }
 
-  private MessageStatus locate(CancelCause.Replacement replacement, Set<String> warnings) {
+  private MessageStatus locate(CancelCause.Replacement replacement, Set<FindWarning> warnings) {
     FindResult found = search.apply(replacement);
     warnings.addAll(found.warnings());
     return found.messages().getFirst();

@@ -3,7 +3,6 @@ package io.delayline.ops.find;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.feature.requests.marker.CancelKey;
-import io.delayline.model.MessageId;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.series.SeriesQuery;
 import io.delayline.ops.series.StoredSeries;
@@ -11,23 +10,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Resolves the definitions of series to their occurrences, and determines the state of one.
- *
- * @param search looks for a stored or delivered message. All occurrences of a series have the same
- *     origin, so it must go by id and due time.
- */
-record OccurrenceLookup(DeploymentClient client, FindOptions options, Search search) {
-  /** The search for one message. */
-  interface Search {
-    /**
-     * Returns the result for that message.
-     *
-     * @param accepted whether the message is known to have been stored
-     */
-    FindResult run(String topic, MessageId id, boolean accepted);
-  }
-
+/** Resolves the definitions of series to their occurrences, and determines the state of one. */
+record OccurrenceLookup(DeploymentClient client, FindOptions options) {
   /** Replaces a definition with its current occurrences. */
   List<IndexedMessage> withCurrentOccurrences(List<IndexedMessage> latest) {
     return latest.stream()
@@ -74,19 +58,19 @@ record OccurrenceLookup(DeploymentClient client, FindOptions options, Search sea
         due.equals(series.state().claimed())
             || series.unclaimed().filter(due::equals).isPresent()
             || series.overdue(now).filter(due::equals).isPresent();
-    FindResult result = search.run(subject.topic(), subject.id(), isCurrent);
+    // All occurrences of a series have the same origin, so the search goes by id and due time.
+    FindResult result =
+        new MessageLocator(client, options).locate(subject, Optional.empty(), isCurrent);
     if (!isCurrent && due.isAfter(now) && result.messages().getFirst().message() == null) {
       return planned;
     }
     return result.found()
         ? result
-        : result.with(
-            List.of(),
+        : result.withNotes(
             List.of("After an outage, a series skips the occurrences that it has missed."));
   }
 
   private static FindResult only(CancelKey subject, MessageSearchEvidence evidence) {
-    return FindResult.of(
-        List.of(MessageStatus.of(subject.topic(), subject.id(), evidence)), List.of());
+    return FindResult.of(MessageStatus.of(subject.topic(), subject.id(), evidence));
   }
 }

@@ -7,9 +7,11 @@ import io.delayline.model.ObjectRange;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.ops.client.ArrivalQuery;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.ParkedRowReader;
 import io.delayline.ops.client.SliceLocator;
+import io.delayline.order.RecordPosition;
 import io.delayline.relay.checkpoint.CheckpointSnapshot;
 import io.delayline.relay.checkpoint.CheckpointStore;
 import io.delayline.relay.checkpoint.Cursor;
@@ -17,11 +19,11 @@ import io.delayline.relay.checkpoint.Frontier;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +37,7 @@ record ParkedMessageLookup(
     ParkedRowReader rows,
     Optional<SliceSearch> slices,
     CheckpointStore checkpoints,
-    CancelStatusQuery cancels,
+    ArrivalQuery arrivals,
     Optional<RecordOrigin> origin) {
 
   static ParkedMessageLookup of(
@@ -44,7 +46,7 @@ record ParkedMessageLookup(
         client.rows(),
         client.slices().map(locator -> new SliceSearch(locator, sliceTime)),
         client.checkpointStore(),
-        client.cancels(),
+        client.arrivals(),
         origin);
   }
 
@@ -65,14 +67,17 @@ record ParkedMessageLookup(
   /**
    * The table's state for a message, which may have been produced several times.
    *
-   * @param active a record that is not cancelled, preferably one not yet promoted
+   * @param active a record that is not cancelled, preferably one that is neither purged nor
+   *     promoted
    * @param cancelled the latest effective cancellation
+   * @param dropped a record that is cancelled, or whose series has ended before it
    * @param dueTimes those of the records that were read, whether cancelled or not
    * @param unread why a slice that may hold the message could not be read
    */
   record ParkedState(
       Optional<MatchingRow> active,
       Optional<CancelStatusQuery.Cancel> cancelled,
+      Optional<RecordPosition> dropped,
       Set<Instant> dueTimes,
       Optional<String> unread) {}
 
@@ -96,14 +101,14 @@ record ParkedMessageLookup(
     Optional<Frontier> frontier = CheckpointSnapshot.frontier(checkpoints);
     int shards = frontier.map(Frontier::shards).orElse(1);
     List<MatchingRow> active = new ArrayList<>();
-    Set<Instant> dueTimes = new HashSet<>();
+    List<DelayedMessage> dropped = new ArrayList<>();
     Stream<MatchingRow> inline =
         IntStream.iterate(shards, number -> number > 0, number -> number - 1)
             .mapToObj(number -> RowPartitionKey.of(target, id, number))
             .distinct()
             .flatMap(key -> findInline(key, target, id));
     AtomicReference<String> unread = new AtomicReference<>();
-    if (!collectActive(inline, active, dueTimes) && slices.isPresent() && frontier.isPresent()) {
+    if (!collectActive(inline, active, dropped) && slices.isPresent() && frontier.isPresent()) {
       var checkpoint = CheckpointSnapshot.read(frontier.get(), checkpoints);
       try {
         collectActive(
@@ -115,24 +120,35 @@ record ParkedMessageLookup(
                   return findInSlice(content, target, id);
                 }),
             active,
-            dueTimes);
+            dropped);
       } catch (ServiceUnavailableException e) {
         unread.set(String.valueOf(e.getMessage()));
       }
     }
     return new ParkedState(
         active.reversed().stream().findFirst(),
-        cancels.latestCancel(target, id),
-        dueTimes,
+        arrivals.markers().latestCancel(target, id),
+        dropped.stream().findFirst().map(message -> RecordPosition.of(message.source())),
+        Stream.concat(active.stream().map(MatchingRow::message), dropped.stream())
+            .map(DelayedMessage::due)
+            .collect(Collectors.toSet()),
         Optional.ofNullable(unread.get()).filter(_ -> active.isEmpty()));
   }
 
-  /** Returns true at the first unpromoted match: one second can have very many rows. */
+  /**
+   * Adds the best match last. Returns true at the first unpromoted match that will arrive, because
+   * one second can have very many rows.
+   */
   private boolean collectActive(
-      Stream<MatchingRow> matches, List<MatchingRow> active, Set<Instant> dueTimes) {
+      Stream<MatchingRow> matches, List<MatchingRow> active, List<DelayedMessage> dropped) {
     return matches.anyMatch(row -> {
-      dueTimes.add(row.message().due());
-      return !cancels.isCancelled(row.message()) && active.add(row) && !row.isPromoted();
+      if (arrivals.isCancelled(row.message(), !row.isPromoted())) {
+        dropped.add(row.message());
+        return false;
+      }
+      boolean isPurged = arrivals.isPurged(row.message());
+      active.add(isPurged ? 0 : active.size(), row);
+      return !isPurged && !row.isPromoted();
     });
   }
 

@@ -1,10 +1,10 @@
 package io.delayline.ops.find;
 
-import io.delayline.feature.purge.InvalidPurgeRulesException;
 import io.delayline.feature.purge.PurgeRule;
 import io.delayline.model.MessageId;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.client.KnownPurges;
 import io.delayline.ops.purge.PurgeRange;
 import io.delayline.ops.purge.WrittenRangeScan;
 import io.delayline.runtime.ConfigurationException;
@@ -34,31 +34,42 @@ record PurgeLookup(DeploymentClient client, Duration scanTime) {
     if (!UNFINISHED.contains(status.state())) {
       return result;
     }
-    List<PurgeRule> rules;
-    try {
-      rules = client.table().purges().read().rules();
-    } catch (InvalidPurgeRulesException e) {
-      return result.with(List.of(), List.of("Could not check the purges: " + e.getMessage()));
-    }
+    KnownPurges purges = client.arrivals().purges();
     Optional<Instant> written = timestamp.or(status::written);
-    List<String> warnings = new ArrayList<>();
-    for (PurgeRule rule : rules) {
+    List<String> warnings = new ArrayList<>(purges.note().stream().toList());
+    for (PurgeRule rule : purges.rules().rules()) {
       if (rule.covers(topic, written.orElse(rule.writtenFrom()), id.due())
           && mayHaveWaited(status, id, rule)
           && (written.isPresent() || isWrittenIn(rule, id, warnings))) {
-        var evidence =
-            new MessageSearchEvidence.Purged(rule.id(), id.due().isBefore(Instant.now()));
-        return FindResult.of(List.of(status.with(evidence)), result.warnings());
+        return purged(result, rule, id);
       }
     }
-    return result.with(List.of(), warnings);
+    return written
+        .filter(_ -> !isSeenWaiting(status))
+        .flatMap(time -> purges.rules().findEnded(topic, time, id.due()))
+        .map(rule ->
+            purged(result, rule, id)
+                .withNotes(
+                    List.of(
+                        "The purge ended at %s. The message arrives only if it was still waiting then."
+                            .formatted(rule.expiresAt()))))
+        .orElseGet(() -> result.withNotes(warnings));
+  }
+
+  private static FindResult purged(FindResult result, PurgeRule rule, MessageId id) {
+    var evidence = new MessageSearchEvidence.Purged(rule.id(), id.due().isBefore(Instant.now()));
+    return FindResult.of(List.of(result.messages().getFirst().with(evidence)), result.warnings());
+  }
+
+  private static boolean isSeenWaiting(MessageStatus status) {
+    return status.state() == MessageState.PARKED
+        || (status.evidence() instanceof MessageSearchEvidence.InQueue queued
+            && queued.waitsForCancels());
   }
 
   /** A message that was due long before the purge is delivered, even if its topic has lost it. */
   private boolean mayHaveWaited(MessageStatus status, MessageId id, PurgeRule rule) {
-    return status.state() == MessageState.PARKED
-        || (status.evidence() instanceof MessageSearchEvidence.InQueue queued
-            && queued.waitsForCancels())
+    return isSeenWaiting(status)
         || id.due().plus(client.config().rules().targetGrace()).isAfter(rule.createdAt());
   }
 

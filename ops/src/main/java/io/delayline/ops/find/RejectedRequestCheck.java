@@ -27,10 +27,10 @@ record RejectedRequestCheck(DeploymentClient client, Duration scanTime) {
 
   FindResult apply(FindResult result, IndexKey key) {
     if (result.messages().stream().allMatch(status -> DROPPED.contains(status.state()))
-        || result.warnings().stream().anyMatch(text -> text.startsWith(MessageSearch.NO_KAFKA))) {
+        || result.has(FindWarning.Kind.NO_KAFKA)) {
       return result;
     }
-    return result.with(result.history(), warnings(key));
+    return result.withNotes(warnings(key));
   }
 
   private List<String> warnings(IndexKey key) {

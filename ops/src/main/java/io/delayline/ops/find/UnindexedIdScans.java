@@ -54,7 +54,7 @@ public final class UnindexedIdScans {
     } catch (ConfigurationException | ServiceUnavailableException | KafkaException e) {
       // The table alone can answer for a delayed-id.
       return new UnindexedIdSearch(
-          List.of(), List.of(), List.of(), List.of(MessageSearch.NO_KAFKA + e.getMessage()));
+          List.of(), List.of(), List.of(), List.of(FindWarning.noKafka(e)));
     }
   }
 }

@@ -3,10 +3,9 @@ package io.delayline.ops.find;
 import io.delayline.adapter.kafka.OperatorClients;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.index.IndexedMessage;
-import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.ops.client.ArrivalQuery;
 import io.delayline.ops.client.DeploymentClient;
-import io.delayline.order.RecordPosition;
 import io.delayline.order.TotalWriteOrder;
 import io.delayline.relay.headers.DecodedRecord;
 import io.delayline.runtime.ConfigurationException;
@@ -33,7 +32,7 @@ record UnindexedIdSearch(
     List<IndexedMessage> records,
     List<Instant> otherDueTimes,
     List<String> checked,
-    List<String> warnings) {
+    List<FindWarning> warnings) {
 
   /** Bounds the memory for an id that is used again and again. */
   private static final int MAX_RECORDS = 1_000;
@@ -41,20 +40,21 @@ record UnindexedIdSearch(
   static UnindexedIdSearch run(DeploymentClient client, IndexKey key, FindOptions options) {
     Optional<Instant> since = Optional.ofNullable(options.since());
     List<String> checked = new ArrayList<>();
-    List<String> warnings = new ArrayList<>();
+    List<FindWarning> warnings = new ArrayList<>();
     Deque<IndexedMessage> records = new ArrayDeque<>();
     OperatorClients.requireReachable(client.kafka(), KafkaMessageLookup.TIMEOUT);
     try {
       if (new IdRecordScan(client, Set.of(key), options.scanTime())
-          .run(since, (position, record) -> collect(position, record, records))) {
+          .run(since, (_, record) -> collect(record, records))) {
         checked.add("the delay topics");
       } else {
         warnings.add(
-            "The search of the delay topics reached its time limit. Continue with 'delayline find"
-                + " --since'.");
+            FindWarning.of(
+                "The search of the delay topics reached its time limit. Continue with 'delayline"
+                    + " find --since'."));
       }
     } catch (ConfigurationException | ServiceUnavailableException | KafkaException e) {
-      warnings.add("Could not check the delay topics: " + e.getMessage());
+      warnings.add(FindWarning.unchecked("the delay topics", e));
     }
     var events = new EventHistory(key.topic(), key.delayId(), null);
     if (client.config().cancellation().eventsTopic().isPresent()) {
@@ -62,7 +62,7 @@ record UnindexedIdSearch(
       if (events.isComplete()) {
         checked.add("the events");
       } else {
-        warnings.addAll(notes);
+        notes.forEach(note -> warnings.add(FindWarning.of(note)));
       }
     }
     Set<Long> seconds =
@@ -71,7 +71,8 @@ record UnindexedIdSearch(
             .collect(Collectors.toCollection(HashSet::new));
     var order =
         TotalWriteOrder.of(
-            client.cancels().writeOrder(), records.stream().map(IndexedMessage::position).toList());
+            client.arrivals().writeOrder(),
+            records.stream().map(IndexedMessage::position).toList());
     return new UnindexedIdSearch(
         records.stream()
             .sorted(Comparator.comparing(IndexedMessage::position, order.reversed()))
@@ -83,11 +84,8 @@ record UnindexedIdSearch(
         warnings);
   }
 
-  private static boolean collect(
-      RecordPosition position, DecodedRecord record, Deque<IndexedMessage> records) {
-    record
-        .messageToDeliver()
-        .ifPresent(message -> records.addLast(new IndexedMessage(CancelKey.of(message), position)));
+  private static boolean collect(DecodedRecord record, Deque<IndexedMessage> records) {
+    record.messageToDeliver().ifPresent(message -> records.addLast(ArrivalQuery.identify(message)));
     if (records.size() > MAX_RECORDS) {
       records.removeFirst();
     }

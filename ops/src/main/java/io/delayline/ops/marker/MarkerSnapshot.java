@@ -1,8 +1,9 @@
 package io.delayline.ops.marker;
 
-import io.delayline.feature.requests.cancel.CancellationCheck;
+import io.delayline.feature.requests.cancel.CancelVerdict;
 import io.delayline.feature.requests.cancel.CancelledMessages;
 import io.delayline.feature.requests.cancel.SingleFlight;
+import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.MarkerIndex;
@@ -74,35 +75,42 @@ public final class MarkerSnapshot {
     this.orderRead = new SingleFlight(sleepers);
   }
 
-  /** Returns true only if a decided marker is known to suppress the message. */
+  /** Returns true only if a decided marker is known to suppress this single message. */
   public boolean cancels(DelayedMessage message) {
-    return CancellationCheck.canBeCancelled(message)
-        && isCancelled(CancelKey.of(message), RecordPosition.of(message.source())).orElse(false);
+    var single = new IndexedMessage(CancelKey.of(message), RecordPosition.of(message.source()));
+    return message.hasProducerId() && verdict(single) == CancelVerdict.CANCELLED;
   }
 
-  /** Returns empty if the answer depends on a place that is unknown. */
-  Optional<Boolean> isCancelled(CancelKey subject, RecordPosition position) {
+  /** Fetches the message's markers for {@link CancelVerdict#of}. */
+  public CancelVerdict verdict(IndexedMessage message) {
+    CancelKey subject = message.subject();
+    RecordPosition position = message.position();
+    if (!message.canBeCancelled()) {
+      return CancelVerdict.NOT_CANCELLED;
+    }
     List<CancelMarker> markers = new ArrayList<>();
     MarkerShard shard = subject.shard();
     for (MarkerPlace place : MarkerLevel.inReadOrder(level -> level.placesOf(shard))) {
       Optional<MarkerIndex> index = indexOf(place);
       if (index.isEmpty()) {
         // A marker that could not be read might show that a known marker is only a repeat.
-        return Optional.empty();
+        return CancelVerdict.UNKNOWN;
       }
       if (!index.equals(noMarkers)) {
         markers.addAll(index.get().markersOf(subject));
-        if (markers.stream()
-            .anyMatch(marker -> !marker.isByDueTime() && marker.position().equals(position))) {
-          return Optional.of(true); // No other marker can change this.
+        if (!message.series()
+            && markers.stream()
+                .anyMatch(own -> !own.isByDueTime() && own.position().equals(position))) {
+          break; // No other marker can change the verdict.
         }
       }
     }
-    return Optional.of(
-        !markers.isEmpty() && new CancelledMessages(subject, markers, order()).contains(position));
+    WriteOrder known = markers.isEmpty() ? WriteOrder.BY_TIMESTAMP : order();
+    return CancelVerdict.of(
+        position, message.series(), new CancelledMessages(subject, markers, known), null);
   }
 
-  WriteOrder order() {
+  public WriteOrder order() {
     orderRead.runUntil(() -> order != null, () -> order = new WriteOrder(logs.get()));
     return Objects.requireNonNull(order);
   }

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * Lists and changes the purge rules. A change is one conditional write, which also removes the
- * expired rules. It is repeated on the new rules if another operator has changed them meanwhile.
+ * Lists and changes the purge rules. A change is one conditional write, which also ends the expired
+ * rules. It is repeated on the new rules if another operator has changed them meanwhile.
  *
  * @param lifetime how long a new rule is kept
  */
@@ -28,6 +28,7 @@ public record PurgeEditor(PurgeStore store, InstantSource clock, Duration lifeti
   /** Keeps the item, which every replica reads every few seconds, at about 10 KB. */
   static final int MAX_RULES = 100;
 
+  private static final int MAX_ENDED = 50;
   private static final int MAX_ATTEMPTS = 50;
 
   /** The default horizon. It applies if the command lacks the replicas' settings. */
@@ -135,13 +136,26 @@ public record PurgeEditor(PurgeStore store, InstantSource clock, Duration lifeti
       if (after.equals(before)) {
         return new PurgeRules(stored.revision(), before);
       }
-      var next = new PurgeRules(stored.revision() + 1, after);
+      var next = new PurgeRules(stored.revision() + 1, after, ended(stored, after));
       if (replace(next)) {
         return next;
       }
     }
     throw new ServiceUnavailableException(
         "Others keep changing the purges, so this change was not stored. Try again.");
+  }
+
+  /**
+   * Keeps the removed rules, so that a recovery does not restore what they have dropped. The
+   * short-lived rules of smoke tests must not displace them.
+   */
+  private List<PurgeRule> ended(PurgeRules stored, List<PurgeRule> kept) {
+    List<PurgeRule> ended = new ArrayList<>(stored.ended());
+    stored.rules().stream()
+        .filter(rule -> !kept.contains(rule))
+        .filter(rule -> !rule.expiresAt().isBefore(rule.createdAt().plus(MIN_HORIZON)))
+        .forEach(rule -> ended.add(rule.endedAt(now())));
+    return ended.subList(Math.max(0, ended.size() - MAX_ENDED), ended.size());
   }
 
   private boolean replace(PurgeRules next) {

@@ -56,8 +56,9 @@ record EndedSeries(RecoveryContext context, RecoveryTable table) {
         ended.stream()
             .filter(delivered::lacksClaimed)
             .filter(state ->
-                !cancels.isOccurrenceCancelled(
-                    lastOccurrence(state), state.definition().position()))
+                !context.settings().history().honoursCancels(state.claimed())
+                    || !cancels.isCancelled(
+                        lastOccurrence(state), state.definition().position(), true))
             .map(SeriesState::definition),
         "The last occurrence of %d stopped or replaced series may have been in the lost queue, such"
             + " as that of %s. If it does not arrive, stop the replicas and run the command"

@@ -234,7 +234,10 @@ final class LostOccurrences {
     for (SendOutcome outcome : writer.sendAll(entries)) {
       if (!(outcome instanceof SendOutcome.Acknowledged)) {
         throw new ServiceUnavailableException(
-            "Sending occurrences to the delay queue failed: " + outcome);
+            "Sending occurrences to the delay queue failed: "
+                + (outcome instanceof SendOutcome.Retriable failure
+                    ? failure.cause()
+                    : "SQS rejects them"));
       }
     }
   }

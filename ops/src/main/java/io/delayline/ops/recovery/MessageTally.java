@@ -1,13 +1,11 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.feature.purge.PurgeRule;
 import io.delayline.feature.purge.PurgeRules;
 import io.delayline.model.DelayedMessage;
 import io.delayline.order.RecordPosition;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,18 +32,17 @@ final class MessageTally {
   private final Map<RecordPosition, DelayedMessage> withoutContent = new ConcurrentHashMap<>();
 
   /**
-   * @param purges the rules that are certain to be in effect
+   * @param purges the rules that are certain to be in effect, and the ended ones
    */
-  MessageTally(
-      RecoveryContext context, List<PurgeRule> purges, Consumer<DelayedMessage> onMissing) {
+  MessageTally(RecoveryContext context, PurgeRules purges, Consumer<DelayedMessage> onMissing) {
     this.onMissing = onMissing;
     this.context = context;
-    this.purges = new PurgeRules(0, purges);
+    this.purges = purges;
   }
 
   /** Returns whether the message is missing, and its source can restore it. */
   boolean add(DelayedMessage message, MessageEvidence.Verdict verdict) {
-    if (verdict == MessageEvidence.Verdict.FINISHED) {
+    if (verdict == MessageEvidence.Verdict.FINISHED || wasDropped(message)) {
       return false;
     }
     RecordPosition position = RecordPosition.of(message.source());
@@ -68,7 +65,14 @@ final class MessageTally {
   }
 
   boolean isPurged(DelayedMessage message) {
-    return purges.find(message).isPresent();
+    return purges.find(message).isPresent() || wasDropped(message);
+  }
+
+  /** An undo restores only the messages that are not yet due. */
+  private boolean wasDropped(DelayedMessage message) {
+    return purges
+        .findEnded(message.target().topic(), message.source().timestamp(), message.due())
+        .isPresent();
   }
 
   /**

@@ -17,9 +17,11 @@ import java.util.stream.Stream;
  *
  * @param stored the table's rules; empty if they are malformed
  * @param added the copy's rules that the table has lost
+ * @param ended the ended rules of the table and of its copy
  * @param isComplete whether the table's rules are known to include every purge and undo
  */
-record PurgeRecovery(Optional<PurgeRules> stored, List<PurgeRule> added, boolean isComplete) {
+record PurgeRecovery(
+    Optional<PurgeRules> stored, List<PurgeRule> added, List<PurgeRule> ended, boolean isComplete) {
 
   static PurgeRecovery of(RecoveryContext context, Optional<RecoveryTable> table) {
     Optional<PurgeRules> stored =
@@ -43,6 +45,7 @@ record PurgeRecovery(Optional<PurgeRules> stored, List<PurgeRule> added, boolean
     return new PurgeRecovery(
         stored,
         followsCopy ? List.of() : absent,
+        Stream.concat(copied.ended().stream(), current.ended().stream()).distinct().toList(),
         followsCopy && !wasRestored && !context.tableIsCopy());
   }
 
@@ -62,6 +65,11 @@ record PurgeRecovery(Optional<PurgeRules> stored, List<PurgeRule> added, boolean
     return Stream.concat(stored.orElse(PurgeRules.NONE).rules().stream(), added.stream()).toList();
   }
 
+  /** Returns the ended rules, and the others if they are certain to be in effect. */
+  PurgeRules known(boolean areCertain) {
+    return new PurgeRules(0, areCertain ? rules() : List.of(), ended);
+  }
+
   void store(RecoveryTable table, Instant now) {
     if (!added.isEmpty()) {
       table.stores().journal().put(new JournalEntry.PurgesRestored(now));
@@ -69,7 +77,7 @@ record PurgeRecovery(Optional<PurgeRules> stored, List<PurgeRule> added, boolean
     if (stored.isEmpty()) {
       table.maintenance().deletePurgeRules();
     }
-    var next = new PurgeRules(stored.orElse(PurgeRules.NONE).revision() + 1, rules());
+    var next = new PurgeRules(stored.orElse(PurgeRules.NONE).revision() + 1, rules(), ended);
     PurgeStore store = table.stores().purges();
     if (!added.isEmpty() && !store.replace(next) && !store.read().equals(next)) {
       throw new ConfigurationException("The purge rules have changed since the plan was made.");

@@ -47,7 +47,7 @@ public final class QueueRecovery implements Recovery {
     this.table = table;
     this.loss = loss;
     this.purges = purges;
-    this.tally = new MessageTally(context, purges.rules(), _ -> {});
+    this.tally = new MessageTally(context, purges.known(true), _ -> {});
     this.backlog = new BacklogCheck(context);
   }
 

@@ -44,6 +44,7 @@ final class RecoveryPlanner {
             yield Optional.of(comparison);
           }
         };
+    checkEndedPurges();
     survey.doubtAboutSeries().ifPresent(warnings::add);
     gaps.addAll(survey.gapsInSeries());
     if (survey.messages().vanished() > 0) {
@@ -86,7 +87,7 @@ final class RecoveryPlanner {
   private void checkTimes() {
     Instant cutoff = damagedAt.minus(RecoveryContext.MARGIN);
     warnings.add(
-        "Messages that were due before %s (five minutes before --damaged-at) count as delivered. If deliveries or promotion were already late then, pass the time when that began as --damaged-at. Consumer lag can make only the messages with ids late, in a single target too; the metric delayline.cancels.wait shows that."
+        "Messages that were due before %s count as delivered. If deliveries to any target were already late then, pass the time when that began as --damaged-at."
             .formatted(cutoff));
     survey
         .messages()
@@ -99,6 +100,16 @@ final class RecoveryPlanner {
       warnings.add(
           "Promotion has only reached %s, so the rows from there on will be delivered. If the table is itself a restored copy, pass its name as --restored-table, or those rows are duplicates."
               .formatted(survey.start().lowestCursor()));
+    }
+  }
+
+  private void checkEndedPurges() {
+    for (PurgeRule rule : survey.purges().ended()) {
+      if (rule.expiresAt().isAfter(damagedAt.minus(RecoveryContext.MARGIN))) {
+        warnings.add(
+            "Purge %s of %s was in effect from %s to %s, so its messages that became due in that time are not restored. One that was already overdue when the purge began, or that the replicas read again, can arrive."
+                .formatted(rule.id(), rule.target(), rule.createdAt(), rule.expiresAt()));
+      }
     }
   }
 

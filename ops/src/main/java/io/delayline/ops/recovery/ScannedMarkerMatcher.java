@@ -1,5 +1,6 @@
 package io.delayline.ops.recovery;
 
+import io.delayline.feature.requests.cancel.CancelVerdict;
 import io.delayline.feature.requests.cancel.CancellationCheck;
 import io.delayline.feature.requests.cancel.CancelledMessages;
 import io.delayline.feature.requests.marker.CancelKey;
@@ -45,13 +46,15 @@ final class ScannedMarkerMatcher {
     return markers.bytes() < MAX_MARKER_BYTES;
   }
 
+  private boolean isCancelled(CancelKey subject, RecordPosition position, WriteOrder order) {
+    var effective = new CancelledMessages(subject, markers.markersOf(subject), order);
+    return CancelVerdict.of(position, false, effective, null) == CancelVerdict.CANCELLED;
+  }
+
   /** Returns the positions of the cancelled messages. */
   List<RecordPosition> cancelled(WriteOrder order) {
     return messages.entrySet().stream()
-        .filter(each ->
-            hasAllMarkers()
-                && new CancelledMessages(each.getValue(), markers.markersOf(each.getValue()), order)
-                    .contains(each.getKey()))
+        .filter(each -> hasAllMarkers() && isCancelled(each.getValue(), each.getKey(), order))
         .map(Map.Entry::getKey)
         .toList();
   }

@@ -78,7 +78,8 @@ final class SeriesProgress {
     var subject = new CancelKey(key.topic(), new MessageId(key.delayId(), due));
     return due.isBefore(context.startedAt())
         && requestedCancels.contains(subject)
-        && cancels.isOccurrenceCancelled(subject, definition.position());
+        && context.settings().history().honoursCancels(due)
+        && cancels.isCancelled(subject, definition.position(), true);
   }
 
   /**

@@ -2,14 +2,12 @@ package io.delayline.ops.recovery;
 
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
 import io.delayline.feature.journal.JournalEntry;
-import io.delayline.feature.purge.PurgeRule;
 import io.delayline.model.DelayedMessage;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
 import io.delayline.relay.checkpoint.CheckpointSnapshot;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -54,8 +52,16 @@ final class SourceComparison {
     this.purges = purges;
     this.results = results;
     this.repeats = new RepeatedDeliveries(context);
-    List<PurgeRule> certainPurges = purges.isComplete() ? purges.rules() : List.of();
-    this.tally = new MessageTally(context, certainPurges, scannedMarkers::onMessage);
+
+    this.tally =
+        new MessageTally(
+            context,
+            purges.known(purges.isComplete()),
+            message -> {
+              if (context.settings().history().honoursCancels(message.due())) {
+                scannedMarkers.onMessage(message);
+              }
+            });
     this.messages =
         new MissingMessages(
             context, table, new SearchScope.Stopped(start), results, tally, repeats::onSeen);

@@ -2,20 +2,17 @@ package io.delayline.ops.series;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.delayline.feature.requests.cancel.CancelStatusQuery;
-import io.delayline.feature.requests.headers.SeriesHeaderParser;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.index.IndexOrder;
 import io.delayline.feature.requests.index.IndexRange;
 import io.delayline.feature.requests.index.IndexedMessage;
-import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.series.SeriesState;
 import io.delayline.feature.requests.series.SeriesStore;
 import io.delayline.model.ApplicationId;
-import io.delayline.model.DelayedMessage;
 import io.delayline.model.PrintableText;
 import io.delayline.model.RecordOrigin;
+import io.delayline.ops.client.ArrivalQuery;
 import io.delayline.ops.client.ConcurrentReads;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.KnownPurges;
@@ -29,10 +26,8 @@ import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NoSuchElementException;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -63,31 +58,20 @@ public record SeriesQuery(
 
   /** Returns a query for one page. It reads the cancel log and the purge rules once. */
   public static SeriesQuery of(DeploymentClient client) {
-    CancelStatusQuery cancels = client.cancels();
-    return new SeriesQuery(
-        client.table().idIndex(),
-        occurrence -> occurrence.isCancelled(cancels),
-        purgesOf(client),
-        cancels::writeOrder,
-        InstantSource.system());
+    return of(client.table().idIndex(), client.arrivals(), InstantSource.system());
   }
 
-  /** Reads the rules once, and only if there is a series. */
-  private static Supplier<KnownPurges> purgesOf(DeploymentClient client) {
-    var purges = new AtomicReference<@Nullable KnownPurges>();
-    return () ->
-        Objects.requireNonNull(
-            purges.updateAndGet(
-                known -> known == null ? KnownPurges.read(client.table().purges()::read) : known));
+  public static SeriesQuery of(SeriesStore index, ArrivalQuery arrivals, InstantSource wall) {
+    return new SeriesQuery(
+        index, arrivals::hasCancel, arrivals::purges, arrivals::writeOrder, wall);
   }
 
   private boolean isPurged(IndexedMessage message) {
-    return purges.get().rules().rules().stream()
-        .anyMatch(rule ->
-            rule.covers(
-                message.subject().topic(),
-                message.position().timestamp(),
-                message.subject().id().due()));
+    return purges
+        .get()
+        .rules()
+        .find(message.subject().topic(), message.position().timestamp(), message.due())
+        .isPresent();
   }
 
   /** Returns the recent definitions of an id, latest first, whether they have ended or not. */
@@ -107,15 +91,6 @@ public record SeriesQuery(
   /** Returns the series that was defined at this position, unless its entry has expired. */
   public Optional<StoredSeries> definedAt(IndexKey key, RecordPosition position) {
     return index.state(SeriesStore.entryAt(key, position)).map(StoredSeries::of);
-  }
-
-  /** Returns whether a stored message is an occurrence that its series will refuse. */
-  public boolean isStoppedOccurrence(DelayedMessage message) {
-    return SeriesHeaderParser.isSeries(message.source().headers())
-        && definedAt(
-                IndexKey.ofOccurrence(CancelKey.of(message)), RecordPosition.of(message.source()))
-            .map(series -> series.endedBefore(message.due()))
-            .orElse(true);
   }
 
   /** Describes the latest series of an id, with its next {@code count} occurrences. */

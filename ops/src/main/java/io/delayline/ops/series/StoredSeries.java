@@ -96,11 +96,6 @@ public record StoredSeries(SeriesState state, Optional<Recurrence> recurrence) {
         .filter(due -> due.isBefore(second.plusSeconds(1)) && due.isAfter(state.startsAfter()));
   }
 
-  /** Returns whether the series ended before this occurrence, which is then never delivered. */
-  public boolean endedBefore(Instant due) {
-    return !due.isBefore(state.endsAt()) && due.isAfter(state.claimed());
-  }
-
   public IndexedMessage occurrence(Instant due) {
     IndexKey key = state.definition().key();
     return new IndexedMessage(

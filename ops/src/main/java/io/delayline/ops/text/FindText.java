@@ -1,7 +1,9 @@
 package io.delayline.ops.text;
 
 import io.delayline.ops.find.FindResult;
+import io.delayline.ops.find.FindWarning;
 import io.delayline.ops.find.HistoryEvent;
+import io.delayline.ops.find.MessageSearchEvidence;
 import io.delayline.ops.find.MessageStatus;
 import io.delayline.ops.find.MessageStatusText;
 import java.util.ArrayList;
@@ -25,7 +27,12 @@ public final class FindText {
       if (!lines.isEmpty()) {
         lines.add("");
       }
-      lines.addAll(MessageStatusText.lines(status, result.warnings()));
+      List<String> state = MessageStatusText.lines(status);
+      // A missing topic explains an absent message better than the advice does.
+      boolean isExplained =
+          status.evidence() instanceof MessageSearchEvidence.Absent
+              && result.has(FindWarning.Kind.MISSING_TARGET);
+      lines.addAll(isExplained ? state.subList(0, 1) : state);
       if ((showDue || result.messages().size() > 1) && status.due() != null) {
         lines.add("id " + status.id() + ", due " + status.due());
       }
@@ -33,7 +40,7 @@ public final class FindText {
         lines.addAll(RecordText.payload(status.message().content(), "  "));
       }
     }
-    lines.addAll(result.warnings());
+    result.warnings().forEach(warning -> lines.add(warning.text()));
     result.history().forEach(event -> lines.add(line(event)));
     return lines;
   }

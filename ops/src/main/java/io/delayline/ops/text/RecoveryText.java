@@ -19,31 +19,26 @@ public final class RecoveryText {
    */
   public static List<String> plan(RecoveryPlan plan, List<String> creates) {
     List<String> lines = new ArrayList<>();
-    lines.add("Damage at %s.".formatted(plan.damagedAt()) + adviceOnCopy(plan));
-    if (plan.queueOnly()) {
-      lines.add(
-          "The replicas are running, so this plan covers only a purged or deleted queue. If table"
-              + " items or S3 objects are lost too, stop the replicas and run the command again.");
-    } else {
-      lines.add(
-          "This full comparison needs stopped replicas, until it tells you to start them."
-              + (plan.needsCopy() || !plan.gaps().isEmpty()
-                  ? ""
-                  : " It needs no other copy of the table."));
-    }
-    lines.add("Read: " + String.join(", ", plan.sources()));
     lines.add(
-        "The recovery will take about %d min, and will:"
-            .formatted(Math.max(1, Math.ceilDiv(plan.estimatedSeconds(), 60))));
+        "The recovery from the damage at %s will take about %d min, and will:"
+            .formatted(plan.damagedAt(), Math.max(1, Math.ceilDiv(plan.estimatedSeconds(), 60))));
     creates.forEach(resource -> lines.add("  create the " + resource));
     lines.addAll(actions(plan));
+    lines.add("It reads " + String.join(", ", plan.sources()) + ".");
+    lines.add(
+        plan.queueOnly()
+            ? "The replicas are running, so this plan covers only a purged or deleted queue. If"
+                + " table items or S3 objects are lost too, stop the replicas and run the command"
+                + " again."
+            : "This full comparison needs stopped replicas, until it tells you to start them."
+                + adviceOnCopy(plan));
     lines.addAll(limits(plan, List.of()));
     return lines;
   }
 
   private static String adviceOnCopy(RecoveryPlan plan) {
     if (!plan.needsCopy()) {
-      return "";
+      return plan.gaps().isEmpty() ? " It needs no other copy of the table." : "";
     }
     String need =
         plan.gaps().isEmpty()
@@ -65,25 +60,25 @@ public final class RecoveryText {
         lines.add("  keep these purge rules: " + String.join(", ", plan.purges()));
       }
       lines.add("  apply all cancels, replacements and stops again");
+    }
+    if (plan.series() > 0) {
       lines.add(
           String.format(
               Locale.ROOT,
-              "  continue up to %,d series; at most two occurrences of each arrive twice",
-              plan.series()));
-    } else if (plan.series() > 0) {
-      lines.add(
-          String.format(
-              Locale.ROOT,
-              "  continue %,d series; at most one occurrence of each arrives twice",
+              plan.queueOnly()
+                  ? "  continue %,d series; at most one occurrence of each arrives twice"
+                  : "  continue up to %,d series; at most two occurrences of each arrive twice",
               plan.series()));
     }
+
     lines.add(
-        String.format(
-            Locale.ROOT,
-            "  store %,d messages again; up to about %,d may arrive twice, with the same delayed-id"
-                + " header",
-            plan.messages(),
-            plan.possibleDuplicates()));
+        String.format(Locale.ROOT, "  store %,d messages again", plan.messages())
+            + (plan.possibleDuplicates() == 0
+                ? ""
+                : String.format(
+                    Locale.ROOT,
+                    "; up to about %,d may arrive twice, with the same delayed-id header",
+                    plan.possibleDuplicates())));
     if (plan.messages() > 0 && !plan.queueOnly()) {
       lines.add("    (these counts can include cancelled messages, which are not delivered)");
     }

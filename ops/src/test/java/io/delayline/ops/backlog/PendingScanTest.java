@@ -12,8 +12,6 @@ import io.delayline.feature.backlog.FakeBacklogStore;
 import io.delayline.feature.backlog.ScalingForecast;
 import io.delayline.feature.purge.InvalidPurgeRulesException;
 import io.delayline.feature.purge.PurgeRule;
-import io.delayline.feature.purge.PurgeRules;
-import io.delayline.feature.requests.cancel.CancelStatusQuery;
 import io.delayline.feature.requests.marker.FakeMarkerStore;
 import io.delayline.model.Bundle;
 import io.delayline.model.DelayedMessage;
@@ -23,7 +21,7 @@ import io.delayline.model.RecordOrigin;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.TierFixture;
-import io.delayline.ops.client.KnownPurges;
+import io.delayline.ops.client.ArrivalFixture;
 import io.delayline.ops.client.PromotionProgress;
 import io.delayline.ops.client.SliceLocator;
 import io.delayline.ops.text.PendingText;
@@ -35,7 +33,6 @@ import io.delayline.relay.park.ParkedRow;
 import io.delayline.relay.park.ParkedStore;
 import io.delayline.runtime.ManualClock;
 import io.delayline.runtime.ReplicaLifecycle;
-import io.delayline.runtime.Sleeper;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,7 +40,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,7 +55,8 @@ class PendingScanTest {
   private final ManualClock clock = new ManualClock(NOON);
   private final FakeParkedStore store = new FakeParkedStore(clock);
   private final FakeBacklogStore counts = new FakeBacklogStore();
-  private final FakeMarkerStore markers = new FakeMarkerStore();
+  private final ArrivalFixture stores = new ArrivalFixture();
+  private final FakeMarkerStore markers = stores.markers;
   private final BacklogCounter counter =
       new BacklogCounter(
           counts,
@@ -70,7 +67,6 @@ class PendingScanTest {
   private final List<String> listed = new ArrayList<>();
   private final TierFixture tier = new TierFixture(store);
   private Optional<SliceLocator> slices = Optional.empty();
-  private Supplier<PurgeRules> purges = () -> PurgeRules.NONE;
 
   private static DelayedMessage message(String topic, String id, Instant due) {
     var source = new SourceRecord(new RecordOrigin("delay", 0, 1), NOON, null, null, List.of());
@@ -106,8 +102,8 @@ class PendingScanTest {
             tier.locator.rows(),
             slices,
             counts,
-            new CancelStatusQuery(markers, Sleeper::real)::isCancelled,
-            KnownPurges.read(purges),
+            stores.query()::willArrive,
+            stores.query().purges().note(),
             Optional.of(new PromotionProgress(snapshot, frontier, Duration.ofMinutes(1))));
     return new PendingScan(
             table, filter, Optional.ofNullable(cursor).map(PendingCursor::parse), limit, NOON)
@@ -118,9 +114,7 @@ class PendingScanTest {
   void omitsPurgedMessages() {
     Instant due = NOON.plusSeconds(1_000);
     park(0, "a", List.of(message("orders", "purged", due), message("emails", "kept", due)));
-    purges =
-        () ->
-            new PurgeRules(1, List.of(new PurgeRule("p", "orders", NOON, NOON, NOON, Instant.MAX)));
+    stores.purges.set(List.of(new PurgeRule("p", "orders", NOON, NOON, NOON, Instant.MAX)));
     page(new PendingFilter(due, due.plusSeconds(1), null, false, false), null, 10, true);
     assertThat(listed).containsExactly("kept");
   }
@@ -129,10 +123,7 @@ class PendingScanTest {
   void listsWithANoteIfThePurgeRulesAreUnreadable() {
     Instant due = NOON.plusSeconds(1_000);
     park(0, "a", List.of(message("orders", "kept", due)));
-    purges =
-        () -> {
-          throw new InvalidPurgeRulesException("Upgrade it.");
-        };
+    stores.purges.failReads(new InvalidPurgeRulesException("Upgrade it."));
     var filter = new PendingFilter(due, due.plusSeconds(1), null, false, false);
     assertThat(page(filter, null, 10, true).notes())
         .containsExactly("Purges are not applied to this result. Upgrade it.");

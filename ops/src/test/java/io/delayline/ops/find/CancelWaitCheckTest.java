@@ -28,7 +28,7 @@ class CancelWaitCheckTest {
   private BooleanSupplier replicasWait = () -> true;
   private boolean hasIdIndex = true;
   private Instant now = NOON.plusSeconds(60);
-  private List<String> warnings = List.of();
+  private List<FindWarning> warnings = List.of();
 
   private String text() {
     var message = new MessageId(id, NOON);
@@ -86,7 +86,7 @@ class CancelWaitCheckTest {
           throw new ServiceUnavailableException("No response.");
         };
     assertThat(text()).startsWith(QUEUED).endsWith("waits for unread cancels: No response.");
-    warnings = List.of(MessageSearch.NO_KAFKA);
+    warnings = List.of(FindWarning.noKafka(new ServiceUnavailableException("Unreachable.")));
     assertThat(text()).doesNotContain("No response.");
   }
 }

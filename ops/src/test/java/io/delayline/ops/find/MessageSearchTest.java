@@ -20,6 +20,9 @@ import org.junit.jupiter.api.Test;
 class MessageSearchTest {
   private static final Config.ShortDelaySettings WAITING =
       new Config.ShortDelaySettings("queue", Duration.ofSeconds(2), Duration.ofMinutes(15), 61_440);
+  private static final String NOT_FOUND =
+      "NOT FOUND: the search found no message for target orders with the id 'a' that is due at"
+          + " 2026-06-01T12:00:00Z.";
   private static final Instant EARLY = DUE.minusSeconds(3_600);
   private static final Instant SOON = DUE.minusSeconds(300);
   private static final Instant NEAR = DUE.minusSeconds(2);
@@ -81,12 +84,12 @@ class MessageSearchTest {
 
   @Test
   void followsMessageFromParkedToDelivered() {
-    assertThat(first(EARLY)).startsWith("NOT FOUND in the table, the dead-letter topics");
+    assertThat(first(EARLY)).isEqualTo(NOT_FOUND);
     table.park("a", written(90));
     assertThat(at(EARLY))
         .containsExactly(
             "PARKED in the table, row 1780315200#0, due 2026-06-01T12:00:00Z",
-            "written to delay-3-910 at 2026-06-01T10:30:00Z, and parked soon after",
+            "written to delay-3-910 at 2026-06-01T10:30:00Z",
             "moves to the delay queue at the first tick after 2026-06-01T11:45:00Z");
     table.promote("a");
     assertThat(first(SOON))
@@ -104,9 +107,8 @@ class MessageSearchTest {
     table.park("a", written(90));
     table.markers.cancel(written(80));
     assertThat(at(EARLY))
-        .satisfiesExactly(
-            line -> assertThat(line).startsWith("CANCELLED at 2026-06-01T10:40:00Z"),
-            line -> assertThat(line).startsWith("If the message was produced again later"));
+        .containsExactly(
+            "CANCELLED at 2026-06-01T10:40:00Z: records written up to then are not delivered");
     assertThat(at(PAST)).singleElement().asString().startsWith("CANCELLED");
 
     table.park("b", written(70));
@@ -115,6 +117,34 @@ class MessageSearchTest {
     table.promote("b");
     assertThat(first(PAST))
         .isEqualTo("DELIVERED at 2026-06-01T12:00:00.012Z, 12 ms after it was due: orders-0-5");
+  }
+
+  @Test
+  void reportsACancelledMessageAsWaitingWhileCancellationIsOff() {
+    table.stores.restart(EARLY.minusSeconds(9_000), "on");
+    table.stores.restart(EARLY, "off");
+    table.markers.cancel(written(80));
+    table.promote("0");
+    String warning =
+        "This id and due time have a cancel, but replicas with DELAYLINE_CANCEL=off ignore it.";
+    assertThat(first(SOON)).as("never parked").startsWith("IN THE DELAY QUEUE");
+
+    table.park("a", written(90));
+    assertThat(first(EARLY)).startsWith("PARKED");
+    assertThat(at(EARLY)).endsWith(warning);
+    table.stores.restart(SOON, "obey");
+    assertThat(at(SOON)).singleElement().asString().startsWith("CANCELLED");
+  }
+
+  @Test
+  void aMessageThatWasDroppedStaysCancelledWhenCancellationIsTurnedOff() {
+    table.stores.restart(EARLY, "on");
+    table.stores.restart(PAST, "off");
+    table.park("a", written(90));
+    table.promote("a");
+    table.markers.cancel(written(80));
+
+    assertThat(at(PAST)).singleElement().asString().startsWith("CANCELLED");
   }
 
   @Test
@@ -145,7 +175,7 @@ class MessageSearchTest {
     lookup.replicas = new ReplicaQueryResult(Optional.empty(), List.of("One replica timed out."));
     assertThat(at(PAST))
         .contains(
-            "NOT FOUND in the table, the dead-letter topics",
+            NOT_FOUND,
             "Could not check topic orders: Not authorized to access topics: [orders]",
             "One replica timed out.");
     lookup.rejected =
@@ -157,7 +187,7 @@ class MessageSearchTest {
   void searchesTableWhenKafkaIsUnavailable() {
     lookup.isUnavailable = true;
     String warning = "Topics and replicas were not checked: Kafka is unavailable.";
-    assertThat(at(PAST)).contains("NOT FOUND in the table", warning);
+    assertThat(at(PAST)).contains(NOT_FOUND, warning);
     table.park("a", written(90));
     assertThat(at(EARLY)).hasSize(3).first().asString().startsWith("PARKED");
     table.promote("a");

@@ -18,10 +18,13 @@ class MissingTargetCheckTest {
   void namesAMissingTopicInsteadOfConsumerLag() {
     var absent = new MessageSearchEvidence.Absent(List.of("the table"), true);
     var status = MessageStatus.of("ordres", new MessageId("a", Instant.EPOCH), absent);
-    var result = FindResult.of(List.of(status), List.of("Topic ordres does not exist."));
+    var result = FindResult.of(List.of(status), List.of(FindWarning.missingTarget("ordres")));
 
     assertThat(FindText.lines(result, false, false))
-        .containsExactly("NOT FOUND in the table", "Topic ordres does not exist.");
+        .containsExactly(
+            "NOT FOUND: the search found no message for target ordres with the id 'a' that is due"
+                + " at 1970-01-01T00:00:00Z.",
+            "Topic ordres does not exist.");
   }
 
   @Test

@@ -2,7 +2,6 @@ package io.delayline.ops.find;
 
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
-import io.delayline.feature.requests.cancel.CancelStatusQuery;
 import io.delayline.feature.requests.marker.FakeMarkerStore;
 import io.delayline.feature.tier.ObjectStore;
 import io.delayline.model.Bundle;
@@ -13,6 +12,7 @@ import io.delayline.model.RecordOrigin;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.OpsFixtures;
+import io.delayline.ops.client.ArrivalFixture;
 import io.delayline.ops.client.ParkedRowReader;
 import io.delayline.relay.checkpoint.Cursor;
 import io.delayline.relay.checkpoint.FakeCheckpointStore;
@@ -20,7 +20,6 @@ import io.delayline.relay.checkpoint.Frontier;
 import io.delayline.relay.park.FakeParkedStore;
 import io.delayline.relay.park.ParkedRow;
 import io.delayline.runtime.ManualClock;
-import io.delayline.runtime.Sleeper;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -31,7 +30,8 @@ final class ParkedMessageFixture {
   static final Instant DUE = OpsFixtures.NOON;
   static final MessageId ID = new MessageId("a", DUE);
 
-  final FakeMarkerStore markers = new FakeMarkerStore();
+  final ArrivalFixture stores = new ArrivalFixture();
+  final FakeMarkerStore markers = stores.markers;
   private final FakeParkedStore store =
       new FakeParkedStore(new ManualClock(DUE.minusSeconds(3_600)));
   private final FakeCheckpointStore checkpoints = new FakeCheckpointStore();
@@ -41,7 +41,7 @@ final class ParkedMessageFixture {
         new ParkedRowReader(store, () -> ObjectStore.NONE),
         Optional.empty(),
         checkpoints,
-        new CancelStatusQuery(markers, Sleeper::real),
+        stores.query(),
         Optional.empty());
   }
 

@@ -3,17 +3,15 @@ package io.delayline.ops.find;
 import static io.delayline.ops.OpsFixtures.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.feature.requests.cancel.CancelStatusQuery;
-import io.delayline.feature.requests.marker.FakeMarkerStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
 import io.delayline.ops.TierFixture;
+import io.delayline.ops.client.ArrivalFixture;
 import io.delayline.ops.client.Deadline;
 import io.delayline.relay.checkpoint.FakeCheckpointStore;
 import io.delayline.relay.checkpoint.Frontier;
 import io.delayline.relay.park.FakeParkedStore;
 import io.delayline.runtime.ManualClock;
-import io.delayline.runtime.Sleeper;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +28,7 @@ class SliceSearchTest {
             tier.locator.rows(),
             Optional.of(new SliceSearch(tier.locator, timeLimit)),
             checkpoints,
-            new CancelStatusQuery(new FakeMarkerStore(), Sleeper::real),
+            new ArrivalFixture().query(),
             Optional.empty())
         .find("orders", IndexedMessageLookup.toSecond(id));
   }

@@ -17,12 +17,14 @@ import io.delayline.feature.requests.marker.MovingMarker;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.ops.client.ArrivalFixture;
 import io.delayline.order.DelayTopicLog;
 import io.delayline.order.RecordPosition;
 import io.delayline.runtime.Sleeper;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
@@ -36,7 +38,8 @@ class MarkerSnapshotTest {
   private static final Instant NOON = Instant.parse("2026-06-01T12:00:00Z");
   private static final Instant DUE = NOON.plusSeconds(300);
 
-  private final FakeMarkerStore store = new FakeMarkerStore();
+  private final ArrivalFixture stores = new ArrivalFixture();
+  private final FakeMarkerStore store = stores.markers;
   private final MarkerSnapshot snapshot = snapshot(Long.MAX_VALUE);
 
   private MarkerSnapshot snapshot(long maxBytes) {
@@ -128,10 +131,10 @@ class MarkerSnapshotTest {
   @Test
   void aStatusQueryLooksUpWhatDoesNotFitItsSnapshot() {
     store.cancel(message(1, 0));
-    var query = new SnapshotStatusQuery(store, 0);
+    var query = stores.query(Optional.of(snapshot(0)));
 
-    assertThat(query.isCancelled(message(1, 0))).isTrue();
-    assertThat(query.isCancelled(message(2, 0))).isFalse();
+    assertThat(query.willArrive(message(1, 0))).isFalse();
+    assertThat(query.willArrive(message(2, 0))).isTrue();
   }
 
   @Test

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.delayline.feature.purge.FakePurgeStore;
+import io.delayline.feature.purge.PurgeRule;
 import io.delayline.feature.purge.PurgeRules;
 import io.delayline.feature.purge.PurgeStore;
 import io.delayline.runtime.ManualClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -78,6 +80,38 @@ class PurgeEditorTest {
     assertThat(editor.list().purges()).containsExactly(purge);
     assertThat(unlucky.undo(purge.id()).purge()).isEqualTo(purge);
     assertThat(editor.list().purges()).isEmpty();
+  }
+
+  @Test
+  void remembersWhatAnUndoneOrExpiredPurgeHasDropped() {
+    String id = editor.add(range("orders")).purge().id();
+    editor.add(range("expiring"));
+    clock.advance(Duration.ofMinutes(1));
+    editor.undo(id);
+    clock.advance(LIFETIME);
+    editor.add(range("other"));
+
+    PurgeRules rules = store.read();
+    assertThat(rules.find("orders", NOW, NOW)).isEmpty();
+    assertThat(Stream.of(-1, 0, 59, 60))
+        .map(due -> rules.findEnded("orders", NOW, NOW.plusSeconds(due)).isPresent())
+        .containsExactly(false, true, true, false);
+    assertThat(rules.findEnded("expiring", NOW, NOW.plusSeconds(60))).isPresent();
+  }
+
+  @Test
+  void remembersTheLastFiftyPurgesButNoSmokeTests() {
+    var smoke = new PurgeEditor(store, clock, Duration.ofHours(2));
+    for (int i = 0; i <= 50; i++) {
+      editor.undo(editor.add(range("t" + i)).purge().id());
+      smoke.undo(smoke.add(range("smoke")).purge().id());
+    }
+
+    assertThat(store.read().ended())
+        .map(PurgeRule::target)
+        .hasSize(50)
+        .startsWith("t1")
+        .endsWith("t50");
   }
 
   @Test

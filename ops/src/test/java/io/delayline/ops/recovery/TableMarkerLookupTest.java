@@ -10,6 +10,7 @@ import io.delayline.model.Header;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
+import io.delayline.ops.client.ArrivalFixture;
 import io.delayline.runtime.Sleeper;
 import java.time.Instant;
 import java.util.List;
@@ -21,7 +22,8 @@ class TableMarkerLookupTest {
   private static final Instant NOON = Instant.parse("2026-06-01T12:00:00Z");
   private static final RecordOrigin ORIGIN = new RecordOrigin("delay", 0, 7);
 
-  private final FakeMarkerStore store = new FakeMarkerStore();
+  private final ArrivalFixture stores = new ArrivalFixture();
+  private final FakeMarkerStore store = stores.markers;
 
   private boolean containsAfterCancel(CancelMode mode, String id, Header... headers) {
     var message =
@@ -30,7 +32,9 @@ class TableMarkerLookupTest {
             new DeliveryTarget("orders", null),
             new MessageId(id, NOON.plusSeconds(60)));
     store.cancel(message);
-    return new TableMarkerLookup(mode, store, Long.MAX_VALUE, Sleeper::real).isCancelled(message);
+    stores.restart(NOON, mode.name());
+    return new TableMarkerLookup(stores.settings(), store, Long.MAX_VALUE, Sleeper::real)
+        .isCancelled(message);
   }
 
   @ParameterizedTest

@@ -115,8 +115,8 @@ class SeriesQueryTest {
     fixture.stop(definition, 59);
 
     StoredSeries series = fixture.query.definitions("reports", "a").getFirst();
-    assertThat(series.endedBefore(START.plusSeconds(60))).isFalse();
-    assertThat(series.endedBefore(START.plusSeconds(120))).isTrue();
+    assertThat(series.state().endedBefore(START.plusSeconds(60))).isFalse();
+    assertThat(series.state().endedBefore(START.plusSeconds(120))).isTrue();
   }
 
   @Test

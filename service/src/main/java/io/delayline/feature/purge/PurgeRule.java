@@ -1,6 +1,5 @@
 package io.delayline.feature.purge;
 
-import io.delayline.model.DelayedMessage;
 import java.time.Instant;
 
 /**
@@ -27,7 +26,10 @@ public record PurgeRule(
         && due.isBefore(expiresAt);
   }
 
-  public boolean covers(DelayedMessage message) {
-    return covers(message.target().topic(), message.source().timestamp(), message.due());
+  /** Returns this rule as it is kept after an undo at this time, or after its expiry. */
+  public PurgeRule endedAt(Instant time) {
+    return time.isBefore(expiresAt)
+        ? new PurgeRule(id, target, writtenFrom, writtenTo, createdAt, time)
+        : this;
   }
 }

@@ -23,8 +23,12 @@ public final class FakePurgeStore extends InMemoryPurgeStore {
   }
 
   /** Replaces the rules, as an operator does. */
-  public synchronized void set(List<PurgeRule> rules) {
-    var _ = replace(new PurgeRules(super.read().revision() + 1, rules));
+  public void set(List<PurgeRule> rules) {
+    set(rules, List.of());
+  }
+
+  public synchronized void set(List<PurgeRule> rules, List<PurgeRule> ended) {
+    var _ = replace(new PurgeRules(super.read().revision() + 1, rules, ended));
   }
 
   /** Makes reads throw this exception, or succeed again if it is null. */

@@ -66,7 +66,7 @@ class PurgeMonitorTest {
 
   @Test
   void ruleCoversBothEndsOfItsRangeUntilItExpires() {
-    assertThat(RULE.covers(MESSAGE)).isTrue();
+    assertThat(new PurgeRules(1, List.of(RULE)).find(MESSAGE)).contains(RULE);
     assertThat(RULE.covers(TARGET, WRITTEN.minusMillis(1), DUE)).isFalse();
     assertThat(RULE.covers(TARGET, WRITTEN.plusMillis(1), DUE)).isFalse();
     assertThat(RULE.covers(TARGET + "2", WRITTEN, DUE)).isFalse();

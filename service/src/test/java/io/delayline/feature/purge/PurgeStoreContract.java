@@ -22,6 +22,15 @@ public abstract class PurgeStoreContract {
   }
 
   @Test
+  void storesTheEndedRules() {
+    PurgeStore store = newStore();
+    var undone = new PurgeRules(1, List.of(), FIRST.rules());
+
+    assertThat(store.replace(undone)).isTrue();
+    assertThat(store.read()).isEqualTo(undone);
+  }
+
+  @Test
   void storesOnlyTheNextRevision() {
     PurgeStore store = newStore();
     var empty = new PurgeRules(2, List.of());

@@ -398,6 +398,48 @@ class RecoveryEvidenceTest extends IncidentTestBase {
         .hasMessageContaining("A replica has run");
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void leavesOutWhatAnUndonePurgeHasDropped(boolean whileRunning) {
+    prepare(NEW_TABLE, 100, Damage.QUEUES_PURGED);
+    if (whileRunning) {
+      incident.whileRunning(160).damagedUntil = 100;
+    }
+    TrackedRecord dropped = workload.message(10, 60);
+    TrackedRecord dueAfterTheUndo = workload.message(10, 120);
+    s.env().purges().undo(90, s.env().purges().add(30, "t0", 0, 20));
+
+    RecoveryPlan plan = recoverAndCheck(600);
+
+    assertThat(dropped.delivered()).isFalse();
+    assertThat(dueAfterTheUndo.delivered()).isTrue();
+    assertThat(plan.messages()).isOne();
+    assertThat(plan.unrecoverable())
+        .anyMatch(text -> text.startsWith("Purge p0 of t0 was in effect"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void followsTheCancelModeOfTheReplicasAndNotOfTheShell(boolean whileRunning) {
+    prepare(NEW_TABLE, 200, Damage.QUEUES_PURGED);
+    if (whileRunning) {
+      incident.whileRunning(260).damagedUntil = 200;
+    }
+    TrackedRecord dropped = workload.message(10, 60);
+    TrackedRecord ignored = workload.message(10, 600);
+    workload.cancelByDue(dropped, 20);
+    workload.cancelByDue(ignored, 20);
+    incident.deploy(100, NEW_TABLE.with("CANCEL", "off"));
+    incident.shell = NEW_TABLE.variables();
+
+    RecoveryPlan plan = incident.run();
+    s.run(800);
+
+    assertThat(plan.messages()).isOne();
+    assertThat(dropped.delivered()).isFalse();
+    assertThat(ignored.delivered()).isTrue();
+  }
+
   @Test
   void restoresPurgedMessagesForAnUndoButDoesNotCountThem() {
     purge(NEW_TABLE, 100, 160);

@@ -9,6 +9,7 @@ import io.delayline.feature.purge.PurgeRules;
 import io.delayline.feature.purge.PurgeStore;
 import io.delayline.runtime.CallPurpose;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -20,6 +21,10 @@ import software.amazon.awssdk.services.dynamodb.model.UpdateItemRequest;
 /** Stores all purge rules in one item, which docs/storage.md describes. Thread-safe. */
 record DynamoPurgeStore(DynamoCaller calls) implements PurgeStore {
   private static final long VERSION = 1;
+
+  /** Releases before 0.8.0 neither read nor change this attribute. */
+  private static final String ENDED = "ended1";
+
   static final Map<String, AttributeValue> KEY = TableAttributes.key(PARTITION_KEY, "rules");
 
   @Override
@@ -35,30 +40,52 @@ record DynamoPurgeStore(DynamoCaller calls) implements PurgeStore {
           "The purge rules in the table '%s' have format version %d, but this Delayline reads version %d. Upgrade it."
               .formatted(calls.table(), version, VERSION));
     }
-    List<AttributeValue> rules = get(item, "rules", value -> value.hasL() ? value.l() : null);
     return new PurgeRules(
-        wholeNumber(item, "revision"), rules.stream().map(rule -> toRule(rule.m())).toList());
+        wholeNumber(item, "revision"),
+        toRules(item, "rules"),
+        item.containsKey(ENDED) ? toRules(item, ENDED) : List.of());
   }
 
   @Override
   public boolean replace(PurgeRules next) {
-    List<AttributeValue> rules = next.rules().stream().map(DynamoPurgeStore::toValue).toList();
+    Map<String, AttributeValue> values = new HashMap<>();
+    values.put(":version", number(VERSION));
+    values.put(":previous", number(next.revision() - 1));
+    values.put(":next", number(next.revision()));
+    values.put(":rules", toList(next.rules()));
+    if (!next.ended().isEmpty()) {
+      values.put(":ended", toList(next.ended()));
+    }
     return calls.update(
         DynamoAction.UPDATE,
         UpdateItemRequest.builder()
             .key(KEY)
-            .updateExpression("SET #version = :version, #revision = :next, #rules = :rules")
+            .updateExpression(
+                "SET #version = :version, #revision = :next, #rules = :rules"
+                    + (next.ended().isEmpty() ? " REMOVE #ended" : ", #ended = :ended"))
             .conditionExpression(
                 "#revision = :previous"
                     + (next.revision() == 1 ? " OR attribute_not_exists(#revision)" : ""))
             .expressionAttributeNames(
-                Map.of("#version", "version", "#revision", "revision", "#rules", "rules"))
-            .expressionAttributeValues(
                 Map.of(
-                    ":version", number(VERSION),
-                    ":previous", number(next.revision() - 1),
-                    ":next", number(next.revision()),
-                    ":rules", AttributeValue.fromL(rules))));
+                    "#version",
+                    "version",
+                    "#revision",
+                    "revision",
+                    "#rules",
+                    "rules",
+                    "#ended",
+                    ENDED))
+            .expressionAttributeValues(values));
+  }
+
+  private static AttributeValue toList(List<PurgeRule> rules) {
+    return AttributeValue.fromL(rules.stream().map(DynamoPurgeStore::toValue).toList());
+  }
+
+  private List<PurgeRule> toRules(Map<String, AttributeValue> item, String name) {
+    List<AttributeValue> rules = get(item, name, value -> value.hasL() ? value.l() : null);
+    return rules.stream().map(rule -> toRule(rule.m())).toList();
   }
 
   private static AttributeValue toValue(PurgeRule rule) {

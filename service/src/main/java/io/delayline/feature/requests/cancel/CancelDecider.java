@@ -128,7 +128,7 @@ public final class CancelDecider {
   /**
    * Extends the effective cancel of an occurrence to a later definition of its series, even if the
    * second is closed. Call it before the definition's first occurrence is stored. {@link
-   * CancellationCheck#checkOccurrence} finds the marker in any state, so a reader cannot void it.
+   * CancelVerdict} honours the marker in any state, so a reader cannot void it.
    *
    * @throws ServiceUnavailableException if the table is unavailable
    */

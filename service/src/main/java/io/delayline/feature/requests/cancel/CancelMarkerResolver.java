@@ -7,7 +7,6 @@ import io.delayline.feature.requests.marker.MarkerPage;
 import io.delayline.feature.requests.marker.MarkerRange;
 import io.delayline.feature.requests.marker.MarkerState;
 import io.delayline.feature.requests.marker.MarkerStore;
-import io.delayline.order.RecordPosition;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,12 +55,11 @@ record CancelMarkerResolver(MarkerStore store) {
     return effective;
   }
 
-  /** Reads whether {@link CancelDecider#extendToDefinition} has written its marker. */
-  boolean isExtendedTo(CancelKey occurrence, RecordPosition definition) {
+  /** Reads the single markers of one key, whatever their states are. */
+  List<CancelMarker> readInAnyState(CancelKey subject) {
     List<CancelMarker> stored = new ArrayList<>();
-    MarkerRange.ofSubject(occurrence)
-        .readAll(store, page -> stored.addAll(page.markers().keySet()));
-    return stored.contains(CancelMarker.forSingleMessage(occurrence, definition));
+    MarkerRange.ofSubject(subject).readAll(store, page -> stored.addAll(page.markers().keySet()));
+    return stored;
   }
 
   /** Reads and resolves the single markers of one key. */

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * packs once, so use one instance for a page of messages, and a new one to see later cancels.
  * Thread-safe.
  */
-public class CancelStatusQuery {
+public final class CancelStatusQuery {
   private static final int HEAP_DIVISOR = 3;
 
   /**
@@ -112,46 +112,58 @@ public class CancelStatusQuery {
   }
 
   /**
-   * Returns whether this exact message was cancelled.
+   * Returns whether this exact message, which is not an occurrence, was cancelled.
    *
    * @throws io.delayline.model.ServiceUnavailableException if the table is unavailable
    */
   public boolean isCancelled(DelayedMessage message) {
-    return CancellationCheck.canBeCancelled(message)
-        && isCancelled(CancelKey.of(message), RecordPosition.of(message.source()));
+    return message.hasProducerId()
+        && isCancelled(CancelKey.of(message), RecordPosition.of(message.source()), false);
   }
 
-  /** Like {@link #isCancelled(DelayedMessage)}, for a message from the id index. */
-  public boolean isCancelled(CancelKey subject, RecordPosition position) {
-    return cancelsOf(subject).contains(position);
-  }
-
-  /** Returns whether a definition's occurrence was cancelled or moved. */
-  public boolean isOccurrenceCancelled(CancelKey occurrence, RecordPosition definition) {
-    // A subclass answers the first question without a read, and few occurrences need the second.
-    return isCancelled(occurrence, definition) && cancelsOf(occurrence).appliesToOccurrence();
+  /** Reads the markers for {@link CancelVerdict#of}, and applies it. */
+  public boolean isCancelled(CancelKey subject, RecordPosition position, boolean isOccurrence) {
+    List<CancelMarker> inAnyState = new ArrayList<>();
+    return CancelVerdict.needsMarkers(subject, position, isOccurrence)
+        && CancelVerdict.of(position, isOccurrence, read(subject, inAnyState), inAnyState)
+            == CancelVerdict.CANCELLED;
   }
 
   /**
-   * Returns the effective markers that cancel a message.
+   * Returns the markers that cancel a message.
    *
-   * @param message empty for the markers of all messages with this key
+   * @param cancelled a message that is known to be cancelled; empty for all messages with this key
    */
-  public List<CancelMarker> markersOf(CancelKey subject, Optional<RecordPosition> message) {
+  public List<CancelMarker> markersOf(CancelKey subject, Optional<RecordPosition> cancelled) {
     CancelledMessages cancels = cancelsOf(subject);
-    return cancels.markers().stream()
-        .filter(marker -> message.stream().allMatch(position -> cancels.covers(marker, position)))
-        .toList();
+    List<CancelMarker> covering =
+        cancels.markers().stream()
+            .filter(marker -> cancelled.stream().allMatch(at -> cancels.covers(marker, at)))
+            .toList();
+    // Only the move of an occurrence can cancel a message that its marker does not cover.
+    return covering.isEmpty() && cancelled.filter(at -> isCancelled(subject, at, true)).isPresent()
+        ? cancels.markers()
+        : covering;
   }
 
   /** Reads the effective markers of all messages with this key. */
   public CancelledMessages cancelsOf(CancelKey subject) {
+    return read(subject, new ArrayList<>());
+  }
+
+  private CancelledMessages read(CancelKey subject, List<CancelMarker> inAnyState) {
     List<MarkerCache> caches = cachesOf(subject.shard());
     caches.forEach(cache -> cache.common().read());
     List<CancelMarker> found = new ArrayList<>();
     MarkerCache.read(caches, List.of(subject))
         .forEach(index -> found.addAll(index.markersOf(subject)));
-    MarkerRange.ofSubject(subject).readAll(store, page -> found.addAll(cancelledIn(page)));
+    MarkerRange.ofSubject(subject)
+        .readAll(
+            store,
+            page -> {
+              found.addAll(cancelledIn(page));
+              inAnyState.addAll(page.markers().keySet());
+            });
     return CancelledMessages.of(subject, found, store);
   }
 

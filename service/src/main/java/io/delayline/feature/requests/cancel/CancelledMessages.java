@@ -29,14 +29,6 @@ public record CancelledMessages(CancelKey subject, List<CancelMarker> markers, W
     return markers.stream().anyMatch(marker -> covers(marker, message));
   }
 
-  /**
-   * Returns whether the occurrence with this key was moved or cancelled. The marker of a later
-   * definition counts only then, because it can be written before a move is refused.
-   */
-  boolean appliesToOccurrence() {
-    return upTo().isPresent();
-  }
-
   boolean covers(CancelMarker marker, RecordPosition message) {
     return switch (marker.scope()) {
       case Scope.BeforeCancel _ -> order.covers(marker.position(), message, cancelRecords());

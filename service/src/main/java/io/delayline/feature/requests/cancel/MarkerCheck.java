@@ -8,7 +8,7 @@ import io.micrometer.core.instrument.Counter;
 import java.util.function.Consumer;
 
 /**
- * Decides whether a message is cancelled, from the cached markers of its due second. Only {@link
+ * Applies the {@link CancelVerdict} to the cached markers of a message's due second. Only {@link
  * CancelDecider#extendToDefinition} adds a marker after a second is closed, and the cache can lack
  * that marker. An occurrence that was cancelled under another definition therefore needs a separate
  * read. Thread-safe.
@@ -25,19 +25,34 @@ record MarkerCheck(
 
   @Override
   public void check(DelayedMessage message, Consumer<Verdict> callback) {
-    if (!CancellationCheck.canBeCancelled(message)) {
+    if (CancellationCheck.canBeCancelled(message)) {
+      check(message, false, callback);
+    } else {
       callback.accept(Verdict.DELIVER);
-      return;
     }
+  }
+
+  private void check(DelayedMessage message, boolean isOccurrence, Consumer<Verdict> callback) {
     CancelKey subject = CancelKey.of(message);
     RecordPosition position = RecordPosition.of(message.source());
     reads.lookUp(
         subject,
         cancels -> {
-          if (!cancels.markers().isEmpty()) {
+          if (!isOccurrence && !cancels.markers().isEmpty()) {
             reportUncertainOrder(cancels, position);
           }
-          conclude(subject, position, cancels.contains(position), callback);
+          CancelVerdict verdict = CancelVerdict.of(position, isOccurrence, cancels, null);
+          if (verdict == CancelVerdict.UNKNOWN) {
+            reads.readAlone(
+                subject.due(),
+                () ->
+                    CancelVerdict.of(
+                        position, isOccurrence, cancels, resolver.readInAnyState(subject)),
+                known -> conclude(subject, position, known, callback),
+                failing(callback));
+          } else {
+            conclude(subject, position, verdict, callback);
+          }
         },
         failing(callback));
   }
@@ -56,24 +71,7 @@ record MarkerCheck(
 
   @Override
   public void checkOccurrence(DelayedMessage occurrence, Consumer<Verdict> callback) {
-    CancelKey subject = CancelKey.of(occurrence);
-    RecordPosition definition = RecordPosition.of(occurrence.source());
-    Consumer<Boolean> conclude = cancelled -> conclude(subject, definition, cancelled, callback);
-    reads.lookUp(
-        subject,
-        cancels -> {
-          boolean isMoved = cancels.appliesToOccurrence();
-          if (isMoved && !cancels.contains(definition)) {
-            reads.readAlone(
-                subject.due(),
-                () -> resolver.isExtendedTo(subject, definition),
-                conclude,
-                failing(callback));
-          } else {
-            conclude.accept(isMoved);
-          }
-        },
-        failing(callback));
+    check(occurrence, true, callback);
   }
 
   @Override
@@ -82,7 +80,11 @@ record MarkerCheck(
   }
 
   private void conclude(
-      CancelKey subject, RecordPosition position, boolean cancelled, Consumer<Verdict> callback) {
+      CancelKey subject,
+      RecordPosition position,
+      CancelVerdict verdict,
+      Consumer<Verdict> callback) {
+    boolean cancelled = verdict == CancelVerdict.CANCELLED;
     suppressed.increment(cancelled ? 1 : 0);
     callback.accept(cancelled ? CancellationCheck.CANCELLED : Verdict.DELIVER);
     if (!cancelled) {

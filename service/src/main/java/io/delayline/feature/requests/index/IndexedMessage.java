@@ -1,7 +1,7 @@
 package io.delayline.feature.requests.index;
 
 import io.delayline.feature.requests.cancel.CancelStatusQuery;
-import io.delayline.feature.requests.cancel.CancellationCheck;
+import io.delayline.feature.requests.cancel.CancelVerdict;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.order.RecordPosition;
 import java.time.Instant;
@@ -22,13 +22,11 @@ public record IndexedMessage(CancelKey subject, RecordPosition position, boolean
 
   /** Returns whether the relay looks for a cancel before it delivers this message. */
   public boolean canBeCancelled() {
-    return series || CancellationCheck.allowsCancel(position.timestamp(), due());
+    return CancelVerdict.needsMarkers(subject, position, series);
   }
 
   /** Returns whether a cancel marker suppresses this message. */
   public boolean isCancelled(CancelStatusQuery cancels) {
-    return series
-        ? cancels.isOccurrenceCancelled(subject, position)
-        : canBeCancelled() && cancels.isCancelled(subject, position);
+    return cancels.isCancelled(subject, position, series);
   }
 }

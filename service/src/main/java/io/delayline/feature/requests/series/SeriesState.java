@@ -30,6 +30,11 @@ public record SeriesState(
     return endsAt.isBefore(OPEN);
   }
 
+  /** Returns whether the series ended before this occurrence, which is then never delivered. */
+  public boolean endedBefore(Instant due) {
+    return !due.isBefore(endsAt) && due.isAfter(claimed);
+  }
+
   /** Returns whether this series has itself claimed an occurrence that is due after this time. */
   public boolean hasClaimAfter(Instant time) {
     return claimed.isAfter(time) && claimed.isAfter(startsAfter);

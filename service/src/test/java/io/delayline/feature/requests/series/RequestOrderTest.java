@@ -89,7 +89,7 @@ class RequestOrderTest {
 
     boolean isCancelled(IndexEntry message) {
       var subject = new CancelKey(KEY.topic(), message.scheduled().orElseThrow());
-      return newQuery().isCancelled(subject, message.position());
+      return newQuery().isCancelled(subject, message.position(), false);
     }
 
     boolean skipsTheMovedOccurrence(IndexEntry definition) {

@@ -2,17 +2,16 @@ package io.delayline.sim.feature.requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.feature.requests.cancel.CancelStatusQuery;
 import io.delayline.model.MessageId;
 import io.delayline.model.TopicPatterns;
-import io.delayline.ops.client.KnownPurges;
+import io.delayline.ops.client.ArrivalQuery;
+import io.delayline.ops.client.SettingsHistory;
 import io.delayline.ops.find.CancelCause;
 import io.delayline.ops.find.IdSelector;
 import io.delayline.ops.find.IdState;
 import io.delayline.ops.find.IdStateReader;
 import io.delayline.ops.find.IdSummary;
 import io.delayline.ops.series.SeriesQuery;
-import io.delayline.runtime.Sleeper;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.ScenarioRun;
@@ -166,18 +165,21 @@ class IdStateSimulationTest {
 
   private void compare(SimEnvironment env) {
     Instant now = env.scheduler().instant();
-    var cancels = new CancelStatusQuery(env.table().markers(), Sleeper::real);
-    var series =
-        new SeriesQuery(
+    var arrivals =
+        new ArrivalQuery(
+            env.table().markers(),
+            Optional.empty(),
             env.table().idIndex(),
-            _ -> false,
-            () -> KnownPurges.read(env.table().purges()::read),
-            cancels::writeOrder,
-            () -> now);
+            env.table().purges(),
+            () -> SettingsHistory.UNKNOWN);
+    var series = SeriesQuery.of(env.table().idIndex(), arrivals, () -> now);
     // The index has every replacement, so any request that it lacks is a cancel by due time.
     var reader =
         new IdStateReader(
-            series, cancels, TopicPatterns.ALL, (_, _, _) -> Optional.of(new CancelCause.Cancel()));
+            series,
+            arrivals,
+            TopicPatterns.ALL,
+            (_, _, _) -> Optional.of(new CancelCause.Cancel()));
     for (String text : IDS.stream().flatMap(id -> Stream.of(id, id + "#1")).toList()) {
       List<Message> literal = select(each -> each.applicationId.equals(text));
       check(

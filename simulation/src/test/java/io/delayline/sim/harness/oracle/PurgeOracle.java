@@ -74,23 +74,32 @@ public final class PurgeOracle {
   }
 
   private void store() {
-    env.table().purges().set(rulesAt(env.scheduler().instant().plusMillis(1)));
+    Instant time = env.scheduler().instant().plusMillis(1);
+    List<PurgeRule> ended =
+        purges.stream()
+            .filter(purge -> !purge.undoneAt.isAfter(time))
+            .map(purge -> ruleOf(purge).endedAt(purge.undoneAt))
+            .toList();
+    env.table().purges().set(rulesAt(time), ended);
   }
 
   /** The rules that were stored just before this time. */
   public List<PurgeRule> rulesAt(Instant time) {
-    Duration excess = Duration.ofSeconds(env.isDisabled(Safeguard.EXACT_PURGE_RANGE) ? 1 : 0);
     return purges.stream()
         .filter(purge -> !purge.addedAt.isAfter(time) && purge.undoneAt.isAfter(time))
-        .map(purge ->
-            new PurgeRule(
-                "p" + purges.indexOf(purge),
-                purge.target,
-                purge.from,
-                purge.to.plus(excess),
-                purge.addedAt,
-                purge.addedAt.plus(Duration.ofDays(407))))
+        .map(this::ruleOf)
         .toList();
+  }
+
+  private PurgeRule ruleOf(PlannedPurge purge) {
+    Duration excess = Duration.ofSeconds(env.isDisabled(Safeguard.EXACT_PURGE_RANGE) ? 1 : 0);
+    return new PurgeRule(
+        "p" + purges.indexOf(purge),
+        purge.target,
+        purge.from,
+        purge.to.plus(excess),
+        purge.addedAt,
+        purge.addedAt.plus(Duration.ofDays(407)));
   }
 
   /** A replica that is new, or has not read the purge before the table fails, cannot keep it. */

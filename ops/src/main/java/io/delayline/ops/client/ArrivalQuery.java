@@ -1,0 +1,136 @@
+package io.delayline.ops.client;
+
+import io.delayline.feature.purge.PurgeStore;
+import io.delayline.feature.requests.cancel.CancelStatusQuery;
+import io.delayline.feature.requests.cancel.CancelVerdict;
+import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.requests.index.IndexedMessage;
+import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.feature.requests.marker.MarkerStore;
+import io.delayline.feature.requests.series.Occurrence;
+import io.delayline.feature.requests.series.SeriesState;
+import io.delayline.feature.requests.series.SeriesStore;
+import io.delayline.model.DelayedMessage;
+import io.delayline.ops.marker.MarkerSnapshot;
+import io.delayline.order.RecordPosition;
+import io.delayline.order.WriteOrder;
+import io.delayline.runtime.Sleeper;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/**
+ * Tells the commands and the console whether a message will arrive. It adds the replicas' cancel
+ * mode, the ends of series and the purges to the {@link CancelVerdict}. It reads the cancel log,
+ * the settings and the purge rules at most once, so use a new query to see later changes.
+ * Thread-safe.
+ */
+public final class ArrivalQuery {
+  private final CancelStatusQuery markers;
+  private final Optional<MarkerSnapshot> snapshot;
+  private final SeriesStore series;
+  private final Supplier<KnownPurges> purges;
+  private final Supplier<SettingsHistory> settings;
+
+  /**
+   * @param snapshot lets thousands of messages share their reads, as far as their markers fit it
+   */
+  public ArrivalQuery(
+      MarkerStore markers,
+      Optional<MarkerSnapshot> snapshot,
+      SeriesStore series,
+      PurgeStore purges,
+      Supplier<SettingsHistory> settings) {
+    this.markers = new CancelStatusQuery(markers, Sleeper::real);
+    this.snapshot = snapshot;
+    this.series = series;
+    this.purges = once(() -> KnownPurges.read(purges::read));
+    this.settings = once(settings);
+  }
+
+  static <T> Supplier<T> once(Supplier<T> read) {
+    Map<Boolean, T> cache = new ConcurrentHashMap<>();
+    return () -> cache.computeIfAbsent(true, _ -> read.get());
+  }
+
+  /** Returns the key, the position and the kind of a record's message. */
+  public static IndexedMessage identify(DelayedMessage message) {
+    return new IndexedMessage(
+        CancelKey.of(message), RecordPosition.of(message.source()), Occurrence.is(message));
+  }
+
+  /** Returns whether a stored message, which no replica has checked yet, will be delivered. */
+  public boolean willArrive(DelayedMessage stored) {
+    return !isPurged(stored) && !isCancelled(stored, true);
+  }
+
+  public boolean isPurged(DelayedMessage message) {
+    return purges().rules().find(message).isPresent();
+  }
+
+  /**
+   * Returns whether a stored message is cancelled, or its series has ended before it.
+   *
+   * @param isWaiting false if a replica may have checked the message already
+   */
+  public boolean isCancelled(DelayedMessage stored, boolean isWaiting) {
+    IndexedMessage message = identify(stored);
+    Instant due = stored.due();
+    // A replica also drops an occurrence that has no entry, or that the previous definition
+    // claimed.
+    boolean isRefused =
+        message.series()
+            && seriesOf(message)
+                .filter(state ->
+                    !state.endedBefore(due) && (!isWaiting || due.isAfter(state.startsAfter())))
+                .isEmpty();
+    return isRefused
+        || (stored.hasProducerId() && hasCancel(message, isWaiting ? Instant.MAX : due));
+  }
+
+  /** Like the other method, for a message that may be long past, with its entry expired. */
+  public boolean isCancelled(IndexedMessage message) {
+    return (message.series()
+            && seriesOf(message).filter(state -> state.endedBefore(message.due())).isPresent())
+        || hasCancel(message);
+  }
+
+  /** Returns whether a marker suppresses the message, whatever the state of its series is. */
+  public boolean hasCancel(IndexedMessage message) {
+    return hasCancel(message, message.due());
+  }
+
+  private boolean hasCancel(IndexedMessage message, Instant checkedAt) {
+    CancelVerdict verdict =
+        snapshot.map(each -> each.verdict(message)).orElse(CancelVerdict.UNKNOWN);
+    boolean hasMarker =
+        verdict == CancelVerdict.UNKNOWN
+            ? message.isCancelled(markers)
+            : verdict == CancelVerdict.CANCELLED;
+    return hasMarker && settings().honoursCancels(checkedAt);
+  }
+
+  private Optional<SeriesState> seriesOf(IndexedMessage occurrence) {
+    return series.state(
+        SeriesStore.entryAt(IndexKey.ofOccurrence(occurrence.subject()), occurrence.position()));
+  }
+
+  /** Returns the stored markers, which the replicas may {@link #settings ignore}. */
+  public CancelStatusQuery markers() {
+    return markers;
+  }
+
+  public KnownPurges purges() {
+    return purges.get();
+  }
+
+  public SettingsHistory settings() {
+    return settings.get();
+  }
+
+  public WriteOrder writeOrder() {
+    return snapshot.map(MarkerSnapshot::order).orElseGet(markers::writeOrder);
+  }
+}

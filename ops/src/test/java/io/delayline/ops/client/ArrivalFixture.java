@@ -1,0 +1,78 @@
+package io.delayline.ops.client;
+
+import io.delayline.feature.journal.FakeJournalStore;
+import io.delayline.feature.journal.JournalEntry;
+import io.delayline.feature.purge.FakePurgeStore;
+import io.delayline.feature.requests.index.FakeIdIndexStore;
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.feature.requests.marker.CancelMarker;
+import io.delayline.feature.requests.marker.FakeMarkerStore;
+import io.delayline.feature.requests.marker.InMemoryMarkerStore;
+import io.delayline.feature.requests.marker.MarkerState;
+import io.delayline.feature.requests.series.SeriesState;
+import io.delayline.model.DelayedMessage;
+import io.delayline.model.Header;
+import io.delayline.model.SourceRecord;
+import io.delayline.ops.marker.MarkerSnapshot;
+import io.delayline.order.RecordPosition;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The stores that decide whether a message arrives. */
+public final class ArrivalFixture {
+  public final FakeMarkerStore markers = new FakeMarkerStore();
+  public final FakeIdIndexStore index = new FakeIdIndexStore();
+  public final FakePurgeStore purges = new FakePurgeStore();
+  public final FakeJournalStore journal = new FakeJournalStore();
+
+  public ArrivalQuery query() {
+    return query(Optional.empty());
+  }
+
+  public ArrivalQuery query(Optional<MarkerSnapshot> snapshot) {
+    return new ArrivalQuery(markers, snapshot, index, purges, this::settings);
+  }
+
+  public SettingsHistory settings() {
+    return SettingsHistory.read(journal);
+  }
+
+  /** Makes the message the first occurrence of a running series. */
+  public DelayedMessage define(DelayedMessage message) {
+    SourceRecord source = message.source();
+    List<Header> headers =
+        List.of(Header.of("delay-id", message.id().delayId()), Header.of("delay-every", "1h"));
+    var occurrence =
+        new DelayedMessage(
+            new SourceRecord(source.origin(), source.timestamp(), null, null, headers),
+            message.target(),
+            message.id());
+    index.put(
+        new IndexEntry(
+            IndexKey.ofOccurrence(CancelKey.of(message)),
+            IndexEntry.EntryKind.REQUEST,
+            RecordPosition.of(source),
+            Optional.of(message.id()),
+            Optional.empty(),
+            Map.of("delay-every", "1h")),
+        SeriesState.OPEN);
+    return occurrence;
+  }
+
+  /** Stores the marker that extends an earlier move to the definition of this occurrence. */
+  public void markDefinition(DelayedMessage occurrence, MarkerState state) {
+    var marker =
+        CancelMarker.forSingleMessage(
+            CancelKey.of(occurrence), RecordPosition.of(occurrence.source()));
+    markers.putItem(new InMemoryMarkerStore.Item(marker, state, occurrence.due()));
+  }
+
+  /** Records that the replicas have started with this value of {@code DELAYLINE_CANCEL}. */
+  public void restart(Instant at, String mode) {
+    journal.put(new JournalEntry.Settings(at, Map.of("DELAYLINE_CANCEL", mode), false));
+  }
+}
