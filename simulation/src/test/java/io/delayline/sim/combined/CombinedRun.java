@@ -132,15 +132,26 @@ public final class CombinedRun {
   /** Runs until all work is done or overdue, and returns the violations. */
   public List<String> run() {
     var oracle = new CombinedOracle(env, settings, workload, faults.kinds());
+    var arrivals = new ArrivalOracle(env, settings.replicaConfig());
     double end = workload.end() + 5;
-    scenario.run(end);
+    runUntil(end, arrivals);
     if (env.series().hasLostCopies()) {
-      scenario.run(end + Guarantees.SWEEP);
+      runUntil(end + Guarantees.SWEEP, arrivals);
     }
     while (env.now() < end + OVERTIME && !oracle.unfinished().isEmpty()) {
-      scenario.run(env.now() + 5 + (env.now() - end) / 2);
+      runUntil(env.now() + 5 + (env.now() - end) / 2, arrivals);
     }
-    return oracle.violations();
+    List<String> violations = oracle.violations();
+    violations.addAll(arrivals.violations());
+    return violations;
+  }
+
+  private void runUntil(double end, ArrivalOracle arrivals) {
+    for (double at = env.now() + ArrivalOracle.INTERVAL; at < end; at += ArrivalOracle.INTERVAL) {
+      scenario.run(at);
+      arrivals.ask();
+    }
+    scenario.run(end);
   }
 
   void assertKeepsTheGuarantees() {

@@ -1,0 +1,187 @@
+package io.delayline.sim.combined;
+
+import io.delayline.config.Config;
+import io.delayline.feature.requests.index.IndexedMessage;
+import io.delayline.feature.requests.series.Occurrence;
+import io.delayline.model.DelayedMessage;
+import io.delayline.ops.client.ArrivalQuery;
+import io.delayline.ops.client.SettingsHistory;
+import io.delayline.ops.find.IdSelector;
+import io.delayline.ops.find.IdState;
+import io.delayline.ops.find.IdStateReader;
+import io.delayline.ops.series.SeriesQuery;
+import io.delayline.relay.park.ParkedStore.StoredRow;
+import io.delayline.sim.harness.SimEnvironment;
+import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
+import io.delayline.sim.harness.workload.SeriesWorkload;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Asks what {@code pending} and {@code find} say of the stored messages while a run goes on, and
+ * compares their answers with what then happens. It only reads, so it does not change the run.
+ */
+final class ArrivalOracle {
+  /** Bounds the time for a bulk. Occurrences are always followed. */
+  private static final int MAX_NEW_MESSAGES = 50;
+
+  /** Shorter than most delays, and than the time for which a marker outlives its message. */
+  static final int INTERVAL = 7;
+
+  /** What the commands have said of one message. */
+  private static final class Answers {
+    final DelayedMessage message;
+    boolean wasAsked;
+    boolean isCancelled;
+    boolean wasPurged;
+
+    Answers(DelayedMessage message) {
+      this.message = message;
+    }
+  }
+
+  private final SimEnvironment env;
+  private final Config config;
+  private final Map<IndexedMessage, Answers> answers = new LinkedHashMap<>();
+  private final Set<Object> seenBundles = new HashSet<>();
+  private final List<String> violations = new ArrayList<>();
+
+  ArrivalOracle(SimEnvironment env, Config config) {
+    this.env = env;
+    this.config = config;
+  }
+
+  /** Asks about a message when it is first seen, and from shortly before its due time on. */
+  void ask() {
+    List<DelayedMessage> stored = newlyStored();
+    Stream.concat(
+            stored.stream().filter(Occurrence::is),
+            stored.stream().filter(message -> !Occurrence.is(message)).limit(MAX_NEW_MESSAGES))
+        .forEach(
+            message -> answers.putIfAbsent(ArrivalQuery.identify(message), new Answers(message)));
+    var arrivals =
+        new ArrivalQuery(
+            env.table().markers(),
+            Optional.empty(),
+            env.table().idIndex(),
+            env.table().purges(),
+            () -> SettingsHistory.of(config));
+    Instant now = env.scheduler().instant();
+    Instant soon = now.plusSeconds(INTERVAL);
+    answers.values().stream()
+        .filter(each -> !each.wasAsked || each.message.due().isBefore(soon))
+        .filter(each -> !each.isCancelled && !(each.wasPurged && each.message.due().isBefore(now)))
+        .filter(each -> !hasArrived(each.message))
+        .forEach(each -> ask(arrivals, each));
+  }
+
+  private List<DelayedMessage> newlyStored() {
+    Stream<List<DelayedMessage>> rows =
+        env.table().unpromoted().stream()
+            .map(row -> ((StoredRow) row).bundle())
+            .filter(seenBundles::add)
+            .map(env.catalog()::messages);
+    Stream<List<DelayedMessage>> queued =
+        Stream.concat(env.queue().bodies().stream(), env.burstQueue().bodies().stream())
+            .filter(seenBundles::add)
+            .map(env.catalog()::messagesInBody);
+    return Stream.concat(rows, queued).flatMap(List::stream).toList();
+  }
+
+  private void ask(ArrivalQuery arrivals, Answers said) {
+    DelayedMessage message = said.message;
+    Instant now = env.scheduler().instant();
+    boolean isListed = arrivals.willArrive(message);
+    said.wasAsked = true;
+    said.isCancelled = !isListed && arrivals.isCancelled(message, true);
+    said.wasPurged |= !isListed && !said.isCancelled;
+    TrackedRecord record = recordOf(message);
+    if (isListed
+        ? env.purges().forbids(record, now) && isPurgeStored(record)
+        : !said.isCancelled && !env.purges().covers(record)) {
+      violations.add("pending is wrong about a purge: " + record);
+    }
+    if (message.due().isAfter(now) && config.cancellation().idIndex().matches(record.target)) {
+      IdState found = find(arrivals, message);
+      IndexedMessage wanted = ArrivalQuery.identify(message);
+      if ((said.isCancelled ? found.active() : found.cancelled()).contains(wanted)) {
+        violations.add("find and pending disagree: " + record);
+      }
+    }
+  }
+
+  private boolean isPurgeStored(TrackedRecord record) {
+    return env.purges().rulesAt(env.scheduler().instant()).stream()
+        .anyMatch(rule -> rule.covers(record.target, record.created, record.due));
+  }
+
+  private IdState find(ArrivalQuery arrivals, DelayedMessage message) {
+    return new IdStateReader(
+            SeriesQuery.of(env.table().idIndex(), arrivals, env.scheduler()::instant),
+            arrivals,
+            config.cancellation().idIndex(),
+            (_, _, _) -> Optional.empty())
+        .read(
+            IdSelector.meaningsOf(message.target().topic(), message.id().delayId(), message.due()),
+            _ -> List.of());
+  }
+
+  /** Call it at the end of the run. */
+  List<String> violations() {
+    ask();
+    for (Answers said : answers.values()) {
+      DelayedMessage message = said.message;
+      if (said.isCancelled && wasDelivered(message)) {
+        violations.add("shown as cancelled, but delivered: " + recordOf(message));
+      }
+      if (!said.isCancelled && !said.wasPurged && !hasArrived(message) && !isExcused(message)) {
+        violations.add("shown as pending, but never delivered: " + recordOf(message));
+      }
+    }
+    return violations;
+  }
+
+  private boolean isExcused(DelayedMessage message) {
+    return message.due().plusSeconds(5).isAfter(env.scheduler().instant())
+        || env.purges().mayDrop(recordOf(message));
+  }
+
+  /** A dead letter counts, because the commands cannot foresee that the target refuses a record. */
+  private boolean hasArrived(DelayedMessage message) {
+    return Occurrence.is(message)
+        ? outputsOf(message).findAny().isPresent()
+        : wasDelivered(message) || !recordOf(message).rejectedBy.isEmpty();
+  }
+
+  private boolean wasDelivered(DelayedMessage message) {
+    return Occurrence.is(message)
+        ? outputsOf(message).anyMatch(output -> output.deadLetter().isEmpty())
+        : recordOf(message).delivered();
+  }
+
+  private Stream<SeriesWorkload.Output> outputsOf(DelayedMessage occurrence) {
+    return definitionOf(occurrence).outputs.stream()
+        .filter(output -> output.due().equals(occurrence.due()));
+  }
+
+  private TrackedRecord recordOf(DelayedMessage message) {
+    return Occurrence.is(message)
+        ? definitionOf(message).occurrence(message.due())
+        : env.ledger().entries().get(env.catalog().number(message));
+  }
+
+  private SeriesWorkload.Request definitionOf(DelayedMessage occurrence) {
+    String origin = occurrence.source().origin().toString();
+    return env.series().requests().stream()
+        .filter(request -> request.origin.equals(origin))
+        .findFirst()
+        .orElseThrow();
+  }
+}
