@@ -49,12 +49,18 @@ final class TargetLoads {
   /**
    * Returns what to add to a target's deadlines. They are later by the age of its backlog, which
    * keeps their order. The old deadlines of a bulk would otherwise go first until the bulk ends. In
-   * a crowded indexer, they are earlier for a target with under half of an equal share.
+   * a crowded indexer, they are earlier by one head start for each time that the largest load must
+   * be halved to reach the target's.
    */
   synchronized Duration shiftOf(String target) {
     Load load = loads.get(target);
     Duration age = load == null ? Duration.ZERO : load.countsByAge.lastKey();
-    long count = load == null ? 0 : load.count;
-    return total >= CROWDED && 2 * count * loads.size() < total ? age.minus(HEAD_START) : age;
+    if (total < CROWDED) {
+      return age;
+    }
+    int largest = loads.values().stream().mapToInt(each -> each.count).max().orElseThrow();
+    int ratio = largest / (load == null ? 1 : load.count);
+    return age.minus(
+        HEAD_START.multipliedBy(Integer.numberOfTrailingZeros(Integer.highestOneBit(ratio))));
   }
 }

@@ -3,6 +3,7 @@ package io.delayline.feature.requests.index;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -17,6 +18,17 @@ class TargetLoadsTest {
 
     assertThat(loads.shiftOf("orders")).isNegative();
     assertThat(loads.shiftOf("invoices")).isZero();
+  }
+
+  /** After an outage, a busy target has a backlog too. */
+  @Test
+  void aBusyTargetOvertakesABulkAndYieldsToQuietTargets() {
+    Map.of("invoices", 1_400, "orders", 450, "refunds", 90, "returns", 90)
+        .forEach((target, count) ->
+            IntStream.range(0, count).forEach(_ -> loads.add(target, Duration.ZERO)));
+
+    assertThat(loads.shiftOf("invoices")).isZero();
+    assertThat(loads.shiftOf("orders")).isNegative().isGreaterThan(loads.shiftOf("refunds"));
   }
 
   @Test
