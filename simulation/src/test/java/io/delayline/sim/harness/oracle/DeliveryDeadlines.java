@@ -61,7 +61,7 @@ public final class DeliveryDeadlines {
 
   private static List<String> late(SimEnvironment env, ToDoubleFunction<TrackedRecord> allowed) {
     return env.ledger().entries().stream()
-        .filter(TrackedRecord::delivered)
+        .filter(record -> record.delivered() && !record.wasRejectedFirst)
         .flatMap(record ->
             excess(lateness(record), allowed.applyAsDouble(record))
                 .filter(_ -> !env.purges().mayBeDuplicateAfterAnUndo(record))

@@ -51,6 +51,10 @@ public final class SimLedger {
     public final String target;
     public final List<TargetAppend> appends = new ArrayList<>(1);
     public final List<SimProcess> rejectedBy = new ArrayList<>(0);
+
+    /** Whether its first outcome was a dead letter, so that any delivery is a duplicate. */
+    boolean wasRejectedFirst;
+
     public int allowedDuplicates;
     public int sqsDuplicates;
     public boolean altered;
@@ -188,7 +192,9 @@ public final class SimLedger {
     List<Integer> numbers = numbers(letter);
     unknownDeadLetters += numbers.isEmpty() ? 1 : 0;
     for (int number : numbers) {
-      entries.get(number).rejectedBy.add(by);
+      TrackedRecord entry = entries.get(number);
+      entry.rejectedBy.add(by);
+      entry.wasRejectedFirst |= !entry.delivered();
       updateDigest(number, 2);
       if (listener != null) {
         listener.rejected(letter, number);
