@@ -110,8 +110,8 @@ public record ResilientIdIndexStore(SeriesStore delegate, StoreCaller table)
   }
 
   @Override
-  public void putDefinition(DelayedMessage occurrence) {
-    table.run(ExternalCall.WRITE_INDEX, () -> delegate.putDefinition(occurrence));
+  public Optional<SeriesState> putDefinition(DelayedMessage occurrence) {
+    return table.get(ExternalCall.WRITE_INDEX, () -> delegate.putDefinition(occurrence));
   }
 
   @Override

@@ -33,6 +33,12 @@ class CombinedSimulationTest {
   /** The calls of a backfill wait so long that their deadlines precede those of new cancels. */
   private static final long OLD_CALLS_OF_A_BACKFILL = 669_050_227;
 
+  /** After an outage, a target with hundreds of waiting records must still overtake a bulk. */
+  private static final long BUSY_TARGET_BESIDE_A_BULK = 777_179_084;
+
+  /** A definition is read again while the last occurrence of its series waits for a failover. */
+  private static final long REREAD_DEFINITION = 966_979_179;
+
   static LongStream seeds() {
     return Seeds.exploredOr(
         LongStream.concat(
@@ -44,7 +50,9 @@ class CombinedSimulationTest {
                 STOP_AFTER_A_TABLE_OUTAGE,
                 SLOW_END_OF_A_BACKFILL,
                 FAILED_CALL_IN_A_BULK,
-                OLD_CALLS_OF_A_BACKFILL)));
+                OLD_CALLS_OF_A_BACKFILL,
+                BUSY_TARGET_BESIDE_A_BULK,
+                REREAD_DEFINITION)));
   }
 
   @ParameterizedTest(name = "seed {0}")

@@ -228,7 +228,7 @@ final class DynamoIdIndexStore implements SeriesStore {
 
   /** Writes the item and then the entry. {@link #end} does the reverse, so one of them deletes. */
   @Override
-  public void putDefinition(DelayedMessage occurrence) {
+  public Optional<SeriesState> putDefinition(DelayedMessage occurrence) {
     if (!markedInUse) {
       calls.put(
           PUT,
@@ -248,9 +248,11 @@ final class DynamoIdIndexStore implements SeriesStore {
                 Map.of("#stored", TableAttributes.STORED, "#ends", TableAttributes.ENDS_AT))
             .expressionAttributeValues(
                 Map.of(":one", TableAttributes.number(1), ":open", millis(SeriesState.OPEN)));
-    if (!calls.update(UPDATE, markStored)) {
+    Optional<Map<String, AttributeValue>> updated = calls.updateAndGet(UPDATE, markStored);
+    if (updated.isEmpty()) {
       calls.delete(DELETE, DefinitionItem.key(definition));
     }
+    return updated.flatMap(item -> toState(definition, item));
   }
 
   @Override

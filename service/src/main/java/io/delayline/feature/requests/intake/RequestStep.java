@@ -188,6 +188,8 @@ final class RequestStep implements IntakeStep {
               if (outcome instanceof SendOutcome.Acknowledged) {
                 isDefinitionStored = true;
                 record.proceed(Optional.of(record.decoded()));
+              } else if (outcome instanceof SendOutcome.Dropped) {
+                record.proceed(Optional.empty());
               } else {
                 onIndexFailure(outcome);
               }

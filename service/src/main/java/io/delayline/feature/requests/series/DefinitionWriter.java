@@ -30,6 +30,9 @@ public record DefinitionWriter(SeriesStore store, BoundedExecutor executor, Inst
    *
    * @param shift is added to the write's deadline, as it is to the other deadlines of its target
    * @param mayStart is asked when the write's turn has come; if it refuses, the write fails
+   * @param onResult receives {@link SendOutcome.Dropped} if the record was read before, and its
+   *     series has started. A late repeat of the first occurrence would skip those that are due
+   *     meanwhile.
    */
   public void write(
       DelayedMessage first,
@@ -49,8 +52,12 @@ public record DefinitionWriter(SeriesStore store, BoundedExecutor executor, Inst
       return SendOutcome.notApplied("the partition is revoked");
     }
     try {
-      store.putDefinition(first);
-      return SendOutcome.ACKNOWLEDGED;
+      boolean hasStarted =
+          store
+              .putDefinition(first)
+              .filter(state -> !state.claimed().isBefore(first.due()))
+              .isPresent();
+      return hasStarted ? SendOutcome.Dropped.DUPLICATE : SendOutcome.ACKNOWLEDGED;
     } catch (ServiceUnavailableException e) {
       return SendOutcome.notApplied(e);
     }

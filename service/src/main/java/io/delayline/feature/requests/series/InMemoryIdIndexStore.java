@@ -195,12 +195,13 @@ public class InMemoryIdIndexStore implements SeriesStore {
   }
 
   @Override
-  public synchronized void putDefinition(DelayedMessage occurrence) {
+  public synchronized Optional<SeriesState> putDefinition(DelayedMessage occurrence) {
     IndexEntry entry = SeriesStore.entryOf(occurrence);
     state(entry)
         .filter(state -> !state.hasEnded())
         .ifPresent(state ->
             save(state, state.continuation().withDefinitionStored(), Optional.of(occurrence)));
+    return state(entry).filter(state -> !state.hasEnded());
   }
 
   @Override

@@ -105,8 +105,9 @@ public interface SeriesStore extends IdIndexStore {
    * operation is complete, because the sweep may start the series from then on.
    *
    * @param occurrence any occurrence of the series, since each carries the whole definition
+   * @return the new state; empty if nothing was stored
    */
-  void putDefinition(DelayedMessage occurrence);
+  Optional<SeriesState> putDefinition(DelayedMessage occurrence);
 
   /**
    * Returns the occurrence that {@link #putDefinition} stored, with its own due time and token.

@@ -275,20 +275,21 @@ public abstract class IdIndexStoreContract {
     new Random(1).nextBytes(value);
     DelayedMessage occurrence = occurrence(value);
     assertThat(store.hasStoredDefinitions()).isFalse();
-    store.putDefinition(occurrence);
+    assertThat(store.putDefinition(occurrence)).isEmpty();
     assertThat(store.definition(DEFINITION)).as("without an entry").isEmpty();
 
     store.put(DEFINITION, DUE);
     store.putDefinition(occurrence);
-    store.putDefinition(occurrence);
+    assertThat(store.putDefinition(occurrence)).map(SeriesState::claimed).contains(Instant.EPOCH);
     assertThat(store.definition(DEFINITION)).get().usingRecursiveComparison().isEqualTo(occurrence);
     assertThat(store.claim(DEFINITION, DUE, "a").orElseThrow().continuation().definitionStored())
         .isTrue();
     assertThat(store.hasStoredDefinitions()).isTrue();
+    assertThat(store.putDefinition(occurrence)).map(SeriesState::claimed).contains(DUE);
 
     store.end(DEFINITION, DUE, DUE);
     assertThat(store.definition(DEFINITION)).isEmpty();
-    store.putDefinition(occurrence);
+    assertThat(store.putDefinition(occurrence)).isEmpty();
     assertThat(store.definition(DEFINITION)).as("after the end").isEmpty();
   }
 

@@ -339,7 +339,7 @@ public final class SimIdIndexStore implements SeriesStore {
 
   /** The definition becomes visible with the update of its entry, which announces it. */
   @Override
-  public void putDefinition(DelayedMessage occurrence) {
+  public Optional<SeriesState> putDefinition(DelayedMessage occurrence) {
     if (!markedInUse) {
       write(IN_USE, () -> {}, () -> 0);
       markedInUse = true;
@@ -347,16 +347,11 @@ public final class SimIdIndexStore implements SeriesStore {
     IndexEntry definition = SeriesStore.entryOf(occurrence);
     int bytes = ItemSizes.definition(occurrence);
     write(definitionKey(definition), () -> {}, () -> bytes);
-    boolean stored =
-        update(
-            definition,
-            () -> {
-              store.putDefinition(occurrence);
-              return store.state(definition).filter(state -> !state.hasEnded()).isPresent();
-            });
-    if (!stored) {
+    Optional<SeriesState> stored = update(definition, () -> store.putDefinition(occurrence));
+    if (stored.isEmpty()) {
       deleteDefinition(definition);
     }
+    return stored;
   }
 
   @Override
