@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.delayline.adapter.aws.dynamodb.DynamoStores;
 import io.delayline.feature.purge.InvalidPurgeRulesException;
+import io.delayline.feature.purge.PurgeRules;
 import io.delayline.feature.purge.PurgeStore;
 import io.delayline.feature.purge.PurgeStoreContract;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -50,13 +53,26 @@ class PurgeStoreContractIT extends PurgeStoreContract {
 
   @Test
   void writesAndReadsFormatVersion1() throws IOException {
+    assertStoredAs(FIRST, FIXTURE);
+  }
+
+  @Test
+  void writesAndReadsEndedRulesInVersion1() throws IOException {
+    var undone = FIRST.rules().getFirst().endedAt(Instant.parse("2026-01-01T12:00:00Z"));
+
+    assertStoredAs(
+        new PurgeRules(1, List.of(), List.of(undone)),
+        FIXTURE.resolveSibling("purges-ended-v1.json"));
+  }
+
+  private static void assertStoredAs(PurgeRules rules, Path fixture) throws IOException {
     DynamoStores table = tables.create();
-    table.purges().replace(FIRST);
+    table.purges().replace(rules);
     try (DynamoDbClient client = Tables.client(tables.server)) {
       assertThat(client.scan(request -> request.tableName(table.name())).items())
-          .containsExactly(DynamoJson.parse(Files.readString(FIXTURE)));
+          .containsExactly(DynamoJson.parse(Files.readString(fixture)));
     }
-    assertThat(table.purges().read()).isEqualTo(FIRST);
+    assertThat(table.purges().read()).isEqualTo(rules);
   }
 
   @ParameterizedTest
