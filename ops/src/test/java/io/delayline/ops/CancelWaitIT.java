@@ -70,9 +70,7 @@ class CancelWaitIT {
       await(cli, "find --id hourly " + indexed, "WAITING until");
       await(cli, findMoved, "WAITING, if it was sent,");
       awaitWaitInOverview(cli);
-      assertThat(cli.run(1, "cancel --timeout 1s --id paid " + indexed))
-          .contains(
-              "TIMED OUT", "open transaction", "at least 30s after the request waits up to 6h");
+      assertTimeoutExplainsTheWait(cli.run(1, "cancel --timeout 1s --id paid " + indexed));
 
       // With one partition free, overdue messages still wait, so late requests take effect.
       firstBlocker.abortTransaction();
@@ -93,6 +91,11 @@ class CancelWaitIT {
       await(cli, "find --id paid " + indexed, "CANCELLED");
       assertThat(cli.run(1, "cancel --id kept " + indexed)).contains("TOO LATE");
     }
+  }
+
+  private static void assertTimeoutExplainsTheWait(String output) {
+    assertThat(output)
+        .contains("TIMED OUT", "open transaction", "at least 30s after the request waits up to 6h");
   }
 
   private static Producer<byte[], byte[]> transactional(Site site, String name) {
