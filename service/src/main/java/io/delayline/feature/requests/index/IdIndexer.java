@@ -205,7 +205,8 @@ public final class IdIndexer {
       IndexOperation operation, BooleanSupplier mayStart, Consumer<SendOutcome> onResult) {
     IndexEntry entry = operation.entry();
     if (entry.kind() == IndexEntry.EntryKind.MESSAGE
-        && entry.due().isAfter(wall.instant().plus(SOON))) {
+        && entry.due().isAfter(wall.instant().plus(SOON))
+        && !loads.isBystander(entry.key().topic())) {
       Consumer<SendOutcome> counted = countInLoad(entry, Duration.ZERO, countInBacklog(onResult));
       enqueue(new IndexAttempt(operation, NO_DEADLINE, mayStart, counted));
     } else {

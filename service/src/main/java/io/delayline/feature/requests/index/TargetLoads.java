@@ -55,12 +55,25 @@ final class TargetLoads {
   synchronized Duration shiftOf(String target) {
     Load load = loads.get(target);
     Duration age = load == null ? Duration.ZERO : load.countsByAge.lastKey();
+    return age.minus(HEAD_START.multipliedBy(halvings(target)));
+  }
+
+  /**
+   * Returns whether a target has at most a quarter of the largest load in a crowded indexer. Its
+   * long delays must not wait for that load, because polling of their partition pauses meanwhile. A
+   * backfill exceeds this share with its first poll.
+   */
+  synchronized boolean isBystander(String target) {
+    return halvings(target) >= 2;
+  }
+
+  private int halvings(String target) {
     if (total < CROWDED) {
-      return age;
+      return 0;
     }
+    Load load = loads.get(target);
     int largest = loads.values().stream().mapToInt(each -> each.count).max().orElseThrow();
     int ratio = largest / (load == null ? 1 : load.count);
-    return age.minus(
-        HEAD_START.multipliedBy(Integer.numberOfTrailingZeros(Integer.highestOneBit(ratio))));
+    return Integer.numberOfTrailingZeros(Integer.highestOneBit(ratio));
   }
 }

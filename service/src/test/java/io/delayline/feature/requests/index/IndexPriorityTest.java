@@ -66,4 +66,22 @@ class IndexPriorityTest {
 
     assertThat(fixture.completed).hasSize(52).startsWith("message first", "cancel timeout");
   }
+
+  /** Polling pauses in a partition until its long delays are indexed. */
+  @Test
+  void aFewLongDelaysOvertakeTheCancelsOfAnotherTarget() {
+    duringWrite.add(() -> {
+      IntStream.range(0, 100).forEach(i -> fixture.cancel("reminder " + i));
+      fixture.target = "refunds";
+      IntStream.range(0, 50).forEach(i -> fixture.message("refund " + i, 1_800));
+      fixture.endLingers();
+    });
+
+    fixture.message("first", 1_800);
+    fixture.endLingers();
+
+    assertThat(fixture.completed)
+        .containsSubsequence(
+            "message refund 0", "cancel reminder 0", "cancel reminder 99", "message refund 49");
+  }
 }
