@@ -39,6 +39,9 @@ class CombinedSimulationTest {
   /** A definition is read again while the last occurrence of its series waits for a failover. */
   private static final long REREAD_DEFINITION = 966_979_179;
 
+  /** A long delay becomes due behind a single request of a target that lags elsewhere. */
+  private static final long LONG_DELAY_BESIDE_A_BULK = 850_628_894;
+
   static LongStream seeds() {
     return Seeds.exploredOr(
         LongStream.concat(
@@ -52,7 +55,8 @@ class CombinedSimulationTest {
                 FAILED_CALL_IN_A_BULK,
                 OLD_CALLS_OF_A_BACKFILL,
                 BUSY_TARGET_BESIDE_A_BULK,
-                REREAD_DEFINITION)));
+                REREAD_DEFINITION,
+                LONG_DELAY_BESIDE_A_BULK)));
   }
 
   @ParameterizedTest(name = "seed {0}")

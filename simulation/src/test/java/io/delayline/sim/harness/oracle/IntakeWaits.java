@@ -32,10 +32,13 @@ record IntakeWaits(SimEnvironment env) {
         .toList();
   }
 
-  /** A long delay of any target overtakes nothing, and is stored only when polling reaches it. */
+  /**
+   * A long delay of any target overtakes nothing, and is stored only when polling reaches it.
+   * Polling pauses in every partition that has a waiting request of the lagging target.
+   */
   private static boolean holdsUp(TargetBacklog backlog, TrackedRecord record) {
     boolean isDeferred =
-        backlog.partitions().contains(record.partition)
+        backlog.partitions().getFirst().topic().equals(record.partition.topic())
             && seconds(record.written) >= backlog.from() - Guarantees.ON_TIME
             && seconds(record.due) - seconds(record.created) > Guarantees.OVERTAKING_DELAY;
     return isDeferred || (record.hasId && backlog.target().equals(targetOf(record)));
