@@ -213,7 +213,7 @@ class ChangeCommandsIT {
     String series = indexed + " --id report";
     cli.run(0, "send " + series + " --value x --header delay-every=1d --until " + first);
 
-    await("pending --to 11d", "report (series)");
+    assertThat(await("pending --to 11d", "report (series)")).contains("'series list' shows them");
     assertThat(cli.run(0, "series list")).containsPattern("ACTIVE .* report +every 1d");
     assertThat(cli.run(1, "reschedule --for 0s " + series)).contains("belongs to a series");
     assertThat(cli.run(0, "cancel " + series + " --due " + second)).contains("CANCELLED");

@@ -58,13 +58,18 @@ public record PendingQuery(DeploymentClient client) {
   private PendingScan newScan(PendingFilter filter, @Nullable String cursor, int limit) {
     Optional<PendingCursor> after = Optional.ofNullable(cursor).map(PendingCursor::parse);
     ArrivalQuery arrivals = client.arrivals();
+    List<String> notes = new ArrayList<>(arrivals.purges().note().stream().toList());
+    if (client.table().idIndex().hasStoredDefinitions()) {
+      // A next occurrence waits in SQS for up to 15 minutes before it is parked.
+      notes.add("Series can be missing; 'series list' shows them.");
+    }
     var table =
         new PendingScan.TableSources(
             client.rows(),
             client.slices(),
             client.table().backlog(),
             arrivals::willArrive,
-            arrivals.purges().note(),
+            notes,
             client.progress());
     return new PendingScan(table, filter, after, Math.max(1, limit), Instant.now());
   }

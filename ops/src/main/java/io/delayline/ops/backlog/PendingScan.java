@@ -54,7 +54,7 @@ final class PendingScan {
       Optional<SliceLocator> slices,
       BacklogStore counts,
       Predicate<DelayedMessage> willArrive,
-      Optional<String> purgeNote,
+      List<String> notes,
       Optional<PromotionProgress> progress) {}
 
   /** A row with its messages; none if it is unreadable. */
@@ -91,7 +91,7 @@ final class PendingScan {
                 promoted > 0 ? promoted : Math.min(from.getEpochSecond(), now.getEpochSecond())));
     position = start;
     remaining = limit;
-    table.purgeNote().ifPresent(notes::add);
+    notes.addAll(table.notes());
     Optional<Instant> fromS3 =
         table
             .slices()

@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
         listed. So are later ones while DynamoDB is slow. For a range over two minutes,
         it reads only the due times in the backlog counts, which lag by seconds, or by
         up to an hour under load, and which a crash can lose. A page ends after 5 s
-        without a match.
+        without a match. A series' next occurrence is in SQS for its first 15 minutes.
         Example: delayline pending --topic orders --to 7d
 
         Exit codes: 0 success, 1 failure, 2 invalid usage.\

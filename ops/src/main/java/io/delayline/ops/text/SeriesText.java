@@ -14,14 +14,18 @@ public final class SeriesText {
   public static List<String> list(SeriesPage page, boolean onlyOverdue) {
     List<String> lines = new ArrayList<>();
     String row =
-        "%%-7s  %%-30s  %%-%ds  %%-%ds  %%s"
-            .formatted(width(page, "target", SeriesView::topic), width(page, "id", SeriesView::id));
+        "%%-7s  %%-%ds  %%-%ds  %%-%ds  %%s"
+            .formatted(
+                width(page, "next occurrence", SeriesText::next),
+                width(page, "target", SeriesView::topic),
+                width(page, "id", SeriesView::id));
     if (!page.series().isEmpty()) {
       lines.add(row.formatted("state", "next occurrence", "target", "id", "schedule"));
     }
     for (SeriesView series : page.series()) {
-      String next = series.next().stream().map(SeriesText::local).findFirst().orElse("-");
-      lines.add(row.formatted(series.state(), next, series.topic(), series.id(), schedule(series)));
+      lines.add(
+          row.formatted(
+              series.state(), next(series), series.topic(), series.id(), schedule(series)));
     }
     lines.add(page.series().size() + (onlyOverdue ? " overdue" : "") + " series shown");
     if (page.series().stream().anyMatch(series -> series.state() == SeriesView.State.OVERDUE)) {
@@ -35,6 +39,10 @@ public final class SeriesText {
       lines.add("For more: --after " + page.next());
     }
     return lines;
+  }
+
+  private static String next(SeriesView series) {
+    return series.next().stream().map(SeriesText::local).findFirst().orElse("-");
   }
 
   private static int width(SeriesPage page, String title, Function<SeriesView, String> cell) {
@@ -53,7 +61,9 @@ public final class SeriesText {
       lines.add("  zone      rules " + series.zoneRules() + ", from this command's Java runtime");
     }
     lines.add("  defined   " + series.written() + ", by " + series.origin());
-    lines.add("  latest    " + Objects.toString(series.claimed(), "no occurrence yet"));
+    lines.add(
+        "  latest    "
+            + Objects.toString(series.claimed(), "no occurrence of this definition yet"));
     lines.add("  ends      " + Objects.toString(series.endsAt(), "never"));
     String label = "next";
     for (SeriesView.Occurrence occurrence : series.next()) {
@@ -65,7 +75,7 @@ public final class SeriesText {
   }
 
   private static String local(SeriesView.Occurrence occurrence) {
-    return occurrence.local() + (occurrence.cancelled() ? " cancelled" : "");
+    return occurrence.local() + (occurrence.cancelled() ? " cancelled or moved" : "");
   }
 
   private static String schedule(SeriesView series) {

@@ -103,7 +103,7 @@ class PendingScanTest {
             slices,
             counts,
             stores.query()::willArrive,
-            stores.query().purges().note(),
+            stores.query().purges().note().stream().toList(),
             Optional.of(new PromotionProgress(snapshot, frontier, Duration.ofMinutes(1))));
     return new PendingScan(
             table, filter, Optional.ofNullable(cursor).map(PendingCursor::parse), limit, NOON)
