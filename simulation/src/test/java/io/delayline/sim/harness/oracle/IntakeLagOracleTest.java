@@ -83,6 +83,18 @@ class IntakeLagOracleTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"1105, 83", "1090, 5", "1120, 5"})
+  void inAnotherPartitionItIsLateOnlyBehindARecordOfTheLaggingTarget(
+      double written, double allowed) {
+    env.backlogs().add("invoices", List.of(shared(0)), 1_100, 1_200);
+    env.produce(shared(1), written, 3_600, "invoices");
+    TrackedRecord record = env.produce(shared(1), 1_150 - 901, 901, "orders");
+    record.written = SimEnvironment.instant(1_110);
+
+    assertThat(allowedLateness(record)).isEqualTo(allowed);
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "0, 110, 150, 1070, true",
     "0, 110, 150, 1050, false", // delivered too soon

@@ -32,16 +32,23 @@ record IntakeWaits(SimEnvironment env) {
         .toList();
   }
 
-  /**
-   * A long delay of any target overtakes nothing, and is stored only when polling reaches it.
-   * Polling pauses in every partition that has a waiting request of the lagging target.
-   */
-  private static boolean holdsUp(TargetBacklog backlog, TrackedRecord record) {
+  /** A long delay of any target overtakes nothing, and is stored only when polling reaches it. */
+  private boolean holdsUp(TargetBacklog backlog, TrackedRecord record) {
     boolean isDeferred =
-        backlog.partitions().getFirst().topic().equals(record.partition.topic())
-            && seconds(record.written) >= backlog.from() - Guarantees.ON_TIME
-            && seconds(record.due) - seconds(record.created) > Guarantees.OVERTAKING_DELAY;
+        seconds(record.written) >= backlog.from() - Guarantees.ON_TIME
+            && seconds(record.due) - seconds(record.created) > Guarantees.OVERTAKING_DELAY
+            && (backlog.partitions().contains(record.partition) || followsTarget(backlog, record));
     return isDeferred || (record.hasId && backlog.target().equals(targetOf(record)));
+  }
+
+  /** In any partition, polling pauses at a record of the lagging target. */
+  private boolean followsTarget(TargetBacklog backlog, TrackedRecord record) {
+    return env.ledger().entries().stream()
+        .anyMatch(earlier ->
+            earlier.partition.equals(record.partition)
+                && backlog.target().equals(targetOf(earlier))
+                && seconds(earlier.written) >= backlog.from() - Guarantees.ON_TIME
+                && !earlier.written.isAfter(record.written));
   }
 
   /** Returns the times in which the target's messages may wait for requests that are unread. */
