@@ -22,7 +22,12 @@ final class BacklogFactory {
             context.lifecycle());
     context.lifecycle().addProblemCheck(forecast::problem);
     context.lifecycle().addProblemCheck(forecast::cancelProblem);
-    return new BacklogCounter(context.ports().backlog(), forecast, context.wall(), context.nanos())
+    return new BacklogCounter(
+            context.ports().backlog(),
+            context.config().cancellation().mode().honoursMarkers(),
+            forecast,
+            context.wall(),
+            context.nanos())
         .withGauges(context.registry());
   }
 

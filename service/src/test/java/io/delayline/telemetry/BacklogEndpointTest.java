@@ -47,6 +47,7 @@ class BacklogEndpointTest {
     BacklogCounter backlog =
         new BacklogCounter(
                 store,
+                true,
                 new ScalingForecast(
                     Optional.empty(), 10_000, CancelForecast.PACKED, clock, new ReplicaLifecycle()),
                 clock,

@@ -35,9 +35,7 @@ public record BacklogQuery(DeploymentClient client) {
   private List<BacklogMinute> minutes(long from, long to) {
     List<BacklogMinute> minutes = client.table().backlog().read(from, to);
     return minutes.stream().anyMatch(minute -> minute.cancelled() > 0) && replicasIgnoreCancels()
-        ? minutes.stream()
-            .map(it -> new BacklogMinute(it.start(), it.records(), it.bytes(), it.secondMask()))
-            .toList()
+        ? BacklogMinute.withoutCancels(minutes)
         : minutes;
   }
 

@@ -60,6 +60,7 @@ class PendingScanTest {
   private final BacklogCounter counter =
       new BacklogCounter(
           counts,
+          true,
           new ScalingForecast(
               Optional.empty(), 10_000, CancelForecast.PACKED, clock, new ReplicaLifecycle()),
           clock,

@@ -1,6 +1,7 @@
 package io.delayline.feature.backlog;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.stream.LongStream;
 
 /**
@@ -64,6 +65,13 @@ public record BacklogMinute(long start, long records, long bytes, long secondMas
     return Math.min(records, cancelled);
   }
 
+  /** Returns the counts for replicas that ignore cancels, and so deliver every record. */
+  public static List<BacklogMinute> withoutCancels(List<BacklogMinute> minutes) {
+    return minutes.stream()
+        .map(it -> new BacklogMinute(it.start, it.records, it.bytes, it.secondMask))
+        .toList();
+  }
+
   /** Truncates an epoch second to the hour. */
   public static long hour(long second) {
     return second - second % HOUR;
@@ -79,10 +87,14 @@ public record BacklogMinute(long start, long records, long bytes, long secondMas
         cancelled + other.cancelled);
   }
 
-  /** The fraction of this minute that lies between two instants. */
+  /** The fraction of this minute's due seconds that lies between two instants. */
   double fractionBetween(Instant from, Instant to) {
-    long begin = Math.max(start * 1000, from.toEpochMilli());
-    long end = Math.min((start + SECONDS) * 1000, to.toEpochMilli());
-    return Math.max(0, end - begin) / (SECONDS * 1000.0);
+    long seconds = secondMask & maskFrom(from) & ~maskFrom(to);
+    return (double) Long.bitCount(seconds) / Math.max(1, Long.bitCount(secondMask));
+  }
+
+  /** Selects the second that contains the time, and the later ones. */
+  private long maskFrom(Instant time) {
+    return -1L << Math.clamp(time.getEpochSecond() - start, 0, SECONDS);
   }
 }

@@ -61,7 +61,8 @@ public record BacklogSummary(Instant asOf, List<BucketTotal> amounts, Optional<I
   }
 
   /**
-   * Sums the minutes into buckets. A minute that straddles a bound is prorated.
+   * Sums the minutes into buckets. A minute that straddles a bound is divided evenly among its due
+   * seconds.
    *
    * @param minutes in ascending order
    */

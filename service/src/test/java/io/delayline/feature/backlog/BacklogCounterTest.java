@@ -21,14 +21,14 @@ class BacklogCounterTest {
   private final ManualClock clock = new ManualClock(NOON);
   private final FakeBacklogStore store = new FakeBacklogStore();
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-  private final BacklogCounter backlog =
-      new BacklogCounter(
-              store,
-              new ScalingForecast(
-                  Optional.empty(), 10_000, CancelForecast.PACKED, clock, new ReplicaLifecycle()),
-              clock,
-              clock::nanos)
-          .withGauges(registry);
+  private final BacklogCounter backlog = newCounter(true).withGauges(registry);
+
+  private BacklogCounter newCounter(boolean honoursCancels) {
+    var forecast =
+        new ScalingForecast(
+            Optional.empty(), 10_000, CancelForecast.PACKED, clock, new ReplicaLifecycle());
+    return new BacklogCounter(store, honoursCancels, forecast, clock, clock::nanos);
+  }
 
   private void accept(Duration delay) {
     backlog.accepted(
@@ -68,6 +68,19 @@ class BacklogCounterTest {
     backlog.close(MINUTE);
     assertThat(BacklogSummary.of(written(), NOON).amounts())
         .contains(new BacklogSummary.BucketTotal("7d", 1_000, 100_000, 1_000, 0));
+  }
+
+  @Test
+  void publishesNoCancelsWhileTheReplicaIgnoresThem() {
+    store.add(List.of(new BacklogMinute(at(Duration.ofDays(3)), 20, 2_000, 1, 15)));
+    var meters = new SimpleMeterRegistry();
+    BacklogCounter ignoring = newCounter(false).withGauges(meters);
+
+    ignoring.flushAndRefresh();
+
+    assertThat(meters.get(MeterNames.BACKLOG_RECORDS).tag("due", "7d").gauge().value())
+        .isEqualTo(20);
+    assertThat(meters.get(MeterNames.BACKLOG_CANCELLED).tag("due", "7d").gauge().value()).isZero();
   }
 
   @Test

@@ -40,7 +40,7 @@ class ScalingForecastTest {
     lifecycle.addProblemCheck(forecast::problem);
     lifecycle.addProblemSource(() -> failures);
     return new ForecastingReplica(
-        forecast, new BacklogCounter(store, forecast, clock, clock::nanos));
+        forecast, new BacklogCounter(store, true, forecast, clock, clock::nanos));
   }
 
   private void count(long minute, long records, long secondMask) {
