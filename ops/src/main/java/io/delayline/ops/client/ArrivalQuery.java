@@ -78,16 +78,19 @@ public final class ArrivalQuery {
   public boolean isCancelled(DelayedMessage stored, boolean isWaiting) {
     IndexedMessage message = identify(stored);
     Instant due = stored.due();
-    // A replica also drops an occurrence that has no entry, or that the previous definition
-    // claimed.
+    // A replica also drops an occurrence whose series has no entry.
     boolean isRefused =
         message.series()
             && seriesOf(message)
-                .filter(state ->
-                    !state.endedBefore(due) && (!isWaiting || due.isAfter(state.startsAfter())))
+                .filter(state -> !state.endedBefore(due) && !(isWaiting && hasPassed(state, due)))
                 .isEmpty();
     return isRefused
         || (stored.hasProducerId() && hasCancel(message, isWaiting ? Instant.MAX : due));
+  }
+
+  /** Returns whether the previous definition has claimed this time, or this one a later time. */
+  private static boolean hasPassed(SeriesState state, Instant due) {
+    return !due.isAfter(state.startsAfter()) || state.hasClaimAfter(due);
   }
 
   /** Like the other method, for a message that may be long past, with its entry expired. */

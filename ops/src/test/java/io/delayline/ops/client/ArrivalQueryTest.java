@@ -109,6 +109,16 @@ class ArrivalQueryTest {
   }
 
   @Test
+  void omitsAnOverdueOccurrenceOnceALaterOneIsClaimed() {
+    DelayedMessage occurrence = stores.define(message);
+    var _ = stores.index.claim(SeriesStore.entryOf(occurrence), DUE, "token");
+    assertThat(stores.query().willArrive(occurrence)).isTrue();
+
+    var _ = stores.index.claim(SeriesStore.entryOf(occurrence), DUE.plusSeconds(3_600), "next");
+    assertThat(stores.query().willArrive(occurrence)).isFalse();
+  }
+
+  @Test
   void aStoppedSeriesStaysStoppedWhileCancellationIsOff() {
     DelayedMessage occurrence = stores.define(message);
     stores.restart(NOON, "off");

@@ -3,6 +3,7 @@ package io.delayline.sim.combined;
 import io.delayline.config.Config;
 import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.feature.requests.series.Occurrence;
+import io.delayline.feature.requests.series.SeriesStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.ops.client.ArrivalQuery;
 import io.delayline.ops.client.SettingsHistory;
@@ -41,6 +42,9 @@ final class ArrivalOracle {
     boolean wasAsked;
     boolean isCancelled;
     boolean wasPurged;
+
+    /** No stored copy of this occurrence can be claimed, but a replica may be sending one. */
+    boolean wasOvertaken;
 
     Answers(DelayedMessage message) {
       this.message = message;
@@ -102,6 +106,7 @@ final class ArrivalOracle {
     said.wasAsked = true;
     said.isCancelled = !isListed && arrivals.isCancelled(message, true);
     said.wasPurged |= !isListed && !said.isCancelled;
+    said.wasOvertaken = Occurrence.is(message) && hasLaterClaim(message);
     TrackedRecord record = recordOf(message);
     if (isListed
         ? env.purges().forbids(record, now) && isPurgeStored(record)
@@ -115,6 +120,11 @@ final class ArrivalOracle {
         violations.add("find and pending disagree: " + record);
       }
     }
+  }
+
+  private boolean hasLaterClaim(DelayedMessage occurrence) {
+    return env.table().idIndex().state(SeriesStore.entryOf(occurrence)).stream()
+        .anyMatch(state -> state.hasClaimAfter(occurrence.due()));
   }
 
   private boolean isPurgeStored(TrackedRecord record) {
@@ -138,7 +148,7 @@ final class ArrivalOracle {
     ask();
     for (Answers said : answers.values()) {
       DelayedMessage message = said.message;
-      if (said.isCancelled && wasDelivered(message)) {
+      if (said.isCancelled && wasDelivered(message) && !said.wasOvertaken) {
         violations.add("shown as cancelled, but delivered: " + recordOf(message));
       }
       if (!said.isCancelled && !said.wasPurged && !hasArrived(message) && !isExcused(message)) {

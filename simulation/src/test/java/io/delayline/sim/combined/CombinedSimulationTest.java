@@ -42,6 +42,9 @@ class CombinedSimulationTest {
   /** A long delay becomes due behind a single request of a target that lags elsewhere. */
   private static final long LONG_DELAY_BESIDE_A_BULK = 850_628_894;
 
+  /** A send with an unknown outcome leaves a successor, which a later successor overtakes. */
+  private static final long OVERTAKEN_OCCURRENCE = 272_510_604;
+
   static LongStream seeds() {
     return Seeds.exploredOr(
         LongStream.concat(
@@ -56,7 +59,8 @@ class CombinedSimulationTest {
                 OLD_CALLS_OF_A_BACKFILL,
                 BUSY_TARGET_BESIDE_A_BULK,
                 REREAD_DEFINITION,
-                LONG_DELAY_BESIDE_A_BULK)));
+                LONG_DELAY_BESIDE_A_BULK,
+                OVERTAKEN_OCCURRENCE)));
   }
 
   @ParameterizedTest(name = "seed {0}")
