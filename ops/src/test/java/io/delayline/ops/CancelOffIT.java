@@ -22,7 +22,7 @@ class CancelOffIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   @Test
-  void commandsAgreeWithTheReplicas(OpsTestDeployment deployment) {
+  void commandsAgreeWithTheReplicas(OpsTestDeployment deployment) throws Exception {
     try (Site site = deployment.newSite("canceloff")) {
       String indexed = site.target("indexed", 1);
       String plain = site.target("plain", 1);
@@ -66,6 +66,10 @@ class CancelOffIT {
         assertThat(run.apply(pending + " --topic " + target)).contains("gone", "moved");
       }
       await(run, "find %s --id soon".formatted(indexed), "DELIVERED");
+      String preview = "purge %s --written-from 1h --written-to now --dry-run".formatted(plain);
+      // Two messages and the copy that a move wrote, whose headers this shell would reject.
+      assertThat(new InProcessCli(site.environment()).json(preview).at("/preview/pending").asInt())
+          .isEqualTo(3);
 
       site.running().forEach(RelayProcess::stop);
       site.awaitServing(List.of(site.start(on)));

@@ -287,13 +287,7 @@ public final class DeploymentClient implements AutoCloseable {
   public DecodedRecord decode(SourceRecord record) {
     DecodedRecord decoded = decoder.decode(record, record.timestamp());
     return decoded instanceof DecodedRecord.Rejected
-        ? history
-            .get()
-            .since(record.timestamp())
-            .findFirst()
-            .map(then ->
-                then.recordDecoder().withLongestHorizon().decode(record, record.timestamp()))
-            .orElse(decoded)
+        ? history.get().decode(record).orElse(decoded)
         : decoded;
   }
 

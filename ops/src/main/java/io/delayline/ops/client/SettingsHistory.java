@@ -4,12 +4,15 @@ import io.delayline.config.Config;
 import io.delayline.config.RecordedSettings;
 import io.delayline.feature.journal.JournalEntry;
 import io.delayline.feature.journal.JournalStore;
+import io.delayline.model.SourceRecord;
+import io.delayline.relay.headers.DecodedRecord;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -41,11 +44,17 @@ public record SettingsHistory(NavigableMap<Instant, Config> byStart) {
   }
 
   /** Returns the settings of this time, and then all later ones. */
-  Stream<Config> since(Instant time) {
+  private Stream<Config> since(Instant time) {
     return byStart
         .tailMap(Objects.requireNonNullElse(byStart.floorKey(time), time))
         .values()
         .stream();
+  }
+
+  /** Decodes a delay topic record by the settings of its time, if they are known. */
+  public Optional<DecodedRecord> decode(SourceRecord record) {
+    Instant written = record.timestamp();
+    return since(written).findFirst().map(then -> then.recordDecoder().decode(record, written));
   }
 
   /**

@@ -5,7 +5,9 @@ import io.delayline.adapter.kafka.consumer.ConsumerRecordMapper;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.client.SettingsHistory;
 import io.delayline.ops.client.TopicScanner;
+import io.delayline.relay.headers.DecodedRecord;
 import io.delayline.relay.headers.RecordDecoder;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,6 +56,7 @@ public record WrittenRangeScan(DeploymentClient client, PurgeRange range, Durati
   private ScanCoverage scan(
       String topic, Duration limit, Consumer<DelayedMessage> sink, Predicate<Headers> later) {
     RecordDecoder decoder = client.config().recordDecoder();
+    SettingsHistory history = client.arrivals().settings();
     try (var consumer = OperatorClients.consumer(client.kafka())) {
       boolean complete =
           new TopicScanner(consumer, topic)
@@ -64,10 +67,7 @@ public record WrittenRangeScan(DeploymentClient client, PurgeRange range, Durati
                     Instant written = Instant.ofEpochMilli(record.timestamp());
                     if (range.contains(written)
                         || (written.isAfter(range.writtenTo()) && later.test(record.headers()))) {
-                      SourceRecord source = ConsumerRecordMapper.of(record);
-                      decoder
-                          .decode(source, source.timestamp())
-                          .messageToDeliver()
+                      decode(ConsumerRecordMapper.of(record), decoder, history)
                           .filter(message -> message.target().topic().equals(range.topic()))
                           .ifPresent(sink);
                     }
@@ -85,6 +85,15 @@ public record WrittenRangeScan(DeploymentClient client, PurgeRange range, Durati
       }
       return coverage;
     }
+  }
+
+  /** The replicas may have accepted a record that the command's own settings reject. */
+  private static Optional<DelayedMessage> decode(
+      SourceRecord record, RecordDecoder own, SettingsHistory history) {
+    DecodedRecord decoded = own.decode(record, record.timestamp());
+    return decoded instanceof DecodedRecord.Rejected
+        ? history.decode(record).flatMap(DecodedRecord::messageToDeliver)
+        : decoded.messageToDeliver();
   }
 
   private static Map<TopicPartition, Long> at(Map<TopicPartition, Long> partitions, Instant time) {
