@@ -204,9 +204,7 @@ public final class IdIndexer {
   public void submit(
       IndexOperation operation, BooleanSupplier mayStart, Consumer<SendOutcome> onResult) {
     IndexEntry entry = operation.entry();
-    if (entry.kind() == IndexEntry.EntryKind.MESSAGE
-        && entry.due().isAfter(wall.instant().plus(SOON))
-        && !loads.isBystander(entry.key().topic())) {
+    if (isDistantMessage(entry) && !loads.isBystander(entry.key().topic())) {
       Consumer<SendOutcome> counted = countInLoad(entry, Duration.ZERO, countInBacklog(onResult));
       enqueue(new IndexAttempt(operation, NO_DEADLINE, mayStart, counted));
     } else {
@@ -214,10 +212,15 @@ public final class IdIndexer {
     }
   }
 
+  private boolean isDistantMessage(IndexEntry entry) {
+    return entry.kind() == IndexEntry.EntryKind.MESSAGE
+        && entry.due().isAfter(wall.instant().plus(SOON));
+  }
+
   /** Like {@link #submit}, but even a distant message does not yield to other work. */
   public void submitUrgent(
       IndexOperation operation, BooleanSupplier mayStart, Consumer<SendOutcome> onResult) {
-    submitReadAt(wall.instant(), operation, mayStart, countInBacklog(onResult));
+    enqueue(wall.instant(), Duration.ZERO, operation, mayStart, countInBacklog(onResult));
   }
 
   private Consumer<SendOutcome> countInBacklog(Consumer<SendOutcome> onResult) {
@@ -239,18 +242,16 @@ public final class IdIndexer {
 
   /**
    * Like {@link #submitUrgent}, for a record that has waited elsewhere. It keeps its place among
-   * the records of its target, and does not count towards {@link #isFull}.
+   * the records of its target, and does not count towards {@link #isFull}. A distant message yields
+   * to its target's requests, because it may be among the first of a backfill.
    */
   public void submitReadAt(
       Instant readAt,
       IndexOperation operation,
       BooleanSupplier mayStart,
       Consumer<SendOutcome> onResult) {
-    IndexEntry entry = operation.entry();
-    Consumer<SendOutcome> counted =
-        countInLoad(entry, Duration.between(readAt, wall.instant()), onResult);
-    Instant deadline = deadline(entry, readAt).plus(shiftOf(entry.key().topic()));
-    enqueue(new IndexAttempt(operation, deadline, mayStart, counted));
+    Duration extraWait = isDistantMessage(operation.entry()) ? USUAL_WAIT : Duration.ZERO;
+    enqueue(readAt, extraWait, operation, mayStart, onResult);
   }
 
   /**
@@ -283,6 +284,19 @@ public final class IdIndexer {
     }
     long delay = entry.due().toEpochMilli() - entry.position().timestamp().toEpochMilli();
     return readAt.plusMillis(Math.clamp(delay, SHORTEST_WAIT.toMillis(), USUAL_WAIT.toMillis()));
+  }
+
+  private void enqueue(
+      Instant readAt,
+      Duration extraWait,
+      IndexOperation operation,
+      BooleanSupplier mayStart,
+      Consumer<SendOutcome> onResult) {
+    IndexEntry entry = operation.entry();
+    Consumer<SendOutcome> counted =
+        countInLoad(entry, Duration.between(readAt, wall.instant()), onResult);
+    Instant deadline = deadline(entry, readAt).plus(extraWait).plus(shiftOf(entry.key().topic()));
+    enqueue(new IndexAttempt(operation, deadline, mayStart, counted));
   }
 
   /** An attempt that is more urgent than those before it schedules their batch again, sooner. */

@@ -27,9 +27,11 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Urgent records and cancels behind bulk work. Small limits and a slow table make a few thousand
@@ -64,7 +66,7 @@ class BulkWorkSimulationTest {
   @ParameterizedTest
   @EnumSource(names = {"MESSAGES_WITH_IDS", "CANCELS_BY_ID"})
   void theyAlsoOvertakeABulkThatSharesItsReads(BulkKind kind) {
-    assertOvertaking(withSlowServices(INDEXED), kind, 5 * BULK);
+    assertOvertaking(withSlowServices(Seeds.exploredOr(0), INDEXED), kind, 5 * BULK);
   }
 
   private static void assertOvertaking(Scenario s, BulkKind kind, int records) {
@@ -180,9 +182,15 @@ class BulkWorkSimulationTest {
     assertThat(s.env().cancelResults().isCancelled(message)).isTrue();
   }
 
-  @Test
-  void aBatchOfRequestsOvertakesABackfillOfMessages() {
-    Scenario s = scenario(INDEXED);
+  /** With the second seed, the requests are late if the backfill's first messages go ahead. */
+  static LongStream backfillSeeds() {
+    return Seeds.exploredOr(LongStream.of(0, 420_478_712));
+  }
+
+  @ParameterizedTest
+  @MethodSource("backfillSeeds")
+  void aBatchOfRequestsOvertakesABackfillOfMessages(long seed) {
+    Scenario s = scenario(seed, INDEXED);
     var load = new IdIndexWorkload(s.env());
     bulk(s, load, BulkKind.MESSAGES_WITH_IDS, BULK);
     IntStream.range(0, 200).forEach(i -> load.message("earlier" + i, on(0, 1), DAY));
@@ -300,14 +308,18 @@ class BulkWorkSimulationTest {
   }
 
   /** Without shared reads, a small bulk of ids lasts for the whole run. */
-  private static Scenario scenario(ScenarioConfig config) {
-    Scenario s = withSlowServices(config);
+  private static Scenario scenario(long seed, ScenarioConfig config) {
+    Scenario s = withSlowServices(seed, config);
     s.env().behavior().withoutPartiQl();
     return s;
   }
 
-  private static Scenario withSlowServices(ScenarioConfig config) {
-    Scenario s = new Scenario(Seeds.exploredOr(0), config);
+  private static Scenario scenario(ScenarioConfig config) {
+    return scenario(Seeds.exploredOr(0), config);
+  }
+
+  private static Scenario withSlowServices(long seed, ScenarioConfig config) {
+    Scenario s = new Scenario(seed, config);
     s.at(START, () -> s.env().faults().awsCapacity(380));
     return s;
   }
