@@ -42,11 +42,16 @@ record PurgeRecovery(
             .map(own -> own.stores().journal())
             .anyMatch(journal ->
                 !journal.read(JournalEntry.PurgesRestored.class, context.damagedAt()).isEmpty());
+    boolean isComplete = followsCopy && !wasRestored && !context.tableIsCopy();
+    // An undo after the damage may repeat a lost one, after which the purge dropped nothing.
+    Stream<PurgeRule> ended =
+        current.ended().stream()
+            .filter(rule -> isComplete || rule.expiresAt().isBefore(context.damagedAt()));
     return new PurgeRecovery(
         stored,
         followsCopy ? List.of() : absent,
-        Stream.concat(copied.ended().stream(), current.ended().stream()).distinct().toList(),
-        followsCopy && !wasRestored && !context.tableIsCopy());
+        Stream.concat(copied.ended().stream(), ended).distinct().toList(),
+        isComplete);
   }
 
   private static Optional<PurgeRules> read(RecoveryTable table) {

@@ -145,7 +145,7 @@ final class RecoveryPlanner {
     }
     if (!survey.purges().isComplete()) {
       warnings.add(
-          "The table has no record of 'delayline purge' commands%s, and the delay topic never has one. If there were any, repeat those purges and undos just before you start the replicas. The log lines 'The purge rules are now' show them."
+          "The table has no record of 'delayline purge' commands%s, and the delay topic never has one. If there were any, repeat those purges and undos just before you start the replicas. The log lines 'The purge rules are now' show them. Messages that an undone purge has dropped can arrive."
               .formatted(full.copyTime().map(time -> " after " + time).orElse("")));
     }
     checkContents();

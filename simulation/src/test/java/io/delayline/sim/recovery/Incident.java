@@ -485,7 +485,7 @@ final class Incident {
     if (repeatsPurges
         && plan.unrecoverable().stream()
             .anyMatch(limit -> limit.contains("repeat those purges and undos"))) {
-      env.table().purges().set(env.purges().rulesAt(env.scheduler().instant()));
+      env.purges().repeat();
     }
   }
 

@@ -418,6 +418,22 @@ class RecoveryEvidenceTest extends IncidentTestBase {
         .anyMatch(text -> text.startsWith("Purge p0 of t0 was in effect"));
   }
 
+  /** The copy lacks the undo, and the repeated one makes the purge look longer than it was. */
+  @Test
+  void restoresWhatBecameDueBeforeALostUndoWasRepeated() {
+    prepare(NEW_TABLE, 100, Damage.QUEUES_PURGED);
+    incident.withCopy(Incident.Copy.IN_PLACE, 50);
+    incident.beforeRecovery = s.env().purges()::repeat;
+    TrackedRecord dueAfterTheUndo = workload.message(10, 120);
+    s.env().purges().undo(90, s.env().purges().add(30, "t0", 0, 20));
+
+    RecoveryPlan plan = recoverAndCheck(600);
+
+    assertThat(dueAfterTheUndo.delivered()).isTrue();
+    assertThat(plan.unrecoverable())
+        .anyMatch(text -> text.contains("Messages that an undone purge has dropped can arrive"));
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void followsTheCancelModeOfTheReplicasAndNotOfTheShell(boolean whileRunning) {

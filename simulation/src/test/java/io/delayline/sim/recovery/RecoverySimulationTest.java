@@ -66,6 +66,12 @@ class RecoverySimulationTest {
     run(989_345_747, true);
   }
 
+  /** A copy has an undone purge, and the operator repeats the purges before a further plan. */
+  @Test
+  void remembersAnUndoneDropWhenPurgesAreRepeated() {
+    run(902_079_795, true);
+  }
+
   static LongStream queueSeeds() {
     return Seeds.exploredOrFirst(5);
   }

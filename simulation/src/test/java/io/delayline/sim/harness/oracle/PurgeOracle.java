@@ -2,6 +2,7 @@ package io.delayline.sim.harness.oracle;
 
 import io.delayline.feature.purge.PurgeMonitor;
 import io.delayline.feature.purge.PurgeRule;
+import io.delayline.feature.purge.PurgeRules;
 import io.delayline.sim.harness.Safeguard;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.fault.Disruption;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Purges and undoes as an operator does, and knows which records that may drop and which it must.
@@ -81,6 +83,16 @@ public final class PurgeOracle {
             .map(purge -> ruleOf(purge).endedAt(purge.undoneAt))
             .toList();
     env.table().purges().set(rulesAt(time), ended);
+  }
+
+  /** Repeats the purges and undos that a damaged table has lost, with the present as their end. */
+  public void repeat() {
+    Instant now = env.scheduler().instant();
+    List<PurgeRule> rules = rulesAt(now);
+    PurgeRules stored = env.table().purges().read();
+    Stream<PurgeRule> undone =
+        stored.rules().stream().filter(rule -> !rules.contains(rule)).map(it -> it.endedAt(now));
+    env.table().purges().set(rules, Stream.concat(stored.ended().stream(), undone).toList());
   }
 
   /** The rules that were stored just before this time. */
