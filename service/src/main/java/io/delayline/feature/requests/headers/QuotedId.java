@@ -1,8 +1,6 @@
 package io.delayline.feature.requests.headers;
 
-import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
-import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.PrintableText;
 import io.delayline.model.RejectReason;
 import io.delayline.model.ReturnedHeaders;
@@ -19,12 +17,6 @@ import java.util.Optional;
  */
 public final class QuotedId {
   private QuotedId() {}
-
-  public static boolean isIn(SourceRecord record) {
-    return Header.lastText(HeaderNormalizer.effective(record.headers()), HeaderNames.ID)
-        .flatMap(QuotedText::parseJson)
-        .isPresent();
-  }
 
   static ParseResult<ControlHeaders> check(ControlHeaders headers, SourceRecord record) {
     Optional<String> quoted =
