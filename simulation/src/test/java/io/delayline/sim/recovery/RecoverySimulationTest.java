@@ -88,6 +88,12 @@ class RecoverySimulationTest {
     run(724_217_803, false);
   }
 
+  /** The last messages with ids before the cutoff are in a partition that no replica reads. */
+  @Test
+  void warnsOfOverdueMessagesInALaggingPartition() {
+    run(814_839_201, false);
+  }
+
   private static void run(long seed, boolean stopsReplicas) {
     var random = new Random(new SplittableRandom(seed).nextLong());
     boolean tier = random.nextBoolean();
@@ -148,7 +154,7 @@ class RecoverySimulationTest {
     boolean lacksEvidence =
         !incident.kafka.showsAllRecordsOf("t0") && incident.kafka.completeSince().isPresent();
     return incident.plans.getLast().gaps().stream()
-        .filter(gap -> !workload.namesPurgedMessage(gap))
+        .filter(gap -> !workload.namesPurgedMessage(gap) && !workload.namesLaggingMessage(gap))
         .filter(gap -> !(lacksEvidence && gap.contains("deleted from their sources")))
         .filter(gap ->
             !(gap.contains(RecoveryWorkload.ENDED_SERIES) && workload.hasEndedWithoutProof()));

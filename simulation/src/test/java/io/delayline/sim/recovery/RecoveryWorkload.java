@@ -369,13 +369,30 @@ final class RecoveryWorkload {
   }
 
   /**
-   * After an undo, a recovery cannot tell that a purge has dropped the message that a gap names.
+   * If the table has lost an undo, a recovery cannot tell that the purge has dropped the message
+   * that a gap names.
    */
   boolean namesPurgedMessage(String gap) {
     return env.ledger().entries().stream()
         .filter(record -> !record.delivered() && env.purges().mayDrop(record))
-        .map(record -> Instant.ofEpochSecond(record.due.getEpochSecond()))
-        .anyMatch(due -> gap.contains("--damaged-at " + due));
+        .anyMatch(record -> names(gap, record));
+  }
+
+  /**
+   * While the replicas run, a recovery cannot tell whether an overdue record of the lagging
+   * partition is still unread, or was in the lost queue.
+   */
+  boolean namesLaggingMessage(String gap) {
+    return !incident.stopsReplicas
+        && env.ledger().entries().stream()
+            .filter(this::wasMadeOverdueByTheLag)
+            .filter(record ->
+                !record.delivered() || seconds(record.firstDeliveredAt()) > incident.recoveredAt)
+            .anyMatch(record -> names(gap, record));
+  }
+
+  private static boolean names(String gap, TrackedRecord record) {
+    return gap.contains("--damaged-at " + Instant.ofEpochSecond(record.due.getEpochSecond()));
   }
 
   private boolean mayBeMissing(TrackedRecord record) {
@@ -387,10 +404,13 @@ final class RecoveryWorkload {
    * the message overdue, and a fault has then kept it in the queue until the loss.
    */
   private boolean wasOverdueAtTheGivenTime(TrackedRecord record) {
+    return wasMadeOverdueByTheLag(record) && incident.queuedAtDamage.contains(record.number);
+  }
+
+  private boolean wasMadeOverdueByTheLag(TrackedRecord record) {
     return record.partition.partition() == 0
         && seconds(record.due) < incident.punctualAt - MARGIN
-        && incident.lagEndsAt > incident.punctualAt - Guarantees.AFTER_OUTAGE
-        && incident.queuedAtDamage.contains(record.number);
+        && incident.lagEndsAt > incident.punctualAt - Guarantees.AFTER_OUTAGE;
   }
 
   private boolean wasRequestedBeforeRecovery(TrackedRecord record) {
