@@ -218,7 +218,7 @@ class ChangeCommandsIT {
     assertThat(cli.run(1, "reschedule --for 0s " + series)).contains("belongs to a series");
     assertThat(cli.run(0, "cancel " + series + " --due " + second)).contains("CANCELLED");
     assertThat(cli.run(0, "find " + series + "@" + second.toEpochMilli()))
-        .containsSubsequence("SERIES ACTIVE", "cancelled  (" + second, "CANCELLED");
+        .containsSubsequence("SERIES ACTIVE", "cancelled or moved  (" + second, "CANCELLED");
 
     assertThat(cli.run(2, "series stop " + series)).contains("Add --yes");
     assertThat(cli.run(0, "series stop --yes " + series)).contains("STOPPED: ");
