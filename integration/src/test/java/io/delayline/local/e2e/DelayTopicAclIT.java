@@ -31,6 +31,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +57,9 @@ class DelayTopicAclIT {
   private static final int TIMEOUTS = 65;
 
   private static final long MAX_LATENESS_MILLIS = 2_000;
+
+  /** A fetch that a broker has accepted before the denial can still return records. */
+  private static final Duration FETCH_IN_PROGRESS = Duration.ofSeconds(2);
 
   private static SecureCluster cluster;
   private static World world;
@@ -150,6 +154,44 @@ class DelayTopicAclIT {
     }
   }
 
+  /** The denied partition could cancel anything, so the shop waits until it counts as stuck. */
+  @Test
+  void withoutAListOfTargetsTheDeniedPartitionBecomesStuck() throws Exception {
+    try (Site site = PromotedSite.in(world, "stuck");
+        Admin admin = site.kafka().admin();
+        var producer = site.kafka().producer(Map.of())) {
+      var shop = new Team(site.delayTopic(), site.target("shop", 1));
+      var billing = new Team(site.delayTopic() + "-billing", shop.target());
+      site.createDelayTopic(billing.delayTopic(), 1);
+      Map<String, String> settings = settings(shop, billing, site.target("events", 1));
+      settings.remove("DELAYLINE_TOPIC_TARGETS");
+      RelayProcess relay = site.start(settings);
+      site.awaitServing(List.of(relay));
+      try (var delivered = new TestConsumer(site.kafka(), List.of(shop.target()))) {
+        AclBinding acl = Loss.READ_AND_DESCRIBE.on(billing.delayTopic());
+        admin.createAcls(List.of(acl)).all().get();
+        awaitDenial(relay, billing);
+        Sleep.forDuration(FETCH_IN_PROGRESS);
+        long due = System.currentTimeMillis() + TIMEOUT_DELAY.toMillis();
+        billing.send(producer, 0, "unread", due);
+        for (int partition = 0; partition < Site.PARTITIONS; partition++) {
+          shop.send(producer, partition, "timeout-" + partition, due + 6_000L * partition);
+        }
+
+        eventually(() ->
+            assertThat(problems(relay))
+                .contains("Intake is stuck in " + billing.delayTopic() + "-0", "cancels may fail"));
+        assertThat(delivered.awaitDistinct(Site.PARTITIONS))
+            .map(ObservedRecord::value)
+            .doesNotContain("unread");
+
+        admin.deleteAcls(List.of(acl.toFilter())).all().get();
+        delivered.awaitDistinct(Site.PARTITIONS + 1);
+        eventually(() -> assertThat(problems(relay)).doesNotContain("Intake is stuck"));
+      }
+    }
+  }
+
   private static Map<String, String> settings(Team shop, Team billing, String events) {
     Map<String, String> settings = new HashMap<>(cluster.environment());
     settings.put("DELAYLINE_CANCEL", "on");
@@ -195,8 +237,7 @@ class DelayTopicAclIT {
   /** Each cancel is in another partition than its message. */
   private static void cancelInvoices(
       KafkaProducer<byte[], byte[]> producer, Team billing, long due) {
-    // A fetch that a broker has accepted before the denial can still return records.
-    Sleep.forDuration(Duration.ofSeconds(2));
+    Sleep.forDuration(FETCH_IN_PROGRESS);
     for (int partition = 0; partition < BILLING_PARTITIONS; partition++) {
       billing.cancel(producer, (partition + 1) % BILLING_PARTITIONS, "paid-" + partition);
     }
