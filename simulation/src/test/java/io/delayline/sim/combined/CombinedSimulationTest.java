@@ -45,6 +45,9 @@ class CombinedSimulationTest {
   /** A send with an unknown outcome leaves a successor, which a later successor overtakes. */
   private static final long OVERTAKEN_OCCURRENCE = 272_510_604;
 
+  /** The check for stalled loops comes just after a freeze, during a call that hangs. */
+  private static final long CHECK_AFTER_A_FREEZE = 943_391_176;
+
   static LongStream seeds() {
     return Seeds.exploredOr(
         LongStream.concat(
@@ -60,7 +63,8 @@ class CombinedSimulationTest {
                 BUSY_TARGET_BESIDE_A_BULK,
                 REREAD_DEFINITION,
                 LONG_DELAY_BESIDE_A_BULK,
-                OVERTAKEN_OCCURRENCE)));
+                OVERTAKEN_OCCURRENCE,
+                CHECK_AFTER_A_FREEZE)));
   }
 
   @ParameterizedTest(name = "seed {0}")

@@ -273,10 +273,17 @@ public final class SimFleet {
         member
             .replica()
             .dead()
+            .filter(reason -> !(reason.contains("stalled") && hasJustResumed(member.process())))
             .ifPresent(reason -> {
               throw new IllegalStateException(member.process() + ": " + reason);
             });
       }
     }
+  }
+
+  /** A freeze stalls every loop, which then has the 45 s of {@code /health/live} to go on. */
+  private boolean hasJustResumed(SimProcess process) {
+    return process.pausedUntil() > 0
+        && env.scheduler().now() < process.pausedUntil() + SimEnvironment.nanos(45);
   }
 }
