@@ -28,6 +28,12 @@ public final class TickConsumer implements LoopStep {
    */
   private static final Backoff RETRY = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(5));
 
+  /**
+   * Half of the queue's retention. During a long outage, assignments pile up until the first of
+   * each shard is always about to expire. Its promoter would lose the lease in every attempt.
+   */
+  private static final Duration MAX_ASSIGNMENT_AGE = Duration.ofMinutes(30);
+
   private final TickQueue queue;
   private final PromotionScheduler scheduler;
   private final ShardPromoter promoter;
@@ -144,9 +150,14 @@ public final class TickConsumer implements LoopStep {
       }
       case Assignment assignment -> {
         metrics.assignments.increment();
-        yield promoter.promote(assignment, lease);
+        yield isSuperseded(assignment) || promoter.promote(assignment, lease);
       }
     };
+  }
+
+  /** No row is skipped, because every assignment starts at the shard's cursor. */
+  private boolean isSuperseded(Assignment assignment) {
+    return assignment.tick().isBefore(host.wall().instant().minus(MAX_ASSIGNMENT_AGE));
   }
 
   private synchronized boolean tryAcquireSlot() {

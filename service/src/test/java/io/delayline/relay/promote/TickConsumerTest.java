@@ -82,6 +82,21 @@ class TickConsumerTest {
     assertThat(fixture.counter(MeterNames.ASSIGNMENTS_RECEIVED)).isEqualTo(1);
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, 1", "30, 1", "31, 0", "59, 0"})
+  void leavesTheRowsOfAnOldAssignmentToANewerOne(int ageInMinutes, int promoted) {
+    fixture.park(1, 60_000);
+    fixture.frontier(900);
+    post(new Assignment(SampleMessages.NOON.minusSeconds(60L * ageInMinutes), 0));
+    pollAndRun();
+    assertThat(fixture.queued()).hasSize(promoted);
+    assertThat(fixture.ticks.size()).isZero();
+
+    post(new Assignment(SampleMessages.NOON.plusSeconds(60), 0));
+    pollAndRun();
+    assertThat(fixture.queued()).containsExactly(1L);
+  }
+
   @Test
   void deletesAndCountsMalformedMessages() {
     fixture.ticks.send(new TickQueue.OutgoingTick("tick", "1", "not even JSON"));

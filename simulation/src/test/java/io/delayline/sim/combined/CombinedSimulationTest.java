@@ -48,6 +48,9 @@ class CombinedSimulationTest {
   /** The check for stalled loops comes just after a freeze, during a call that hangs. */
   private static final long CHECK_AFTER_A_FREEZE = 943_391_176;
 
+  /** After an hour without promotion, each assignment expires before its first page is read. */
+  private static final long EXPIRING_ASSIGNMENTS = 210_459_163;
+
   static LongStream seeds() {
     return Seeds.exploredOr(
         LongStream.concat(
@@ -64,7 +67,8 @@ class CombinedSimulationTest {
                 REREAD_DEFINITION,
                 LONG_DELAY_BESIDE_A_BULK,
                 OVERTAKEN_OCCURRENCE,
-                CHECK_AFTER_A_FREEZE)));
+                CHECK_AFTER_A_FREEZE,
+                EXPIRING_ASSIGNMENTS)));
   }
 
   @ParameterizedTest(name = "seed {0}")
