@@ -51,6 +51,9 @@ class CombinedSimulationTest {
   /** After an hour without promotion, each assignment expires before its first page is read. */
   private static final long EXPIRING_ASSIGNMENTS = 210_459_163;
 
+  /** A page's send hangs beyond its lease, and the replica exits before another one takes over. */
+  private static final long LEASE_EXPIRES_IN_A_SHUTDOWN = 174_937_566;
+
   static LongStream seeds() {
     return Seeds.exploredOr(
         LongStream.concat(
@@ -68,7 +71,8 @@ class CombinedSimulationTest {
                 LONG_DELAY_BESIDE_A_BULK,
                 OVERTAKEN_OCCURRENCE,
                 CHECK_AFTER_A_FREEZE,
-                EXPIRING_ASSIGNMENTS)));
+                EXPIRING_ASSIGNMENTS,
+                LEASE_EXPIRES_IN_A_SHUTDOWN)));
   }
 
   @ParameterizedTest(name = "seed {0}")

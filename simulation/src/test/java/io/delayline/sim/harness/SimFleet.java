@@ -162,6 +162,8 @@ public final class SimFleet {
       member.source().evict();
       if (member.hasUnfinishedWrites()) {
         env.ledger().allowDuplicate(member.inFlight().all(), "a last write timed out");
+      } else {
+        env.ledger().allowDuplicate(member.pagesWithExpiredLeases(), "assignment lease expired");
       }
       member.process().end();
       running.remove(name);

@@ -37,6 +37,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 
 /** Wires the production code of one replica process to simulated ports and a simulated host. */
 public final class SimReplica {
@@ -45,6 +46,7 @@ public final class SimReplica {
   private final CrashExposureTracker inFlight;
   private final SimMessageSource source;
   private final RemoteCallSimulator calls;
+  private final SimTickQueue ticks;
   private final ObservedCounts observed = new ObservedCounts();
   private final ReplicaFixture replica;
   private final MeterRegistry registry = new SimpleMeterRegistry();
@@ -66,6 +68,7 @@ public final class SimReplica {
         new SimKafkaProducer(calls, host, config.kafka().deliveryTimeout(), observed, inFlight);
     var reader = new FakeRecordReader(env.topics());
     var queries = new SimQuery(calls, host);
+    this.ticks = new SimTickQueue(calls);
     SimTableClient table = new SimTableClient(queries, inFlight);
     var services =
         new ReplicaFixture.FixturePorts(
@@ -89,7 +92,7 @@ public final class SimReplica {
             featurePort(env, BacklogStore.class, new SimBacklogStore(queries)),
             featurePort(env, PurgeStore.class, new SimPurgeStore(calls)),
             featurePort(env, JournalStore.class, new SimJournalStore(env)),
-            new SimTickQueue(calls),
+            ticks,
             monitor,
             kafka::flush);
     this.replica =
@@ -137,6 +140,11 @@ public final class SimReplica {
   /** Whether a call that stores or acknowledges records still waits for its response. */
   boolean hasUnfinishedWrites() {
     return calls.hasUnfinishedWrites();
+  }
+
+  /** The records of pages whose cursor the replica may no longer move. */
+  List<Integer> pagesWithExpiredLeases() {
+    return ticks.shardsWithExpiredLeases().flatMap(shard -> inFlight.page(shard).stream()).toList();
   }
 
   public SimProcess process() {

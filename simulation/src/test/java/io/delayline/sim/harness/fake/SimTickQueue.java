@@ -7,9 +7,10 @@ import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.fault.RemoteOperation;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -23,6 +24,9 @@ public final class SimTickQueue implements TickQueue {
   private final RemoteCallSimulator calls;
   private final SimEnvironment env;
   private final TickQueue queue;
+
+  /** When the lease of each shard's last assignment ends, unless the process has released it. */
+  private final Map<Integer, Double> leaseEnds = new TreeMap<>();
 
   public SimTickQueue(RemoteCallSimulator calls) {
     this.calls = calls;
@@ -57,12 +61,39 @@ public final class SimTickQueue implements TickQueue {
 
   @Override
   public Optional<ReceivedTick> receive(Duration wait, Duration visibility) {
-    return calls.longPoll(
-        RemoteOperation.RECEIVE_TICK,
-        env.tickPolls(),
-        wait,
-        () -> take(visibility),
-        Optional.<ReceivedTick>empty());
+    double start = env.now();
+    Optional<ReceivedTick> received =
+        calls.longPoll(
+            RemoteOperation.RECEIVE_TICK,
+            env.tickPolls(),
+            wait,
+            () -> take(visibility),
+            Optional.<ReceivedTick>empty());
+    received.ifPresent(message -> noteLease(message, start, visibility));
+    return received;
+  }
+
+  private void noteLease(ReceivedTick message, double start, Duration visibility) {
+    shardOf(message)
+        .ifPresent(shard ->
+            leaseEnds.put(
+                shard,
+                visibility.isZero()
+                    ? Double.MAX_VALUE
+                    : start + SimEnvironment.seconds(visibility)));
+  }
+
+  /** The shards whose assignments the process has held until their leases expired. */
+  public Stream<Integer> shardsWithExpiredLeases() {
+    return leaseEnds.keySet().stream().filter(shard -> leaseEnds.get(shard) <= env.now());
+  }
+
+  private static Optional<Integer> shardOf(ReceivedTick message) {
+    return SHARD
+        .matcher(message.body())
+        .results()
+        .findFirst()
+        .map(it -> Integer.valueOf(it.group(1)));
   }
 
   private Optional<ReceivedTick> take(Duration visibility) {
@@ -79,13 +110,9 @@ public final class SimTickQueue implements TickQueue {
    * sent again.
    */
   private void detectLostShard(ReceivedTick received) {
-    Matcher shard = SHARD.matcher(received.body());
-    boolean lost = received.receiveCount() > 1;
-    if (lost) {
+    if (received.receiveCount() > 1) {
       env.fleet().tookOverTick();
-    }
-    if (lost && shard.find()) {
-      env.fleet().lostShard(Integer.parseInt(shard.group(1)));
+      shardOf(received).ifPresent(env.fleet()::lostShard);
     }
   }
 
@@ -110,9 +137,15 @@ public final class SimTickQueue implements TickQueue {
   @Override
   public SendOutcome changeVisibility(ReceivedTick message, Duration visibility) {
     wakePollsAfter(visibility);
-    return callWithOneEntry(
-        RemoteOperation.CHANGE_TICK_VISIBILITY,
-        message,
-        each -> queue.changeVisibility(each, visibility));
+    double start = env.now();
+    SendOutcome outcome =
+        callWithOneEntry(
+            RemoteOperation.CHANGE_TICK_VISIBILITY,
+            message,
+            each -> queue.changeVisibility(each, visibility));
+    if (outcome instanceof SendOutcome.Settled) {
+      noteLease(message, start, visibility);
+    }
+    return outcome;
   }
 }
