@@ -133,6 +133,9 @@ final class Incident {
   /** What happens after the replicas have stopped, such as the deletion of old records. */
   Runnable beforeRecovery = () -> {};
 
+  /** Lets the oracle look at the table as the recovery will find it. */
+  Runnable onFinalTable = () -> {};
+
   private final Scenario scenario;
   private final SimEnvironment env;
   private final SimTimeScale scale;
@@ -281,6 +284,7 @@ final class Incident {
       kafka.expireOffsets(SimEnvironment.instant(punctualAt));
     }
     beforeRecovery.run();
+    onFinalTable.run();
   }
 
   private void damage(Damage damage) {

@@ -72,6 +72,12 @@ class RecoverySimulationTest {
     run(902_079_795, true);
   }
 
+  /** A replica applies a late cancel during a Kafka outage and is killed. The offsets expire. */
+  @Test
+  void keepsALateCancelWhoseResultWasNeverPublished() {
+    run(142_398_185, true);
+  }
+
   static LongStream queueSeeds() {
     return Seeds.exploredOrFirst(5);
   }

@@ -60,6 +60,7 @@ final class RecoveryWorkload {
   private final Map<TrackedRecord, TrackedRecord> requests = new HashMap<>();
 
   private final Set<TrackedRecord> forbidden = new HashSet<>();
+  private final Set<TrackedRecord> cancelledBeforeRecovery = new HashSet<>();
   private boolean hasWrongClocks;
 
   RecoveryWorkload(Scenario scenario, Incident incident) {
@@ -67,6 +68,14 @@ final class RecoveryWorkload {
     this.env = scenario.env();
     this.incident = incident;
     this.ids = new IdIndexWorkload(env);
+    incident.onFinalTable = this::noteCancelledMessages;
+  }
+
+  private void noteCancelledMessages() {
+    requests.keySet().stream()
+        .filter(message -> seconds(requests.get(message).created) < env.now())
+        .filter(env.cancelResults()::isCancelled)
+        .forEach(cancelledBeforeRecovery::add);
   }
 
   Placement anywhere(double created) {
@@ -329,7 +338,9 @@ final class RecoveryWorkload {
         request != null && seconds(record.due) - seconds(request.created) > CancelGenerator.WINDOW;
     boolean cancelled = reportedInTime.orElse(writtenInTime && wasRequestedBeforeRecovery(record));
     boolean mayBeCancelled =
-        cancelled || (writtenInTime && (reportedInTime.isEmpty() || !knowsResults));
+        cancelled
+            || (writtenInTime && (reportedInTime.isEmpty() || !knowsResults))
+            || (reportedInTime.isEmpty() && mayHaveLostItsResult(record));
 
     if (!record.delivered()) {
       return mayBeCancelled || mayBeMissing(record) ? Optional.empty() : Optional.of("lost");
@@ -348,6 +359,15 @@ final class RecoveryWorkload {
                     : reportedInTime.orElse(false) && isResultReliable(record))
                 .stream())
         .findFirst();
+  }
+
+  /**
+   * A replica can apply a late request during a wait, and die before it has published the result.
+   * After expired offsets, no replica reads that request again.
+   */
+  private boolean mayHaveLostItsResult(TrackedRecord record) {
+    return incident.damages.contains(Incident.Damage.OFFSETS_EXPIRED)
+        && cancelledBeforeRecovery.contains(record);
   }
 
   /**
