@@ -72,8 +72,9 @@ final class RecoveryWorkload {
   }
 
   private void noteCancelledMessages() {
-    requests.keySet().stream()
-        .filter(message -> seconds(requests.get(message).created) < env.now())
+    requests.entrySet().stream()
+        .filter(each -> seconds(each.getValue().created) < env.now())
+        .map(Map.Entry::getKey)
         .filter(env.cancelResults()::isCancelled)
         .forEach(cancelledBeforeRecovery::add);
   }

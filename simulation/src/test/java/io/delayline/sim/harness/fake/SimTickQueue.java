@@ -85,7 +85,9 @@ public final class SimTickQueue implements TickQueue {
 
   /** The shards whose assignments the process has held until their leases expired. */
   public Stream<Integer> shardsWithExpiredLeases() {
-    return leaseEnds.keySet().stream().filter(shard -> leaseEnds.get(shard) <= env.now());
+    return leaseEnds.entrySet().stream()
+        .filter(end -> end.getValue() <= env.now())
+        .map(Map.Entry::getKey);
   }
 
   private static Optional<Integer> shardOf(ReceivedTick message) {
