@@ -82,6 +82,9 @@ public final class QueueDrainer implements LoopStep {
    */
   private volatile int standbyBatch = DelayQueue.MAX_BATCH;
 
+  /** Whether the last reservation failed. A larger batch would then displace another receiver. */
+  private volatile boolean isBudgetFull;
+
   /**
    * @param mayReceive whether records received now could be delivered
    * @param onBacklog activates a standby receiver
@@ -134,9 +137,12 @@ public final class QueueDrainer implements LoopStep {
     int maxMessages = standby ? standbyBatch : DelayQueue.MAX_BATCH;
     long records = standby ? (long) maxMessages * RESERVED_RECORDS : regularRecords;
     long bytes = standby ? (long) maxMessages * STANDBY_RESERVED_BYTES : regularBytes;
-    if (!mayReceive.getAsBoolean()
-        || processor.lacksMemory()
-        || !budget.tryReserve(records, bytes)) {
+    if (!mayReceive.getAsBoolean() || processor.lacksMemory()) {
+      return ReceiveResult.SKIPPED;
+    }
+    boolean isReserved = budget.tryReserve(records, bytes);
+    isBudgetFull = !isReserved;
+    if (!isReserved) {
       return ReceiveResult.SKIPPED;
     }
     long before = nanos.getAsLong();
@@ -145,7 +151,7 @@ public final class QueueDrainer implements LoopStep {
       List<ReceivedMessage> received =
           queue.receive(maxMessages, standby ? STANDBY_WAIT : POLL_WAIT, lease);
       if (!received.isEmpty()) {
-        int more = received.size() == maxMessages ? 1 : 0;
+        int more = received.size() == maxMessages && !isBudgetFull ? 1 : 0;
         standbyBatch = Math.min(DelayQueue.MAX_BATCH, received.size() + more);
       }
       return process(received, before);

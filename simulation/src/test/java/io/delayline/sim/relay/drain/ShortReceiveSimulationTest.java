@@ -11,7 +11,10 @@ import io.delayline.sim.harness.engine.Seeds;
 import io.delayline.sim.harness.engine.SimulationRunner;
 import io.delayline.sim.harness.fake.LongPollWaiters;
 import io.delayline.sim.harness.oracle.Guarantees;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * One idle replica suddenly has 1,000 bundles a second to receive, at 20 ms per call. {@code
@@ -58,9 +61,15 @@ class ShortReceiveSimulationTest {
     assertOnTime(s);
   }
 
-  @Test
-  void findsOldMessagesBehindNewOnes() {
-    Scenario s = scenario(SMALL_HEAP);
+  /** With the second seed, both regular long polls stay open just after the load has begun. */
+  static LongStream seeds() {
+    return Seeds.exploredOr(LongStream.of(0, 614_683_657));
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void findsOldMessagesBehindNewOnes(long seed) {
+    Scenario s = scenario(SMALL_HEAP, seed);
     s.env().behavior().receiveOrder(ReceiveOrder.NEWEST_FIRST);
     load(s, s.env().queue(), s.env().queuePolls(), BUNDLES_PER_SECOND);
 
@@ -91,7 +100,11 @@ class ShortReceiveSimulationTest {
   }
 
   private static Scenario scenario(ScenarioConfig config) {
-    Scenario s = new Scenario(Seeds.exploredOr(0), config);
+    return scenario(config, Seeds.exploredOr(0));
+  }
+
+  private static Scenario scenario(ScenarioConfig config, long seed) {
+    Scenario s = new Scenario(seed, config);
     s.env().faults().awsLatency(20);
     return s;
   }
