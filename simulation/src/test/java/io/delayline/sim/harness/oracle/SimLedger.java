@@ -58,6 +58,7 @@ public final class SimLedger {
     public int allowedDuplicates;
     public int sqsDuplicates;
     public boolean altered;
+    public boolean wasPolled;
     public boolean wasInTheBucket;
     public boolean wasPromotedAgain;
     public boolean cancelsById;
