@@ -339,9 +339,7 @@ final class RecoveryWorkload {
         request != null && seconds(record.due) - seconds(request.created) > CancelGenerator.WINDOW;
     boolean cancelled = reportedInTime.orElse(writtenInTime && wasRequestedBeforeRecovery(record));
     boolean mayBeCancelled =
-        cancelled
-            || (writtenInTime && (reportedInTime.isEmpty() || !knowsResults))
-            || (reportedInTime.isEmpty() && mayHaveLostItsResult(record));
+        cancelled || (writtenInTime && (reportedInTime.isEmpty() || !knowsResults));
 
     if (!record.delivered()) {
       return mayBeCancelled || mayBeMissing(record) ? Optional.empty() : Optional.of("lost");
@@ -368,7 +366,8 @@ final class RecoveryWorkload {
    */
   private boolean mayHaveLostItsResult(TrackedRecord record) {
     return incident.damages.contains(Incident.Damage.OFFSETS_EXPIRED)
-        && cancelledBeforeRecovery.contains(record);
+        && cancelledBeforeRecovery.contains(record)
+        && resultsOf(record).isEmpty();
   }
 
   /**
@@ -417,7 +416,9 @@ final class RecoveryWorkload {
   }
 
   private boolean mayBeMissing(TrackedRecord record) {
-    return env.purges().mayDrop(record) || wasOverdueAtTheGivenTime(record);
+    return env.purges().mayDrop(record)
+        || wasOverdueAtTheGivenTime(record)
+        || mayHaveLostItsResult(record);
   }
 
   /**
