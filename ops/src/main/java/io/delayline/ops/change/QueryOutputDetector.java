@@ -52,7 +52,7 @@ record QueryOutputDetector(Predicate<String> isKnown) {
         refuse(line, "is a database client's own text");
       } else if (RULE.matcher(line.cell()).matches()
           && (i == 0 ? line.number() > 1 : isHeading(lines.get(i - 1), line))) {
-        refuse(line, "is a border of a database client's table");
+        refuse(line, "is the rule of a database client's table");
       }
     }
     List<Line> sample = lines.subList(0, Math.min(lines.size(), SAMPLE_LINES));
