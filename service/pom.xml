@@ -237,6 +237,20 @@
               </excludes>
             </configuration>
           </execution>
+          <execution>
+            <!-- Also compiles the in-memory table, io.delayline.testkit.table. The testkit depends on this module. -->
+            <id>default-testCompile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.build.testSourceDirectory}</root>
+                <root>${project.basedir}/../testkit/src/main/java</root>
+              </compileSourceRoots>
+              <testExcludes>
+                <exclude>io/delayline/testkit/*.java</exclude>
+                <exclude>io/delayline/local/image/**</exclude>
+              </testExcludes>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>

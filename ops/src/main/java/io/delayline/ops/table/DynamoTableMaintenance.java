@@ -27,7 +27,7 @@ public final class DynamoTableMaintenance implements TableMaintenance {
     this(new RawTable(clients, table, registry), Host.real(), BulkRetrier.SHARED);
   }
 
-  DynamoTableMaintenance(RawTable table, Host host, BulkRetrier retrier) {
+  public DynamoTableMaintenance(RawTable table, Host host, BulkRetrier retrier) {
     this.table = table;
     this.retrier = retrier;
     this.pacer = new ScanPacer(host);

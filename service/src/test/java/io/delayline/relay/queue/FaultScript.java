@@ -97,7 +97,8 @@ public final class FaultScript<C extends Enum<C>> {
     };
   }
 
-  private @Nullable CallFault begin(C call) {
+  /** Counts a call, runs its action, and returns its fault, if any. */
+  public @Nullable CallFault begin(C call) {
     calls.merge(call, 1, Integer::sum);
     callHook.getOrDefault(call, () -> {}).run();
     Deque<CallFault> scripted = faults.get(call);

@@ -2,6 +2,8 @@ package io.delayline.sim.combined;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.ItemKind;
+import io.delayline.adapter.aws.dynamodb.TableEditor;
 import io.delayline.sim.combined.CombinedSettings.Feature;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.SimEnvironment;
@@ -122,10 +124,9 @@ public final class CombinedRun {
             .plus(settings.replicaConfig().parking().ttlGrace())
             .minus(retention);
     Instant others = rows.plus(LONGER_TTL);
-    env.table().rows().deleteExpired(rows);
-    env.table().chunks().sweep(() -> others);
-    env.table().markers().expire(others);
-    env.table().idIndex().expire(rows);
+    TableEditor table = env.table().editor();
+    List.of(ItemKind.ROWS, ItemKind.INDEX).forEach(kind -> table.expire(kind, rows));
+    List.of(ItemKind.CHUNKS, ItemKind.MARKERS).forEach(kind -> table.expire(kind, others));
     env.at(env.now() + 10, () -> expireItems(retention));
   }
 

@@ -48,7 +48,7 @@ final class BranchCounter {
     Path agent = Path.of(RT.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     String includes = packages.stream().map(name -> name + ".*").collect(Collectors.joining(":"));
     return List.of(
-        "-javaagent:" + agent + "=output=none,excludes=*.Fake*,includes=" + includes,
+        "-javaagent:" + agent + "=output=none,excludes=*.Fake*:*.TestTable*,includes=" + includes,
         "-D" + WorkerMain.SEND_PROBES + "=true");
   }
 

@@ -1,5 +1,6 @@
 package io.delayline.sim.explore;
 
+import io.delayline.adapter.aws.dynamodb.DynamoStores;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -25,6 +26,9 @@ record BranchReport(Path sources) {
    */
   private static final Set<String> NO_STAGES =
       Set.of("adapter", "app", "cli", "codec", "config", "headers", "model", "telemetry");
+
+  /** The only adapter that the simulation runs. */
+  private static final String TABLE_ADAPTER = DynamoStores.class.getPackageName();
 
   private static final int RARE_RUNS = 3;
   private static final int MAX_NAMED_FILES = 8;
@@ -59,7 +63,9 @@ record BranchReport(Path sources) {
           .filter(entry -> Files.isDirectory(entry) && !entry.equals(root))
           .map(directory ->
               sources.relativize(directory).toString().replace(File.separatorChar, '.'))
-          .filter(name -> Stream.of(name.split("\\.")).noneMatch(NO_STAGES::contains))
+          .filter(name ->
+              name.equals(TABLE_ADAPTER)
+                  || Stream.of(name.split("\\.")).noneMatch(NO_STAGES::contains))
           .toList();
     }
   }
@@ -89,6 +95,11 @@ record BranchReport(Path sources) {
     out.println();
     out.println("Catch blocks: " + summary(sites.stream().filter(Site::isCatch)));
     out.println("Branches: " + summary(sites.stream().filter(Site::isCondition)));
+    out.println(
+        "Branches of the DynamoDB adapters: "
+            + summary(
+                sites.stream()
+                    .filter(site -> site.isCondition() && site.file().startsWith("dynamodb/"))));
     out.println("Most lines with code that was never reached: " + leastReachedFiles(sites));
     out.println("The runs of each are in " + file);
   }

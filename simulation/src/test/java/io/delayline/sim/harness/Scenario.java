@@ -66,7 +66,7 @@ public final class Scenario {
     if (setup.shards() > 0) {
       env.table().checkpoints().createFrontier(new Frontier(second, setup.shards()));
     }
-    env.table().rows().pageRows(setup.pageRows());
+    env.table().pageRows(setup.pageRows());
     for (int i = 0; i < setup.skews().size(); i++) {
       String name = String.valueOf((char) ('a' + i));
       env.fleet().add(name, setup.scale().config(setup.variables()), setup.skews().get(i));
@@ -126,9 +126,9 @@ public final class Scenario {
   public void skipFirstPromotion() {
     long second = EventScheduler.START.getEpochSecond() + (long) setup.scale().shortDelayMax();
     for (int shard = 0; shard < setup.shards(); shard++) {
-      env.table().checkpoints().put(shard, Cursor.at(second));
+      env.table().editor().put(shard, Cursor.at(second));
     }
-    env.table().checkpoints().put(new Frontier(second, setup.shards()));
+    env.table().editor().put(new Frontier(second, setup.shards()));
   }
 
   /** Raises the shard count as the operator's command does. */

@@ -44,11 +44,11 @@ import io.delayline.sim.harness.workload.SeriesWorkload;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -90,9 +90,9 @@ public final class SimEnvironment {
   private final SimFleet fleet;
   private final int partitions;
   private final Map<RecordOrigin, Integer> numbers = new HashMap<>();
-  private final Set<Safeguard> disabled = EnumSet.noneOf(Safeguard.class);
   private final Set<Integer> refused = new HashSet<>();
   private PermittedTargets permittedTargets = new PermittedTargets("");
+  private Optional<Safeguard> disabled = Optional.empty();
   private double redeliveryProbability;
   private boolean burstQueueHangs;
   private Consumer<DelayedMessage> occurrenceListener = _ -> {};
@@ -117,17 +117,21 @@ public final class SimEnvironment {
     this.burstPolls = new LongPollWaiters(scheduler);
     this.ticks = new FakeTickQueue(scheduler::instant);
     this.tickPolls = new LongPollWaiters(scheduler);
-    this.table = new SimDynamoTable(scheduler);
+    this.table = new SimDynamoTable(this);
     this.ledger = new SimLedger(scheduler, catalog, traced);
     this.fleet = new SimFleet(this);
   }
 
   void disable(Safeguard safeguard) {
-    disabled.add(safeguard);
+    disabled = Optional.of(safeguard);
+  }
+
+  public Optional<Safeguard> disabledSafeguard() {
+    return disabled;
   }
 
   public boolean isDisabled(Safeguard safeguard) {
-    return disabled.contains(safeguard);
+    return disabled.orElse(null) == safeguard;
   }
 
   /** True for one call in twenty if the durability safeguard is disabled. */

@@ -1,5 +1,7 @@
 package io.delayline.sim.harness;
 
+import io.delayline.adapter.aws.dynamodb.DynamoStores;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.app.ReplicaFixture;
 import io.delayline.config.Config;
 import io.delayline.feature.backlog.BacklogStore;
@@ -15,22 +17,16 @@ import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.sim.harness.engine.SimHost;
 import io.delayline.sim.harness.engine.SimProcess;
 import io.delayline.sim.harness.fake.RemoteCallSimulator;
-import io.delayline.sim.harness.fake.SimBacklogStore;
-import io.delayline.sim.harness.fake.SimChunkStore;
 import io.delayline.sim.harness.fake.SimDelayQueue;
-import io.delayline.sim.harness.fake.SimIdIndexStore;
-import io.delayline.sim.harness.fake.SimJournalStore;
+import io.delayline.sim.harness.fake.SimDynamoClient;
 import io.delayline.sim.harness.fake.SimKafkaProducer;
-import io.delayline.sim.harness.fake.SimMarkerStore;
 import io.delayline.sim.harness.fake.SimMessageSource;
 import io.delayline.sim.harness.fake.SimObjectStore;
-import io.delayline.sim.harness.fake.SimPurgeStore;
-import io.delayline.sim.harness.fake.SimQuery;
-import io.delayline.sim.harness.fake.SimTableClient;
 import io.delayline.sim.harness.fake.SimTickQueue;
 import io.delayline.sim.harness.fault.RemoteOperation;
 import io.delayline.sim.harness.oracle.CrashExposureTracker;
 import io.delayline.sim.harness.oracle.ObservedCounts;
+import io.delayline.sim.harness.oracle.ObservedPromotionStores;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.lang.reflect.InvocationHandler;
@@ -67,9 +63,12 @@ public final class SimReplica {
     SimKafkaProducer kafka =
         new SimKafkaProducer(calls, host, config.kafka().deliveryTimeout(), observed, inFlight);
     var reader = new FakeRecordReader(env.topics());
-    var queries = new SimQuery(calls, host);
     this.ticks = new SimTickQueue(calls);
-    SimTableClient table = new SimTableClient(queries, inFlight);
+    DynamoStores stores =
+        DynamoStores.of(new SimDynamoClient(calls), TestTable.NAME, host, registry);
+    var table =
+        new ObservedPromotionStores(
+            stores.parkedStore(), stores.checkpoints(), env, process, inFlight);
     var services =
         new ReplicaFixture.FixturePorts(
             source,
@@ -83,15 +82,15 @@ public final class SimReplica {
             kafka,
             kafka,
             table,
-            new SimChunkStore(queries),
+            env.table().withChunkSize(stores.chunkStore()),
             featurePort(env, ObjectStore.class, new SimObjectStore(calls)),
-            featurePort(env, MarkerStore.class, new SimMarkerStore(calls)),
-            featurePort(env, SeriesStore.class, new SimIdIndexStore(queries)),
+            featurePort(env, MarkerStore.class, stores.markerStore()),
+            featurePort(env, SeriesStore.class, stores.idIndex()),
             featurePort(env, EventSink.class, kafka::publishEvent),
             table,
-            featurePort(env, BacklogStore.class, new SimBacklogStore(queries)),
-            featurePort(env, PurgeStore.class, new SimPurgeStore(calls)),
-            featurePort(env, JournalStore.class, new SimJournalStore(env)),
+            featurePort(env, BacklogStore.class, stores.backlog()),
+            featurePort(env, PurgeStore.class, stores.purges()),
+            featurePort(env, JournalStore.class, stores.journal()),
             ticks,
             monitor,
             kafka::flush);

@@ -37,7 +37,7 @@ class SimulatorTest {
     SimEnvironment env = s.run(12).env();
     env.queue()
         .bodies()
-        .forEach(body -> env.catalog().messagesInBody(body).forEach(env.table().markers()::cancel));
+        .forEach(body -> env.catalog().messagesInBody(body).forEach(env.table().editor()::cancel));
 
     assertThat(s.run(35).violations()).singleElement().asString().startsWith("lost");
   }

@@ -1,6 +1,8 @@
 package io.delayline.sim.recovery;
 
 import io.delayline.adapter.aws.dynamodb.DynamoStores;
+import io.delayline.adapter.aws.dynamodb.ItemKind;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.feature.backlog.BacklogStore;
 import io.delayline.feature.journal.JournalStore;
 import io.delayline.feature.purge.PurgeStore;
@@ -27,13 +29,13 @@ import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.SimTimeScale;
-import io.delayline.sim.harness.fake.SimDynamoTable;
 import io.delayline.sim.harness.fault.CallFaultSchedule;
 import io.delayline.sim.harness.fault.RemoteOperation;
 import io.delayline.sim.harness.oracle.Guarantees;
 import io.delayline.sim.harness.oracle.SimLedger;
 import io.delayline.sim.harness.workload.IdIndexWorkload;
 import io.delayline.sim.harness.workload.SeriesWorkload;
+import io.delayline.testkit.table.TableItems;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -157,7 +159,8 @@ final class Incident {
     this.recoveredAt = damagedAt + 200;
     this.restartedAt = damagedAt + 260;
     this.table = new SimTableMaintenance(env.table(), scenario.random());
-    this.restored = new SimTableMaintenance(new SimDynamoTable(env.scheduler()), scenario.random());
+    this.restored =
+        new SimTableMaintenance(new TestTable(new TableItems("restored")), scenario.random());
   }
 
   Incident withCopy(Copy kind, double at) {
@@ -300,7 +303,7 @@ final class Incident {
         tableExists = damage == Damage.TABLE_EMPTIED;
       }
       case ITEMS_DELETED ->
-          Arrays.stream(SimTableMaintenance.ItemKind.values())
+          Arrays.stream(ItemKind.values())
               .filter(_ -> random.nextBoolean())
               .forEach(kind -> table.delete(kind, random.nextDouble()));
       case QUEUES_PURGED -> {
@@ -329,8 +332,7 @@ final class Incident {
 
     Optional<RecoveryTable> own = Optional.of(table()).filter(_ -> tableExists);
     Optional<RecoveryTable> other =
-        Optional.of(observed("copy", restored.open("restored")))
-            .filter(_ -> copy == Copy.UNDER_ANOTHER_NAME);
+        Optional.of(observed("copy", restored.open())).filter(_ -> copy == Copy.UNDER_ANOTHER_NAME);
     Instant damage = SimEnvironment.instant(punctualAt);
     var settings =
         new ReplicaSettings(
@@ -390,7 +392,7 @@ final class Incident {
   }
 
   RecoveryTable table() {
-    return observed("table", table.open("delayline"));
+    return observed("table", table.open());
   }
 
   private RecoveryTable observed(String name, RecoveryTable real) {

@@ -2,6 +2,7 @@ package io.delayline.sim.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.ItemKind;
 import io.delayline.ops.recovery.RecoveryPlan;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
@@ -53,7 +54,7 @@ abstract class IncidentTestBase {
     incident.whileRunning(recoveredAt).damagedUntil = at;
   }
 
-  void deleteAll(SimTableMaintenance.ItemKind kind) {
+  void deleteAll(ItemKind kind) {
     new SimTableMaintenance(s.env().table(), s.random()).delete(kind, 1);
   }
 
@@ -70,6 +71,6 @@ abstract class IncidentTestBase {
 
   /** Leaves the table as an earlier release would have. */
   void forgetJournal() {
-    incident.beforeRecovery = () -> s.env().table().journal().clear();
+    incident.beforeRecovery = () -> s.env().table().editor().deleteAll(ItemKind.JOURNAL);
   }
 }

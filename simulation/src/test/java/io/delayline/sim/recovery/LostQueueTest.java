@@ -3,6 +3,7 @@ package io.delayline.sim.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.delayline.adapter.aws.dynamodb.ItemKind;
 import io.delayline.ops.recovery.Recovery;
 import io.delayline.ops.recovery.RecoveryPlan;
 import io.delayline.relay.intake.SourcePartition;
@@ -218,9 +219,7 @@ class LostQueueTest extends IncidentTestBase {
     incident.whileRunning(DAMAGE + 10);
     produceEarly(30, DAMAGE + 100, DAMAGE + 700);
     incident.beforeRecovery =
-        () ->
-            new SimTableMaintenance(s.env().table(), s.random())
-                .delete(SimTableMaintenance.ItemKind.ROWS, 1);
+        () -> new SimTableMaintenance(s.env().table(), s.random()).delete(ItemKind.ROWS, 1);
 
     assertThat(incident.run().gaps())
         .anyMatch(limit -> limit.contains("counted 30 messages") && limit.contains("only 0"));

@@ -42,11 +42,11 @@ class RecoveryBurstTest extends IncidentTestBase {
   }
 
   private List<RowPartitionKey> keys() {
-    return s.env().table().rows().keys();
+    return s.env().table().contents().rowKeys();
   }
 
   private Stream<Bundle> bundles(RowPartitionKey key) {
-    return s.env().table().rows().rows(key).stream().map(row -> ((StoredRow) row).bundle());
+    return s.env().table().contents().rows(key).stream().map(row -> ((StoredRow) row).bundle());
   }
 
   private IntStream bytesPerKey() {

@@ -3,6 +3,7 @@ package io.delayline.sim.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.delayline.adapter.aws.dynamodb.ItemKind;
 import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.ops.recovery.Recovery;
 import io.delayline.ops.recovery.RecoveryPlan;
@@ -82,7 +83,7 @@ class RecoveryEvidenceTest extends IncidentTestBase {
   void restoresFromTheTopicWhatTheTableHasDeletedSinceThePlan() {
     purge(NEW_TABLE, 200, 210);
     TrackedRecord promoted = workload.messageWithoutId(10, 960);
-    incident.beforeMessages = () -> deleteAll(SimTableMaintenance.ItemKind.ROWS);
+    incident.beforeMessages = () -> deleteAll(ItemKind.ROWS);
 
     recoverAndCheck(1_000);
 

@@ -2,6 +2,7 @@ package io.delayline.sim.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.ItemKind;
 import io.delayline.model.SourceLog;
 import io.delayline.ops.recovery.RecoveryPlan;
 import io.delayline.sim.harness.SimEnvironment;
@@ -58,7 +59,7 @@ class RecoveryGapTest extends IncidentTestBase {
     prepare(NEW_TABLE, 50, Damage.QUEUES_PURGED);
     s.env().catalog().useLargeRecords(1, s.env().table());
     IntStream.range(0, 10).forEach(_ -> workload.message(10, 2_000));
-    s.at(50, () -> deleteAll(SimTableMaintenance.ItemKind.CHUNKS));
+    s.at(50, () -> deleteAll(ItemKind.CHUNKS));
     if (!isInTopic) {
       retainFrom(20);
     }
@@ -126,7 +127,7 @@ class RecoveryGapTest extends IncidentTestBase {
     prepare(NEW_TABLE, 100, Damage.QUEUES_PURGED);
     workload.cancelByDue(workload.message(10, 2_000), 20);
     incident.runUntilRecovery();
-    deleteAll(SimTableMaintenance.ItemKind.MARKERS);
+    deleteAll(ItemKind.MARKERS);
     var recovery = incident.plan();
     assertThat(recovery.plan().gaps()).isEmpty();
     incident.kafka.retainFrom(SimEnvironment.instant(60));
@@ -144,7 +145,7 @@ class RecoveryGapTest extends IncidentTestBase {
     IntStream.range(0, 40).forEach(_ -> workload.message(5, 1));
     s.failCalls(20, 150, RemoteOperation.COMMIT, CallFault.THROTTLE, 1);
     var uncommitted = IntStream.range(0, 10).mapToObj(_ -> workload.message(30, 2_000)).toList();
-    incident.beforeRecovery = () -> deleteAll(SimTableMaintenance.ItemKind.CHUNKS);
+    incident.beforeRecovery = () -> deleteAll(ItemKind.CHUNKS);
 
     assertThat(incident.run().gaps()).isEmpty();
     s.run(2_100);
@@ -162,7 +163,7 @@ class RecoveryGapTest extends IncidentTestBase {
         () -> {
           s.run(1_100);
           incident.kafka.retainFrom(SimEnvironment.instant(60));
-          deleteAll(SimTableMaintenance.ItemKind.CHUNKS);
+          deleteAll(ItemKind.CHUNKS);
         };
 
     assertThat(finalGaps()).isEmpty();

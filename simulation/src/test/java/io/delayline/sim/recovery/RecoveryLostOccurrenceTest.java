@@ -137,7 +137,7 @@ class RecoveryLostOccurrenceTest extends IncidentTestBase {
   void namesTheSeriesWhoseDefinitionIsNotStored() {
     prepareSeries(60, 300);
     incident.runUntilRecovery();
-    IndexEntry model = s.env().table().idIndex().items().getFirst().entry();
+    IndexEntry model = s.env().table().contents().entries().getFirst();
     for (int i = 0; i < 2_000; i++) {
       var entry =
           new IndexEntry(

@@ -2,16 +2,16 @@ package io.delayline.sim.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.ItemKind;
+import io.delayline.adapter.aws.dynamodb.TableCall;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.feature.requests.marker.CancelMarker;
-import io.delayline.feature.requests.marker.FakeMarkerStore;
-import io.delayline.feature.requests.marker.InMemoryMarkerStore;
 import io.delayline.feature.requests.marker.MarkerState;
 import io.delayline.relay.queue.FakeDelayQueue;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
 import io.delayline.sim.recovery.Incident.Copy;
 import io.delayline.sim.recovery.Incident.Damage;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -85,7 +85,7 @@ class RecoveryPackedCancelTest extends IncidentTestBase {
   }
 
   private List<CancelMarker> packedMarkers() {
-    return s.env().table().markers().packs().stream()
+    return s.env().table().contents().packs().stream()
         .flatMap(pack -> pack.effectiveMarkers().stream())
         .toList();
   }
@@ -111,7 +111,7 @@ class RecoveryPackedCancelTest extends IncidentTestBase {
     incident.run();
 
     assertThat(packedMarkers()).isEmpty();
-    assertThat(s.env().table().markers().items()).hasSize(10);
+    assertThat(s.env().table().contents().markers()).hasSize(10);
   }
 
   @Test
@@ -119,11 +119,7 @@ class RecoveryPackedCancelTest extends IncidentTestBase {
     prepare(PACKED, 100, Damage.TABLE_DELETED);
     cancelMessages(10);
     incident.beforeRecovery =
-        () ->
-            s.env()
-                .table()
-                .markers()
-                .fail(FakeMarkerStore.Call.PUT_PACKS, FakeDelayQueue.CallFault.THROTTLED);
+        () -> s.env().table().fail(TableCall.PUT_PACKS, FakeDelayQueue.CallFault.THROTTLED);
 
     incident.run();
 
@@ -138,10 +134,9 @@ class RecoveryPackedCancelTest extends IncidentTestBase {
     workload.cancelById(workload.replaceByDue(replaced, 20, 450), 30);
     incident.beforeRecovery =
         () -> {
-          FakeMarkerStore markers = s.env().table().markers();
-          InMemoryMarkerStore.Item later = markers.items().getLast();
-          markers.clear();
-          markers.putItem(later);
+          var later = s.env().table().contents().markers().lastEntry();
+          deleteAll(ItemKind.MARKERS);
+          s.env().table().editor().put(later.getKey(), later.getValue());
         };
 
     recoverAndCheck(500);
@@ -156,12 +151,12 @@ class RecoveryPackedCancelTest extends IncidentTestBase {
     incident.withCopy(damage == Damage.TABLE_DELETED ? Copy.UNDER_ANOTHER_NAME : Copy.NONE, 50);
     incident.kafka.deny(SimRecoveryKafka.EVENTS_TOPIC);
     TrackedRecord message = cancelMessages(1).getFirst();
-    FakeMarkerStore markers = s.env().table().markers();
+    TestTable table = s.env().table();
     s.at(
         40,
         () -> {
-          CancelMarker marker = markers.items().getFirst().marker();
-          markers.putItem(new InMemoryMarkerStore.Item(marker, MarkerState.TOO_LATE, Instant.MAX));
+          CancelMarker marker = table.contents().markers().firstEntry().getKey();
+          table.editor().put(marker, MarkerState.TOO_LATE);
         });
 
     incident.run();

@@ -3,6 +3,8 @@ package io.delayline.sim.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.delayline.adapter.aws.dynamodb.ItemKind;
+import io.delayline.adapter.aws.dynamodb.TableCall;
 import io.delayline.feature.backlog.BacklogMinute;
 import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.feature.purge.PurgeRule;
@@ -11,7 +13,6 @@ import io.delayline.ops.recovery.Recovery;
 import io.delayline.ops.recovery.RecoveryPlan;
 import io.delayline.ops.table.TableMaintenance;
 import io.delayline.relay.intake.SourcePartition;
-import io.delayline.relay.park.FakeParkedStore;
 import io.delayline.relay.queue.FakeDelayQueue;
 import io.delayline.runtime.MeterNames;
 import io.delayline.sim.harness.SimEnvironment;
@@ -349,8 +350,7 @@ class RecoveryScenarioTest extends IncidentTestBase {
     var faults =
         Collections.nCopies(8, FakeDelayQueue.CallFault.PARTLY_REFUSED)
             .toArray(FakeDelayQueue.CallFault[]::new);
-    incident.beforeRecovery =
-        () -> s.env().table().rows().fail(FakeParkedStore.ParkedStoreCall.PUT, faults);
+    incident.beforeRecovery = () -> s.env().table().fail(TableCall.PUT_ROWS, faults);
 
     assertThat(recoverAndCheck(1_200).messages()).isEqualTo(60);
   }
@@ -379,8 +379,9 @@ class RecoveryScenarioTest extends IncidentTestBase {
         () ->
             s.env()
                 .table()
-                .purges()
-                .set(List.of(new PurgeRule("new", "t0", now, now, now, now.plusSeconds(9_000)))));
+                .setPurges(
+                    List.of(new PurgeRule("new", "t0", now, now, now, now.plusSeconds(9_000))),
+                    List.of()));
 
     incident.runUntilRecovery();
     RecoveryPlan plan = incident.plan().plan();
@@ -461,7 +462,7 @@ class RecoveryScenarioTest extends IncidentTestBase {
     incident.beforeRecovery =
         () -> {
           incident.kafka.retainFrom(SimEnvironment.instant(90));
-          s.env().table().markers().clear();
+          deleteAll(ItemKind.MARKERS);
         };
 
     recoverAndCheck(2_100);

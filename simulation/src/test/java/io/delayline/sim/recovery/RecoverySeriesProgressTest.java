@@ -118,7 +118,7 @@ class RecoverySeriesProgressTest extends IncidentTestBase {
 
     incident.run();
 
-    assertThat(s.env().table().idIndex().items().getFirst().series().orElseThrow().lastClaimed())
+    assertThat(s.env().table().contents().series().getFirst().lastClaimed())
         .isEqualTo(SimEnvironment.instant(1_050));
   }
 

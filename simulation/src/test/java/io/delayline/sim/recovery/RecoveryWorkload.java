@@ -314,7 +314,8 @@ final class RecoveryWorkload {
     long total = 0;
     for (TrackedRecord record : env.ledger().entries()) {
       int duplicates = record.appends.size() - 1 - record.allowedDuplicates;
-      if (duplicates > perMessage + (hasBothCauses && record.wasPromotedAgain ? 1 : 0)) {
+      int byExpiry = hasBothCauses && !record.promotedAgainAt.isEmpty() ? 1 : 0;
+      if (duplicates > perMessage + byExpiry + (wasPromotedAgainFromBothRows(record) ? 1 : 0)) {
         violations.add("repeated too often: " + record + ", " + record.appends);
       }
       total += Math.max(0, duplicates);
@@ -323,6 +324,17 @@ final class RecoveryWorkload {
       violations.add("%d duplicates, but the plan allowed %d".formatted(total, bound));
     }
     return violations;
+  }
+
+  /** Replicas that run on after the loss of the checkpoint repeat a regrouped message twice. */
+  private boolean wasPromotedAgainFromBothRows(TrackedRecord record) {
+    return incident.damagesTable()
+        && record.wasInTheBucket
+        && record.promotedAgainAt.stream()
+                .map(SimEnvironment::seconds)
+                .filter(at -> incident.damagedAt <= at && at < incident.recoveredAt)
+                .count()
+            > 1;
   }
 
   private Optional<String> violation(

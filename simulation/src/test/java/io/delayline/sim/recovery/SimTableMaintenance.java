@@ -1,152 +1,86 @@
 package io.delayline.sim.recovery;
 
-import io.delayline.adapter.aws.dynamodb.DynamoStores;
+import io.delayline.adapter.aws.dynamodb.ItemKind;
+import io.delayline.adapter.aws.dynamodb.RawTable;
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
-import io.delayline.feature.journal.JournalEntry;
-import io.delayline.feature.purge.PurgeRules;
-import io.delayline.feature.requests.marker.MarkerPage;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.ops.recovery.RecoveryTable;
+import io.delayline.ops.table.BulkRetrier;
+import io.delayline.ops.table.DynamoTableMaintenance;
 import io.delayline.ops.table.TableMaintenance;
-import io.delayline.relay.park.ParkedRow;
-import io.delayline.relay.park.ParkedStore;
-import io.delayline.relay.park.RowKey;
-import io.delayline.sim.harness.fake.SimDynamoTable;
-import java.time.Duration;
+import io.delayline.runtime.FakeHost;
+import io.delayline.runtime.ManualClock;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
-/** Scans, copies and damages a simulated table. */
-record SimTableMaintenance(SimDynamoTable table, Random random) implements TableMaintenance {
+/** Opens a table for a recovery, and copies and damages it. */
+record SimTableMaintenance(TestTable table, Random random) implements TableMaintenance {
 
-  /** The kinds of item that can be lost. */
-  enum ItemKind {
-    ROWS,
-    CHUNKS,
-    MARKERS,
-    INDEX,
-    CHECKPOINT,
-    PURGES,
-    BACKLOG,
-    JOURNAL
+  RecoveryTable open() {
+    return new RecoveryTable(table.stores(), this);
   }
 
-  RecoveryTable open(String name) {
-    return new RecoveryTable(
-        new DynamoStores(
-            name,
-            table.rows(),
-            table.chunks(),
-            table.markers(),
-            table.idIndex(),
-            table.checkpoints(),
-            table.backlog(),
-            table.purges(),
-            table.journal(),
-            List.of()),
-        this);
+  private TableMaintenance real() {
+    var host = new FakeHost(new ManualClock(Instant.EPOCH));
+    var raw = new RawTable(table.client(), table.items().name(), new SimpleMeterRegistry());
+    return new DynamoTableMaintenance(raw, host, new BulkRetrier(host));
   }
 
-  /** One segment has all items, in any order. */
+  /**
+   * A recovery scans its segments on real threads. So that a seed replays, the last segment returns
+   * the items of all, in any order.
+   */
   @Override
   public void scan(int segment, Consumer<ScannedItem> visitor) {
     if (segment == SEGMENTS - 1) {
-      List<ScannedItem> items = new ArrayList<>(rows());
-      table.chunks().all().forEach(chunk -> items.add(new ScannedItem.Chunk(chunk)));
-      table
-          .markers()
-          .items()
-          .forEach(item -> items.add(new ScannedItem.Marker(item.marker(), item.state())));
-      var packs = new MarkerPage(Map.of(), table.markers().packs(), Optional.empty());
-      ScannedItem.Marker.forEachIn(packs, items::add);
-      table
-          .idIndex()
-          .items()
-          .forEach(item -> items.add(new ScannedItem.Entry(item.entry(), item.series())));
+      TableMaintenance real = real();
+      List<ScannedItem> items = new ArrayList<>();
+      IntStream.range(0, SEGMENTS).forEach(each -> real.scan(each, items::add));
       Collections.shuffle(items, random);
       items.forEach(visitor);
     }
   }
 
-  private List<ScannedItem.Row> rows() {
-    return table.rows().keys().stream()
-        .flatMap(key ->
-            table.rows().rows(key).stream()
-                .map(row ->
-                    new ScannedItem.Row(
-                        new RowKey(key, row.sortKey()), ((ParkedStore.StoredRow) row).bundle())))
-        .toList();
-  }
-
   @Override
   public void deleteCheckpoint() {
-    table.checkpoints().removeFrontier();
-    table.checkpoints().cursors().keySet().forEach(table.checkpoints()::remove);
+    real().deleteCheckpoint();
   }
 
   @Override
   public void deletePurgeRules() {
-    table.purges().put(PurgeRules.NONE);
+    real().deletePurgeRules();
   }
 
-  /** Deletes each item of a kind with the given probability. */
+  /**
+   * Deletes each item of a kind with the given probability. The checkpoint, the purge rules, the
+   * backlog counts and the journal go as a whole, and the watermark and the topic logs go with any
+   * markers.
+   */
   void delete(ItemKind kind, double probability) {
-    Predicate<Object> lost = _ -> random.nextDouble() < probability;
     switch (kind) {
-      case ROWS ->
-          rows().stream().filter(lost).forEach(row -> table.rows().delete(List.of(row.key())));
-      case CHUNKS ->
-          table.chunks().all().stream()
-              .filter(lost)
-              .forEach(chunk -> table.chunks().delete(chunk.key()));
-      case MARKERS -> {
-        var kept = table.markers().items().stream().filter(lost.negate()).toList();
-        var keptPacks = table.markers().packs().stream().filter(lost.negate()).toList();
-        table.markers().clear();
-        table.markers().putPacks(keptPacks, Duration.ZERO);
-        kept.forEach(table.markers()::putItem);
-      }
-      case INDEX -> {
-        var kept = table.idIndex().items().stream().filter(lost.negate()).toList();
-        table.idIndex().clear();
-        kept.forEach(table.idIndex()::putItem);
-      }
-      case CHECKPOINT -> deleteCheckpoint();
-      case PURGES -> deletePurgeRules();
-      case BACKLOG -> table.backlog().clear();
-      case JOURNAL -> table.journal().clear();
+      case ROWS, CHUNKS, MARKERS, INDEX ->
+          table.editor().delete(kind, _ -> random.nextDouble() < probability);
+      case PURGES, BACKLOG, JOURNAL -> table.editor().deleteAll(kind);
+      case CONTROL -> deleteCheckpoint();
+    }
+    if (kind == ItemKind.MARKERS) {
+      table.editor().delete(ItemKind.CONTROL, item -> item.key().sort().matches("cancels|log1#.*"));
     }
   }
 
   void deleteAll() {
-    Arrays.stream(ItemKind.values()).forEach(kind -> delete(kind, 1));
+    Arrays.stream(ItemKind.values()).forEach(table.editor()::deleteAll);
   }
 
   /** Stands in for point-in-time recovery. */
-  void copyTo(SimDynamoTable copy) {
-    for (ScannedItem.Row row : rows()) {
-      RowKey key = row.key();
-      Instant due = key.key().start();
-      copy.rows()
-          .put(List.of(new ParkedRow(key.key(), key.sortKey(), due, 1, row.bundle(), due, 0)));
-    }
-    table.chunks().all().forEach(copy.chunks()::putDirectly);
-    table.markers().items().forEach(copy.markers()::putItem);
-    copy.markers().putPacks(table.markers().packs(), Duration.ZERO);
-    table.idIndex().items().forEach(copy.idIndex()::putItem);
-    table.checkpoints().cursors().forEach(copy.checkpoints()::put);
-    table.checkpoints().frontier().ifPresent(copy.checkpoints()::put);
-    copy.purges().put(table.purges().read());
-    Stream.of(JournalEntry.Settings.class, JournalEntry.Lag.class)
-        .flatMap(kind -> table.journal().read(kind, Instant.EPOCH).stream())
-        .forEach(copy.journal()::put);
+  void copyTo(TestTable copy) {
+    table.items().select(_ -> true).forEach(copy.items()::put);
   }
 }

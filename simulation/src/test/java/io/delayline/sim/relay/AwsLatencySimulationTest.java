@@ -36,7 +36,7 @@ class AwsLatencySimulationTest {
     run(s, START + 4);
 
     assertThat(s.counterSum(MeterNames.OVERFLOW)).isZero();
-    assertThat(s.env().table().parked()).isEqualTo(15_000);
+    assertThat(s.env().table().writes().parkedRecords()).isEqualTo(15_000);
   }
 
   /** The backfill is written within two seconds; {@code -Dbackfill.records} changes its size. */
@@ -54,7 +54,7 @@ class AwsLatencySimulationTest {
     List<String> overflow = s.env().queue().bodies();
     int queued =
         overflow.stream().mapToInt(body -> s.env().catalog().recordsInBody(body).size()).sum();
-    assertThat(s.env().table().parked() + queued).isEqualTo(records);
+    assertThat(s.env().table().writes().parkedRecords() + queued).isEqualTo(records);
   }
 
   /** At 400 ms per call, overflow is still waiting for a sender when the record is due. */

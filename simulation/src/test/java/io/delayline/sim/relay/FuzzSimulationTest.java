@@ -14,7 +14,6 @@ import io.delayline.model.RowPartitionKey;
 import io.delayline.model.SourceRecord;
 import io.delayline.relay.headers.MalformedRecords;
 import io.delayline.relay.intake.SourcePartition;
-import io.delayline.relay.park.ParkedRow;
 import io.delayline.relay.park.ParkedStore;
 import io.delayline.relay.promote.TickQueue.OutgoingTick;
 import io.delayline.sim.harness.Scenario;
@@ -144,21 +143,7 @@ class FuzzSimulationTest {
       byte[] content = bundles.next(due);
       String sortKey = "row " + i;
       expect(env, content);
-      s.at(
-          5,
-          () -> {
-            if (content.length < 2) {
-              env.table()
-                  .rows()
-                  .insertMalformed(key, new ParkedStore.MalformedItem(sortKey, content, "short"));
-            } else {
-              Instant expires = due.plusSeconds(99_999);
-              Bundle bundle = new Bundle(content);
-              env.table()
-                  .rows()
-                  .put(List.of(new ParkedRow(key, sortKey, due, 1, bundle, expires, 1)));
-            }
-          });
+      s.at(5, () -> env.table().editor().putRow(key, sortKey, content));
     }
   }
 
@@ -214,9 +199,9 @@ class FuzzSimulationTest {
         violations.add("left in the queue: " + body);
       }
     }
-    for (RowPartitionKey key : env.table().rows().keys()) {
+    for (RowPartitionKey key : env.table().contents().rowKeys()) {
       boolean later = key.start().isAfter(now);
-      for (ParkedStore.StoredItem stored : env.table().rows().rows(key)) {
+      for (ParkedStore.StoredItem stored : env.table().contents().rows(key)) {
         if (later && stored instanceof ParkedStore.StoredRow row) {
           checkNotOverdue(env, messages(env, row.bundle().bytes()), now, violations);
         } else if (later) {

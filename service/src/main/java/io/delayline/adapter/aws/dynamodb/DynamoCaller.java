@@ -42,7 +42,7 @@ import software.amazon.awssdk.services.dynamodb.model.WriteRequest;
  * Makes calls to one DynamoDB table, records their metrics, and translates SDK failures into {@link
  * ServiceUnavailableException}.
  */
-record DynamoCaller(DynamoDbClient dynamo, String table, DynamoMetrics metrics) {
+record DynamoCaller(DynamoDbClient dynamo, String table, DynamoMetrics metrics, Host host) {
   /** Makes a call. A failed condition is rethrown unchanged. */
   <R> R call(AwsAction action, Supplier<R> call) {
     metrics.calls().called(action);
@@ -298,10 +298,10 @@ record DynamoCaller(DynamoDbClient dynamo, String table, DynamoMetrics metrics) 
    *
    * @param startKey the query's exclusive start key; empty for the first page
    */
-  static QueryResponse retryUnlessFirstPage(
+  QueryResponse retryUnlessFirstPage(
       Map<String, AttributeValue> startKey, Supplier<QueryResponse> page) {
     return startKey.isEmpty()
         ? page.get()
-        : new CallRetrier(Host.real(), CallRetrier.Policy.STANDARD).get(page);
+        : new CallRetrier(host, CallRetrier.Policy.STANDARD).get(page);
   }
 }

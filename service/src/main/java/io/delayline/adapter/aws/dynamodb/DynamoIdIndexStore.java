@@ -44,7 +44,7 @@ final class DynamoIdIndexStore implements SeriesStore {
     this.items = calls.bind(IdIndexItem.SCHEMA);
     this.definitions = calls.bind(DefinitionItem.SCHEMA);
     this.calls = calls;
-    this.partitions = new MultiPartitionReader(calls, System::nanoTime);
+    this.partitions = new MultiPartitionReader(calls, calls.host().nanos());
   }
 
   @Override
@@ -201,9 +201,9 @@ final class DynamoIdIndexStore implements SeriesStore {
   public List<IndexEntry> list(Optional<String> topic, Optional<IndexEntry> after, int limit) {
     return SeriesList.PARTITION_KEYS.stream()
         .flatMap(shard ->
-            CallRetrier.forCommand(
-                () -> read(listQuery(shard, topic, after), limit, IdIndexItem::toListed))
-                .stream())
+            new CallRetrier(calls.host(), CallRetrier.Policy.EXTENDED)
+                    .get(() -> read(listQuery(shard, topic, after), limit, IdIndexItem::toListed))
+                    .stream())
         .sorted(SeriesList.ORDER)
         .limit(limit)
         .toList();
@@ -362,7 +362,7 @@ final class DynamoIdIndexStore implements SeriesStore {
     Map<String, AttributeValue> after = Map.of();
     do {
       query.limit(limit - found.size());
-      QueryResponse page = DynamoCaller.retryUnlessFirstPage(after, () -> calls.page(QUERY, query));
+      QueryResponse page = calls.retryUnlessFirstPage(after, () -> calls.page(QUERY, query));
       page.items()
           .forEach(item ->
               mapper.apply(AbstractKeyedItem.read(IdIndexItem.SCHEMA, item)).ifPresent(found::add));

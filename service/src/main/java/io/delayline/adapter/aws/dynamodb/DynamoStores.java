@@ -25,6 +25,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
 /**
  * The stores that share the DynamoDB table: rows, payload chunks, cancel markers, the id index, the
@@ -64,9 +65,18 @@ public record DynamoStores(
     DynamoMetrics metrics = new DynamoMetrics(registry);
     List<String> warnings =
         TableValidator.validate(clients.client(), clients.region(), metrics, table);
-    var calls = new DynamoCaller(clients.client(), table, metrics);
+    return of(new DynamoCaller(clients.client(), table, metrics, Host.real()), warnings);
+  }
+
+  /** Creates the stores without calling the table. They take their time from the host. */
+  public static DynamoStores of(
+      DynamoDbClient client, String table, Host host, MeterRegistry registry) {
+    return of(new DynamoCaller(client, table, new DynamoMetrics(registry), host), List.of());
+  }
+
+  private static DynamoStores of(DynamoCaller calls, List<String> warnings) {
     return new DynamoStores(
-        table,
+        calls.table(),
         new DynamoParkedStore(calls),
         new DynamoChunkStore(calls),
         new DynamoMarkerStore(calls),

@@ -1,6 +1,7 @@
 package io.delayline.adapter.aws.dynamodb;
 
 import io.delayline.adapter.aws.AwsAction;
+import io.delayline.runtime.Host;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.function.Function;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
@@ -18,7 +19,7 @@ public final class RawTable {
   }
 
   public RawTable(DynamoDbClient client, String name, MeterRegistry registry) {
-    this.calls = new DynamoCaller(client, name, new DynamoMetrics(registry));
+    this.calls = new DynamoCaller(client, name, new DynamoMetrics(registry), Host.real());
   }
 
   public String name() {

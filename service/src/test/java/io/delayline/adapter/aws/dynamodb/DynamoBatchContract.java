@@ -6,6 +6,7 @@ import io.delayline.adapter.aws.BatchCallContract;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.model.SendOutcome;
 import io.delayline.relay.park.RowKey;
+import io.delayline.runtime.Host;
 import io.delayline.runtime.MeterNames;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -25,7 +26,8 @@ abstract class DynamoBatchContract extends BatchCallContract {
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
 
   final DynamoParkedStore store =
-      new DynamoParkedStore(new DynamoCaller(dynamo, "parked", new DynamoMetrics(registry)));
+      new DynamoParkedStore(
+          new DynamoCaller(dynamo, "parked", new DynamoMetrics(registry), Host.real()));
 
   abstract String sortKey(WriteRequest request);
 

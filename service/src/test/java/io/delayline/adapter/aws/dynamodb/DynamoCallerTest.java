@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.ThrottledException;
+import io.delayline.runtime.Host;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,7 +15,8 @@ class DynamoCallerTest {
   private final StubDynamo dynamo = new StubDynamo();
   private final DynamoCheckpointStore checkpoints =
       new DynamoCheckpointStore(
-          new DynamoCaller(dynamo, "parked", new DynamoMetrics(new SimpleMeterRegistry())));
+          new DynamoCaller(
+              dynamo, "parked", new DynamoMetrics(new SimpleMeterRegistry()), Host.real()));
 
   @ParameterizedTest
   @ValueSource(

@@ -7,6 +7,7 @@ import io.delayline.adapter.aws.AwsErrors;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.relay.checkpoint.Cursor;
 import io.delayline.relay.checkpoint.Frontier;
+import io.delayline.runtime.Host;
 import io.delayline.runtime.MeterNames;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
@@ -27,7 +28,8 @@ class DynamoCheckpointStoreTest {
   private final StubDynamo dynamo = new StubDynamo();
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private final DynamoCheckpointStore checkpoints =
-      new DynamoCheckpointStore(new DynamoCaller(dynamo, "parked", new DynamoMetrics(registry)));
+      new DynamoCheckpointStore(
+          new DynamoCaller(dynamo, "parked", new DynamoMetrics(registry), Host.real()));
 
   @Test
   void readsTheFrontierConsistently() {

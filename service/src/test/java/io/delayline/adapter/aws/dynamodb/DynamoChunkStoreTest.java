@@ -11,6 +11,7 @@ import io.delayline.relay.payload.ChunkStore.ChunkKey;
 import io.delayline.resilience.ResilientChunkStore;
 import io.delayline.resilience.ResourceCaller;
 import io.delayline.runtime.FakeHost;
+import io.delayline.runtime.Host;
 import io.delayline.runtime.ManualClock;
 import io.delayline.runtime.MeterNames;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -40,7 +41,8 @@ class DynamoChunkStoreTest {
   private final StubDynamo dynamo = new StubDynamo();
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private final DynamoChunkStore store =
-      new DynamoChunkStore(new DynamoCaller(dynamo, "parked", new DynamoMetrics(registry)));
+      new DynamoChunkStore(
+          new DynamoCaller(dynamo, "parked", new DynamoMetrics(registry), Host.real()));
 
   @Test
   void writesChunkWithOwnPartitionKeyAndTtl() {

@@ -17,6 +17,7 @@ import io.delayline.relay.park.ParkedStore.StoredRow;
 import io.delayline.resilience.ResilientParkedStore;
 import io.delayline.resilience.ResourceCaller;
 import io.delayline.runtime.FakeHost;
+import io.delayline.runtime.Host;
 import io.delayline.runtime.ManualClock;
 import io.delayline.runtime.MeterNames;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -49,7 +50,8 @@ class DynamoParkedStoreTest {
   private final StubDynamo dynamo = new StubDynamo();
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private final DynamoParkedStore store =
-      new DynamoParkedStore(new DynamoCaller(dynamo, "parked", new DynamoMetrics(registry)));
+      new DynamoParkedStore(
+          new DynamoCaller(dynamo, "parked", new DynamoMetrics(registry), Host.real()));
 
   @Test
   void rollsBackOnlyIfStampMatches() {

@@ -7,6 +7,7 @@ import io.delayline.relay.checkpoint.Cursor;
 import io.delayline.relay.checkpoint.Frontier;
 import io.delayline.relay.checkpoint.InvalidCheckpointException;
 import io.delayline.relay.checkpoint.StoredCursors;
+import io.delayline.runtime.Host;
 import io.delayline.runtime.MeterNames;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.HashMap;
@@ -42,7 +43,8 @@ class MalformedCheckpointItemTest {
   private final StubDynamo dynamo = new StubDynamo();
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private final DynamoCheckpointStore checkpoints =
-      new DynamoCheckpointStore(new DynamoCaller(dynamo, "parked", new DynamoMetrics(registry)));
+      new DynamoCheckpointStore(
+          new DynamoCaller(dynamo, "parked", new DynamoMetrics(registry), Host.real()));
 
   static Stream<Optional<AttributeValue>> invalidSeconds() {
     return INVALID_SECONDS.stream();

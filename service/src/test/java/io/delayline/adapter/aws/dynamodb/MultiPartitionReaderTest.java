@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.delayline.model.ThrottledException;
+import io.delayline.runtime.Host;
 import io.delayline.runtime.MeterNames;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
@@ -27,7 +28,8 @@ class MultiPartitionReaderTest {
   private long nanos;
   private final MultiPartitionReader reader =
       new MultiPartitionReader(
-          new DynamoCaller(dynamo, "my-table", new DynamoMetrics(registry)), () -> nanos);
+          new DynamoCaller(dynamo, "my-table", new DynamoMetrics(registry), Host.real()),
+          () -> nanos);
 
   private static ExecuteStatementResponse.Builder page(int items) {
     return ExecuteStatementResponse.builder().items(Collections.nCopies(items, ITEM));

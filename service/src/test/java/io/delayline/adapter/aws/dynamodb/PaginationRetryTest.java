@@ -11,6 +11,7 @@ import io.delayline.relay.payload.ChunkStore.ChunkKey;
 import io.delayline.resilience.ResilientMarkerStore;
 import io.delayline.resilience.ResourceCaller;
 import io.delayline.runtime.FakeHost;
+import io.delayline.runtime.Host;
 import io.delayline.runtime.ManualClock;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Instant;
@@ -39,7 +40,7 @@ class PaginationRetryTest {
 
   @Test
   void markerQueryResumesAtTheThrottledPage() {
-    var store = new DynamoMarkerStore(new DynamoCaller(dynamo, "parked", metrics));
+    var store = new DynamoMarkerStore(new DynamoCaller(dynamo, "parked", metrics, Host.real()));
     var host = new FakeHost(new ManualClock(Instant.EPOCH));
     MarkerRange.all(new MarkerShard(1, 0))
         .readAll(new ResilientMarkerStore(store, ResourceCaller.unmonitored(host)), _ -> {});
@@ -49,13 +50,14 @@ class PaginationRetryTest {
 
   @Test
   void backlogQueryResumesAtTheThrottledPage() {
-    new DynamoBacklogStore(new DynamoCaller(dynamo, "parked", metrics)).read(0, Long.MAX_VALUE);
+    new DynamoBacklogStore(new DynamoCaller(dynamo, "parked", metrics, Host.real()))
+        .read(0, Long.MAX_VALUE);
     assertThat(startKeys()).containsExactly(Map.of(), KEY, KEY);
   }
 
   @Test
   void indexQueryResumesAtTheThrottledPage() {
-    new DynamoIdIndexStore(new DynamoCaller(dynamo, "parked", metrics))
+    new DynamoIdIndexStore(new DynamoCaller(dynamo, "parked", metrics, Host.real()))
         .entriesOf(new IndexKey("orders", new ApplicationId("42")), 10);
     assertThat(startKeys()).containsExactly(Map.of(), KEY, KEY);
   }
@@ -63,7 +65,7 @@ class PaginationRetryTest {
   @Test
   void seriesListResumesAtTheThrottledShard() {
     dynamo.fail(StubDynamo.error(400, "ThrottlingException"));
-    new DynamoIdIndexStore(new DynamoCaller(dynamo, "parked", metrics))
+    new DynamoIdIndexStore(new DynamoCaller(dynamo, "parked", metrics, Host.real()))
         .list(Optional.empty(), Optional.empty(), 10);
     assertThat(dynamo.requests)
         .extracting(query -> ((QueryRequest) query).expressionAttributeValues().get(":pk"))
@@ -74,14 +76,15 @@ class PaginationRetryTest {
 
   @Test
   void cursorQueryResumesAtTheThrottledPage() {
-    new DynamoCheckpointStore(new DynamoCaller(dynamo, "parked", metrics)).cursorItems();
+    new DynamoCheckpointStore(new DynamoCaller(dynamo, "parked", metrics, Host.real()))
+        .cursorItems();
     assertThat(startKeys()).containsExactly(Map.of(), KEY, KEY);
   }
 
   /** A missing chunk means that its record was delivered. */
   @Test
   void chunkIsMissingOnlyAfterTheLastPage() {
-    var chunks = new DynamoChunkStore(new DynamoCaller(dynamo, "parked", metrics));
+    var chunks = new DynamoChunkStore(new DynamoCaller(dynamo, "parked", metrics, Host.real()));
     assertThat(chunks.read(new ChunkKey("id", 0))).isEmpty();
     assertThat(startKeys()).containsExactly(Map.of(), KEY, KEY);
   }

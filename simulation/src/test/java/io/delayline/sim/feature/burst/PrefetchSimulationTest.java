@@ -68,7 +68,7 @@ class PrefetchSimulationTest {
     Scenario s = largestBurst(shortDelayMax, due);
     s.failCalls(0, 60, RemoteOperation.PUT_ROWS, CallFault.THROTTLE, 1);
     s.run(60);
-    assertThat(s.env().table().parked()).isZero();
+    assertThat(s.env().table().writes().parkedRecords()).isZero();
 
     assertAllIsPrefetched(s, due);
   }

@@ -71,11 +71,11 @@ class JournalSimulationTest {
     s.stream(50, 4, 0.2, () -> s.between(1, 30));
     s.at(6, () -> s.env().table().checkpoints().raiseFrontier(instant(32).getEpochSecond()));
     s.produce(0, 6, 25); // a late write
-    assertThat(s.run(29).env().table().journal().all()).isEmpty();
+    assertThat(s.run(29).env().table().contents().journal()).isEmpty();
 
     run.assertNoViolations(s.run(60).violations());
     assertThat(s.counterSum(MeterNames.LANDED)).isPositive();
-    assertThat(s.env().table().journal().all())
+    assertThat(s.env().table().contents().journal())
         .singleElement()
         .matches(entry -> entry instanceof Settings settings && !settings.isNewTable());
   }

@@ -95,7 +95,7 @@ public class PurgeSimulationTest {
     run.assertNoViolations(scenario.run(70).violations());
     assertThat(scenario.counterSum(MeterNames.LARGE, "kind", "stored")).isEqualTo(10);
     assertThat(scenario.counterSum(MeterNames.LARGE, "kind", "loaded")).isZero();
-    assertThat(scenario.env().table().chunks().all()).isEmpty();
+    assertThat(scenario.env().table().contents().chunks()).isEmpty();
   }
 
   /** The first replica to start finds them overdue in Kafka, or due within the lead time. */

@@ -2,10 +2,11 @@ package io.delayline.sim.feature.requests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.ItemKind;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.feature.events.LifecycleEvent.EventType;
 import io.delayline.feature.requests.marker.CancelMarker;
-import io.delayline.feature.requests.marker.FakeMarkerStore;
 import io.delayline.feature.requests.marker.FixtureMarkers;
 import io.delayline.feature.requests.marker.MarkerPack;
 import io.delayline.feature.requests.marker.MarkerPlace;
@@ -17,13 +18,13 @@ import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.engine.Seeds;
 import io.delayline.sim.harness.engine.SimulationRunner;
-import io.delayline.sim.harness.fake.SimMarkerStore;
 import io.delayline.sim.harness.fault.CallPhase;
 import io.delayline.sim.harness.fault.RemoteOperation;
 import io.delayline.sim.harness.oracle.Guarantees;
 import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
 import io.delayline.sim.harness.workload.CancelGenerator;
 import io.delayline.sim.harness.workload.CancelIntent;
+import io.delayline.testkit.table.TableItem;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -77,7 +78,7 @@ class CancelLoadSimulationTest {
     Scenario s = scenario("packed", BURST_REPLICAS);
 
     assertThat(runBurst(s)).isLessThan(Guarantees.ON_TIME);
-    assertThat(s.env().table().markers().size()).isLessThan(BURST / 100);
+    assertThat(s.env().table().contents().markers().size()).isLessThan(BURST / 100);
     assertResultsWithinTwoSeconds(s);
   }
 
@@ -87,7 +88,7 @@ class CancelLoadSimulationTest {
     double lateness = runBurst(s);
 
     long bytes =
-        s.env().table().markers().all().keySet().stream().mapToLong(SimMarkerStore::bytes).sum();
+        s.env().table().contents().all(ItemKind.MARKERS).stream().mapToLong(TableItem::bytes).sum();
     double readSeconds = BURST_REPLICAS * bytes / 4_096.0 / (MarkerPlace.SHARDS * 3_000);
     System.out.printf("Reading %,d bytes of markers takes %.1f s.%n", bytes, readSeconds);
     assertThat(lateness).isLessThan(readSeconds);
@@ -156,7 +157,7 @@ class CancelLoadSimulationTest {
     }
     s.run(170);
     assertResultsWithinTwoSeconds(s);
-    gatherInOneWindow(s.env().table().markers());
+    gatherInOneWindow(s.env().table());
     s.run(WINDOW_START + TRAFFIC_SECONDS + 2);
 
     double cancels = requested.size();
@@ -168,7 +169,7 @@ class CancelLoadSimulationTest {
         writeUnits,
         s.env().table().throughput().reads().consumedUnits() / cancels,
         calls.get() / cancels);
-    assertThat(s.env().table().markers().packs())
+    assertThat(s.env().table().contents().packs())
         .allMatch(pack -> pack.sortKey().startsWith(MarkerPack.SORT_KEY_PREFIX));
     assertThat(writeUnits).isLessThanOrEqualTo(0.35);
     assertThat(calls.get() / cancels).isLessThanOrEqualTo(0.1);
@@ -187,21 +188,21 @@ class CancelLoadSimulationTest {
     return calls;
   }
 
-  private static void gatherInOneWindow(FakeMarkerStore store) {
-    List<MarkerPack> packs = store.packs();
+  private static void gatherInOneWindow(TestTable table) {
+    List<MarkerPack> packs = table.contents().packs();
     // The last window can get too few markers for a pack, and those go straight to their seconds.
     assertThat(packs)
         .filteredOn(pack -> !(pack.place() instanceof MarkerPlace.Window))
         .allMatch(pack -> pack.place() instanceof MarkerShard)
         .hasSizeLessThan(MarkerPack.MIN_MARKERS);
-    store.deletePacks(packs);
+    packs.forEach(pack -> table.markers().deletePacks(List.of(pack)));
     Instant start = SimEnvironment.instant(WINDOW_START);
     for (MarkerPack pack : packs) {
       List<CancelMarker> moved =
           pack.effectiveMarkers().stream()
               .map(marker -> FixtureMarkers.dueWithin(marker, start, TRAFFIC_SECONDS))
               .toList();
-      store.putPacks(FixtureMarkers.inWindow(moved), Duration.ZERO);
+      FixtureMarkers.inWindow(moved).forEach(table.markers()::appendPack);
     }
   }
 

@@ -1,8 +1,8 @@
 package io.delayline.sim.feature.requests;
 
+import io.delayline.adapter.aws.dynamodb.TableCall;
 import io.delayline.feature.events.LifecycleEvent.EventType;
 import io.delayline.feature.requests.cancel.MarkerLimits;
-import io.delayline.feature.requests.marker.FakeMarkerStore.Call;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.ScenarioRun;
@@ -44,7 +44,7 @@ public class CancelLogSimulationTest {
 
   private static List<String> violations(Scenario s) {
     List<String> violations = new ArrayList<>(s.run().violationsOfTheManual());
-    if (s.env().table().markers().calls(Call.DELETE_PACKS) == 0
+    if (s.env().table().calls(TableCall.DELETE_PACKS) == 0
         || s.env().cancelResults().count(EventType.CANCELLED) == 0) {
       violations.add("the log was not used");
     }

@@ -17,11 +17,11 @@ import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.engine.EventScheduler;
 import io.delayline.sim.harness.engine.Seeds;
 import io.delayline.sim.harness.engine.SimulationRunner;
-import io.delayline.sim.harness.fake.SimMarkerStore;
 import io.delayline.sim.harness.fault.CallFaultSchedule.CallFault;
 import io.delayline.sim.harness.fault.RemoteOperation;
 import io.delayline.sim.harness.oracle.Guarantees;
 import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
+import io.delayline.testkit.table.ItemKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -176,21 +176,22 @@ class CrowdedCancelSimulationTest {
     markers.stream()
         .collect(Collectors.groupingBy(placeOf))
         .forEach((place, group) ->
-            s.env()
-                .table()
-                .markers()
-                .putPacks(MarkerPack.copies(place, group), Duration.ofDays(1)));
+            MarkerPack.copies(place, group)
+                .forEach(
+                    pack -> s.env().table().markers().putPacks(List.of(pack), Duration.ofDays(1))));
   }
 
   /** Charges the write and the decision of each pack. */
   private void appendToLog(List<CancelMarker> markers) {
     for (MarkerPack pack : MarkerPack.forLog(markers, s.random(), MarkerPack.GROUP_MARKERS)) {
       s.env().table().markers().appendPack(pack.withState(MarkerState.CANCELLED));
+      var key = new ItemKey(pack.place().partitionKey(), pack.sortKey());
+      int bytes = s.env().table().items().get(key).orElseThrow().bytes();
       s.env()
           .table()
           .throughput()
           .writes()
-          .consume(pack.place().partitionKey(), 2 * SimMarkerStore.bytes(pack));
+          .consume(key.partition(), Math.ceilDiv(2 * bytes, 1_024));
     }
   }
 

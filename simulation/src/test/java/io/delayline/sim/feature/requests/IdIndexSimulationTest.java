@@ -3,9 +3,11 @@ package io.delayline.sim.feature.requests;
 import static io.delayline.sim.harness.workload.IdIndexWorkload.Placement.on;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.ItemKind;
+import io.delayline.adapter.aws.dynamodb.TableCall;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.feature.events.LifecycleEvent.EventType;
-import io.delayline.feature.requests.index.FakeIdIndexStore;
 import io.delayline.model.RejectReason;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioAssertions;
@@ -107,9 +109,12 @@ public class IdIndexSimulationTest {
           load.messageWithoutId(on(0, 5), 15);
           s.env().produce(5, 15, "t1");
           s.run(30);
-          FakeIdIndexStore index = s.env().table().idIndex();
-          assertThat(List.of(index.writes(), index.reads())).containsExactly(1, 1);
-          assertThat(index.expiries().values())
+          TestTable table = s.env().table();
+          assertThat(
+                  List.of(
+                      table.calls(TableCall.PUT_INDEX_ENTRY), table.calls(TableCall.READ_INDEX)))
+              .containsExactly(1, 1);
+          assertThat(table.contents().expiries(ItemKind.INDEX))
               .containsExactly(indexed.due.plus(Duration.ofDays(7)));
         });
   }
@@ -273,8 +278,8 @@ public class IdIndexSimulationTest {
           assertThat(delivered(s.run(40))).containsExactly(all.getLast());
           assertThat(resultCounts(s))
               .isEqualTo(Map.of(EventType.NOT_FOUND, 1L, EventType.MOVED, 299L));
-          assertThat(s.env().table().idIndex().entriesRead()).isLessThan(2 * all.size());
-          assertThat(s.env().table().idIndex().reads()).isLessThan(all.size() / 4);
+          assertThat(s.env().table().itemsRead(TableCall.READ_INDEX)).isLessThan(2 * all.size());
+          assertThat(s.env().table().calls(TableCall.READ_INDEX)).isLessThan(all.size() / 4);
         });
   }
 

@@ -4,6 +4,7 @@ import static io.delayline.sim.harness.workload.IdIndexWorkload.Placement.on;
 import static io.delayline.sim.harness.workload.SeriesWorkload.Timetable.every;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.ItemKind;
 import io.delayline.codec.SampleMessages;
 import io.delayline.feature.backlog.BacklogMinute;
 import io.delayline.feature.events.LifecycleEvent;
@@ -406,19 +407,19 @@ public class SeriesSimulationTest {
           Request stopped = s.env().series().define("stopped", "t0", on(0, 5), every(1_900, 10));
           s.env().series().stop("stopped", "t0", on(0, 15));
           s.run(950);
-          assertThat(s.env().table().parked()).isEqualTo(2);
+          assertThat(s.env().table().writes().parkedRecords()).isEqualTo(2);
           assertThat(s.env().table().backlog().read(0, Long.MAX_VALUE))
               .map(BacklogMinute::records)
               .containsExactly(2L);
 
-          s.env().table().idIndex().expire(Instant.MAX);
+          s.env().table().editor().expire(ItemKind.INDEX, Instant.MAX);
           s.run(1_920);
           assertThat(running.delivered()).containsExactly(10.0, 1_910.0);
           assertThat(stopped.delivered()).containsExactly(10.0);
-          assertThat(s.env().table().idIndex().allSeries())
+          assertThat(s.env().table().contents().series())
               .map(state -> state.definition().key().delayId())
               .containsExactly("running");
-          assertThat(s.env().table().idIndex().expiries()).isEmpty();
+          assertThat(s.env().table().contents().expiries(ItemKind.INDEX)).isEmpty();
         });
   }
 
@@ -475,7 +476,7 @@ public class SeriesSimulationTest {
           assertThat(series.delivered()).containsExactly(30.0);
 
           index.end(
-              index.allSeries().getFirst().definition(),
+              s.env().table().contents().series().getFirst().definition(),
               SimEnvironment.instant(30).plusMillis(1),
               SimEnvironment.instant(86_400));
           s.run(65);
@@ -503,7 +504,7 @@ public class SeriesSimulationTest {
                 return s.env().fleet().kill(process, 1);
               });
           s.run(1_915);
-          assertThat(s.env().table().parked()).isPositive();
+          assertThat(s.env().table().writes().parkedRecords()).isPositive();
           assertThat(eventProperty(s, "reason")).containsExactly("UNREADABLE");
         });
   }
@@ -567,12 +568,14 @@ public class SeriesSimulationTest {
         12,
         () ->
             index.claim(
-                index.allSeries().getFirst().definition(), SimEnvironment.instant(7_210), "other"));
+                s.env().table().contents().series().getFirst().definition(),
+                SimEnvironment.instant(7_210),
+                "other"));
 
     SimulationRunner.withoutLogs(() -> s.run(920));
 
     assertThat(reasons(series)).containsExactly(RejectReason.UNREADABLE);
-    assertThat(index.allSeries()).noneMatch(SeriesState::hasEnded);
+    assertThat(s.env().table().contents().series()).noneMatch(SeriesState::hasEnded);
   }
 
   @Test
@@ -694,7 +697,7 @@ public class SeriesSimulationTest {
           s.run(920);
           assertThat(reasons(series)).containsExactly(RejectReason.UNREADABLE);
           assertThat(eventProperty(s, "reason")).containsExactly("UNREADABLE");
-          assertThat(s.env().table().idIndex().allSeries())
+          assertThat(s.env().table().contents().series())
               .allMatch(SeriesState::hasEnded)
               .hasSize(1);
         });

@@ -4,12 +4,9 @@ import static io.delayline.sim.harness.workload.IdIndexWorkload.Placement.on;
 import static io.delayline.sim.harness.workload.SeriesWorkload.Timetable.every;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.feature.requests.index.FakeIdIndexStore;
+import io.delayline.adapter.aws.dynamodb.ItemKind;
 import io.delayline.feature.requests.index.IndexEntry;
-import io.delayline.feature.requests.series.InMemoryIdIndexStore.Item;
-import io.delayline.feature.requests.series.SeriesState;
-import io.delayline.relay.park.ParkedStore.StoredRow;
-import io.delayline.relay.park.RowKey;
+import io.delayline.feature.requests.series.SeriesStore;
 import io.delayline.runtime.MeterNames;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
@@ -84,12 +81,12 @@ class SeriesSweepSimulationTest {
     return s.counterSum(MeterNames.SERIES_CONTINUED);
   }
 
-  private FakeIdIndexStore index() {
+  private SeriesStore index() {
     return s.env().table().idIndex();
   }
 
   private IndexEntry entry() {
-    return index().allSeries().getFirst().definition();
+    return s.env().table().contents().series().getFirst().definition();
   }
 
   private List<Object> endReasons() {
@@ -116,25 +113,7 @@ class SeriesSweepSimulationTest {
 
   /** Gives the entries the form that 0.3.0 writes. */
   private void removeDefinitionsAt(double time) {
-    s.at(
-        time,
-        () ->
-            index()
-                .restore(
-                    index().items().stream()
-                        .map(item ->
-                            new Item(
-                                item.entry(),
-                                item.series()
-                                    .map(state ->
-                                        new SeriesState(
-                                            state.definition(),
-                                            state.claimed(),
-                                            state.startsAfter(),
-                                            state.endsAt())),
-                                item.token(),
-                                item.expiresAt()))
-                        .toList()));
+    s.at(time, s.env().table().editor()::removeDefinitions);
   }
 
   private void assertOneChain(double allowedLateness) {
@@ -171,13 +150,7 @@ class SeriesSweepSimulationTest {
   @Test
   void continuesASeriesWhoseRowWasDeleted() {
     Request series = define(every(3_600, 980));
-    var rows = s.env().table().rows();
-    s.at(
-        20,
-        () -> {
-          var key = rows.keys().getFirst();
-          rows.delete(List.of(new RowKey(key, ((StoredRow) rows.rows(key).getFirst()).sortKey())));
-        });
+    s.at(20, () -> s.env().table().editor().deleteAll(ItemKind.ROWS));
 
     s.run(980 + TARGET_SECONDS);
 
@@ -553,7 +526,7 @@ class SeriesSweepSimulationTest {
 
     s.run(500);
 
-    assertThat(index().allSeries())
+    assertThat(s.env().table().contents().series())
         .anyMatch(state -> state.continuation().continuedAt().isAfter(Instant.EPOCH));
     assertThat(again.delivered()).containsExactly(130.0, 430.0, 490.0);
   }

@@ -50,7 +50,7 @@ class SharedReadSimulationTest {
 
     SimulationRunner.withoutLogs(() -> s.run(7));
 
-    assertThat(s.env().table().parked()).isEqualTo(2_000);
+    assertThat(s.env().table().writes().parkedRecords()).isEqualTo(2_000);
     assertThat(reads).hasValueLessThan(writes.get() / 2);
   }
 

@@ -2,9 +2,9 @@ package io.delayline.sim.feature.tier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.TableContents;
 import io.delayline.model.RejectReason;
 import io.delayline.relay.park.AdaptiveRateLimiter;
-import io.delayline.relay.park.FakeParkedStore;
 import io.delayline.relay.park.ParkedStore;
 import io.delayline.runtime.MeterNames;
 import io.delayline.sim.harness.Safeguard;
@@ -219,7 +219,7 @@ class TierSimulationTest {
     s.stream(50, 5, 0, () -> 7_200);
     s.failCalls(0, 20, RemoteOperation.PUT_ROWS, CallFault.THROTTLE, 1);
 
-    assertThat(s.run(910).env().table().parked()).isEqualTo(50);
+    assertThat(s.run(910).env().table().writes().parkedRecords()).isEqualTo(50);
     assertThat(s.env().bucket().puts()).isOne();
     assertThat(s.env().bucket().reads()).isZero();
   }
@@ -230,7 +230,7 @@ class TierSimulationTest {
     s.env().behavior().withoutMissedDeletes();
     s.env().catalog().useRandomValues(1 << 20);
     s.stream(2, 5, 1, () -> 20);
-    assertThat(s.run(10).env().table().chunks().all())
+    assertThat(s.run(10).env().table().contents().chunks())
         .hasSize(2)
         .allMatch(chunk -> chunk.bytes().length < 200);
     assertThat(s.env().bucket().puts()).isEqualTo(2);
@@ -255,11 +255,11 @@ class TierSimulationTest {
     s.env().catalog().useRandomValues(1_000);
     s.stream(records, 5, 1.0 / 600, () -> s.between(minDelay, maxDelay));
 
-    FakeParkedStore table = s.run(seconds + 400).env().table().rows();
+    TableContents table = s.run(seconds + 400).env().table().contents();
 
     // An inline row is also deleted.
     double units =
-        table.keys().stream()
+        table.rowKeys().stream()
             .flatMap(key -> table.rows(key).stream())
             .map(row -> ((ParkedStore.StoredRow) row).bundle())
             .mapToInt(
@@ -289,10 +289,10 @@ class TierSimulationTest {
 
   private static long regroupedSlicesWith(int shards) {
     Scenario s = heavy(Seeds.exploredOr(11), TIERED.replicas(1).shards(shards));
-    FakeParkedStore table = s.run(60).env().table().rows();
+    TableContents table = s.run(60).env().table().contents();
 
     assertThat(records(s, "regrouped")).isGreaterThan(8_000);
-    return table.keys().stream()
+    return table.rowKeys().stream()
         .filter(key -> key.second() % 6 == 0)
         .mapToLong(key -> table.rows(key).size())
         .sum();

@@ -15,20 +15,16 @@ public final class PartitionThroughput {
 
   private static final int READ_UNITS_PER_SECOND = 3_000;
   private static final int WRITE_UNITS_PER_SECOND = 1_000;
-  private static final int READ_UNIT_BYTES = 4_096;
-  private static final int WRITE_UNIT_BYTES = 1_024;
 
   /** The capacity of each key for reads or for writes. A key saves up at most one second of it. */
   public final class Capacity {
     private final Map<String, Long> usedUntil = new HashMap<>();
     private final Map<String, Integer> throttled = new HashMap<>();
     private final int unitsPerSecond;
-    private final int unitBytes;
     private double consumed;
 
-    private Capacity(int unitsPerSecond, int unitBytes) {
+    private Capacity(int unitsPerSecond) {
       this.unitsPerSecond = unitsPerSecond;
-      this.unitBytes = unitBytes;
     }
 
     /** Whether the key has capacity left. Otherwise counts a throttled request. */
@@ -40,33 +36,12 @@ public final class PartitionThroughput {
       return admitted;
     }
 
-    /** Charges an admitted request, which costs at least one unit. */
-    public void consume(String key, long bytes) {
-      consumeUnits(key, units(bytes));
-    }
-
-    /** Like {@link #consume}, for an eventually consistent read. */
-    void consumeHalf(String key, long bytes) {
-      consumeUnits(key, units(bytes) / 2);
-    }
-
-    private double units(long bytes) {
-      return Math.max(1, Math.ceilDiv(bytes, unitBytes));
-    }
-
-    private void consumeUnits(String key, double units) {
+    /** Charges an admitted request. */
+    public void consume(String key, double units) {
       consumed += units;
       long oldest = scheduler.now() - SimEnvironment.nanos(1);
       long from = Math.max(oldest, usedUntil.getOrDefault(key, oldest));
       usedUntil.put(key, from + SimEnvironment.nanos(units / unitsPerSecond));
-    }
-
-    boolean tryConsume(String key, long bytes) {
-      boolean admitted = admits(key);
-      if (admitted) {
-        consume(key, bytes);
-      }
-      return admitted;
     }
 
     /** The units that all keys have been charged. */
@@ -80,8 +55,8 @@ public final class PartitionThroughput {
   }
 
   private final EventScheduler scheduler;
-  private final Capacity reads = new Capacity(READ_UNITS_PER_SECOND, READ_UNIT_BYTES);
-  private final Capacity writes = new Capacity(WRITE_UNITS_PER_SECOND, WRITE_UNIT_BYTES);
+  private final Capacity reads = new Capacity(READ_UNITS_PER_SECOND);
+  private final Capacity writes = new Capacity(WRITE_UNITS_PER_SECOND);
 
   PartitionThroughput(EventScheduler scheduler) {
     this.scheduler = scheduler;

@@ -2,8 +2,6 @@ package io.delayline.sim.harness.fake;
 
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
-import io.delayline.model.ThrottledException;
-import io.delayline.relay.park.ParkedStore;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.engine.EventScheduler;
@@ -24,13 +22,9 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,7 +80,7 @@ public final class RemoteCallSimulator {
     return process;
   }
 
-  private void failed(RemoteOperation operation) {
+  void failed(RemoteOperation operation) {
     failedAt.put(operation.service(), env.scheduler().now());
   }
 
@@ -140,6 +134,12 @@ public final class RemoteCallSimulator {
     return new SimCallResult<>(call.response, refused, false);
   }
 
+  void pause(long nanos) {
+    if (nanos > 0) {
+      waitUntil(env.scheduler().now() + nanos, () -> {});
+    }
+  }
+
   void awaitTimeout(RemoteOperation operation) {
     waitUntil(env.scheduler().now() + operation.timeout().toNanos(), () -> {});
     failed(operation);
@@ -181,109 +181,6 @@ public final class RemoteCallSimulator {
           operation + (reply.throttled() ? ": throttled" : ": timed out"));
     }
     return response;
-  }
-
-  /** Like {@link #call}, for a read of one small item, which its partition can throttle. */
-  <T> T read(RemoteOperation operation, String key, Supplier<T> effect) {
-    return read(operation, key, effect, _ -> 0);
-  }
-
-  /** Like {@link #call}, for a query that is charged for the size of its result. */
-  <T> T read(RemoteOperation operation, String key, Supplier<T> effect, ToLongFunction<T> bytes) {
-    long delay = operation == RemoteOperation.READ_INDEX ? env.backlogs().lookupDelay(key) : 0;
-    if (delay > 0) {
-      waitUntil(env.scheduler().now() + delay, () -> {});
-    }
-    PartitionThroughput.Capacity reads = env.table().throughput().reads();
-    return limited(
-        operation, reads, key, effect, found -> reads.consume(key, bytes.applyAsLong(found)));
-  }
-
-  /** Like {@link #read}, at the price of an eventually consistent read. */
-  <T> T readAtHalfPrice(
-      RemoteOperation operation, String key, Supplier<T> effect, ToLongFunction<T> bytes) {
-    PartitionThroughput.Capacity reads = env.table().throughput().reads();
-    return limited(
-        operation, reads, key, effect, found -> reads.consumeHalf(key, bytes.applyAsLong(found)));
-  }
-
-  /** Like {@link #call}, for a write of one small item, which its partition can throttle. */
-  <T> T write(RemoteOperation operation, String key, Supplier<T> effect) {
-    return write(operation, key, effect, () -> 0);
-  }
-
-  /**
-   * Like {@link #call}, for a put, an update or a delete. It is charged for the larger of the
-   * item's sizes before and after the write, even if its condition fails.
-   *
-   * @param storedBytes returns the current size of the item; 0 if there is none
-   */
-  <T> T write(RemoteOperation operation, String key, Supplier<T> effect, LongSupplier storedBytes) {
-    PartitionThroughput.Capacity writes = env.table().throughput().writes();
-    Supplier<T> charged =
-        () -> {
-          long before = storedBytes.getAsLong();
-          T result = effect.get();
-          writes.consume(key, Math.max(before, storedBytes.getAsLong()));
-          return result;
-        };
-    return limited(operation, writes, key, charged, _ -> {});
-  }
-
-  private <T> T limited(
-      RemoteOperation operation,
-      PartitionThroughput.Capacity capacity,
-      String key,
-      Supplier<T> effect,
-      Consumer<T> charge) {
-    Optional<T> response =
-        call(
-            operation,
-            () -> {
-              Optional<T> result =
-                  capacity.admits(key) ? Optional.of(effect.get()) : Optional.empty();
-              result.ifPresent(charge);
-              return result;
-            });
-    if (response.isEmpty()) {
-      failed(operation);
-      var cause = new ServiceUnavailableException("the partition of " + key + " is at its limit");
-      throw new ThrottledException(operation + ": throttled", cause);
-    }
-    return response.get();
-  }
-
-  /**
-   * Like {@link #batch}, for a BatchWriteItem of small items, which their partitions can throttle.
-   */
-  <T> List<SendOutcome> writeAll(
-      RemoteOperation operation, List<T> items, Function<T, String> key, Consumer<T> write) {
-    return writeAll(operation, items, key, write, _ -> 0);
-  }
-
-  /** Like {@link #batch}, for a BatchWriteItem that is charged for the size of each item. */
-  <T> List<SendOutcome> writeAll(
-      RemoteOperation operation,
-      List<T> items,
-      Function<T, String> key,
-      Consumer<T> write,
-      ToLongFunction<T> bytes) {
-    if (items.size() > ParkedStore.MAX_BATCH) {
-      throw new AssertionError("BatchWriteItem with " + items.size() + " items");
-    }
-    Function<T, SendOutcome> tryWrite =
-        item -> {
-          if (!env.table()
-              .throughput()
-              .writes()
-              .tryConsume(key.apply(item), bytes.applyAsLong(item))) {
-            failed(operation);
-            return SendOutcome.notApplied("left unprocessed");
-          }
-          write.accept(item);
-          return SendOutcome.ACKNOWLEDGED;
-        };
-    return batch(operation, items, taken -> taken.stream().map(tryWrite).toList());
   }
 
   /** Makes a batch call whose entries can fail individually. */

@@ -121,7 +121,7 @@ public final class SimTickQueue implements TickQueue {
   /**
    * Whether an outage has kept assignments so long that they can expire while a promoter has them.
    */
-  static boolean hasExpiringAssignments(SimEnvironment env) {
+  public static boolean hasExpiringAssignments(SimEnvironment env) {
     return env.now() > RETENTION
         && Stream.concat(env.disruptions().stream(), env.faults().outages())
             .anyMatch(outage -> outage.to() - outage.from() >= RETENTION);

@@ -166,15 +166,6 @@ public final class CallFaultSchedule {
         && window.operations().contains(operation);
   }
 
-  /** Whether the next call is certain to fail. Draws no random number. */
-  public boolean failsNextCall(RemoteOperation operation) {
-    return throttleNext.remove(operation)
-        || calls.stream()
-            .filter(window -> isOpen(window, operation) && window.p() >= 1)
-            .map(CallFaultWindow::mode)
-            .anyMatch(mode -> mode != CallFault.SLOW && mode != CallFault.SLOW_WITHIN_TIMEOUT);
-  }
-
   /** Sets the usual latency of SQS and DynamoDB calls, in place of each service's default. */
   public void awsLatency(int millis) {
     awsMillis = millis;

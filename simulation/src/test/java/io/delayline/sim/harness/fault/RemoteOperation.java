@@ -1,5 +1,6 @@
 package io.delayline.sim.harness.fault;
 
+import io.delayline.adapter.aws.dynamodb.TableCall;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -82,6 +83,21 @@ public enum RemoteOperation {
   RemoteOperation(RemoteService service, int timeoutSeconds) {
     this.service = service;
     this.timeout = Duration.ofSeconds(timeoutSeconds);
+  }
+
+  /** Returns the operation by which scenarios fail a request of a replica to the table. */
+  public static RemoteOperation of(TableCall call) {
+    return switch (call) {
+      case READ_CURSORS -> READ_CURSOR;
+      case PUT_PACKS, DELETE_PACKS, PUT_TOPIC_LOG -> PUT_MARKER;
+      case DECIDE_PACK -> DECIDE_MARKER;
+      case READ_DECISION, READ_LOG, READ_WINDOW, READ_TOPIC_LOGS -> READ_MARKERS;
+      case READ_SERIES -> READ_INDEX;
+      case READ_JOURNAL, WRITE_JOURNAL -> USE_JOURNAL;
+      case DELETE_CHECKPOINT, WRITE_PURGES, READ_TABLE ->
+          throw new AssertionError("only an operator makes the call " + call);
+      default -> valueOf(call.name());
+    };
   }
 
   public RemoteService service() {

@@ -1,10 +1,7 @@
 package io.delayline.sim.harness.fault;
 
-import io.delayline.relay.park.ParkedStore.RowPage;
-import io.delayline.relay.park.ParkedStore.StoredItem;
 import io.delayline.relay.queue.FakeDelayQueue.ReceiveOrder;
-import java.util.List;
-import java.util.Optional;
+import java.time.Duration;
 import java.util.OptionalInt;
 import java.util.Random;
 
@@ -20,8 +17,8 @@ public final class ServiceBehavior {
     EMPTY_AFTER_WAIT
   }
 
-  /** Sorts before the key of every row. */
-  private static final String LOWEST_SORT_KEY = " ";
+  /** DynamoDB's documentation gives no bound, but most reads are less than a second behind. */
+  public static final Duration MAX_STALENESS = Duration.ofSeconds(30);
 
   /** Bounds the work of a random receive from a long queue. */
   private static final int SHUFFLED_MESSAGES = 300;
@@ -95,24 +92,30 @@ public final class ServiceBehavior {
     return oneIn(1_000) && missedDeletes;
   }
 
-  /**
-   * Shortens a query page. Only a missing last evaluated key marks the end of a query: a page with
-   * that key can be short, empty, or hold the last row.
-   */
-  public RowPage page(RowPage full, Optional<String> after) {
-    List<StoredItem> rows = full.rows();
+  /** Like {@link #shortPage}, but far more often, and never with more rows than the limit. */
+  public OptionalInt shortRowPage(int rows, int limit) {
     if (oneIn(20)) {
-      return new RowPage(List.of(), Optional.of(after.orElse(LOWEST_SORT_KEY)));
+      return OptionalInt.of(0);
     }
-    if (rows.isEmpty() || !oneIn(3)) {
-      return full;
+    if (rows > 0 && oneIn(3)) {
+      return OptionalInt.of(1 + random.nextInt(Math.min(rows, limit)));
     }
-    List<StoredItem> first = rows.subList(0, 1 + random.nextInt(rows.size()));
-    return new RowPage(first, Optional.of(first.getLast().sortKey()));
+    return rows >= limit ? OptionalInt.of(limit) : OptionalInt.empty();
+  }
+
+  /** Like {@link #shortPage}, but more often. */
+  public OptionalInt shortMarkerPage(int items) {
+    return items > 0 && oneIn(8) ? OptionalInt.of(1 + random.nextInt(items)) : shortPage(items);
+  }
+
+  /** How far an eventually consistent read is behind the writes. */
+  public Duration staleness() {
+    return Duration.ofMillis(random.nextLong(oneIn(4) ? MAX_STALENESS.toMillis() : 1_000));
   }
 
   /**
-   * Decides whether a page of a {@code SimQuery} ends early, with a last evaluated key.
+   * Decides whether a page ends early. Only a missing last evaluated key marks the end of a query:
+   * a page with that key can be short, empty, or hold the last item.
    *
    * @return how many of the items the page then holds, from none to all
    */

@@ -71,7 +71,7 @@ public final class CancelResultChecker {
   public boolean isCancelled(SimLedger.TrackedRecord message) {
     MessageId id = new MessageId(message.id, message.due);
     return env.requests().mayCancel(message)
-        && env.table().markers().cancels(message.target, id, position(message));
+        && env.table().writes().cancels(message.target, id, position(message));
   }
 
   private static RecordPosition position(SimLedger.TrackedRecord record) {

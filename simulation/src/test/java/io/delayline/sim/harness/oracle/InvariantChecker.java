@@ -55,7 +55,7 @@ public final class InvariantChecker {
    * @param expectDeleted whether all must be deleted, because no fault could have orphaned any
    */
   public List<String> orphanedChunks(boolean expectDeleted) {
-    List<ChunkStore.Chunk> left = env.table().chunks().all();
+    List<ChunkStore.Chunk> left = env.table().contents().chunks();
     Instant latest = env.scheduler().instant().plus(MAX_CHUNK_RETENTION);
     long lasting = left.stream().filter(chunk -> chunk.expiresAt().isAfter(latest)).count();
     return lasting > 0 || (expectDeleted && !left.isEmpty())
@@ -117,7 +117,7 @@ public final class InvariantChecker {
   }
 
   public List<String> cursorRegressions() {
-    int count = env.table().cursorRegressions();
+    int count = env.table().writes().cursorRegressions();
     return count == 0 ? List.of() : List.of("a cursor went back " + count + " times");
   }
 

@@ -82,7 +82,7 @@ public final class PurgeOracle {
             .filter(purge -> !purge.undoneAt.isAfter(time))
             .map(purge -> ruleOf(purge).endedAt(purge.undoneAt))
             .toList();
-    env.table().purges().set(rulesAt(time), ended);
+    env.table().setPurges(rulesAt(time), ended);
   }
 
   /** Repeats the purges and undos that a damaged table has lost, with the present as their end. */
@@ -92,7 +92,7 @@ public final class PurgeOracle {
     PurgeRules stored = env.table().purges().read();
     Stream<PurgeRule> undone =
         stored.rules().stream().filter(rule -> !rules.contains(rule)).map(it -> it.endedAt(now));
-    env.table().purges().set(rules, Stream.concat(stored.ended().stream(), undone).toList());
+    env.table().setPurges(rules, Stream.concat(stored.ended().stream(), undone).toList());
   }
 
   /** The rules that were stored just before this time. */

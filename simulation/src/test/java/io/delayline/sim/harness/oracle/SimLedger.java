@@ -60,7 +60,7 @@ public final class SimLedger {
     public boolean altered;
     public boolean wasPolled;
     public boolean wasInTheBucket;
-    public boolean wasPromotedAgain;
+    public final List<Instant> promotedAgainAt = new ArrayList<>();
     public boolean cancelsById;
     public boolean hasId = true;
 
@@ -249,7 +249,7 @@ public final class SimLedger {
 
   /** Notes that a promoter has read the row of these records once more. */
   public void promotedAgain(Collection<Integer> records) {
-    records.forEach(number -> entries.get(number).wasPromotedAgain = true);
+    records.forEach(number -> entries.get(number).promotedAgainAt.add(scheduler.instant()));
   }
 
   /** Allows exactly one more delivery of each record, because SQS returned a deleted message. */

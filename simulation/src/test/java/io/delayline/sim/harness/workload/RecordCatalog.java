@@ -53,7 +53,7 @@ public final class RecordCatalog {
   /** Makes every n-th record too large for a bundle, by shrinking the chunk size. */
   public void useLargeRecords(int each, SimDynamoTable table) {
     largeInterval = each;
-    table.chunks().chunkBytes(chunkBytes);
+    table.chunkBytes(chunkBytes);
   }
 
   /**

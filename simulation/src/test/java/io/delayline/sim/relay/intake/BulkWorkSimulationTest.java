@@ -212,7 +212,7 @@ class BulkWorkSimulationTest {
     run(s, START + 9);
 
     assertThat(s.violations()).isEmpty();
-    assertThat(s.env().table().idIndex().writes()).isEqualTo(BULK);
+    assertThat(s.env().table().contents().entries().size()).isEqualTo(BULK);
     assertThat(s.env().cancelResults().resultsById())
         .extracting(LifecycleEvent::kind)
         .containsOnly(EventType.NOT_FOUND)

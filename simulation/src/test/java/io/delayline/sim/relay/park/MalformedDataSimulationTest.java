@@ -6,7 +6,6 @@ import io.delayline.model.Bundle;
 import io.delayline.model.RejectReason;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.relay.park.ParkedRow;
-import io.delayline.relay.park.ParkedStore.MalformedItem;
 import io.delayline.relay.promote.TickQueue.OutgoingTick;
 import io.delayline.runtime.MeterNames;
 import io.delayline.sim.harness.Scenario;
@@ -73,14 +72,7 @@ public class MalformedDataSimulationTest {
     for (int i = 0; i < 3; i++) {
       RowPartitionKey key = new RowPartitionKey(EventScheduler.START.getEpochSecond() + 50 + i, 0);
       String sortKey = "delay-0-0 #" + i;
-      s.at(
-          10,
-          () ->
-              s.env()
-                  .table()
-                  .rows()
-                  .insertMalformed(
-                      key, new MalformedItem(sortKey, "x".getBytes(UTF_8), "no bundle")));
+      s.at(10, () -> s.env().table().editor().putRow(key, sortKey, "x".getBytes(UTF_8)));
     }
     List<String> violations = s.run().violations();
     run.assertNoViolations(

@@ -2,6 +2,7 @@ package io.delayline.sim.relay.park;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.ItemKind;
 import io.delayline.runtime.MeterNames;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
@@ -139,7 +140,7 @@ public class ParkingSimulationTest {
 
   /** A page has at most 100 rows plus the result of one more query. */
   private static List<String> pagesRepeated(Scenario s, List<String> violations, int times) {
-    double again = s.counterSum(MeterNames.ROWS_PROMOTED) - s.env().table().written();
+    double again = s.counterSum(MeterNames.ROWS_PROMOTED) - s.env().table().writes().rows();
     List<String> all = new ArrayList<>(violations);
     if (again > times * 103) {
       all.add("promoted again: %.0f rows in %d interruptions".formatted(again, times));
@@ -175,7 +176,9 @@ public class ParkingSimulationTest {
     s.stream(80, 10, 5, () -> s.between(1_000, 25_000));
     s.at(600, () -> s.env().fleet().outage(22_500));
     for (int hour = 1; hour < 8; hour++) {
-      s.at(hour * 3_600, () -> s.env().table().rows().deleteExpired());
+      s.at(
+          hour * 3_600,
+          () -> s.env().table().editor().expire(ItemKind.ROWS, s.env().scheduler().instant()));
     }
     // At the usual latency, promotion needs a third of Guarantees.PROMOTION_PER_SECOND.
     double promotion = 22_500 * Guarantees.PROMOTION_PER_SECOND / 3;
@@ -216,18 +219,18 @@ public class ParkingSimulationTest {
     List<Integer> promotedBySecond = new ArrayList<>();
     for (int second = 0; second <= 80; second++) {
       s.run(second);
-      promotedBySecond.add(table.written() - table.unpromotedRows());
+      promotedBySecond.add(table.writes().rows() - table.unpromotedRows());
     }
-    assertThat(promotedBySecond.getLast()).isEqualTo(table.written()).isGreaterThan(200);
+    assertThat(promotedBySecond.getLast()).isEqualTo(table.writes().rows()).isGreaterThan(200);
 
     for (int second = 2; second <= 80; second++) {
       s.run(retention + second);
-      assertThat(table.written() - table.rows().size())
+      assertThat(table.writes().rows() - table.contents().all(ItemKind.ROWS).size())
           .as("rows deleted after %d s", retention + second)
           .isBetween(promotedBySecond.get(second - 2), promotedBySecond.get(second));
     }
-    assertThat(table.rows().size()).isZero();
-    assertThat(s.counterSum(MeterNames.ROWS_REMOVED)).isEqualTo(table.written());
+    assertThat(table.contents().all(ItemKind.ROWS).size()).isZero();
+    assertThat(s.counterSum(MeterNames.ROWS_REMOVED)).isEqualTo(table.writes().rows());
     run.assertNoViolations(s.violations());
   }
 
@@ -240,7 +243,7 @@ public class ParkingSimulationTest {
     s.failCalls(0, 1e6, RemoteOperation.DELETE_ROWS, CallFault.THROTTLE, 1);
     List<String> violations = new ArrayList<>(s.run().violations());
     assertThat(s.counterSum(MeterNames.ROWS_LEFT)).as("failed deletes").isPositive();
-    if (s.counterSum(MeterNames.RECORDS_PROMOTED) > s.env().table().parked()
+    if (s.counterSum(MeterNames.RECORDS_PROMOTED) > s.env().table().writes().parkedRecords()
         || s.duplicateCount() > 0) {
       violations.add("promoted twice");
     }

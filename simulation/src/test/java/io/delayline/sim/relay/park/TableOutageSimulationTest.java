@@ -49,7 +49,7 @@ class TableOutageSimulationTest {
     s.stream(100, 4, 0.005, () -> s.between(50, 60));
 
     assertOverflowedAndCommitted(s.run(15));
-    assertThat(s.env().table().written()).isPositive();
+    assertThat(s.env().table().writes().rows()).isPositive();
     assertThat(s.env().table().unpromotedRows()).isZero();
 
     run.assertNoViolations(s.run().violations());
@@ -68,7 +68,7 @@ class TableOutageSimulationTest {
     assertThat(s.counterSum(MeterNames.OVERFLOW)).isPositive();
     assertThat(s.counterSum(MeterNames.ROWS_WRITTEN))
         .isPositive()
-        .isEqualTo(s.env().table().written());
+        .isEqualTo(s.env().table().writes().rows());
   }
 
   /** One read for each second, one after the other, would take 45 s. */

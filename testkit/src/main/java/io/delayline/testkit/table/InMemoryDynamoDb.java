@@ -1,0 +1,141 @@
+package io.delayline.testkit.table;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import software.amazon.awssdk.core.SdkField;
+import software.amazon.awssdk.core.util.SdkAutoConstructList;
+import software.amazon.awssdk.core.util.SdkAutoConstructMap;
+import software.amazon.awssdk.services.dynamodb.model.AttributeDefinition;
+import software.amazon.awssdk.services.dynamodb.model.BatchWriteItemRequest;
+import software.amazon.awssdk.services.dynamodb.model.DeleteItemRequest;
+import software.amazon.awssdk.services.dynamodb.model.DescribeTableRequest;
+import software.amazon.awssdk.services.dynamodb.model.DescribeTableResponse;
+import software.amazon.awssdk.services.dynamodb.model.DescribeTimeToLiveRequest;
+import software.amazon.awssdk.services.dynamodb.model.DescribeTimeToLiveResponse;
+import software.amazon.awssdk.services.dynamodb.model.DynamoDbRequest;
+import software.amazon.awssdk.services.dynamodb.model.DynamoDbResponse;
+import software.amazon.awssdk.services.dynamodb.model.ExecuteStatementRequest;
+import software.amazon.awssdk.services.dynamodb.model.GetItemRequest;
+import software.amazon.awssdk.services.dynamodb.model.KeySchemaElement;
+import software.amazon.awssdk.services.dynamodb.model.KeyType;
+import software.amazon.awssdk.services.dynamodb.model.PutItemRequest;
+import software.amazon.awssdk.services.dynamodb.model.QueryRequest;
+import software.amazon.awssdk.services.dynamodb.model.ScalarAttributeType;
+import software.amazon.awssdk.services.dynamodb.model.ScanRequest;
+import software.amazon.awssdk.services.dynamodb.model.TableDescription;
+import software.amazon.awssdk.services.dynamodb.model.TableStatus;
+import software.amazon.awssdk.services.dynamodb.model.TimeToLiveStatus;
+import software.amazon.awssdk.services.dynamodb.model.UpdateItemRequest;
+import software.amazon.awssdk.services.dynamodb.model.WriteRequest;
+
+/**
+ * A DynamoDB client for one table in memory. Several clients can share the items, each with its own
+ * behavior. Thread-safe.
+ */
+public record InMemoryDynamoDb(TableItems items, TableBehavior behavior)
+    implements RequestExecutor {
+
+  /** The parameters that the table implements for every action that has them. */
+  private static final Set<String> PARAMETERS =
+      Set.of(
+          "ConditionExpression",
+          "ConsistentRead",
+          "ExclusiveStartKey",
+          "ExpressionAttributeNames",
+          "ExpressionAttributeValues",
+          "Item",
+          "Key",
+          "KeyConditionExpression",
+          "Limit",
+          "NextToken",
+          "Parameters",
+          "RequestItems",
+          "ReturnConsumedCapacity",
+          "ScanIndexForward",
+          "Segment",
+          "Statement",
+          "TableName",
+          "TotalSegments",
+          "UpdateExpression");
+
+  @Override
+  public DynamoDbResponse execute(DynamoDbRequest request) {
+    request.sdkFields().forEach(field -> check(request, field));
+    var reads = new TableReads(items, behavior);
+    var writes = new TableWrites(items, behavior);
+    synchronized (items) {
+      return switch (request) {
+        case GetItemRequest get -> reads.get(get);
+        case QueryRequest query -> reads.query(query);
+        case ScanRequest scan -> reads.scan(scan);
+        case ExecuteStatementRequest select -> reads.select(select);
+        case PutItemRequest put -> writes.put(put);
+        case UpdateItemRequest update -> writes.update(update);
+        case DeleteItemRequest delete -> writes.delete(delete);
+        case BatchWriteItemRequest batch -> writes.writeAll(entries(batch));
+        case DescribeTableRequest _ -> describeTable();
+        case DescribeTimeToLiveRequest _ -> describeTimeToLive();
+        default -> throw TableErrors.unsupported(request.getClass().getSimpleName());
+      };
+    }
+  }
+
+  private void check(DynamoDbRequest request, SdkField<?> field) {
+    Object value = field.getValueOrDefault(request);
+    if (value == null
+        || value instanceof SdkAutoConstructMap
+        || value instanceof SdkAutoConstructList) {
+      return;
+    }
+    String name = field.memberName();
+    if (!PARAMETERS.contains(name)
+        && !(name.equals("ReturnValues") && request instanceof UpdateItemRequest)) {
+      throw TableErrors.unsupported("the parameter " + name);
+    }
+    if (value instanceof Map<?, ?> map && map.isEmpty()) {
+      throw TableErrors.invalid(name + " must not be empty");
+    }
+    if (name.equals("TableName") && !value.equals(items.name())) {
+      throw TableErrors.missingTable(value.toString());
+    }
+  }
+
+  private List<WriteRequest> entries(BatchWriteItemRequest batch) {
+    List<WriteRequest> entries = batch.requestItems().get(items.name());
+    if (entries == null || batch.requestItems().size() > 1) {
+      throw TableErrors.missingTable(batch.requestItems().keySet().toString());
+    }
+    return entries;
+  }
+
+  private DescribeTableResponse describeTable() {
+    return DescribeTableResponse.builder()
+        .table(
+            TableDescription.builder()
+                .tableName(items.name())
+                .tableStatus(TableStatus.ACTIVE)
+                .keySchema(key(ItemKey.PARTITION, KeyType.HASH), key(ItemKey.SORT, KeyType.RANGE))
+                .attributeDefinitions(text(ItemKey.PARTITION), text(ItemKey.SORT))
+                .build())
+        .build();
+  }
+
+  private static KeySchemaElement key(String name, KeyType type) {
+    return KeySchemaElement.builder().attributeName(name).keyType(type).build();
+  }
+
+  private static AttributeDefinition text(String name) {
+    return AttributeDefinition.builder()
+        .attributeName(name)
+        .attributeType(ScalarAttributeType.S)
+        .build();
+  }
+
+  private static DescribeTimeToLiveResponse describeTimeToLive() {
+    return DescribeTimeToLiveResponse.builder()
+        .timeToLiveDescription(ttl ->
+            ttl.attributeName(TableItem.TTL_ATTRIBUTE).timeToLiveStatus(TimeToLiveStatus.ENABLED))
+        .build();
+  }
+}
