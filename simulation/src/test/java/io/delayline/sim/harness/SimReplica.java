@@ -65,7 +65,8 @@ public final class SimReplica {
     var reader = new FakeRecordReader(env.topics());
     this.ticks = new SimTickQueue(calls);
     DynamoStores stores =
-        DynamoStores.of(new SimDynamoClient(calls), TestTable.NAME, host, registry);
+        DynamoStores.of(
+            new SimDynamoClient(calls), TestTable.NAME, host, new SimpleMeterRegistry());
     var table =
         new ObservedPromotionStores(
             stores.parkedStore(), stores.checkpoints(), env, process, inFlight);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.delayline.adapter.aws.dynamodb.ItemKind;
+import io.delayline.model.SourceLog;
 import io.delayline.ops.recovery.Recovery;
 import io.delayline.ops.recovery.RecoveryPlan;
 import io.delayline.relay.intake.SourcePartition;
@@ -229,6 +230,8 @@ class LostQueueTest extends IncidentTestBase {
   @Test
   void restoresAMessageThatLagHadMadeOverdueBeforeAnOutage() {
     purge(NEW_TABLE, 750, 830);
+    // The replica then reads the topic logs when it starts, and not during the outage.
+    s.env().topics().reportLog(new SourceLog(SimEnvironment.DELAY_TOPIC, "log", false, true));
     var lagging = new SourcePartition(SimEnvironment.DELAY_TOPIC, 0);
     s.at(100, () -> s.env().topics().withhold(lagging));
     s.at(570, () -> s.env().topics().offer(lagging));

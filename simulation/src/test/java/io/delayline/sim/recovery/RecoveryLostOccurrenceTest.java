@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.model.ApplicationId;
+import io.delayline.model.MessageId;
 import io.delayline.ops.recovery.RecoveryPlan;
 import io.delayline.relay.queue.FakeDelayQueue;
 import io.delayline.sim.harness.oracle.Guarantees;
@@ -139,12 +140,13 @@ class RecoveryLostOccurrenceTest extends IncidentTestBase {
     incident.runUntilRecovery();
     IndexEntry model = s.env().table().contents().entries().getFirst();
     for (int i = 0; i < 2_000; i++) {
+      String id = "old" + i;
       var entry =
           new IndexEntry(
-              new IndexKey("t0", new ApplicationId("old" + i)),
+              new IndexKey("t0", new ApplicationId(id)),
               model.kind(),
               model.position(),
-              model.scheduled(),
+              model.scheduled().map(first -> new MessageId(id, first.due())),
               model.upTo(),
               model.schedule());
       s.env().table().idIndex().put(entry, Instant.MAX);

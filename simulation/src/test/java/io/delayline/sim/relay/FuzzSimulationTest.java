@@ -26,6 +26,7 @@ import io.delayline.sim.harness.oracle.InvariantChecker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -142,7 +143,11 @@ class FuzzSimulationTest {
       RowPartitionKey key = new RowPartitionKey(due.getEpochSecond(), random.nextInt(4));
       byte[] content = bundles.next(due);
       String sortKey = "row " + i;
-      expect(env, content);
+      // The dead letter of an item that is too short for a bundle has all its attributes.
+      String item =
+          "{\"bundle\":\"%s\",\"pk\":\"%s\",\"sk\":\"%s\"}"
+              .formatted(Base64.getEncoder().encodeToString(content), key, sortKey);
+      expect(env, content.length < 2 ? item.getBytes(UTF_8) : content);
       s.at(5, () -> env.table().editor().putRow(key, sortKey, content));
     }
   }

@@ -111,19 +111,20 @@ record TableReads(TableItems items, TableBehavior behavior) {
         Math.min(
             STATEMENT_PAGE_ITEMS, Objects.requireNonNullElse(request.limit(), Integer.MAX_VALUE));
     List<TableItem> rest = new ArrayList<>();
-    double units = 0;
     for (Iterator<String> each = keys.iterator(); each.hasNext() && rest.size() < limit; ) {
       String key = each.next();
       ItemKey after = start != null && start.partition().equals(key) ? start : null;
-      List<TableItem> found =
-          KeyRange.all(key).select(admit(key, request.consistentRead()), false, after).stream()
-              .limit(limit - rest.size())
-              .toList();
-      units += charge(key, found, request.consistentRead());
-      rest.addAll(found);
+      KeyRange.all(key).select(admit(key, request.consistentRead()), false, after).stream()
+          .limit(limit - rest.size())
+          .forEach(rest::add);
     }
     Page page = page(rest, limit, start == null ? KeyRange.all(keys.first()).origin(false) : start);
     ItemKey last = page.last();
+    double units = 0;
+    for (String key : last == null ? keys : keys.headSet(last.partition(), true)) {
+      var found = page.items().stream().filter(item -> item.key().partition().equals(key)).toList();
+      units += charge(key, found, request.consistentRead());
+    }
     return ExecuteStatementResponse.builder()
         .items(page.attributes())
         .nextToken(last == null ? null : last.partition() + TOKEN_SEPARATOR + last.sort())

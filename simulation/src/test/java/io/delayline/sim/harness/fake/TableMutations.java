@@ -110,6 +110,9 @@ record TableMutations(SimEnvironment env, RequestExecutor table) {
       update.conditionExpression("(" + request.conditionExpression() + ") AND #claimed < :due");
     } else if (disabled == CONDITIONAL_DECISION
         && RemoteOperation.of(call) == RemoteOperation.DECIDE_MARKER) {
+      if (env.table().items().get(ItemKey.of(request.key())).isEmpty()) {
+        return UpdateItemResponse.builder().build();
+      }
       update.conditionExpression(request.conditionExpression() + " OR attribute_exists(pk)");
     }
     return table.updateItem(update.expressionAttributeValues(values).build());
