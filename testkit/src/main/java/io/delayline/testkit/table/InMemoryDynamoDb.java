@@ -52,6 +52,7 @@ public record InMemoryDynamoDb(TableItems items, TableBehavior behavior)
           "Parameters",
           "RequestItems",
           "ReturnConsumedCapacity",
+          "ReturnValues",
           "ScanIndexForward",
           "Segment",
           "Statement",
@@ -89,8 +90,7 @@ public record InMemoryDynamoDb(TableItems items, TableBehavior behavior)
       return;
     }
     String name = field.memberName();
-    if (!PARAMETERS.contains(name)
-        && !(name.equals("ReturnValues") && request instanceof UpdateItemRequest)) {
+    if (!PARAMETERS.contains(name)) {
       throw TableErrors.unsupported("the parameter " + name);
     }
     if (value instanceof Map<?, ?> map && map.isEmpty()) {

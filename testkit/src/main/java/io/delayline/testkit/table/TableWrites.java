@@ -41,6 +41,7 @@ record TableWrites(TableItems items, TableBehavior behavior) {
   }
 
   PutItemResponse put(PutItemRequest request) {
+    checkReturnValues(request.returnValues(), ReturnValue.NONE);
     var reader =
         new ExpressionReader(
             request.expressionAttributeNames(), request.expressionAttributeValues());
@@ -50,18 +51,21 @@ record TableWrites(TableItems items, TableBehavior behavior) {
   }
 
   DeleteItemResponse delete(DeleteItemRequest request) {
+    checkReturnValues(request.returnValues(), ReturnValue.ALL_OLD);
     var reader =
         new ExpressionReader(
             request.expressionAttributeNames(), request.expressionAttributeValues());
     Write write = Write.delete(request.key());
     admit(write.key(), reader, request.conditionExpression());
-    return DeleteItemResponse.builder().consumedCapacity(TableReads.capacity(apply(write))).build();
+    var old = items.get(write.key()).map(TableItem::attributes).orElse(null);
+    return DeleteItemResponse.builder()
+        .consumedCapacity(TableReads.capacity(apply(write)))
+        .attributes(request.returnValues() == null ? null : old)
+        .build();
   }
 
   UpdateItemResponse update(UpdateItemRequest request) {
-    if (request.returnValues() != null && request.returnValues() != ReturnValue.ALL_NEW) {
-      throw TableErrors.unsupported("ReturnValues " + request.returnValues());
-    }
+    checkReturnValues(request.returnValues(), ReturnValue.ALL_NEW);
     var reader =
         new ExpressionReader(
             request.expressionAttributeNames(), request.expressionAttributeValues());
@@ -73,6 +77,12 @@ record TableWrites(TableItems items, TableBehavior behavior) {
         .consumedCapacity(TableReads.capacity(apply(Write.put(updated))))
         .attributes(request.returnValues() == null ? null : updated)
         .build();
+  }
+
+  private static void checkReturnValues(@Nullable ReturnValue requested, ReturnValue supported) {
+    if (requested != null && requested != supported) {
+      throw TableErrors.unsupported("ReturnValues " + requested);
+    }
   }
 
   /** One invalid entry fails the whole batch. A batch is throttled only if all entries are. */
