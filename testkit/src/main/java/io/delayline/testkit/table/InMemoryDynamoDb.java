@@ -6,26 +6,15 @@ import java.util.Set;
 import software.amazon.awssdk.core.SdkField;
 import software.amazon.awssdk.core.util.SdkAutoConstructList;
 import software.amazon.awssdk.core.util.SdkAutoConstructMap;
-import software.amazon.awssdk.services.dynamodb.model.AttributeDefinition;
 import software.amazon.awssdk.services.dynamodb.model.BatchWriteItemRequest;
 import software.amazon.awssdk.services.dynamodb.model.DeleteItemRequest;
-import software.amazon.awssdk.services.dynamodb.model.DescribeTableRequest;
-import software.amazon.awssdk.services.dynamodb.model.DescribeTableResponse;
-import software.amazon.awssdk.services.dynamodb.model.DescribeTimeToLiveRequest;
-import software.amazon.awssdk.services.dynamodb.model.DescribeTimeToLiveResponse;
 import software.amazon.awssdk.services.dynamodb.model.DynamoDbRequest;
 import software.amazon.awssdk.services.dynamodb.model.DynamoDbResponse;
 import software.amazon.awssdk.services.dynamodb.model.ExecuteStatementRequest;
 import software.amazon.awssdk.services.dynamodb.model.GetItemRequest;
-import software.amazon.awssdk.services.dynamodb.model.KeySchemaElement;
-import software.amazon.awssdk.services.dynamodb.model.KeyType;
 import software.amazon.awssdk.services.dynamodb.model.PutItemRequest;
 import software.amazon.awssdk.services.dynamodb.model.QueryRequest;
-import software.amazon.awssdk.services.dynamodb.model.ScalarAttributeType;
 import software.amazon.awssdk.services.dynamodb.model.ScanRequest;
-import software.amazon.awssdk.services.dynamodb.model.TableDescription;
-import software.amazon.awssdk.services.dynamodb.model.TableStatus;
-import software.amazon.awssdk.services.dynamodb.model.TimeToLiveStatus;
 import software.amazon.awssdk.services.dynamodb.model.UpdateItemRequest;
 import software.amazon.awssdk.services.dynamodb.model.WriteRequest;
 
@@ -75,8 +64,6 @@ public record InMemoryDynamoDb(TableItems items, TableBehavior behavior)
         case UpdateItemRequest update -> writes.update(update);
         case DeleteItemRequest delete -> writes.delete(delete);
         case BatchWriteItemRequest batch -> writes.writeAll(entries(batch));
-        case DescribeTableRequest _ -> describeTable();
-        case DescribeTimeToLiveRequest _ -> describeTimeToLive();
         default -> throw TableErrors.unsupported(request.getClass().getSimpleName());
       };
     }
@@ -107,35 +94,5 @@ public record InMemoryDynamoDb(TableItems items, TableBehavior behavior)
       throw TableErrors.missingTable(batch.requestItems().keySet().toString());
     }
     return entries;
-  }
-
-  private DescribeTableResponse describeTable() {
-    return DescribeTableResponse.builder()
-        .table(
-            TableDescription.builder()
-                .tableName(items.name())
-                .tableStatus(TableStatus.ACTIVE)
-                .keySchema(key(ItemKey.PARTITION, KeyType.HASH), key(ItemKey.SORT, KeyType.RANGE))
-                .attributeDefinitions(text(ItemKey.PARTITION), text(ItemKey.SORT))
-                .build())
-        .build();
-  }
-
-  private static KeySchemaElement key(String name, KeyType type) {
-    return KeySchemaElement.builder().attributeName(name).keyType(type).build();
-  }
-
-  private static AttributeDefinition text(String name) {
-    return AttributeDefinition.builder()
-        .attributeName(name)
-        .attributeType(ScalarAttributeType.S)
-        .build();
-  }
-
-  private static DescribeTimeToLiveResponse describeTimeToLive() {
-    return DescribeTimeToLiveResponse.builder()
-        .timeToLiveDescription(ttl ->
-            ttl.attributeName(TableItem.TTL_ATTRIBUTE).timeToLiveStatus(TimeToLiveStatus.ENABLED))
-        .build();
   }
 }

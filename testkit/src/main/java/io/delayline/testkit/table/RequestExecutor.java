@@ -5,10 +5,6 @@ import software.amazon.awssdk.services.dynamodb.model.BatchWriteItemRequest;
 import software.amazon.awssdk.services.dynamodb.model.BatchWriteItemResponse;
 import software.amazon.awssdk.services.dynamodb.model.DeleteItemRequest;
 import software.amazon.awssdk.services.dynamodb.model.DeleteItemResponse;
-import software.amazon.awssdk.services.dynamodb.model.DescribeTableRequest;
-import software.amazon.awssdk.services.dynamodb.model.DescribeTableResponse;
-import software.amazon.awssdk.services.dynamodb.model.DescribeTimeToLiveRequest;
-import software.amazon.awssdk.services.dynamodb.model.DescribeTimeToLiveResponse;
 import software.amazon.awssdk.services.dynamodb.model.DynamoDbRequest;
 import software.amazon.awssdk.services.dynamodb.model.DynamoDbResponse;
 import software.amazon.awssdk.services.dynamodb.model.ExecuteStatementRequest;
@@ -68,16 +64,6 @@ public interface RequestExecutor extends DynamoDbClient {
   @Override
   default ExecuteStatementResponse executeStatement(ExecuteStatementRequest request) {
     return (ExecuteStatementResponse) execute(request);
-  }
-
-  @Override
-  default DescribeTableResponse describeTable(DescribeTableRequest request) {
-    return (DescribeTableResponse) execute(request);
-  }
-
-  @Override
-  default DescribeTimeToLiveResponse describeTimeToLive(DescribeTimeToLiveRequest request) {
-    return (DescribeTimeToLiveResponse) execute(request);
   }
 
   @Override

@@ -12,7 +12,7 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
  * @param bytes the size by DynamoDB's rules for limits and billing
  */
 public record TableItem(ItemKey key, Map<String, AttributeValue> attributes, int bytes) {
-  static final String TTL_ATTRIBUTE = "expiresAt";
+  private static final String TTL_ATTRIBUTE = "expiresAt";
 
   private static final int MAX_BYTES = 400 * 1_024;
 
