@@ -6,6 +6,7 @@ import io.delayline.adapter.aws.dynamodb.DynamoStores;
 import io.delayline.feature.backlog.BacklogMinute;
 import io.delayline.feature.backlog.BacklogStore;
 import io.delayline.feature.backlog.BacklogStoreContract;
+import io.delayline.testkit.DynamoJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

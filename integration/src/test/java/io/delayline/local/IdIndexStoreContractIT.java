@@ -17,6 +17,7 @@ import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
 import io.delayline.order.DelayTopicLog;
 import io.delayline.runtime.Sleeper;
+import io.delayline.testkit.DynamoJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,6 +6,7 @@ import io.delayline.adapter.aws.dynamodb.DynamoStores;
 import io.delayline.feature.journal.JournalEntry;
 import io.delayline.feature.journal.JournalStore;
 import io.delayline.feature.journal.JournalStoreContract;
+import io.delayline.testkit.DynamoJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

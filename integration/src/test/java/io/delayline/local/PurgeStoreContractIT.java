@@ -8,6 +8,7 @@ import io.delayline.feature.purge.InvalidPurgeRulesException;
 import io.delayline.feature.purge.PurgeRules;
 import io.delayline.feature.purge.PurgeStore;
 import io.delayline.feature.purge.PurgeStoreContract;
+import io.delayline.testkit.DynamoJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

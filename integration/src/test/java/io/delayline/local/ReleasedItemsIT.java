@@ -51,6 +51,7 @@ import io.delayline.relay.park.ParkedStore;
 import io.delayline.relay.payload.ChunkStore.Chunk;
 import io.delayline.relay.payload.ChunkStore.ChunkKey;
 import io.delayline.runtime.Sleeper;
+import io.delayline.testkit.DynamoJson;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -6,6 +6,7 @@ import io.delayline.adapter.aws.dynamodb.DynamoStores;
 import io.delayline.feature.requests.marker.Lane;
 import io.delayline.feature.requests.marker.MarkerStore;
 import io.delayline.feature.requests.marker.Watermarks;
+import io.delayline.testkit.DynamoJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
