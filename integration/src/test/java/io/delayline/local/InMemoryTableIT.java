@@ -3,14 +3,16 @@ package io.delayline.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.delayline.adapter.aws.dynamodb.DynamoStores;
+import io.delayline.codec.SampleMessages;
+import io.delayline.feature.backlog.BacklogMinute;
+import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.marker.MarkerStore;
 import io.delayline.feature.requests.marker.MarkerStoreContract;
 import io.delayline.testkit.InMemoryTable;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,20 +23,15 @@ import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
-import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
-import software.amazon.awssdk.services.dynamodb.model.QueryRequest;
-import software.amazon.awssdk.services.dynamodb.model.WriteRequest;
 
-/** Runs the cancel marker contract, and the calls of the id index, against the benchmark table. */
+/** Runs the cancel marker contract, and the actions that it lacks, against the benchmark table. */
 @ResourceLock(value = Resources.SYSTEM_PROPERTIES, mode = ResourceAccessMode.READ)
 @Tag("contract")
 class InMemoryTableIT extends MarkerStoreContract {
-  private static final String TABLE = "table";
-
   @TempDir private static Path directory;
   private static DynamoTableFixture tables;
 
-  private MarkerStore store;
+  private DynamoStores stores;
 
   @BeforeAll
   static void start() {
@@ -49,55 +46,46 @@ class InMemoryTableIT extends MarkerStoreContract {
   @BeforeEach
   void freshTable() {
     tables.server.fault(new InMemoryTable(Duration.ZERO));
-    store = tables.create().markerStore();
+    stores = tables.create();
   }
 
   @Override
   protected MarkerStore store() {
-    return store;
+    return stores.markerStore();
   }
 
   @Test
-  void pagesThroughARangeInBothDirections() {
-    try (DynamoDbClient client = Tables.client(tables.server)) {
-      List<WriteRequest> puts =
-          Stream.of("c", "a", "e", "b", "d")
-              .map(sortKey -> WriteRequest.builder().putRequest(put -> put.item(key(sortKey))))
-              .map(WriteRequest.Builder::build)
-              .toList();
-      client.batchWriteItem(batch -> batch.requestItems(Map.of(TABLE, puts)));
-      QueryRequest.Builder range =
-          QueryRequest.builder()
-              .tableName(TABLE)
-              .limit(2)
-              .keyConditionExpression("#pk = :pk AND #sk BETWEEN :from AND :to")
-              .expressionAttributeNames(Map.of("#pk", "pk", "#sk", "sk"))
-              .expressionAttributeValues(
-                  Map.of(":pk", text("id"), ":from", text("b"), ":to", text("d")));
-      assertThat(client.queryPaginator(range.build()).items())
-          .containsExactly(key("b"), key("c"), key("d"));
-      assertThat(client.query(range.scanIndexForward(false).build()).items())
-          .containsExactly(key("d"), key("c"));
-    }
+  void servesTheBacklogCounts() {
+    var minute = BacklogMinute.of(SampleMessages.NOON, 100);
+    stores.backlog().add(List.of(minute));
+
+    assertThat(stores.backlog().read(minute.start(), minute.start() + 60)).containsExactly(minute);
   }
 
   @Test
-  void rejectsWhatItDoesNotImplement() {
+  void servesSeries() {
+    IndexEntry series =
+        InMemoryDynamoDbIT.definition(SampleMessages.message(1, SampleMessages.NOON, 1));
+    stores.idIndex().put(series, SampleMessages.NOON);
+
+    assertThat(stores.idIndex().claim(series, SampleMessages.NOON, "a")).isPresent();
+    assertThat(stores.idIndex().claim(series, SampleMessages.NOON, "b")).isEmpty();
+    assertThat(stores.idIndex().entriesOfAll(List.of(series.key()), 5)).containsExactly(series);
+  }
+
+  @Test
+  void namesWhatItDoesNotSupport() {
     try (DynamoDbClient client = Tables.client(tables.server)) {
-      assertThatThrownBy(() ->
-              client.updateItem(
-                  update -> update.tableName(TABLE).key(key("a")).updateExpression("REMOVE at")))
-          .hasMessageContaining("Not supported: REMOVE at");
-      assertThatThrownBy(() -> client.scan(scan -> scan.tableName(TABLE)))
-          .hasMessageContaining("Not supported: Scan");
+      assertInvalid(client::listTables, "ListTables");
+      assertInvalid(() -> client.scan(scan -> scan.indexName("index")), "IndexName");
+      String statement = "DELETE FROM \"table\"";
+      assertInvalid(() -> client.executeStatement(each -> each.statement(statement)), statement);
     }
   }
 
-  private static Map<String, AttributeValue> key(String sortKey) {
-    return Map.of("pk", text("id"), "sk", text(sortKey));
-  }
-
-  private static AttributeValue text(String value) {
-    return AttributeValue.fromS(value);
+  private static void assertInvalid(Runnable call, String name) {
+    assertThatThrownBy(call::run)
+        .hasMessageContaining(name)
+        .hasFieldOrPropertyWithValue("awsErrorDetails.errorCode", "ValidationException");
   }
 }

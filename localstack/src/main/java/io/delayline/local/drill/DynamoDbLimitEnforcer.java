@@ -15,7 +15,7 @@ import java.util.Set;
  * Rejects writes that exceed the limits in the DynamoDB API reference, which an emulator may
  * ignore. Collection attributes are not counted, because rows have none.
  */
-public final class DynamoDbLimitEnforcer implements Fault {
+final class DynamoDbLimitEnforcer implements Fault {
   /** An expected rejection: the relay then writes the batch's rows individually. */
   static final String DUPLICATE_KEY = "the same key twice in one call";
 
@@ -62,7 +62,7 @@ public final class DynamoDbLimitEnforcer implements Fault {
   }
 
   /** The item that a batch entry writes, or the key that it deletes. */
-  public static JsonNode item(JsonNode entry) {
+  static JsonNode item(JsonNode entry) {
     return entry.has("PutRequest") ? entry.at("/PutRequest/Item") : entry.at("/DeleteRequest/Key");
   }
 
@@ -81,7 +81,7 @@ public final class DynamoDbLimitEnforcer implements Fault {
   }
 
   /** The item's size, including attribute names. */
-  public static int bytes(JsonNode item) {
+  static int bytes(JsonNode item) {
     int bytes = 0;
     for (Map.Entry<String, JsonNode> attribute : item.properties()) {
       bytes += utf8(attribute.getKey()) + valueBytes(attribute.getValue());

@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
  * PartiQL. As the DynamoDB documentation allows, a page has at most ten items, and a full page has
  * a token even if no item remains.
  */
-public final class PartiQlSelect {
-  public static final String ACTION = "ExecuteStatement";
+final class PartiQlSelect {
+  static final String ACTION = "ExecuteStatement";
 
   private static final int PAGE_ITEMS = 10;
   private static final int BAD_REQUEST = 400;
@@ -26,11 +26,6 @@ public final class PartiQlSelect {
   private static final Pattern STATEMENT =
       Pattern.compile(
           "SELECT \\* FROM \"(.+)\" WHERE pk IN \\[\\?(, \\?){0,49}] ORDER BY pk DESC, sk DESC");
-
-  public interface Table {
-    /** Returns the body of the response, which may describe an error. */
-    ObjectNode query(ObjectNode request) throws InterruptedException;
-  }
 
   private PartiQlSelect() {}
 
@@ -41,14 +36,7 @@ public final class PartiQlSelect {
     }
     Map<String, String> headers = new HashMap<>(call.headers());
     headers.put(AwsProxy.TARGET_HEADER, "DynamoDB_20120810.Query");
-    var query = new Fault.Call("Query", headers, call.body());
-    return answer(
-        AwsBatchRequest.json(call.body()),
-        request ->
-            AwsBatchRequest.json(api.answer(query.with(AwsBatchRequest.bytes(request))).body()));
-  }
-
-  public static Reply answer(ObjectNode request, Table table) throws InterruptedException {
+    ObjectNode request = AwsBatchRequest.json(call.body());
     Matcher statement = STATEMENT.matcher(request.path("Statement").asText());
     if (!statement.matches()) {
       return AwsReplies.error(BAD_REQUEST, "ValidationException", "Not supported: this statement");
@@ -64,11 +52,13 @@ public final class PartiQlSelect {
     double units = 0;
     for (String key : (start.isEmpty() ? keys : keys.headSet(startKey, true)).reversed()) {
       ObjectNode query = query(request, statement.group(1), key).put("Limit", limit - items.size());
-      ObjectNode page =
-          table.query(key.equals(startKey) ? query.set("ExclusiveStartKey", start) : query);
+      if (key.equals(startKey)) {
+        query.set("ExclusiveStartKey", start);
+      }
+      Reply reply = api.answer(new Fault.Call("Query", headers, AwsBatchRequest.bytes(query)));
+      ObjectNode page = AwsBatchRequest.json(reply.body());
       if (!page.has("Items")) {
-        return new Reply(
-            BAD_REQUEST, AwsBatchRequest.EMPTY_RESPONSE.headers(), AwsBatchRequest.bytes(page));
+        return reply;
       }
       page.path("Items").forEach(items::add);
       units += page.path("ConsumedCapacity").path("CapacityUnits").asDouble();
