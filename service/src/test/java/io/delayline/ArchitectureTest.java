@@ -168,7 +168,7 @@ class ArchitectureTest {
   void mainReachesEveryClassThatIsNotShared() throws IOException {
     assertThat(unreachedFromMain())
         .containsExactlyInAnyOrder(
-            // The test relay's stores, which the fakes of this module's tests extend.
+            // The test relay's stores, which share their contract tests with the adapters.
             "feature/requests/series/InMemoryIdIndexStore",
             // These give ops access to the table, so that the item mappers stay package-private.
             "adapter/aws/dynamodb/RawItemParser",

@@ -2,9 +2,9 @@ package io.delayline.ops;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
-import io.delayline.feature.journal.FakeJournalStore;
 import io.delayline.feature.journal.JournalEntry;
 import io.delayline.model.Bundle;
 import io.delayline.model.DelayedMessage;
@@ -74,11 +74,13 @@ public final class OpsFixtures {
   /** What this client learns from a journal in which replicas have recorded these settings. */
   public static ReplicaRules recordedRules(
       DeploymentClient client, List<Map<String, String>> history) {
-    var journal = new FakeJournalStore();
+    var table = new TestTable();
     for (int i = 0; i < history.size(); i++) {
-      journal.put(new JournalEntry.Settings(Instant.ofEpochSecond(i), history.get(i), i == 0));
+      table
+          .journal()
+          .put(new JournalEntry.Settings(Instant.ofEpochSecond(i), history.get(i), i == 0));
     }
-    return ReplicaRules.from(journal, client, client.config().topics().delayTopics());
+    return ReplicaRules.from(table.journal(), client, client.config().topics().delayTopics());
   }
 
   public static RecordDecoder decoder() {

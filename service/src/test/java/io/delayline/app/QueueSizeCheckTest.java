@@ -3,8 +3,8 @@ package io.delayline.app;
 import static io.delayline.codec.SampleMessages.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.codec.SampleMessages;
-import io.delayline.feature.journal.FakeJournalStore;
 import io.delayline.feature.journal.JournalEntry.QueueSettings;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.series.InMemoryIdIndexStore;
@@ -16,11 +16,11 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class QueueSizeCheckTest {
-  private final FakeJournalStore journal = new FakeJournalStore();
+  private final TestTable table = new TestTable();
   private final SeriesStore series = new InMemoryIdIndexStore();
 
   private Optional<String> problem(int messageBytes) {
-    return new QueueSizeCheck("delay", messageBytes).problem(journal, series);
+    return new QueueSizeCheck("delay", messageBytes).problem(table.journal(), series);
   }
 
   @Test
@@ -44,8 +44,10 @@ class QueueSizeCheckTest {
             Map.of("delay-every", "1h")),
         NOON);
     series.putDefinition(large);
-    journal.put(new QueueSettings(NOON, "delay", Map.of("MaximumMessageSize", "1048576")));
-    journal.put(new QueueSettings(NOON.plusSeconds(1), "delay", Map.of("MaximumMessageSize", "x")));
+    table.journal().put(new QueueSettings(NOON, "delay", Map.of("MaximumMessageSize", "1048576")));
+    table
+        .journal()
+        .put(new QueueSettings(NOON.plusSeconds(1), "delay", Map.of("MaximumMessageSize", "x")));
 
     assertThat(problem(262_144).orElseThrow()).contains(large.id().delayId(), "at least 1048576");
     assertThat(problem(524_288)).isEmpty();

@@ -2,9 +2,10 @@ package io.delayline.resilience;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.TableCall;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
-import io.delayline.feature.requests.marker.FakeMarkerStore;
 import io.delayline.feature.requests.marker.InMemoryMarkerStore;
 import io.delayline.feature.requests.marker.MarkerPack;
 import io.delayline.feature.requests.marker.MarkerPlace;
@@ -50,14 +51,15 @@ class ResilientMarkerStoreTest {
   /** A late write of the first attempt would make a cancelled pack undecided again. */
   @Test
   void neverRepeatsTheWriteOfAPackThatCanStillArrive() {
-    var table = new FakeMarkerStore();
-    table.fail(FakeMarkerStore.Call.PUT_PACKS, CallFault.LOST_REQUEST);
+    var table = new TestTable();
+    table.fail(TableCall.PUT_PACKS, CallFault.LOST_REQUEST);
     var store =
         new ResilientMarkerStore(
-            table, ResourceCaller.unmonitored(new FakeHost(new ManualClock(Instant.EPOCH))));
+            table.markers(),
+            ResourceCaller.unmonitored(new FakeHost(new ManualClock(Instant.EPOCH))));
 
     var pack = new MarkerPack(new MarkerPlace.Log(0), "key", MarkerState.ASKED, new byte[1]);
     assertThat(store.appendPack(pack)).isInstanceOf(SendOutcome.Retriable.class);
-    assertThat(table.calls(FakeMarkerStore.Call.PUT_PACKS)).isOne();
+    assertThat(table.calls(TableCall.PUT_PACKS)).isOne();
   }
 }

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.feature.backlog.BacklogCounter;
 import io.delayline.feature.backlog.BacklogMinute;
 import io.delayline.feature.backlog.CancelForecast;
-import io.delayline.feature.backlog.FakeBacklogStore;
 import io.delayline.feature.backlog.ScalingForecast;
 import io.delayline.runtime.ManualClock;
 import io.delayline.runtime.ReplicaLifecycle;
@@ -41,12 +41,15 @@ class BacklogEndpointTest {
   @Test
   void reportsBucketsAndTheirAccuracy() throws Exception {
     ManualClock clock = new ManualClock(Instant.parse("2026-06-01T12:00:00Z"));
-    FakeBacklogStore store = new FakeBacklogStore();
-    store.add(
-        List.of(new BacklogMinute(clock.instant().getEpochSecond() + 1_800, 3, 9_000_000_000L)));
+    TestTable table = new TestTable();
+    table
+        .backlog()
+        .add(
+            List.of(
+                new BacklogMinute(clock.instant().getEpochSecond() + 1_800, 3, 9_000_000_000L)));
     BacklogCounter backlog =
         new BacklogCounter(
-                store,
+                table.backlog(),
                 true,
                 new ScalingForecast(
                     Optional.empty(), 10_000, CancelForecast.PACKED, clock, new ReplicaLifecycle()),

@@ -4,8 +4,8 @@ import static io.delayline.ops.OpsFixtures.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.feature.backlog.BacklogMinute;
-import io.delayline.feature.backlog.FakeBacklogStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class DueHistogramTest {
-  private final FakeBacklogStore counts = new FakeBacklogStore();
+  private final TestTable table = new TestTable();
 
   private static Instant at(int minute) {
     return NOON.plus(Duration.ofMinutes(minute));
@@ -25,10 +25,16 @@ class DueHistogramTest {
   void sumsTheMinutesOfEachBucketAndFindsItsPeak() {
     Map.of(9, 100, 10, 2, 14, 5, 20, 100)
         .forEach((minute, records) ->
-            counts.add(List.of(new BacklogMinute(at(minute).getEpochSecond(), records, 10))));
+            table
+                .backlog()
+                .add(List.of(new BacklogMinute(at(minute).getEpochSecond(), records, 10))));
     assertThat(
             DueHistogram.read(
-                    counts::read, at(10).plusSeconds(5), at(20), Duration.ofMinutes(5), NOON)
+                    table.backlog()::read,
+                    at(10).plusSeconds(5),
+                    at(20),
+                    Duration.ofMinutes(5),
+                    NOON)
                 .buckets())
         .containsExactly(
             new DueHistogram.DueBucket(at(10), 7, 20, 0, 5, at(14)),
@@ -37,13 +43,19 @@ class DueHistogramTest {
 
   @Test
   void omitsMinutesThatHavePassed() {
-    counts.add(
-        List.of(
-            new BacklogMinute(at(0).getEpochSecond(), 100, 10),
-            new BacklogMinute(at(1).getEpochSecond(), 2, 10)));
+    table
+        .backlog()
+        .add(
+            List.of(
+                new BacklogMinute(at(0).getEpochSecond(), 100, 10),
+                new BacklogMinute(at(1).getEpochSecond(), 2, 10)));
     assertThat(
             DueHistogram.read(
-                    counts::read, NOON, at(5), Duration.ofMinutes(5), at(1).plusSeconds(30))
+                    table.backlog()::read,
+                    NOON,
+                    at(5),
+                    Duration.ofMinutes(5),
+                    at(1).plusSeconds(30))
                 .buckets())
         .containsExactly(new DueHistogram.DueBucket(NOON, 2, 10, 0, 2, at(1)));
   }
@@ -52,6 +64,6 @@ class DueHistogramTest {
   @CsvSource({"10, PT0S", "10, PT90S", "0, PT1M", "1501, PT1M"})
   void rejectsInvalidRangesAndSteps(int minutes, Duration step) {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> DueHistogram.read(counts::read, NOON, at(minutes), step, NOON));
+        .isThrownBy(() -> DueHistogram.read(table.backlog()::read, NOON, at(minutes), step, NOON));
   }
 }

@@ -4,15 +4,14 @@ import static io.delayline.ops.OpsFixtures.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.delayline.adapter.aws.dynamodb.TableCall;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
 import io.delayline.feature.backlog.BacklogCounter;
 import io.delayline.feature.backlog.CancelForecast;
-import io.delayline.feature.backlog.FakeBacklogStore;
 import io.delayline.feature.backlog.ScalingForecast;
-import io.delayline.feature.purge.InvalidPurgeRulesException;
 import io.delayline.feature.purge.PurgeRule;
-import io.delayline.feature.requests.marker.FakeMarkerStore;
 import io.delayline.model.Bundle;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryTarget;
@@ -28,9 +27,7 @@ import io.delayline.ops.text.PendingText;
 import io.delayline.relay.checkpoint.CheckpointSnapshot;
 import io.delayline.relay.checkpoint.Cursor;
 import io.delayline.relay.checkpoint.Frontier;
-import io.delayline.relay.park.FakeParkedStore;
 import io.delayline.relay.park.ParkedRow;
-import io.delayline.relay.park.ParkedStore;
 import io.delayline.runtime.ManualClock;
 import io.delayline.runtime.ReplicaLifecycle;
 import java.time.Duration;
@@ -53,20 +50,19 @@ class PendingScanTest {
           NOON.plusSeconds(3_600), NOON.plus(Duration.ofDays(7)), "orders", false, false);
 
   private final ManualClock clock = new ManualClock(NOON);
-  private final FakeParkedStore store = new FakeParkedStore(clock);
-  private final FakeBacklogStore counts = new FakeBacklogStore();
+
   private final ArrivalFixture stores = new ArrivalFixture();
-  private final FakeMarkerStore markers = stores.markers;
+  private final TestTable table = stores.table;
   private final BacklogCounter counter =
       new BacklogCounter(
-          counts,
+          table.backlog(),
           true,
           new ScalingForecast(
               Optional.empty(), 10_000, CancelForecast.PACKED, clock, new ReplicaLifecycle()),
           clock,
           clock::nanos);
   private final List<String> listed = new ArrayList<>();
-  private final TierFixture tier = new TierFixture(store);
+  private final TierFixture tier = new TierFixture(table.rows());
   private Optional<SliceLocator> slices = Optional.empty();
 
   private static DelayedMessage message(String topic, String id, Instant due) {
@@ -77,16 +73,18 @@ class PendingScanTest {
   private void park(int shard, String sortKey, List<DelayedMessage> messages) {
     Instant due = messages.getFirst().due();
     Bundle bundle = new BundlePacker(new BundleCodec(), 61_440).pack(messages).getFirst().bundle();
-    store.put(
-        List.of(
-            new ParkedRow(
-                new RowPartitionKey(due.getEpochSecond(), shard),
-                sortKey,
-                due,
-                messages.size(),
-                bundle,
-                due,
-                1)));
+    table
+        .rows()
+        .put(
+            List.of(
+                new ParkedRow(
+                    new RowPartitionKey(due.getEpochSecond(), shard),
+                    sortKey,
+                    due,
+                    messages.size(),
+                    bundle,
+                    due,
+                    1)));
     messages.forEach(counter::accepted);
   }
 
@@ -98,16 +96,16 @@ class PendingScanTest {
             new Frontier(frontier, 2),
             Map.of(0, Cursor.at(frontier), 1, Cursor.at(frontier)),
             List.of());
-    var table =
+    var rows =
         new PendingScan.TableSources(
             tier.locator.rows(),
             slices,
-            counts,
+            table.backlog(),
             stores.query()::willArrive,
             stores.query().purges().note().stream().toList(),
             Optional.of(new PromotionProgress(snapshot, frontier, Duration.ofMinutes(1))));
     return new PendingScan(
-            table, filter, Optional.ofNullable(cursor).map(PendingCursor::parse), limit, NOON)
+            rows, filter, Optional.ofNullable(cursor).map(PendingCursor::parse), limit, NOON)
         .run(message -> listed.add(message.id()), _ -> proceed);
   }
 
@@ -115,7 +113,8 @@ class PendingScanTest {
   void omitsPurgedMessages() {
     Instant due = NOON.plusSeconds(1_000);
     park(0, "a", List.of(message("orders", "purged", due), message("emails", "kept", due)));
-    stores.purges.set(List.of(new PurgeRule("p", "orders", NOON, NOON, NOON, Instant.MAX)));
+    stores.table.setPurges(
+        List.of(new PurgeRule("p", "orders", NOON, NOON, NOON, due.plus(Duration.ofDays(1)))));
     page(new PendingFilter(due, due.plusSeconds(1), null, false, false), null, 10, true);
     assertThat(listed).containsExactly("kept");
   }
@@ -124,10 +123,12 @@ class PendingScanTest {
   void listsWithANoteIfThePurgeRulesAreUnreadable() {
     Instant due = NOON.plusSeconds(1_000);
     park(0, "a", List.of(message("orders", "kept", due)));
-    stores.purges.failReads(new InvalidPurgeRulesException("Upgrade it."));
+    stores.table.editor().setPurgeVersion(2);
     var filter = new PendingFilter(due, due.plusSeconds(1), null, false, false);
     assertThat(page(filter, null, 10, true).notes())
-        .containsExactly("Purges are not applied to this result. Upgrade it.");
+        .containsExactly(
+            "Purges are not applied to this result. The purge rules in the table 'delayline' have"
+                + " format version 2, but this Delayline reads version 1. Upgrade it.");
     assertThat(listed).containsExactly("kept");
   }
 
@@ -137,7 +138,7 @@ class PendingScanTest {
     counter.flushAndRefresh();
     assertThat(page(WEEK, null, 100, true).next()).isNull();
     assertThat(listed).containsExactly("reminder-7");
-    assertThat(store.calls(FakeParkedStore.ParkedStoreCall.READ)).isEqualTo(2);
+    assertThat(table.calls(TableCall.READ_ROWS)).isEqualTo(2);
   }
 
   @Test
@@ -185,7 +186,7 @@ class PendingScanTest {
   @Test
   void reportsUnreadableRowsAndTheDelayQueue() {
     var key = new RowPartitionKey(NOON.getEpochSecond() + 901, 0);
-    store.insertMalformed(key, new ParkedStore.MalformedItem("a", new byte[0], "No bundle."));
+    table.editor().putRow(key, "a", new byte[0]);
     assertThat(
             page(new PendingFilter(NOON, NOON.plusSeconds(910), null, false, false), null, 9, true)
                 .notes())
@@ -205,14 +206,14 @@ class PendingScanTest {
         String topic = random.nextBoolean() ? "orders" : "audit";
         messages.add(message(topic, row + "/" + i, LATER.plusSeconds(row / 6 * 25L)));
         if (random.nextInt(4) == 0) {
-          markers.cancel(messages.getLast());
+          table.editor().cancel(messages.getLast());
         } else if (topic.equals("orders")) {
           expected.add(row + "/" + i);
         }
       }
       park(row / 3 % 2, "row" + row % 3, messages);
     }
-    store.pageRows(2);
+    table.pageItems(2);
     var filter = new PendingFilter(LATER, LATER.plusSeconds(100), "orders", false, false);
     String cursor = null;
     do {

@@ -1,15 +1,11 @@
 package io.delayline.ops.client;
 
-import io.delayline.feature.journal.FakeJournalStore;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.feature.journal.JournalEntry;
-import io.delayline.feature.purge.FakePurgeStore;
-import io.delayline.feature.requests.index.FakeIdIndexStore;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
-import io.delayline.feature.requests.marker.FakeMarkerStore;
-import io.delayline.feature.requests.marker.InMemoryMarkerStore;
 import io.delayline.feature.requests.marker.MarkerState;
 import io.delayline.feature.requests.series.SeriesState;
 import io.delayline.model.DelayedMessage;
@@ -24,21 +20,19 @@ import java.util.Optional;
 
 /** The stores that decide whether a message arrives. */
 public final class ArrivalFixture {
-  public final FakeMarkerStore markers = new FakeMarkerStore();
-  public final FakeIdIndexStore index = new FakeIdIndexStore();
-  public final FakePurgeStore purges = new FakePurgeStore();
-  public final FakeJournalStore journal = new FakeJournalStore();
+  public final TestTable table = new TestTable();
 
   public ArrivalQuery query() {
     return query(Optional.empty());
   }
 
   public ArrivalQuery query(Optional<MarkerSnapshot> snapshot) {
-    return new ArrivalQuery(markers, snapshot, index, purges, this::settings);
+    return new ArrivalQuery(
+        table.markers(), snapshot, table.idIndex(), table.purges(), this::settings);
   }
 
   public SettingsHistory settings() {
-    return SettingsHistory.read(journal);
+    return SettingsHistory.read(table.journal());
   }
 
   /** Makes the message the first occurrence of a running series. */
@@ -51,15 +45,17 @@ public final class ArrivalFixture {
             new SourceRecord(source.origin(), source.timestamp(), null, null, headers),
             message.target(),
             message.id());
-    index.put(
-        new IndexEntry(
-            IndexKey.ofOccurrence(CancelKey.of(message)),
-            IndexEntry.EntryKind.REQUEST,
-            RecordPosition.of(source),
-            Optional.of(message.id()),
-            Optional.empty(),
-            Map.of("delay-every", "1h")),
-        SeriesState.OPEN);
+    table
+        .idIndex()
+        .put(
+            new IndexEntry(
+                IndexKey.ofOccurrence(CancelKey.of(message)),
+                IndexEntry.EntryKind.REQUEST,
+                RecordPosition.of(source),
+                Optional.of(message.id()),
+                Optional.empty(),
+                Map.of("delay-every", "1h")),
+            SeriesState.OPEN);
     return occurrence;
   }
 
@@ -68,11 +64,11 @@ public final class ArrivalFixture {
     var marker =
         CancelMarker.forSingleMessage(
             CancelKey.of(occurrence), RecordPosition.of(occurrence.source()));
-    markers.putItem(new InMemoryMarkerStore.Item(marker, state, occurrence.due()));
+    table.editor().put(marker, state);
   }
 
   /** Records that the replicas have started with this value of {@code DELAYLINE_CANCEL}. */
   public void restart(Instant at, String mode) {
-    journal.put(new JournalEntry.Settings(at, Map.of("DELAYLINE_CANCEL", mode), false));
+    table.journal().put(new JournalEntry.Settings(at, Map.of("DELAYLINE_CANCEL", mode), false));
   }
 }

@@ -42,7 +42,10 @@ class ArrivalQueryTest {
     boolean arrives = stores.query().willArrive(asked);
     var snapshot =
         new MarkerSnapshot(
-            stores.markers::read, stores.markers::readTopicLogs, Long.MAX_VALUE, Sleeper::real);
+            stores.table.markers()::read,
+            stores.table.markers()::readTopicLogs,
+            Long.MAX_VALUE,
+            Sleeper::real);
     assertThat(List.of(stores.query(), stores.query(Optional.of(snapshot))))
         .map(query -> !query.isCancelled(ArrivalQuery.identify(asked)))
         .containsOnly(arrives);
@@ -54,7 +57,7 @@ class ArrivalQueryTest {
   void followsTheReplicasLatestCancelMode(String mode, boolean arrives) {
     DelayedMessage occurrence = stores.define(writtenAt(NOON.minusSeconds(1)));
     stores.restart(NOON.minusSeconds(60), "on");
-    stores.markers.cancel(message);
+    stores.table.editor().cancel(message);
     stores.restart(NOON.plusSeconds(60), mode);
 
     assertThat(arrives(message)).isEqualTo(arrives);
@@ -63,7 +66,7 @@ class ArrivalQueryTest {
 
   @Test
   void honoursCancelsIfTheReplicasModeIsUnknown() {
-    stores.markers.cancel(message);
+    stores.table.editor().cancel(message);
     assertThat(arrives(message)).isFalse();
 
     stores.restart(NOON, "a-later-mode");
@@ -73,7 +76,7 @@ class ArrivalQueryTest {
   @Test
   void aLaterModeAppliesOnlyToAMessageThatStillWaits() {
     stores.restart(NOON, "on");
-    stores.markers.cancel(message);
+    stores.table.editor().cancel(message);
     stores.restart(DUE.plusSeconds(60), "off");
 
     assertThat(stores.query().willArrive(message)).isTrue();
@@ -88,7 +91,7 @@ class ArrivalQueryTest {
     stores.markDefinition(redefined, state);
     assertThat(arrives(redefined)).isTrue();
 
-    stores.markers.cancel(message);
+    stores.table.editor().cancel(message);
     assertThat(arrives(redefined)).isFalse();
     assertThat(
             stores
@@ -103,7 +106,7 @@ class ArrivalQueryTest {
   @Test
   void omitsTheCopyOfAnOccurrenceThatThePreviousDefinitionHasClaimed() {
     DelayedMessage occurrence = stores.define(message);
-    stores.index.startAfter(SeriesStore.entryOf(occurrence), DUE);
+    stores.table.idIndex().startAfter(SeriesStore.entryOf(occurrence), DUE);
 
     assertThat(stores.query().willArrive(occurrence)).isFalse();
   }
@@ -111,10 +114,14 @@ class ArrivalQueryTest {
   @Test
   void omitsAnOverdueOccurrenceOnceALaterOneIsClaimed() {
     DelayedMessage occurrence = stores.define(message);
-    var _ = stores.index.claim(SeriesStore.entryOf(occurrence), DUE, "token");
+    var _ = stores.table.idIndex().claim(SeriesStore.entryOf(occurrence), DUE, "token");
     assertThat(stores.query().willArrive(occurrence)).isTrue();
 
-    var _ = stores.index.claim(SeriesStore.entryOf(occurrence), DUE.plusSeconds(3_600), "next");
+    var _ =
+        stores
+            .table
+            .idIndex()
+            .claim(SeriesStore.entryOf(occurrence), DUE.plusSeconds(3_600), "next");
     assertThat(stores.query().willArrive(occurrence)).isFalse();
   }
 
@@ -125,7 +132,10 @@ class ArrivalQueryTest {
     assertThat(arrives(occurrence)).isTrue();
 
     var _ =
-        stores.index.end(SeriesStore.entryOf(occurrence), NOON.plusSeconds(1), SeriesState.OPEN);
+        stores
+            .table
+            .idIndex()
+            .end(SeriesStore.entryOf(occurrence), NOON.plusSeconds(1), SeriesState.OPEN);
     assertThat(arrives(occurrence)).isFalse();
   }
 }

@@ -2,7 +2,7 @@ package io.delayline.ops.find;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.feature.requests.index.FakeIdIndexStore;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexEntry.EntryKind;
 import io.delayline.feature.requests.index.IndexKey;
@@ -24,8 +24,8 @@ class IdIndexQueryTest {
   private static final Instant DUE = Instant.parse("2026-03-02T09:00:00Z");
   private static final Optional<MessageId> SCHEDULED = Optional.of(new MessageId("daily", DUE));
 
-  private final FakeIdIndexStore store = new FakeIdIndexStore();
-  private final IdIndexQuery query = new IdIndexQuery(store, WriteOrder.BY_TIMESTAMP);
+  private final TestTable table = new TestTable();
+  private final IdIndexQuery query = new IdIndexQuery(table.idIndex(), WriteOrder.BY_TIMESTAMP);
 
   @Test
   void listsTheLatestMessagesOfBothKinds() {
@@ -57,8 +57,11 @@ class IdIndexQueryTest {
   private RecordPosition write(
       EntryKind kind, Optional<MessageId> scheduled, Map<String, String> schedule) {
     var position =
-        new RecordPosition(DUE.minusSeconds(60), new RecordOrigin("delay", 0, store.size()));
-    store.put(new IndexEntry(KEY, kind, position, scheduled, Optional.empty(), schedule), DUE);
+        new RecordPosition(
+            DUE.minusSeconds(60), new RecordOrigin("delay", 0, table.contents().entries().size()));
+    table
+        .idIndex()
+        .put(new IndexEntry(KEY, kind, position, scheduled, Optional.empty(), schedule), DUE);
     return position;
   }
 }

@@ -105,7 +105,7 @@ class MessageSearchTest {
   @Test
   void reportsCancelledUnlessProducedAgain() {
     table.park("a", written(90));
-    table.markers.cancel(written(80));
+    table.table.editor().cancel(written(80));
     assertThat(at(EARLY))
         .containsExactly(
             "CANCELLED at 2026-06-01T10:40:00Z: records written up to then are not delivered");
@@ -123,7 +123,7 @@ class MessageSearchTest {
   void reportsACancelledMessageAsWaitingWhileCancellationIsOff() {
     table.stores.restart(EARLY.minusSeconds(9_000), "on");
     table.stores.restart(EARLY, "off");
-    table.markers.cancel(written(80));
+    table.table.editor().cancel(written(80));
     table.promote("0");
     String warning =
         "This id and due time have a cancel, but replicas with DELAYLINE_CANCEL=off ignore it.";
@@ -142,7 +142,7 @@ class MessageSearchTest {
     table.stores.restart(PAST, "off");
     table.park("a", written(90));
     table.promote("a");
-    table.markers.cancel(written(80));
+    table.table.editor().cancel(written(80));
 
     assertThat(at(PAST)).singleElement().asString().startsWith("CANCELLED");
   }
@@ -166,7 +166,7 @@ class MessageSearchTest {
 
   private void cancel(MessageId id) {
     DelayedMessage request = written(80);
-    table.markers.cancel(new DelayedMessage(request.source(), request.target(), id));
+    table.table.editor().cancel(new DelayedMessage(request.source(), request.target(), id));
   }
 
   @Test

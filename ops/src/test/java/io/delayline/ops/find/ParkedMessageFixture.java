@@ -1,8 +1,8 @@
 package io.delayline.ops.find;
 
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
-import io.delayline.feature.requests.marker.FakeMarkerStore;
 import io.delayline.feature.tier.ObjectStore;
 import io.delayline.model.Bundle;
 import io.delayline.model.DelayedMessage;
@@ -15,11 +15,8 @@ import io.delayline.ops.OpsFixtures;
 import io.delayline.ops.client.ArrivalFixture;
 import io.delayline.ops.client.ParkedRowReader;
 import io.delayline.relay.checkpoint.Cursor;
-import io.delayline.relay.checkpoint.FakeCheckpointStore;
 import io.delayline.relay.checkpoint.Frontier;
-import io.delayline.relay.park.FakeParkedStore;
 import io.delayline.relay.park.ParkedRow;
-import io.delayline.runtime.ManualClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -31,16 +28,13 @@ final class ParkedMessageFixture {
   static final MessageId ID = new MessageId("a", DUE);
 
   final ArrivalFixture stores = new ArrivalFixture();
-  final FakeMarkerStore markers = stores.markers;
-  private final FakeParkedStore store =
-      new FakeParkedStore(new ManualClock(DUE.minusSeconds(3_600)));
-  private final FakeCheckpointStore checkpoints = new FakeCheckpointStore();
+  final TestTable table = stores.table;
 
   ParkedMessageLookup parked() {
     return new ParkedMessageLookup(
-        new ParkedRowReader(store, () -> ObjectStore.NONE),
+        new ParkedRowReader(table.rows(), () -> ObjectStore.NONE),
         Optional.empty(),
-        checkpoints,
+        table.checkpoints(),
         stores.query(),
         Optional.empty());
   }
@@ -61,13 +55,16 @@ final class ParkedMessageFixture {
     Bundle bundle =
         new BundlePacker(new BundleCodec(), 61_440).pack(List.of(message)).getFirst().bundle();
     Instant expiry = DUE.plusSeconds(60);
-    store.put(
-        List.of(new ParkedRow(RowPartitionKey.of(message, 1), sortKey, DUE, 1, bundle, expiry, 1)));
+    table
+        .rows()
+        .put(
+            List.of(
+                new ParkedRow(RowPartitionKey.of(message, 1), sortKey, DUE, 1, bundle, expiry, 1)));
   }
 
   /** Places the cursor at this row of the due second. */
   void promote(String sortKey) {
-    checkpoints.createFrontier(new Frontier(DUE.getEpochSecond() + 1, 1));
-    checkpoints.createCursor(0, new Cursor(DUE.getEpochSecond(), sortKey));
+    table.checkpoints().createFrontier(new Frontier(DUE.getEpochSecond() + 1, 1));
+    table.checkpoints().createCursor(0, new Cursor(DUE.getEpochSecond(), sortKey));
   }
 }

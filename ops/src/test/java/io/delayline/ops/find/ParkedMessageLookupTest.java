@@ -9,6 +9,7 @@ import io.delayline.feature.requests.series.SeriesState;
 import io.delayline.feature.requests.series.SeriesStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.order.RecordPosition;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,7 @@ class ParkedMessageLookupTest {
   @Test
   void findsRecordWrittenAfterCancellation() {
     table.park("a", written(90));
-    table.markers.cancel(written(80));
+    table.table.editor().cancel(written(80));
     assertThat(find().active()).isEmpty();
     assertThat(find().cancelled()).isPresent();
 
@@ -38,8 +39,15 @@ class ParkedMessageLookupTest {
   @Test
   void prefersTheCopyThatWasSentAgainAfterAPurge() {
     Instant purged = written(90).source().timestamp();
-    table.stores.purges.set(
-        List.of(new PurgeRule("p", "orders", purged, purged, purged, Instant.MAX)));
+    table.stores.table.setPurges(
+        List.of(
+            new PurgeRule(
+                "p",
+                "orders",
+                purged,
+                purged,
+                purged,
+                ParkedMessageFixture.DUE.plus(Duration.ofDays(1)))));
     table.park("a", written(90));
     assertThat(find().active()).map(row -> row.message()).contains(written(90));
 
@@ -54,8 +62,11 @@ class ParkedMessageLookupTest {
     table.stores.markDefinition(occurrence, MarkerState.CANCELLED);
     assertThat(find().active()).as("the move was refused").isPresent();
 
-    table.stores.index.end(
-        SeriesStore.entryOf(occurrence), written(60).source().timestamp(), SeriesState.OPEN);
+    table
+        .stores
+        .table
+        .idIndex()
+        .end(SeriesStore.entryOf(occurrence), written(60).source().timestamp(), SeriesState.OPEN);
     assertThat(find().active()).as("the series is stopped").isEmpty();
     assertThat(find().dropped()).contains(RecordPosition.of(occurrence.source()));
   }

@@ -3,31 +3,29 @@ package io.delayline.ops.find;
 import static io.delayline.ops.OpsFixtures.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
 import io.delayline.ops.TierFixture;
 import io.delayline.ops.client.ArrivalFixture;
 import io.delayline.ops.client.Deadline;
-import io.delayline.relay.checkpoint.FakeCheckpointStore;
 import io.delayline.relay.checkpoint.Frontier;
-import io.delayline.relay.park.FakeParkedStore;
-import io.delayline.runtime.ManualClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class SliceSearchTest {
-  private final TierFixture tier = new TierFixture(new FakeParkedStore(new ManualClock(NOON)));
+  private final TierFixture tier = new TierFixture(new TestTable().rows());
   private final List<DelayedMessage> all = tier.fill();
 
   private ParkedMessageLookup.ParkedState find(MessageId id, Duration timeLimit) {
-    var checkpoints = new FakeCheckpointStore();
-    checkpoints.createFrontier(new Frontier(NOON.getEpochSecond() + 900, 2));
+    var table = new TestTable();
+    table.checkpoints().createFrontier(new Frontier(NOON.getEpochSecond() + 900, 2));
     return new ParkedMessageLookup(
             tier.locator.rows(),
             Optional.of(new SliceSearch(tier.locator, timeLimit)),
-            checkpoints,
+            table.checkpoints(),
             new ArrivalFixture().query(),
             Optional.empty())
         .find("orders", IndexedMessageLookup.toSecond(id));

@@ -3,13 +3,12 @@ package io.delayline.ops.marker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.delayline.adapter.aws.dynamodb.TableCall;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.feature.requests.cancel.CancellationFixture;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
-import io.delayline.feature.requests.marker.FakeMarkerStore;
-import io.delayline.feature.requests.marker.FakeMarkerStore.Call;
 import io.delayline.feature.requests.marker.FixtureMarkers;
-import io.delayline.feature.requests.marker.InMemoryMarkerStore;
 import io.delayline.feature.requests.marker.MarkerPack;
 import io.delayline.feature.requests.marker.MarkerPlace;
 import io.delayline.feature.requests.marker.MarkerState;
@@ -39,11 +38,12 @@ class MarkerSnapshotTest {
   private static final Instant DUE = NOON.plusSeconds(300);
 
   private final ArrivalFixture stores = new ArrivalFixture();
-  private final FakeMarkerStore store = stores.markers;
+  private final TestTable table = stores.table;
   private final MarkerSnapshot snapshot = snapshot(Long.MAX_VALUE);
 
   private MarkerSnapshot snapshot(long maxBytes) {
-    return new MarkerSnapshot(store::read, store::readTopicLogs, maxBytes, Sleeper::real);
+    return new MarkerSnapshot(
+        table.markers()::read, table.markers()::readTopicLogs, maxBytes, Sleeper::real);
   }
 
   private static DelayedMessage message(int id, int second) {
@@ -59,7 +59,7 @@ class MarkerSnapshotTest {
   }
 
   private void put(List<MarkerPack> packs) {
-    store.putPacks(packs, Duration.ZERO);
+    table.markers().putPacks(packs, Duration.ZERO);
   }
 
   @ParameterizedTest
@@ -75,25 +75,25 @@ class MarkerSnapshotTest {
           .collect(Collectors.groupingBy(MarkerSnapshotTest::window))
           .forEach((window, markers) -> put(MarkerPack.copies(window, markers)));
     } else {
-      cancelled.forEach(store::cancel);
+      cancelled.forEach(table.editor()::cancel);
     }
 
     assertThat(messages.parallelStream().filter(snapshot::cancels).toList()).isEqualTo(cancelled);
-    assertThat(store.calls(Call.READ)).isEqualTo(900 * MarkerPlace.SHARDS);
-    assertThat(store.calls(Call.READ_WINDOW)).isEqualTo(3 * MarkerPlace.SHARDS);
-    assertThat(store.calls(Call.READ_LOG)).isEqualTo(MarkerPlace.SHARDS);
+    assertThat(table.calls(TableCall.READ_MARKERS)).isEqualTo(900 * MarkerPlace.SHARDS);
+    assertThat(table.calls(TableCall.READ_WINDOW)).isEqualTo(3 * MarkerPlace.SHARDS);
+    assertThat(table.calls(TableCall.READ_LOG)).isEqualTo(MarkerPlace.SHARDS);
   }
 
   @ParameterizedTest
   @EnumSource(MarkerState.class)
   void honoursOnlyCancelledMarkersAndDecidesNone(MarkerState state) {
-    store.putItem(new InMemoryMarkerStore.Item(marker(message(1, 0)), state, DUE));
+    table.editor().put(marker(message(1, 0)), state);
     MarkerPack pack = FixtureMarkers.logPack(List.of(marker(message(2, 0))), 1);
     put(List.of(pack.withState(state)));
 
     assertThat(snapshot.cancels(message(1, 0))).isEqualTo(state == MarkerState.CANCELLED);
     assertThat(snapshot.cancels(message(2, 0))).isEqualTo(state == MarkerState.CANCELLED);
-    assertThat(store.calls(Call.DECIDE) + store.calls(Call.DECIDE_PACK)).isZero();
+    assertThat(table.calls(TableCall.DECIDE_MARKER) + table.calls(TableCall.DECIDE_PACK)).isZero();
   }
 
   @Test
@@ -103,7 +103,7 @@ class MarkerSnapshotTest {
     put(MarkerPack.copies(marker.shard(), List.of(marker)));
     assertThat(snapshot.cancels(message(1, 0))).isTrue();
 
-    store.putTopicLog(new DelayTopicLog("delay", "log", Instant.EPOCH));
+    table.markers().putTopicLog(new DelayTopicLog("delay", "log", Instant.EPOCH));
 
     assertThat(snapshot(Long.MAX_VALUE).cancels(message(1, 0))).isFalse();
   }
@@ -111,7 +111,7 @@ class MarkerSnapshotTest {
   @ParameterizedTest
   @EnumSource(MovingMarker.class)
   void findsAMarkerThatIsMovedMeanwhile(MovingMarker marker) {
-    marker.cancel(store, message(1, 0));
+    marker.cancel(table, message(1, 0));
 
     assertThat(snapshot.cancels(message(1, 0))).isTrue();
   }
@@ -119,18 +119,18 @@ class MarkerSnapshotTest {
   @Test
   void givesUpOnASecondThatDoesNotFitAndUsesItsMemoryForOthers() {
     List<DelayedMessage> burst = IntStream.range(0, 4_000).mapToObj(i -> message(i, 0)).toList();
-    burst.forEach(store::cancel);
-    store.cancel(message(1, 1));
+    burst.forEach(table.editor()::cancel);
+    table.editor().cancel(message(1, 1));
     MarkerSnapshot small = snapshot(10_000);
 
     assertThat(burst).noneMatch(small::cancels);
-    assertThat(store.calls(Call.READ)).isEqualTo(MarkerPlace.SHARDS);
+    assertThat(table.calls(TableCall.READ_MARKERS)).isEqualTo(MarkerPlace.SHARDS);
     assertThat(small.cancels(message(1, 1))).isTrue();
   }
 
   @Test
   void aStatusQueryLooksUpWhatDoesNotFitItsSnapshot() {
-    store.cancel(message(1, 0));
+    table.editor().cancel(message(1, 0));
     var query = stores.query(Optional.of(snapshot(0)));
 
     assertThat(query.willArrive(message(1, 0))).isFalse();
@@ -142,13 +142,13 @@ class MarkerSnapshotTest {
     MarkerSnapshot small = snapshot(10_000);
 
     assertThat(IntStream.range(0, 1_000).mapToObj(i -> message(1, i))).noneMatch(small::cancels);
-    assertThat(store.calls(Call.READ)).isLessThan(100);
+    assertThat(table.calls(TableCall.READ_MARKERS)).isLessThan(100);
   }
 
   @Test
   void knowsNoCancelInAWindowWithAnUnreadablePack() {
-    store.cancel(message(1, 0));
-    store.cancel(message(1, 300));
+    table.editor().cancel(message(1, 0));
+    table.editor().cancel(message(1, 300));
     MarkerPlace window = window(marker(message(1, 0)));
     put(List.of(new MarkerPack(window, "corrupt", MarkerState.CANCELLED, new byte[] {9, 9})));
 
@@ -158,8 +158,9 @@ class MarkerSnapshotTest {
 
   @Test
   void readsAllPagesAgainAfterAFailure() {
+    table.pageItems(4_000);
     List<DelayedMessage> burst = IntStream.range(0, 17_000).mapToObj(i -> message(i, 0)).toList();
-    burst.forEach(store::cancel);
+    burst.forEach(table.editor()::cancel);
     var fails = new AtomicBoolean(true);
     var failing =
         new MarkerSnapshot(
@@ -167,9 +168,9 @@ class MarkerSnapshotTest {
               if (range.after().isPresent() && fails.getAndSet(false)) {
                 throw new ServiceUnavailableException("injected");
               }
-              return store.read(range);
+              return table.markers().read(range);
             },
-            store::readTopicLogs,
+            table.markers()::readTopicLogs,
             Long.MAX_VALUE,
             Sleeper::real);
 

@@ -3,9 +3,10 @@ package io.delayline.ops.marker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.delayline.adapter.aws.dynamodb.TableCall;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
-import io.delayline.feature.requests.marker.FakeMarkerStore;
 import io.delayline.feature.requests.marker.InMemoryMarkerStore;
 import io.delayline.feature.requests.marker.Lane;
 import io.delayline.feature.requests.marker.MarkerPack;
@@ -31,15 +32,15 @@ class WindowPackWriterTest {
 
   @Test
   void writesAWeekOfMarkersInFewCallsWithoutHoldingThemAll() {
-    var store = new FakeMarkerStore();
-    var writer = new WindowPackWriter(store, Duration.ofDays(1));
+    var table = new TestTable();
+    var writer = new WindowPackWriter(table.markers(), Duration.ofDays(1));
 
     add(writer, 100_000);
-    assertThat(store.packs()).isNotEmpty();
+    assertThat(table.contents().packs()).isNotEmpty();
     writer.flush();
 
-    assertThat(markersIn(store)).isEqualTo(100_000);
-    assertThat(store.calls(FakeMarkerStore.Call.PUT_PACKS)).isLessThan(200);
+    assertThat(markersIn(table.contents().packs())).isEqualTo(100_000);
+    assertThat(table.calls(TableCall.PUT_PACKS)).isLessThan(200);
   }
 
   @Test
@@ -64,16 +65,16 @@ class WindowPackWriterTest {
     add(writer, 30);
     writer.flush();
 
-    assertThat(markersIn(store)).isEqualTo(30);
+    assertThat(markersIn(store.packs())).isEqualTo(30);
   }
 
   /** A replica that has closed a second of a window does not read that window again. */
   @Test
   void storesTheOpenSecondsOfAPartlyClosedWindowUnderTheirOwnKeys() {
-    var store = new FakeMarkerStore();
+    var table = new TestTable();
     long start = START.getEpochSecond();
-    store.raiseWatermark(Lane.ALL, start + 10);
-    var writer = new WindowPackWriter(store, Duration.ofDays(1));
+    table.markers().raiseWatermark(Lane.ALL, start + 10);
+    var writer = new WindowPackWriter(table.markers(), Duration.ofDays(1));
     CancelMarker closed = marker(0, START.plusSeconds(9));
     CancelMarker open = marker(1, START.plusSeconds(10));
     CancelMarker later = marker(2, START.plusSeconds(MarkerPlace.Window.SECONDS));
@@ -81,7 +82,7 @@ class WindowPackWriterTest {
     List.of(closed, open, later).forEach(writer::add);
     writer.flush();
 
-    assertThat(store.packs())
+    assertThat(table.contents().packs())
         .extracting(
             pack -> pack.place() instanceof MarkerPlace.Window, MarkerPack::effectiveMarkers)
         .containsExactlyInAnyOrder(
@@ -102,7 +103,7 @@ class WindowPackWriterTest {
     }
   }
 
-  private static int markersIn(InMemoryMarkerStore store) {
-    return store.packs().stream().mapToInt(pack -> pack.effectiveMarkers().size()).sum();
+  private static int markersIn(List<MarkerPack> packs) {
+    return packs.stream().mapToInt(pack -> pack.effectiveMarkers().size()).sum();
   }
 }

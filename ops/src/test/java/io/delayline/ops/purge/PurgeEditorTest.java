@@ -3,7 +3,7 @@ package io.delayline.ops.purge;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.delayline.feature.purge.FakePurgeStore;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.feature.purge.PurgeRule;
 import io.delayline.feature.purge.PurgeRules;
 import io.delayline.feature.purge.PurgeStore;
@@ -21,8 +21,8 @@ class PurgeEditorTest {
   private static final Duration LIFETIME = Duration.ofDays(407);
 
   private final ManualClock clock = new ManualClock(NOW);
-  private final FakePurgeStore store = new FakePurgeStore();
-  private final PurgeEditor editor = new PurgeEditor(store, clock, LIFETIME);
+  private final TestTable table = new TestTable();
+  private final PurgeEditor editor = new PurgeEditor(table.purges(), clock, LIFETIME);
 
   private static PurgeRange range(String topic) {
     return PurgeRange.parse(topic, "2h", "now", NOW);
@@ -34,7 +34,7 @@ class PurgeEditorTest {
         new PurgeStore() {
           @Override
           public PurgeRules read() {
-            return store.read();
+            return table.purges().read();
           }
 
           @Override
@@ -53,7 +53,7 @@ class PurgeEditorTest {
     assertThat(editor.add(range("orders"))).isEqualTo(first);
     assertThat(first.purge().writtenFrom()).isEqualTo("2026-01-01T10:00:00Z");
     assertThat(first.purge().effectiveAt()).isEqualTo("2026-01-01T12:00:10Z");
-    assertThat(store.read().revision()).isEqualTo(1);
+    assertThat(table.purges().read().revision()).isEqualTo(1);
   }
 
   @Test
@@ -61,7 +61,7 @@ class PurgeEditorTest {
     writingWith(
             next -> {
               editor.add(range("theirs"));
-              return store.replace(next);
+              return table.purges().replace(next);
             })
         .add(range("mine"));
     assertThat(editor.list().purges())
@@ -73,7 +73,7 @@ class PurgeEditorTest {
   void recognizesItsOwnWriteAfterALostResponse() {
     PurgeEditor unlucky =
         writingWith(next -> {
-          store.replace(next);
+          table.purges().replace(next);
           return false; // The retry finds that the revision has changed.
         });
     PurgeView purge = unlucky.add(range("orders")).purge();
@@ -91,7 +91,7 @@ class PurgeEditorTest {
     clock.advance(LIFETIME);
     editor.add(range("other"));
 
-    PurgeRules rules = store.read();
+    PurgeRules rules = table.purges().read();
     assertThat(rules.find("orders", NOW, NOW)).isEmpty();
     assertThat(Stream.of(-1, 0, 59, 60))
         .map(due -> rules.findEnded("orders", NOW, NOW.plusSeconds(due)).isPresent())
@@ -101,13 +101,13 @@ class PurgeEditorTest {
 
   @Test
   void remembersTheLastFiftyPurgesButNoSmokeTests() {
-    var smoke = new PurgeEditor(store, clock, Duration.ofHours(2));
+    var smoke = new PurgeEditor(table.purges(), clock, Duration.ofHours(2));
     for (int i = 0; i <= 50; i++) {
       editor.undo(editor.add(range("t" + i)).purge().id());
       smoke.undo(smoke.add(range("smoke")).purge().id());
     }
 
-    assertThat(store.read().ended())
+    assertThat(table.purges().read().ended())
         .map(PurgeRule::target)
         .hasSize(50)
         .startsWith("t1")
@@ -133,7 +133,7 @@ class PurgeEditorTest {
     clock.advance(LIFETIME);
     assertThat(editor.list().purges()).isEmpty();
     editor.add(range("more"));
-    assertThat(store.read().rules()).hasSize(1);
+    assertThat(table.purges().read().rules()).hasSize(1);
   }
 
   @ParameterizedTest

@@ -5,47 +5,28 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.delayline.adapter.aws.dynamodb.DynamoStores;
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
-import io.delayline.feature.backlog.FakeBacklogStore;
-import io.delayline.feature.journal.FakeJournalStore;
-import io.delayline.feature.purge.FakePurgeStore;
-import io.delayline.feature.requests.marker.FakeMarkerStore;
+import io.delayline.adapter.aws.dynamodb.TableCall;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.feature.requests.marker.Lane;
-import io.delayline.feature.requests.series.InMemoryIdIndexStore;
 import io.delayline.feature.requests.series.SeriesStore;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.table.TableMaintenance;
-import io.delayline.relay.checkpoint.FakeCheckpointStore;
-import io.delayline.relay.park.FakeParkedStore;
-import io.delayline.relay.payload.FakeChunkStore;
 import io.delayline.runtime.ConfigurationException;
-import java.time.Instant;
-import java.time.InstantSource;
-import java.util.List;
+import io.delayline.testkit.table.TableItems;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class RecoveryTableTest {
-  private final FakeMarkerStore markers = new FakeMarkerStore();
-  private final DynamoStores stores =
-      new DynamoStores(
-          "copy",
-          new FakeParkedStore(InstantSource.fixed(Instant.EPOCH)),
-          new FakeChunkStore(),
-          markers,
-          new InMemoryIdIndexStore(),
-          new FakeCheckpointStore(),
-          new FakeBacklogStore(),
-          new FakePurgeStore(),
-          new FakeJournalStore(),
-          List.of());
+  private final TestTable table = new TestTable(new TableItems("copy"));
+  private final DynamoStores stores = table.stores();
   private final AtomicInteger attempts = new AtomicInteger();
 
   @Test
   void repeatsAReadThatHasTimedOut() {
-    markers.raiseWatermark(Lane.ALL, 7);
-    markers.during(FakeMarkerStore.Call.CLOSED, this::timeOutOnce);
+    table.markers().raiseWatermark(Lane.ALL, 7);
+    table.during(TableCall.READ_WATERMARK, this::timeOutOnce);
 
     assertThat(
             RecoveryTable.retrying(stores, new NoMaintenance())

@@ -2,8 +2,9 @@ package io.delayline.ops.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.TableCall;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.config.Config.CancelMode;
-import io.delayline.feature.requests.marker.FakeMarkerStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryTarget;
 import io.delayline.model.Header;
@@ -23,7 +24,7 @@ class TableMarkerLookupTest {
   private static final RecordOrigin ORIGIN = new RecordOrigin("delay", 0, 7);
 
   private final ArrivalFixture stores = new ArrivalFixture();
-  private final FakeMarkerStore store = stores.markers;
+  private final TestTable table = stores.table;
 
   private boolean containsAfterCancel(CancelMode mode, String id, Header... headers) {
     var message =
@@ -31,9 +32,9 @@ class TableMarkerLookupTest {
             new SourceRecord(ORIGIN, NOON, null, null, List.of(headers)),
             new DeliveryTarget("orders", null),
             new MessageId(id, NOON.plusSeconds(60)));
-    store.cancel(message);
+    table.editor().cancel(message);
     stores.restart(NOON, mode.name());
-    return new TableMarkerLookup(stores.settings(), store, Long.MAX_VALUE, Sleeper::real)
+    return new TableMarkerLookup(stores.settings(), table.markers(), Long.MAX_VALUE, Sleeper::real)
         .isCancelled(message);
   }
 
@@ -41,14 +42,13 @@ class TableMarkerLookupTest {
   @EnumSource(CancelMode.class)
   void readsMarkersUnlessCancellationIsOff(CancelMode mode) {
     assertThat(containsAfterCancel(mode, "a")).isEqualTo(mode != CancelMode.OFF);
-    assertThat(store.calls(FakeMarkerStore.Call.READ_LOG))
-        .isEqualTo(mode == CancelMode.OFF ? 0 : 4);
+    assertThat(table.calls(TableCall.READ_LOG)).isEqualTo(mode == CancelMode.OFF ? 0 : 4);
   }
 
   @Test
   void readsNothingForAMessageWithoutAnId() {
     assertThat(containsAfterCancel(CancelMode.ON, ORIGIN.toString())).isFalse();
-    assertThat(store.calls(FakeMarkerStore.Call.READ_LOG)).isZero();
+    assertThat(table.calls(TableCall.READ_LOG)).isZero();
   }
 
   @Test

@@ -1,7 +1,7 @@
 package io.delayline.ops.series;
 
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.feature.purge.PurgeRules;
-import io.delayline.feature.requests.index.FakeIdIndexStore;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.series.SeriesState;
@@ -25,13 +25,13 @@ public final class SeriesFixture {
   /** The Friday before Berlin changes to summer time. */
   public static final Instant START = Instant.parse("2027-03-26T12:00:00Z");
 
-  public final FakeIdIndexStore index = new FakeIdIndexStore();
+  public final TestTable table = new TestTable();
   final Set<Instant> cancelled = new HashSet<>();
   Supplier<PurgeRules> purges = () -> PurgeRules.NONE;
   Instant now = START;
   public final SeriesQuery query =
       new SeriesQuery(
-          index,
+          table.idIndex(),
           message -> cancelled.contains(message.subject().id().due()),
           () -> KnownPurges.read(purges),
           () -> new WriteOrder(List.of(new DelayTopicLog("delay", "log", Instant.EPOCH))),
@@ -51,7 +51,7 @@ public final class SeriesFixture {
             Optional.of(first),
             Optional.empty(),
             schedule);
-    index.put(entry, SeriesState.OPEN);
+    table.idIndex().put(entry, SeriesState.OPEN);
     return entry;
   }
 
@@ -60,17 +60,19 @@ public final class SeriesFixture {
   }
 
   public void claim(IndexEntry definition, long seconds) {
-    var _ = index.claim(definition, START.plusSeconds(seconds), "token").orElseThrow();
+    var _ = table.idIndex().claim(definition, START.plusSeconds(seconds), "token").orElseThrow();
   }
 
   public void stop(IndexEntry definition, long seconds) {
-    index.put(
-        new IndexEntry(definition.key(), definition.kind(), at(seconds), Optional.empty()),
-        SeriesState.OPEN);
+    table
+        .idIndex()
+        .put(
+            new IndexEntry(definition.key(), definition.kind(), at(seconds), Optional.empty()),
+            SeriesState.OPEN);
     end(definition, seconds);
   }
 
   public void end(IndexEntry definition, long seconds) {
-    var _ = index.end(definition, START.plusSeconds(seconds), SeriesState.OPEN);
+    var _ = table.idIndex().end(definition, START.plusSeconds(seconds), SeriesState.OPEN);
   }
 }

@@ -47,7 +47,7 @@ class SeriesQueryTest {
   @Test
   void isNotOverdueBecauseOfSkippedOccurrences() {
     IndexEntry series = fixture.everyMinute("late", 0);
-    fixture.index.claim(series, START.plusSeconds(60), "token", START.plusSeconds(590));
+    fixture.table.idIndex().claim(series, START.plusSeconds(60), "token", START.plusSeconds(590));
     fixture.now = START.plusSeconds(660);
     assertThat(show("late").state()).isEqualTo(State.ACTIVE);
 

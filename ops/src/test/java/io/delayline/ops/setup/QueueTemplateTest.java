@@ -2,7 +2,7 @@ package io.delayline.ops.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.feature.journal.FakeJournalStore;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.feature.journal.JournalEntry.QueueSettings;
 import io.delayline.feature.journal.JournalStore;
 import io.delayline.ops.setup.QueueCreator.Role;
@@ -14,9 +14,9 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
 class QueueTemplateTest {
   private static JournalStore journal(int second, String queue, Map<String, String> attributes) {
-    var journal = new FakeJournalStore();
-    journal.put(new QueueSettings(Instant.ofEpochSecond(second), queue, attributes));
-    return journal;
+    var table = new TestTable();
+    table.journal().put(new QueueSettings(Instant.ofEpochSecond(second), queue, attributes));
+    return table.journal();
   }
 
   @Test

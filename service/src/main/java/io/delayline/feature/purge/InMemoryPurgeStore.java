@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 /**
  * Keeps purge rules in memory, for the test relay and tests. Changes apply at once. Thread-safe.
  */
-public class InMemoryPurgeStore implements PurgeStore, DeliveryGate {
+public final class InMemoryPurgeStore implements PurgeStore, DeliveryGate {
   private final LifecycleEventRecorder history;
   private volatile PurgeRules rules = PurgeRules.NONE;
 
@@ -29,11 +29,6 @@ public class InMemoryPurgeStore implements PurgeStore, DeliveryGate {
       rules = next;
     }
     return follows;
-  }
-
-  /** Writes the rules unconditionally. */
-  public synchronized void put(PurgeRules written) {
-    rules = written;
   }
 
   /** A purge can be undone, so only due messages are dropped. */

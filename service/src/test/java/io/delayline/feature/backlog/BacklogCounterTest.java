@@ -2,6 +2,8 @@ package io.delayline.feature.backlog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.TableCall;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.codec.SampleMessages;
 import io.delayline.runtime.ManualClock;
 import io.delayline.runtime.MeterNames;
@@ -19,7 +21,7 @@ class BacklogCounterTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
   private final ManualClock clock = new ManualClock(NOON);
-  private final FakeBacklogStore store = new FakeBacklogStore();
+  private final TestTable table = new TestTable();
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private final BacklogCounter backlog = newCounter(true).withGauges(registry);
 
@@ -27,7 +29,7 @@ class BacklogCounterTest {
     var forecast =
         new ScalingForecast(
             Optional.empty(), 10_000, CancelForecast.PACKED, clock, new ReplicaLifecycle());
-    return new BacklogCounter(store, honoursCancels, forecast, clock, clock::nanos);
+    return new BacklogCounter(table.backlog(), honoursCancels, forecast, clock, clock::nanos);
   }
 
   private void accept(Duration delay) {
@@ -36,7 +38,7 @@ class BacklogCounterTest {
   }
 
   private List<BacklogMinute> written() {
-    return store.read(NOON.getEpochSecond(), Long.MAX_VALUE);
+    return table.backlog().read(NOON.getEpochSecond(), Long.MAX_VALUE);
   }
 
   @Test
@@ -58,7 +60,7 @@ class BacklogCounterTest {
     }
     backlog.cancelled(NOON.plus(delay).plus(MINUTE)); // It names no message.
     backlog.flushAndRefresh();
-    assertThat(store.writes()).isOne();
+    assertThat(table.calls(TableCall.ADD_BACKLOG)).isOne();
     assertThat(gauge(MeterNames.BACKLOG_RECORDS, "due", "7d")).isEqualTo(1_000);
     assertThat(gauge(MeterNames.BACKLOG_CANCELLED, "due", "7d")).isEqualTo(900);
 
@@ -72,7 +74,7 @@ class BacklogCounterTest {
 
   @Test
   void publishesNoCancelsWhileTheReplicaIgnoresThem() {
-    store.add(List.of(new BacklogMinute(at(Duration.ofDays(3)), 20, 2_000, 1, 15)));
+    table.backlog().add(List.of(new BacklogMinute(at(Duration.ofDays(3)), 20, 2_000, 1, 15)));
     var meters = new SimpleMeterRegistry();
     BacklogCounter ignoring = newCounter(false).withGauges(meters);
 
@@ -87,12 +89,12 @@ class BacklogCounterTest {
   void flushesABatchWhenIntakePausesAndThenLimitsEarlyWrites() {
     acceptInDistantHours(1_500);
     backlog.flushAndRefresh();
-    assertThat(store.writes()).isEqualTo(1);
+    assertThat(table.calls(TableCall.ADD_BACKLOG)).isEqualTo(1);
     backlog.flushAndRefresh();
-    assertThat(store.writes()).isEqualTo(1_000);
+    assertThat(table.calls(TableCall.ADD_BACKLOG)).isEqualTo(1_000);
     clock.advance(MINUTE);
     backlog.flushAndRefresh();
-    assertThat(store.writes()).isEqualTo(1_012);
+    assertThat(table.calls(TableCall.ADD_BACKLOG)).isEqualTo(1_012);
   }
 
   @Test
@@ -103,13 +105,15 @@ class BacklogCounterTest {
     clock.advance(MINUTE);
     backlog.flushAndRefresh();
     long end = at(Duration.ofHours(50));
-    assertThat(store.read(0, end))
+    assertThat(table.backlog().read(0, end))
         .containsExactly(new BacklogMinute(at(Duration.ofMinutes(30)), 1, 100, 1));
     accept(Duration.ofHours(50).minus(MINUTE));
     clock.advance(Duration.ofMinutes(29));
     backlog.flushAndRefresh();
-    assertThat(store.read(end, end)).containsExactly(new BacklogMinute(end, 2, 200, 1));
-    assertThat(store.writes()).as("two that were due, and one early write per call").isEqualTo(4);
+    assertThat(table.backlog().read(end, end)).containsExactly(new BacklogMinute(end, 2, 200, 1));
+    assertThat(table.calls(TableCall.ADD_BACKLOG))
+        .as("two that were due, and one early write per call")
+        .isEqualTo(4);
   }
 
   @Test
@@ -141,9 +145,9 @@ class BacklogCounterTest {
   void keepsCountsWhenFlushFails() {
     accept(Duration.ofMinutes(30));
     clock.advance(MINUTE);
-    store.unavailable(true);
+    table.unavailable(true);
     backlog.flushAndRefresh();
-    store.unavailable(false);
+    table.unavailable(false);
     clock.advance(MINUTE);
     backlog.flushAndRefresh();
     assertThat(written()).containsExactly(new BacklogMinute(at(Duration.ofMinutes(30)), 1, 100, 1));
@@ -159,8 +163,8 @@ class BacklogCounterTest {
 
   @Test
   void publishesTotalsOfAllReplicas() {
-    store.add(List.of(new BacklogMinute(at(Duration.ofMinutes(10)), 7, 700)));
-    store.add(List.of(new BacklogMinute(at(Duration.ofDays(8)), 5, 500)));
+    table.backlog().add(List.of(new BacklogMinute(at(Duration.ofMinutes(10)), 7, 700)));
+    table.backlog().add(List.of(new BacklogMinute(at(Duration.ofDays(8)), 5, 500)));
     assertThat(gauge(MeterNames.BACKLOG_AS_OF)).isZero();
     backlog.flushAndRefresh();
     assertThat(gauge(MeterNames.BACKLOG_AS_OF)).isEqualTo(NOON.getEpochSecond());

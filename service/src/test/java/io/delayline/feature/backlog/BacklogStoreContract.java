@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** The contract of {@link BacklogStore}, run against the fake and the DynamoDB adapter. */
+/** The contract of {@link BacklogStore}, run on the table in memory and on an emulator. */
 public abstract class BacklogStoreContract {
   private static final long HOUR = SampleMessages.NOON.getEpochSecond();
 

@@ -5,6 +5,7 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.runtime.ManualClock;
 import io.delayline.runtime.ReplicaLifecycle;
 import java.time.Duration;
@@ -27,7 +28,7 @@ class ScalingForecastTest {
   private static final long HUNDRED_MILLION_A_DAY = 69_444;
 
   private final ManualClock clock = new ManualClock(START);
-  private final FakeBacklogStore store = new FakeBacklogStore();
+  private final TestTable table = new TestTable();
   private final List<String> failures = new ArrayList<>();
   private ForecastingReplica replica = start(Optional.of(20), 10_000);
 
@@ -40,12 +41,15 @@ class ScalingForecastTest {
     lifecycle.addProblemCheck(forecast::problem);
     lifecycle.addProblemSource(() -> failures);
     return new ForecastingReplica(
-        forecast, new BacklogCounter(store, true, forecast, clock, clock::nanos));
+        forecast, new BacklogCounter(table.backlog(), true, forecast, clock, clock::nanos));
   }
 
   private void count(long minute, long records, long secondMask) {
-    store.add(
-        List.of(new BacklogMinute(START.getEpochSecond() + 60 * minute, records, 0, secondMask)));
+    table
+        .backlog()
+        .add(
+            List.of(
+                new BacklogMinute(START.getEpochSecond() + 60 * minute, records, 0, secondMask)));
   }
 
   private void steadyLoad(int fromMinute, int toMinute) {
@@ -95,7 +99,7 @@ class ScalingForecastTest {
     count(5, records, ONE_SECOND);
     assertThat(needed()).isEqualTo(replicas);
     assertThat(replica.forecast().problem()).isEmpty();
-    List<BacklogMinute> minutes = store.read(0, Long.MAX_VALUE);
+    List<BacklogMinute> minutes = table.backlog().read(0, Long.MAX_VALUE);
     assertThat(BurstForecast.of(minutes, START, Math.max(1, replicas), 10_000).bursts()).isEmpty();
   }
 
@@ -185,10 +189,10 @@ class ScalingForecastTest {
   void staleCountsNeedNothing() {
     count(15, 10_000_000, ONE_SECOND);
     assertThat(needed()).isEqualTo(20);
-    store.unavailable(true);
+    table.unavailable(true);
     assertThat(run(5)).containsExactly(20, 20, 20, 0, 0);
     assertThat(replica.forecast().problem()).isEmpty();
-    store.unavailable(false);
+    table.unavailable(false);
     assertThat(run(1)).containsOnly(20);
   }
 }

@@ -1,22 +1,17 @@
 package io.delayline.feature.installation;
 
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.config.Config;
 import io.delayline.config.ConfigReader;
 import io.delayline.config.RecordedSettings;
-import io.delayline.feature.backlog.FakeBacklogStore;
-import io.delayline.feature.journal.FakeJournalStore;
 import io.delayline.feature.journal.JournalEntry;
-import io.delayline.feature.purge.FakePurgeStore;
-import io.delayline.feature.requests.index.FakeIdIndexStore;
-import io.delayline.feature.requests.marker.FakeMarkerStore;
 import io.delayline.model.CallRefusedException;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.order.DelayTopicLog;
-import io.delayline.relay.checkpoint.FakeCheckpointStore;
 import io.delayline.relay.checkpoint.Frontier;
-import io.delayline.relay.park.FakeParkedStore;
 import io.delayline.runtime.ConfigurationException;
 import io.delayline.runtime.ManualClock;
+import io.delayline.testkit.table.TableItems;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -78,19 +73,21 @@ final class FakeAccount implements ConsumerGroups, QueueOwners {
   private InstallationTable openTable(String name) {
     return tables.computeIfAbsent(
         name,
-        _ ->
-            new InstallationTable(
-                name,
-                new FakeJournalStore(),
-                new FakeMarkerStore(),
-                new FakeCheckpointStore(),
-                new FakeBacklogStore(),
-                new FakeParkedStore(clock),
-                new FakeIdIndexStore(),
-                new FakePurgeStore(),
-                values ->
-                    parsed.computeIfAbsent(
-                        values, _ -> RecordedSettings.parse(values).installation())));
+        _ -> {
+          var table = new TestTable(new TableItems(name));
+          return new InstallationTable(
+              name,
+              table.journal(),
+              table.markers(),
+              table.checkpoints(),
+              table.backlog(),
+              table.rows(),
+              table.idIndex(),
+              table.purges(),
+              values ->
+                  parsed.computeIfAbsent(
+                      values, _ -> RecordedSettings.parse(values).installation()));
+        });
   }
 
   /** Leaves the traces of a replica that has started with these settings, and keeps it running. */

@@ -3,6 +3,8 @@ package io.delayline.feature.journal;
 import static io.delayline.codec.SampleMessages.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.TableCall;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.feature.journal.JournalEntry.Lag;
 import io.delayline.feature.journal.JournalEntry.Overflow;
 import io.delayline.feature.journal.JournalEntry.Regrouped;
@@ -23,12 +25,13 @@ class JournalWriterTest {
   private static final Map<String, String> OFF = Map.of("DELAYLINE_CANCEL", "off");
 
   private final ManualClock clock = new ManualClock(NOON);
-  private final FakeJournalStore store = new FakeJournalStore();
+  private final TestTable table = new TestTable();
+  private final List<JournalEntry> written = table.contents().watchJournal();
   private boolean hasFrontier;
   private final JournalWriter writer = start(ON);
 
   private JournalWriter start(Map<String, String> settings) {
-    return new JournalWriter(store, settings, () -> hasFrontier, new FakeHost(clock));
+    return new JournalWriter(table.journal(), settings, () -> hasFrontier, new FakeHost(clock));
   }
 
   private void flushAfter(int seconds) {
@@ -37,7 +40,7 @@ class JournalWriterTest {
   }
 
   private List<Settings> settings() {
-    return store.read(Settings.class, Instant.EPOCH);
+    return table.journal().read(Settings.class, Instant.EPOCH);
   }
 
   private static Instant justAfter(int seconds) {
@@ -48,7 +51,7 @@ class JournalWriterTest {
   void writesTheFirstLagAtOnceAndMergesTheNextMinute() {
     writer.recordRead(NOON.minusSeconds(60));
     flushAfter(0);
-    assertThat(store.all()).isEmpty();
+    assertThat(written).isEmpty();
 
     writer.recordRead(NOON.minusSeconds(61));
     flushAfter(0);
@@ -57,11 +60,11 @@ class JournalWriterTest {
       writer.recordRead(NOON.minusSeconds(age));
     }
     flushAfter(2);
-    assertThat(store.all()).hasSize(1);
+    assertThat(written).hasSize(1);
     flushAfter(1);
     flushAfter(60);
 
-    assertThat(store.all())
+    assertThat(written)
         .containsExactly(
             new Lag(justAfter(0), NOON.minusSeconds(61)),
             new Lag(justAfter(57), NOON.minusSeconds(300)));
@@ -74,12 +77,12 @@ class JournalWriterTest {
     writer.overflowed();
     writer.flush();
 
-    assertThat(store.all()).containsExactly(new Overflow(justAfter(0)));
+    assertThat(written).containsExactly(new Overflow(justAfter(0)));
   }
 
   @Test
   void writesEverythingAsSoonAsTheTableWorksAgain() {
-    store.unavailable(true);
+    table.unavailable(true);
     writer.recordRead(NOON.minusSeconds(500));
     writer.regrouped(Set.of("a"));
     writer.regrouped(Set.of());
@@ -87,10 +90,10 @@ class JournalWriterTest {
     writer.overflowed();
     flushAfter(1);
     writer.recordRead(NOON.minusSeconds(100));
-    store.unavailable(false);
+    table.unavailable(false);
     flushAfter(1);
 
-    assertThat(store.all())
+    assertThat(written)
         .containsExactlyInAnyOrder(
             new Overflow(justAfter(1)),
             new Lag(justAfter(2), NOON.minusSeconds(500)),
@@ -103,24 +106,26 @@ class JournalWriterTest {
     flushAfter(1);
     writer.overflowed();
     flushAfter(1);
-    assertThat(store.all()).hasSize(1);
+    assertThat(written).hasSize(1);
     writer.regrouped(Set.of("a"));
     writer.flush();
 
-    assertThat(store.all())
+    assertThat(written)
         .endsWith(new Overflow(justAfter(1)), new Regrouped(justAfter(2), Set.of("a")));
   }
 
   @Test
   void storesOverflowBeforeALaterRegroupingIfBothAreNotedDuringAFlush() {
     writer.regrouped(Set.of("a"));
-    store.duringNextPut(() -> {
-      writer.overflowed();
-      writer.regrouped(Set.of("b"));
-    });
+    table.duringNext(
+        TableCall.WRITE_JOURNAL,
+        () -> {
+          writer.overflowed();
+          writer.regrouped(Set.of("b"));
+        });
     writer.flush();
 
-    assertThat(store.all())
+    assertThat(written)
         .endsWith(new Overflow(justAfter(0)), new Regrouped(justAfter(0), Set.of("b")));
   }
 
@@ -128,10 +133,10 @@ class JournalWriterTest {
   void storesOverflowBeforeALaterRegroupingIfClosingOvertakesAFlush() {
     writer.overflowed();
     writer.regrouped(Set.of("a"));
-    store.duringNextPut(() -> writer.close(Duration.ofSeconds(1)));
+    table.duringNext(TableCall.WRITE_JOURNAL, () -> writer.close(Duration.ofSeconds(1)));
     writer.flush();
 
-    assertThat(store.all())
+    assertThat(written)
         .containsExactly(new Overflow(justAfter(0)), new Regrouped(justAfter(0), Set.of("a")));
   }
 
@@ -146,7 +151,7 @@ class JournalWriterTest {
       }
       writer.flush();
 
-      assertThat(store.all()).hasSize(50 * round);
+      assertThat(written).hasSize(50 * round);
     }
   }
 
@@ -167,7 +172,7 @@ class JournalWriterTest {
 
   @Test
   void doesNotCallATableNewThatOnlyLostItsCheckpoint() {
-    store.put(new Settings(NOON.minusSeconds(3_600), OFF, false));
+    table.journal().put(new Settings(NOON.minusSeconds(3_600), OFF, false));
     writer.foundEmptyTable();
     hasFrontier = true;
     flushAfter(1);
@@ -177,7 +182,7 @@ class JournalWriterTest {
 
   @Test
   void putsChangedSettingsAfterThoseOfAFasterClock() {
-    store.put(new Settings(NOON.plusSeconds(2), OFF, false));
+    table.journal().put(new Settings(NOON.plusSeconds(2), OFF, false));
     hasFrontier = true;
     writer.flush();
 

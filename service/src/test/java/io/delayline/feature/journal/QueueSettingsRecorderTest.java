@@ -3,6 +3,7 @@ package io.delayline.feature.journal;
 import static io.delayline.codec.SampleMessages.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.feature.journal.JournalEntry.QueueSettings;
 import io.delayline.runtime.FakeHost;
 import io.delayline.runtime.ManualClock;
@@ -16,11 +17,12 @@ class QueueSettingsRecorderTest {
   private static final Map<String, String> LARGE = Map.of("MaximumMessageSize", "1048576");
 
   private final ManualClock clock = new ManualClock(NOON);
-  private final FakeJournalStore store = new FakeJournalStore();
+  private final TestTable table = new TestTable();
+  private final List<JournalEntry> written = table.contents().watchJournal();
   private Map<String, String> attributes = SMALL;
   private final QueueSettingsRecorder recorder =
       new QueueSettingsRecorder(
-          List.of("https://queue/1/delay"), _ -> attributes, store, new FakeHost(clock));
+          List.of("https://queue/1/delay"), _ -> attributes, table.journal(), new FakeHost(clock));
 
   private void recordAfter(int seconds) {
     clock.advance(Duration.ofSeconds(seconds));
@@ -35,7 +37,7 @@ class QueueSettingsRecorderTest {
     recordAfter(599);
     recordAfter(1);
 
-    assertThat(store.all())
+    assertThat(written)
         .containsExactly(
             new QueueSettings(NOON, "delay", SMALL),
             new QueueSettings(NOON.plusSeconds(1_200), "delay", LARGE));
@@ -43,21 +45,21 @@ class QueueSettingsRecorderTest {
 
   @Test
   void triesAgainSoonAfterAFailure() {
-    store.unavailable(true);
+    table.unavailable(true);
     recordAfter(0);
-    store.unavailable(false);
+    table.unavailable(false);
     recordAfter(4);
     recordAfter(1);
 
-    assertThat(store.all()).containsExactly(new QueueSettings(NOON.plusSeconds(5), "delay", SMALL));
+    assertThat(written).containsExactly(new QueueSettings(NOON.plusSeconds(5), "delay", SMALL));
   }
 
   @Test
   void putsAChangeAfterTheEntryOfAFasterClock() {
-    store.put(new QueueSettings(NOON.plusSeconds(2), "delay", LARGE));
+    table.journal().put(new QueueSettings(NOON.plusSeconds(2), "delay", LARGE));
     recordAfter(0);
 
-    assertThat(QueueSettings.history(store, "delay"))
+    assertThat(QueueSettings.history(table.journal(), "delay"))
         .map(QueueSettings::attributes)
         .containsExactly(LARGE, SMALL);
   }
@@ -67,6 +69,6 @@ class QueueSettingsRecorderTest {
     attributes = Map.of();
     recordAfter(0);
 
-    assertThat(store.all()).isEmpty();
+    assertThat(written).isEmpty();
   }
 }

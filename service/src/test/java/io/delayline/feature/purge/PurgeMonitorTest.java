@@ -3,10 +3,11 @@ package io.delayline.feature.purge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.CapturedLog;
+import io.delayline.adapter.aws.dynamodb.TableCall;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.codec.SampleMessages;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.SendOutcome;
-import io.delayline.model.ServiceUnavailableException;
 import io.delayline.runtime.ManualClock;
 import io.delayline.runtime.MeterNames;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -26,19 +27,19 @@ class PurgeMonitorTest {
 
   private final ManualClock clock = new ManualClock(SampleMessages.NOON);
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-  private final FakePurgeStore store = new FakePurgeStore();
-  private final PurgeMonitor monitor = store.newMonitor(clock, registry);
+  private final TestTable table = new TestTable();
+  private final PurgeMonitor monitor = table.newPurgeMonitor(clock, registry);
   private final List<String> results = new ArrayList<>();
 
   private void awaitRead() throws InterruptedException {
-    int before = store.reads();
-    while (store.reads() == before) {
+    int before = table.calls(TableCall.READ_PURGES);
+    while (table.calls(TableCall.READ_PURGES) == before) {
       monitor.runOnce();
     }
   }
 
   private void dropAtDueTime(int copies) throws InterruptedException {
-    store.set(List.of(RULE));
+    table.setPurges(List.of(RULE));
     awaitRead();
     clock.advance(Duration.between(clock.instant(), DUE));
     for (int i = 0; i < copies; i++) {
@@ -52,9 +53,9 @@ class PurgeMonitorTest {
   @Test
   void logsTheRulesWhenTheyChange() throws InterruptedException {
     try (var log = new CapturedLog(PurgeMonitor.class)) {
-      store.set(List.of(RULE));
+      table.setPurges(List.of(RULE));
       awaitRead();
-      store.set(List.of());
+      table.setPurges(List.of());
       awaitRead();
       assertThat(log.lines())
           .containsExactly(
@@ -94,7 +95,7 @@ class PurgeMonitorTest {
   @Test
   void seesAnUndoThatItsCopyLacks() throws InterruptedException {
     dropAtDueTime(1);
-    store.set(List.of());
+    table.setPurges(List.of());
     awaitRead();
     assertThat(results).containsExactly("undone");
     assertThat(registry.get(MeterNames.PURGE_REVISION).gauge().value()).isEqualTo(2);
@@ -102,11 +103,11 @@ class PurgeMonitorTest {
 
   @Test
   void seesAnUndoAfterAReadWithAFastClock() throws InterruptedException {
-    store.set(List.of(RULE));
+    table.setPurges(List.of(RULE));
     clock.step(Duration.ofSeconds(30));
     awaitRead();
     clock.step(Duration.ofSeconds(-30));
-    store.set(List.of());
+    table.setPurges(List.of());
     clock.advance(Duration.ofSeconds(1));
 
     monitor.drop(MESSAGE, _ -> results.add("dropped"), () -> results.add("undone"));
@@ -118,7 +119,7 @@ class PurgeMonitorTest {
   @Test
   void neitherDropsNorReleasesAMessageWhileTheRulesAreUnreadable() throws InterruptedException {
     dropAtDueTime(1);
-    store.failReads(new ServiceUnavailableException("down"));
+    table.unavailable(true);
     awaitRead();
     assertThat(results).containsExactly("kept");
     assertThat(monitor.mayDrop(MESSAGE)).isTrue();
@@ -127,11 +128,11 @@ class PurgeMonitorTest {
   @Test
   void keepsItsCopyAndReportsInvalidRulesUntilTheyAreRepaired() throws InterruptedException {
     dropAtDueTime(0);
-    store.failReads(new InvalidPurgeRulesException("Upgrade it."));
+    table.editor().setPurgeVersion(2);
     awaitRead();
     assertThat(monitor.mayDrop(MESSAGE)).isTrue();
     assertThat(monitor.problem().orElseThrow()).contains("last copy", "Upgrade it.");
-    store.failReads(null);
+    table.editor().setPurgeVersion(1);
     awaitRead();
     assertThat(monitor.problem()).isEmpty();
   }

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The behavior that the fake and the DynamoDB adapter share. */
+/** The behavior that the in-memory store and the DynamoDB adapter share. */
 public abstract class PurgeStoreContract {
   protected static final PurgeRules FIRST =
       new PurgeRules(1, List.of(rule("5f3a9c1e", "orders"), rule("00c0ffee", "reminders.eu")));

@@ -1,7 +1,8 @@
 package io.delayline.relay.checkpoint;
 
+import io.delayline.adapter.aws.dynamodb.TableCall;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.codec.SampleMessages;
-import io.delayline.relay.checkpoint.FakeCheckpointStore.CheckpointCall;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.FakeSleeper;
 import io.delayline.runtime.ManualClock;
@@ -17,11 +18,11 @@ final class CheckpointMonitorFixture {
 
   final ManualClock clock = new ManualClock(SampleMessages.NOON.plusMillis(700));
   final ClockSkewMonitor skewMonitor = new ClockSkewMonitor(clock, clock::nanos, MAX_CLOCK_SKEW);
-  final FakeCheckpointStore checkpoints = new FakeCheckpointStore();
+  final TestTable table = new TestTable();
   final ShardCountCache shards = new ShardCountCache();
   final FakeSleeper sleeper = new FakeSleeper(clock);
   final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-  final CheckpointMonitor monitor = monitorFor(checkpoints);
+  final CheckpointMonitor monitor = monitorFor(table.checkpoints());
 
   CheckpointMonitor monitorFor(CheckpointStore other) {
     return new CheckpointMonitor(
@@ -47,7 +48,7 @@ final class CheckpointMonitorFixture {
 
   void cursors(int number, Cursor at) {
     for (int shard = 0; shard < number; shard++) {
-      checkpoints.createCursor(shard, at);
+      table.checkpoints().createCursor(shard, at);
     }
   }
 
@@ -57,8 +58,8 @@ final class CheckpointMonitorFixture {
   }
 
   void runChecks(CheckpointMonitor target, int times) throws InterruptedException {
-    int wanted = checkpoints.calls(CheckpointCall.FRONTIER) + times;
-    while (checkpoints.calls(CheckpointCall.FRONTIER) < wanted) {
+    int wanted = table.calls(TableCall.READ_FRONTIER) + times;
+    while (table.calls(TableCall.READ_FRONTIER) < wanted) {
       target.runOnce();
     }
   }

@@ -2,8 +2,9 @@ package io.delayline.relay.checkpoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.TableCall;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.codec.SampleMessages;
-import io.delayline.relay.checkpoint.FakeCheckpointStore.CheckpointCall;
 import io.delayline.runtime.MeterNames;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Corrupts checkpoint items, then verifies that following the reported advice repairs them. */
@@ -33,7 +35,7 @@ class CheckpointRepairAdviceTest {
   private final CheckpointMonitor monitor =
       fixture.monitorFor(
           new ValidatingCheckpointStore(
-              fixture.checkpoints,
+              fixture.table.checkpoints(),
               fixture.clock,
               fixture.skewMonitor,
               ValidatingCheckpointStore.PlausibleRange.of(
@@ -54,17 +56,26 @@ class CheckpointRepairAdviceTest {
       this.second = second;
     }
 
-    void applyTo(FakeCheckpointStore checkpoints, boolean frontier, Set<Integer> shards) {
+    /** The adapter rejects a negative second, and the validating store an implausible one. */
+    String messageStart(boolean frontier) {
+      if (this == NEGATIVE || this == MALFORMED) {
+        return "The table 'delayline' has a malformed checkpoint item: pk 'control', sk '%s': "
+            .formatted(frontier ? "frontier" : "cursor#2");
+      }
+      return frontier ? "The frontier is" : "The cursor of shard 2 is";
+    }
+
+    void applyTo(TestTable table, boolean frontier, Set<Integer> shards) {
       if (frontier && this == MALFORMED) {
-        checkpoints.corruptFrontier();
+        table.editor().corruptFrontier();
       } else if (frontier) {
-        checkpoints.put(new Frontier(second, SHARDS));
+        table.editor().put(new Frontier(second, SHARDS));
       }
       for (int shard : shards) {
         if (this == MALFORMED) {
-          checkpoints.corruptCursor(shard);
+          table.editor().corruptCursor(shard);
         } else {
-          checkpoints.put(shard, Cursor.at(second));
+          table.editor().put(shard, Cursor.at(second));
         }
       }
     }
@@ -87,9 +98,9 @@ class CheckpointRepairAdviceTest {
   void createValidCheckpoint() throws Exception {
     fixture.confirmClock();
     for (int shard = 0; shard < SHARDS; shard++) {
-      fixture.checkpoints.put(shard, new Cursor(LOWEST + shard, "k"));
+      fixture.table.editor().put(shard, new Cursor(LOWEST + shard, "k"));
     }
-    fixture.checkpoints.put(new Frontier(NOON + 900, SHARDS));
+    fixture.table.editor().put(new Frontier(NOON + 900, SHARDS));
     fixture.runChecks(monitor, 1);
     assertThat(monitor.problem()).isEmpty();
   }
@@ -101,7 +112,7 @@ class CheckpointRepairAdviceTest {
     corruptAndAssertReported(corruption, frontier, shards);
     repairCursors(shards);
     if (frontier) {
-      fixture.checkpoints.removeFrontier();
+      fixture.table.editor().removeFrontier();
     }
     assertRepaired(frontier, shards);
   }
@@ -111,9 +122,9 @@ class CheckpointRepairAdviceTest {
   void frontierCanBeDeletedBeforeCursorsAreRepaired(
       ItemCorruption corruption, boolean frontier, Set<Integer> shards) throws Exception {
     corruptAndAssertReported(corruption, frontier, shards);
-    fixture.checkpoints.removeFrontier();
+    fixture.table.editor().removeFrontier();
     fixture.runChecks(monitor, CHECKS_UNTIL_RECREATED);
-    assertThat(fixture.checkpoints.frontier().isPresent())
+    assertThat(fixture.table.checkpoints().frontier().isPresent())
         .as("recreated only from valid cursors")
         .isEqualTo(shards.isEmpty());
     repairCursors(shards);
@@ -124,8 +135,8 @@ class CheckpointRepairAdviceTest {
   private void corruptAndAssertReported(
       ItemCorruption corruption, boolean frontier, Set<Integer> shards)
       throws InterruptedException {
-    corruption.applyTo(fixture.checkpoints, frontier, shards);
-    Map<CheckpointCall, Integer> writes = writes();
+    corruption.applyTo(fixture.table, frontier, shards);
+    Map<TableCall, Integer> writes = writes();
     fixture.runChecks(monitor, CHECKS_UNTIL_RECREATED);
     String message = monitor.problem().orElseThrow();
     List<String> names = names(frontier, shards);
@@ -136,7 +147,7 @@ class CheckpointRepairAdviceTest {
               "%d checkpoint items are invalid: %s and %s. "
                   .formatted(names.size() + 1, String.join(", ", names), last));
     } else {
-      assertThat(message).startsWith(frontier ? "The frontier is" : "The cursor of shard 2 is");
+      assertThat(message).startsWith(corruption.messageStart(frontier));
     }
     assertThat(message.contains("Delete the invalid frontier")).isEqualTo(frontier);
     assertThat(message.contains("Set the 'second' of each invalid cursor"))
@@ -154,28 +165,28 @@ class CheckpointRepairAdviceTest {
     return names;
   }
 
-  private Map<CheckpointCall, Integer> writes() {
+  private Map<TableCall, Integer> writes() {
     return Map.of(
-        CheckpointCall.CREATE_CURSOR, fixture.checkpoints.calls(CheckpointCall.CREATE_CURSOR),
-        CheckpointCall.CREATE_FRONTIER, fixture.checkpoints.calls(CheckpointCall.CREATE_FRONTIER));
+        TableCall.CREATE_CURSOR, fixture.table.calls(TableCall.CREATE_CURSOR),
+        TableCall.CREATE_FRONTIER, fixture.table.calls(TableCall.CREATE_FRONTIER));
   }
 
   private void repairCursors(Set<Integer> shards) {
-    shards.forEach(shard -> fixture.checkpoints.put(shard, Cursor.at(LOWEST)));
+    shards.forEach(shard -> fixture.table.editor().put(shard, Cursor.at(LOWEST)));
   }
 
   private void assertRepaired(boolean recreated, Set<Integer> repaired)
       throws InterruptedException {
     fixture.runChecks(monitor, CHECKS_UNTIL_RECREATED);
     assertThat(monitor.problem()).isEmpty();
-    Frontier frontier = fixture.checkpoints.frontier().orElseThrow();
+    Frontier frontier = fixture.table.checkpoints().frontier().orElseThrow();
     assertThat(frontier.shards()).isEqualTo(SHARDS);
     assertThat(frontier.second() > NOON + 900)
         .as("recreated above the old frontier")
         .isEqualTo(recreated);
     for (int shard = 0; shard < SHARDS; shard++) {
       Cursor where = repaired.contains(shard) ? Cursor.at(LOWEST) : new Cursor(LOWEST + shard, "k");
-      assertThat(fixture.checkpoints.cursor(shard)).contains(where);
+      assertThat(fixture.table.checkpoints().cursor(shard)).contains(where);
     }
   }
 
@@ -184,13 +195,13 @@ class CheckpointRepairAdviceTest {
     fixture.runChecks(1);
     double lowest = LOWEST;
     assertThat(fixture.gauge(MeterNames.CURSOR_LOWEST)).isEqualTo(lowest);
-    fixture.checkpoints.corruptCursor(0);
+    fixture.table.editor().corruptCursor(0);
     fixture.runChecks(1);
     assertThat(fixture.gauge(MeterNames.CURSOR_LOWEST))
         .as("with a malformed cursor")
         .isEqualTo(lowest);
     for (int shard = 0; shard < SHARDS; shard++) {
-      fixture.checkpoints.put(shard, Cursor.at(NOON + 1_800));
+      fixture.table.editor().put(shard, Cursor.at(NOON + 1_800));
     }
     fixture.runChecks(1);
     assertThat(fixture.monitor.problem())
@@ -202,8 +213,8 @@ class CheckpointRepairAdviceTest {
 
   @Test
   void reportsMissingAndInvalidCursorsTogether() throws Exception {
-    fixture.checkpoints.corruptCursor(1);
-    fixture.checkpoints.remove(3);
+    fixture.table.editor().corruptCursor(1);
+    fixture.table.editor().removeCursor(3);
     fixture.runChecks(monitor, 1);
     assertThat(monitor.problem())
         .get()
@@ -212,16 +223,18 @@ class CheckpointRepairAdviceTest {
         .contains("Set the 'second'", "Create each missing cursor");
   }
 
-  @Test
-  void truncatesLongItemList() throws Exception {
-    fixture.checkpoints.put(new Frontier(-5, 256));
-    IntStream.range(0, 256).forEach(shard -> fixture.checkpoints.put(shard, Cursor.at(-5)));
+  /** Malformed cursors are listed in the order of their sort keys. */
+  @ParameterizedTest
+  @CsvSource({"0, cursor#6", "-5, cursor#103"})
+  void truncatesLongItemList(long second, String lastListed) throws Exception {
+    fixture.table.editor().put(new Frontier(second, 256));
+    IntStream.range(0, 256).forEach(shard -> fixture.table.editor().put(shard, Cursor.at(second)));
     fixture.runChecks(monitor, 1);
     assertThat(monitor.problem())
         .get()
         .asString()
         .startsWith("257 checkpoint items are invalid: frontier, cursor#0, ")
-        .contains("cursor#6 and 249 more. ")
+        .contains(lastListed + " and 249 more. ")
         .hasSizeLessThan(1_100);
   }
 }

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The contract of {@link CheckpointStore}, run against the fake and the DynamoDB adapter. */
+/** The contract of {@link CheckpointStore}, run on the table in memory and on an emulator. */
 public abstract class CheckpointStoreContract {
   /** Returns the same, initially empty store throughout a test. */
   protected abstract CheckpointStore checkpoints();

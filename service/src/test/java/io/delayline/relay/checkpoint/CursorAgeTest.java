@@ -3,7 +3,6 @@ package io.delayline.relay.checkpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.codec.SampleMessages;
-import io.delayline.relay.checkpoint.FakeCheckpointStore.CheckpointCall;
 import io.delayline.runtime.MeterNames;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,8 +22,8 @@ class CursorAgeTest {
   void growsWhileNoTickRaisesFrontier() throws Exception {
     assertThat(age()).as("nothing seen yet").isZero();
     fixture.confirmClock();
-    fixture.checkpoints.createCursor(0, Cursor.at(NOON + 900));
-    fixture.checkpoints.createFrontier(new Frontier(NOON + 900, 1));
+    fixture.table.checkpoints().createCursor(0, Cursor.at(NOON + 900));
+    fixture.table.checkpoints().createFrontier(new Frontier(NOON + 900, 1));
     fixture.monitor.runOnce();
     for (int second = 0; second < 45; second++) {
       assertThat(age()).as("the tick is not due").isZero();
@@ -42,8 +41,8 @@ class CursorAgeTest {
   @Test
   void isRefreshedMoreOftenWhileLagging() throws Exception {
     fixture.confirmClock();
-    fixture.checkpoints.createCursor(0, Cursor.at(NOON - 3_600));
-    fixture.checkpoints.createFrontier(new Frontier(NOON - 3_600, 1));
+    fixture.table.checkpoints().createCursor(0, Cursor.at(NOON - 3_600));
+    fixture.table.checkpoints().createFrontier(new Frontier(NOON - 3_600, 1));
     fixture.monitor.runOnce();
     assertThat(age()).isGreaterThan(3_600);
     Instant before = fixture.clock.instant();
@@ -55,28 +54,28 @@ class CursorAgeTest {
   /** A shard with a missing cursor is not promoted, even if all other shards are up to date. */
   @Test
   void growsWhileCursorIsMissing() throws Exception {
-    fixture.checkpoints.createCursor(0, Cursor.at(NOON + 890));
-    fixture.checkpoints.createCursor(1, Cursor.at(NOON + 900));
-    fixture.checkpoints.createFrontier(new Frontier(NOON + 900, 2));
+    fixture.table.checkpoints().createCursor(0, Cursor.at(NOON + 890));
+    fixture.table.checkpoints().createCursor(1, Cursor.at(NOON + 900));
+    fixture.table.checkpoints().createFrontier(new Frontier(NOON + 900, 2));
     fixture.monitor.runOnce();
-    fixture.checkpoints.remove(0);
+    fixture.table.editor().removeCursor(0);
     assertAgeGrows();
     assertThat(fixture.monitor.problem()).get().asString().contains("cursor of shard 0");
   }
 
   @Test
   void growsWhileCursorIsUnreadable() throws Exception {
-    fixture.checkpoints.createCursor(0, Cursor.at(NOON + 900));
-    fixture.checkpoints.createFrontier(new Frontier(NOON + 900, 1));
+    fixture.table.checkpoints().createCursor(0, Cursor.at(NOON + 900));
+    fixture.table.checkpoints().createFrontier(new Frontier(NOON + 900, 1));
     fixture.monitor.runOnce();
-    fixture.checkpoints.reportInvalid(CheckpointCall.CURSORS, "a cursor is bad");
+    fixture.table.editor().corruptCursor(0);
     assertAgeGrows();
   }
 
   /** Otherwise a restart, which repairs nothing, would clear the alarm. */
   @Test
   void growsFromStartupIfNothingWasEverRead() throws Exception {
-    fixture.checkpoints.reportInvalid(CheckpointCall.FRONTIER, "the frontier is bad");
+    fixture.table.editor().corruptFrontier();
     fixture.monitor.runOnce();
     assertAgeGrows();
   }
@@ -86,9 +85,11 @@ class CursorAgeTest {
     for (int minute = 0; minute < 60; minute++) {
       fixture.clock.advance(CheckpointMonitorFixture.PERIOD);
       fixture
-          .checkpoints
+          .table
+          .checkpoints()
           .cursor(1)
-          .ifPresent(at -> fixture.checkpoints.moveCursor(1, at, Cursor.at(at.second() + 60)));
+          .ifPresent(
+              at -> fixture.table.checkpoints().moveCursor(1, at, Cursor.at(at.second() + 60)));
       fixture.runChecks(1);
     }
     assertThat(age()).isGreaterThan(1_800);

@@ -35,10 +35,10 @@ class MissingFrontierTest {
   void recreatesFrontierForAllShardsAboveAnyPreviousValue(int number) throws Exception {
     fixture.cursors(number, new Cursor(NOON - 5_000, "k"));
     fixture.runChecks(CHECKS_UNTIL_RECREATED);
-    Frontier made = fixture.checkpoints.frontier().orElseThrow();
+    Frontier made = fixture.table.checkpoints().frontier().orElseThrow();
     assertThat(made.shards()).isEqualTo(number);
     assertThat(made.second()).isBetween(HIGHEST, HIGHEST + 60);
-    assertThat(fixture.checkpoints.cursors())
+    assertThat(fixture.table.checkpoints().cursors())
         .hasSize(number)
         .containsValue(new Cursor(NOON - 5_000, "k"));
     fixture.runChecks(2);
@@ -49,18 +49,18 @@ class MissingFrontierTest {
   @Test
   void recreatesFrontierAboveHighestCursor() throws Exception {
     fixture.cursors(4, Cursor.at(NOON));
-    fixture.checkpoints.createCursor(4, new Cursor(NOON + 3_000, "k"));
+    fixture.table.checkpoints().createCursor(4, new Cursor(NOON + 3_000, "k"));
     fixture.runChecks(CHECKS_UNTIL_RECREATED);
-    assertThat(fixture.checkpoints.frontier()).contains(new Frontier(NOON + 3_001, 5));
+    assertThat(fixture.table.checkpoints().frontier()).contains(new Frontier(NOON + 3_001, 5));
   }
 
   @Test
   void reportsMissingCursorWithoutRecreatingIt() throws Exception {
     fixture.cursors(8, Cursor.at(NOON));
-    fixture.checkpoints.remove(2);
+    fixture.table.editor().removeCursor(2);
     fixture.runChecks(CHECKS_UNTIL_RECREATED + 1);
-    assertThat(fixture.checkpoints.frontier()).map(Frontier::shards).contains(8);
-    assertThat(fixture.checkpoints.cursors()).doesNotContainKey(2);
+    assertThat(fixture.table.checkpoints().frontier()).map(Frontier::shards).contains(8);
+    assertThat(fixture.table.checkpoints().cursors()).doesNotContainKey(2);
     assertThat(fixture.monitor.problem()).get().asString().contains("cursor of shard 2");
   }
 
@@ -69,7 +69,7 @@ class MissingFrontierTest {
     fixture.shards.update(new Frontier(NOON, 8));
     fixture.cursors(7, Cursor.at(NOON));
     fixture.runChecks(CHECKS_UNTIL_RECREATED + 1);
-    assertThat(fixture.checkpoints.frontier()).map(Frontier::shards).contains(8);
+    assertThat(fixture.table.checkpoints().frontier()).map(Frontier::shards).contains(8);
     assertThat(fixture.monitor.problem()).get().asString().contains("cursor of shard 7");
   }
 
@@ -77,8 +77,8 @@ class MissingFrontierTest {
   void recreatesWholeCheckpointWithSeenShardCount() throws Exception {
     fixture.shards.update(new Frontier(NOON, 8));
     fixture.runChecks(2);
-    assertThat(fixture.checkpoints.cursors()).hasSize(8).containsValue(Cursor.at(NOON));
-    assertThat(fixture.checkpoints.frontier()).contains(new Frontier(NOON, 8));
+    assertThat(fixture.table.checkpoints().cursors()).hasSize(8).containsValue(Cursor.at(NOON));
+    assertThat(fixture.table.checkpoints().frontier()).contains(new Frontier(NOON, 8));
     assertThat(fixture.monitor.problem()).isEmpty();
   }
 
@@ -89,13 +89,13 @@ class MissingFrontierTest {
     for (int iteration = 0; iteration < 50; iteration++) {
       fixture.monitor.runOnce();
     }
-    assertThat(fixture.checkpoints.frontier()).isEmpty();
+    assertThat(fixture.table.checkpoints().frontier()).isEmpty();
   }
 
   @Test
   void reportsSurplusCursorUntilShardCountIsRaised() throws Exception {
     fixture.cursors(8, Cursor.at(NOON));
-    fixture.checkpoints.createFrontier(new Frontier(NOON, 4));
+    fixture.table.checkpoints().createFrontier(new Frontier(NOON, 4));
     fixture.runChecks(1);
     assertThat(fixture.monitor.problem()).as("a raise may be under way").isEmpty();
     fixture.runChecks(1);
@@ -105,7 +105,7 @@ class MissingFrontierTest {
         .contains("Shard 7", "4 shards", "delayline shards 8");
     fixture.runChecks(1);
     assertThat(fixture.monitor.problem()).isPresent();
-    assertThat(new ShardExpander(fixture.checkpoints).raise(8))
+    assertThat(new ShardExpander(fixture.table.checkpoints()).raise(8))
         .isEqualTo(new ShardExpander.ExpansionResult.Expanded(4, 8));
     fixture.runChecks(1);
     assertThat(fixture.monitor.problem()).isEmpty();
@@ -114,9 +114,9 @@ class MissingFrontierTest {
   @Test
   void toleratesShardExpansionInProgress() throws Exception {
     fixture.cursors(4, Cursor.at(NOON));
-    fixture.checkpoints.createFrontier(new Frontier(NOON, 4));
+    fixture.table.checkpoints().createFrontier(new Frontier(NOON, 4));
     for (int shard = 4; shard < 12; shard++) {
-      fixture.checkpoints.createCursor(shard, Cursor.at(NOON));
+      fixture.table.checkpoints().createCursor(shard, Cursor.at(NOON));
       fixture.runChecks(1);
       assertThat(fixture.monitor.problem()).isEmpty();
     }
@@ -125,14 +125,14 @@ class MissingFrontierTest {
   @Test
   void reportsCursorBeyondFrontier() throws Exception {
     fixture.cursors(4, Cursor.at(NOON));
-    fixture.checkpoints.createCursor(4, Cursor.at(NOON + 61));
-    fixture.checkpoints.createFrontier(new Frontier(NOON + 60, 5));
+    fixture.table.checkpoints().createCursor(4, Cursor.at(NOON + 61));
+    fixture.table.checkpoints().createFrontier(new Frontier(NOON + 60, 5));
     fixture.runChecks(1);
     assertThat(fixture.monitor.problem())
         .get()
         .asString()
         .contains("cursor of shard 4", "beyond", "lower");
-    fixture.checkpoints.raiseFrontier(NOON + 61);
+    fixture.table.checkpoints().raiseFrontier(NOON + 61);
     fixture.runChecks(1);
     assertThat(fixture.monitor.problem()).isEmpty();
   }
@@ -140,8 +140,9 @@ class MissingFrontierTest {
   @Test
   void toleratesPromotionBetweenReads() {
     fixture.cursors(1, Cursor.at(NOON + 60));
-    fixture.checkpoints.createFrontier(new Frontier(NOON + 60, 1));
+    fixture.table.checkpoints().createFrontier(new Frontier(NOON + 60, 1));
     Frontier readBefore = new Frontier(NOON, 1);
-    assertThat(CheckpointSnapshot.read(readBefore, fixture.checkpoints).problems()).isEmpty();
+    assertThat(CheckpointSnapshot.read(readBefore, fixture.table.checkpoints()).problems())
+        .isEmpty();
   }
 }

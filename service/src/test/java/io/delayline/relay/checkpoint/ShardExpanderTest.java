@@ -3,8 +3,9 @@ package io.delayline.relay.checkpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.delayline.adapter.aws.dynamodb.TableCall;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.model.ServiceUnavailableException;
-import io.delayline.relay.checkpoint.FakeCheckpointStore.CheckpointCall;
 import io.delayline.relay.checkpoint.ShardExpander.ExpansionResult;
 import io.delayline.relay.queue.FakeDelayQueue.CallFault;
 import java.util.Map;
@@ -17,58 +18,58 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ShardExpanderTest {
   private static final Cursor WORKING = new Cursor(990, "origin-7");
 
-  private final FakeCheckpointStore checkpoints = new FakeCheckpointStore();
-  private final ShardExpander shards = new ShardExpander(checkpoints);
+  private final TestTable table = new TestTable();
+  private final ShardExpander shards = new ShardExpander(table.checkpoints());
 
   private void twoShards() {
-    checkpoints.createFrontier(new Frontier(1_000, 2));
-    checkpoints.createCursor(0, WORKING);
-    checkpoints.createCursor(1, WORKING);
+    table.checkpoints().createFrontier(new Frontier(1_000, 2));
+    table.checkpoints().createCursor(0, WORKING);
+    table.checkpoints().createCursor(1, WORKING);
   }
 
   @Test
   void createsNewCursorsAtFrontierAndKeepsExistingOnes() {
     twoShards();
     assertThat(shards.raise(4)).isEqualTo(new ExpansionResult.Expanded(2, 4));
-    assertThat(checkpoints.frontier()).contains(new Frontier(1_000, 4));
-    assertThat(checkpoints.cursors())
+    assertThat(table.checkpoints().frontier()).contains(new Frontier(1_000, 4));
+    assertThat(table.checkpoints().cursors())
         .isEqualTo(Map.of(0, WORKING, 1, WORKING, 2, Cursor.at(1_000), 3, Cursor.at(1_000)));
   }
 
   @Test
   void keepsShardCountIfCursorCreationFails() {
     twoShards();
-    checkpoints.fail(CheckpointCall.CREATE_CURSOR, CallFault.THROTTLED);
+    table.fail(TableCall.CREATE_CURSOR, CallFault.THROTTLED);
     assertThatThrownBy(() -> shards.raise(3)).isInstanceOf(ServiceUnavailableException.class);
-    checkpoints.fail(CheckpointCall.CREATE_CURSOR, CallFault.LOST_REQUEST);
+    table.fail(TableCall.CREATE_CURSOR, CallFault.LOST_REQUEST);
     assertThatThrownBy(() -> shards.raise(3)).isInstanceOf(ServiceUnavailableException.class);
-    assertThat(checkpoints.frontier()).contains(new Frontier(1_000, 2));
-    assertThat(checkpoints.cursors()).containsOnlyKeys(0, 1);
+    assertThat(table.checkpoints().frontier()).contains(new Frontier(1_000, 2));
+    assertThat(table.checkpoints().cursors()).containsOnlyKeys(0, 1);
   }
 
   @ParameterizedTest
   @EnumSource(
-      value = CheckpointCall.class,
-      names = {"CREATE_CURSOR", "RAISE_SHARDS"})
-  void readsBackAfterLostResponse(CheckpointCall call) {
+      value = TableCall.class,
+      names = {"CREATE_CURSOR", "RAISE_FRONTIER"})
+  void readsBackAfterLostResponse(TableCall call) {
     twoShards();
-    checkpoints.fail(call, CallFault.LOST_RESPONSE);
+    table.fail(call, CallFault.LOST_RESPONSE);
     assertThat(shards.raise(3)).isEqualTo(new ExpansionResult.Expanded(2, 3));
-    assertThat(checkpoints.frontier()).contains(new Frontier(1_000, 3));
-    assertThat(checkpoints.cursor(2)).contains(Cursor.at(1_000));
+    assertThat(table.checkpoints().frontier()).contains(new Frontier(1_000, 3));
+    assertThat(table.checkpoints().cursor(2)).contains(Cursor.at(1_000));
   }
 
   @Test
   void completesInterruptedExpansion() {
     twoShards();
-    checkpoints.fail(CheckpointCall.RAISE_SHARDS, CallFault.LOST_REQUEST);
+    table.fail(TableCall.RAISE_FRONTIER, CallFault.LOST_REQUEST);
     assertThatThrownBy(() -> shards.raise(3)).isInstanceOf(ServiceUnavailableException.class);
-    assertThat(checkpoints.frontier()).contains(new Frontier(1_000, 2));
+    assertThat(table.checkpoints().frontier()).contains(new Frontier(1_000, 2));
 
-    checkpoints.raiseFrontier(1_060);
+    table.checkpoints().raiseFrontier(1_060);
     assertThat(shards.raise(4)).isEqualTo(new ExpansionResult.Expanded(2, 4));
-    assertThat(checkpoints.cursor(2)).contains(Cursor.at(1_000));
-    assertThat(checkpoints.cursor(3)).contains(Cursor.at(1_060));
+    assertThat(table.checkpoints().cursor(2)).contains(Cursor.at(1_000));
+    assertThat(table.checkpoints().cursor(3)).contains(Cursor.at(1_060));
   }
 
   @Test
@@ -76,16 +77,16 @@ class ShardExpanderTest {
     twoShards();
     assertThat(shards.raise(1)).isEqualTo(new ExpansionResult.AlreadyHigher(2));
     assertThat(shards.raise(2)).isEqualTo(new ExpansionResult.AlreadyAtCount(2));
-    assertThat(checkpoints.frontier()).contains(new Frontier(1_000, 2));
-    assertThat(checkpoints.calls(CheckpointCall.RAISE_SHARDS)).isZero();
+    assertThat(table.checkpoints().frontier()).contains(new Frontier(1_000, 2));
+    assertThat(table.calls(TableCall.RAISE_FRONTIER)).isZero();
   }
 
   @Test
   void reportsActualCountAfterConcurrentExpansion() {
     twoShards();
-    assertThat(new ShardExpander(new RacingCheckpointStore(checkpoints, 5)).raise(3))
+    assertThat(new ShardExpander(new RacingCheckpointStore(table.checkpoints(), 5)).raise(3))
         .isEqualTo(new ExpansionResult.AlreadyHigher(5));
-    assertThat(new ShardExpander(new RacingCheckpointStore(checkpoints, 6)).raise(6))
+    assertThat(new ShardExpander(new RacingCheckpointStore(table.checkpoints(), 6)).raise(6))
         .isEqualTo(new ExpansionResult.Expanded(5, 6));
   }
 
@@ -137,16 +138,16 @@ class ShardExpanderTest {
   @Test
   void createsNothingWithoutFrontier() {
     assertThat(shards.raise(4)).isEqualTo(new ExpansionResult.NoReplicaYet());
-    assertThat(checkpoints.frontier()).isEmpty();
-    assertThat(checkpoints.cursors()).isEmpty();
+    assertThat(table.checkpoints().frontier()).isEmpty();
+    assertThat(table.checkpoints().cursors()).isEmpty();
   }
 
   @Test
   void throwsWhenTableIsUnavailable() {
     twoShards();
-    checkpoints.fail(CheckpointCall.FRONTIER, CallFault.LOST_REQUEST);
+    table.fail(TableCall.READ_FRONTIER, CallFault.LOST_REQUEST);
     assertThatThrownBy(() -> shards.raise(4)).isInstanceOf(ServiceUnavailableException.class);
-    assertThat(checkpoints.cursors()).containsOnlyKeys(0, 1);
+    assertThat(table.checkpoints().cursors()).containsOnlyKeys(0, 1);
   }
 
   @ParameterizedTest

@@ -3,6 +3,7 @@ package io.delayline.relay.checkpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.ManualClock;
 import java.time.Duration;
@@ -25,10 +26,10 @@ class ValidatingCheckpointStoreTest {
   private final ManualClock clock = new ManualClock(Instant.ofEpochSecond(NOON));
   private final ClockSkewMonitor skewMonitor =
       new ClockSkewMonitor(clock, clock::nanos, Duration.ofSeconds(2));
-  private final FakeCheckpointStore items = new FakeCheckpointStore();
+  private final TestTable table = new TestTable();
   private final ValidatingCheckpointStore checkpoints =
       new ValidatingCheckpointStore(
-          items,
+          table.checkpoints(),
           clock,
           skewMonitor,
           ValidatingCheckpointStore.PlausibleRange.of(
@@ -42,7 +43,7 @@ class ValidatingCheckpointStoreTest {
     @Override
     protected CheckpointStore checkpoints() {
       return new ValidatingCheckpointStore(
-          items,
+          table.checkpoints(),
           soon,
           new ClockSkewMonitor(soon, soon::nanos, Duration.ofSeconds(2)),
           ValidatingCheckpointStore.PlausibleRange.of(
@@ -51,10 +52,10 @@ class ValidatingCheckpointStoreTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {-5, 0, OLDEST - 1, FURTHEST + 1, NOON + 365 * DAY, 99_999_999_999L})
+  @ValueSource(longs = {0, OLDEST - 1, FURTHEST + 1, NOON + 365 * DAY, 99_999_999_999L})
   void rejectsOutOfRangeValueWithRepairSteps(long second) {
-    items.createFrontier(new Frontier(second, 4));
-    items.createCursor(2, new Cursor(second, "k"));
+    table.checkpoints().createFrontier(new Frontier(second, 4));
+    table.checkpoints().createCursor(2, new Cursor(second, "k"));
     assertReports(
         checkpoints::frontier,
         "The frontier",
@@ -64,11 +65,23 @@ class ValidatingCheckpointStoreTest {
     assertReports(checkpoints::cursors, "The cursor of shard 2", second, CURSOR_ADVICE);
   }
 
+  @Test
+  void passesOnTheAdaptersRejectionOfANegativeValue() {
+    table.editor().put(new Frontier(-5, 4));
+    table.editor().put(2, new Cursor(-5, "k"));
+    assertThat(failureOf(checkpoints::frontier))
+        .hasMessageContainingAll("sk 'frontier'", "is '-5'", CheckpointProblem.REPAIR_FRONTIER);
+    assertThat(failureOf(() -> checkpoints.cursor(2)))
+        .hasMessageContainingAll("sk 'cursor#2'", "is '-5'", CURSOR_ADVICE);
+    assertThat(failureOf(checkpoints::cursors))
+        .hasMessageContainingAll("sk 'cursor#2'", "is '-5'", CURSOR_ADVICE);
+  }
+
   @ParameterizedTest
   @ValueSource(longs = {OLDEST, NOON - 30 * DAY, NOON, FURTHEST})
   void acceptsLongOutagesAndManualEdits(long second) {
-    items.createFrontier(new Frontier(second, 4));
-    items.createCursor(2, Cursor.at(second));
+    table.checkpoints().createFrontier(new Frontier(second, 4));
+    table.checkpoints().createCursor(2, Cursor.at(second));
     assertThat(checkpoints.frontier()).contains(new Frontier(second, 4));
     assertThat(checkpoints.cursor(2)).contains(Cursor.at(second));
     assertThat(checkpoints.cursors()).containsEntry(2, Cursor.at(second));
@@ -77,8 +90,8 @@ class ValidatingCheckpointStoreTest {
   @ParameterizedTest
   @ValueSource(longs = {-500, 500})
   void acceptsValidItemsDespiteClockSkew(long days) {
-    items.createFrontier(new Frontier(NOON, 4));
-    items.createCursor(0, Cursor.at(NOON));
+    table.checkpoints().createFrontier(new Frontier(NOON, 4));
+    table.checkpoints().createCursor(0, Cursor.at(NOON));
     skewMonitor.observe(clock.instant(), skewMonitor.begin());
     clock.step(Duration.ofDays(days));
     assertThat(checkpoints.frontier()).isPresent();
@@ -87,7 +100,7 @@ class ValidatingCheckpointStoreTest {
 
   @Test
   void messageDoesNotChangeOverTime() {
-    items.createFrontier(new Frontier(0, 4));
+    table.checkpoints().createFrontier(new Frontier(0, 4));
     String first = failureOf(checkpoints::frontier).getMessage();
     clock.advance(Duration.ofSeconds(10));
     assertThat(failureOf(checkpoints::frontier)).hasMessage(first);

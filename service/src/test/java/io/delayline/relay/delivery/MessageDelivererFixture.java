@@ -1,6 +1,6 @@
 package io.delayline.relay.delivery;
 
-import io.delayline.feature.purge.FakePurgeStore;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryPath;
 import io.delayline.model.DeliveryTarget;
@@ -71,7 +71,7 @@ public final class MessageDelivererFixture {
         emitter,
         new DeadLetterPublisher(deadLetters, executor, warnings, clock::nanos),
         cluster,
-        new FakePurgeStore().newMonitor(clock, registry),
+        new TestTable().newPurgeMonitor(clock, registry),
         GRACE,
         clock,
         executor,

@@ -2,6 +2,7 @@ package io.delayline.relay.drain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.codec.BundleBase64;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
@@ -24,7 +25,6 @@ import io.delayline.relay.delivery.FakeTopicMetadata;
 import io.delayline.relay.delivery.MessageDeliverer;
 import io.delayline.relay.delivery.TargetStatusCache;
 import io.delayline.relay.park.FakeOverflowSink;
-import io.delayline.relay.payload.FakeChunkStore;
 import io.delayline.relay.payload.PayloadLoader;
 import io.delayline.relay.payload.PayloadStorage;
 import io.delayline.relay.payload.PayloadStorageFixture;
@@ -79,7 +79,7 @@ public final class DrainFixture {
   final QueueWriter writer =
       new QueueWriter(queue, Optional.empty(), clock, skewMonitor, limits, new Random(1));
   final FakeOverflowSink parking = new FakeOverflowSink();
-  final FakeChunkStore chunks = new FakeChunkStore();
+  final TestTable table = new TestTable();
   final QueuedExecutor loads = new QueuedExecutor();
   final QueuedExecutor deletions = new QueuedExecutor();
   public final QueuedExecutor markerReads = new QueuedExecutor();
@@ -129,9 +129,9 @@ public final class DrainFixture {
     this.queueBudget = budget.newChild();
     this.prefetch = new PrefetchBuffer(budget, queueBudget, leases, limits, clock, prefetchSleeper);
     topics.create("orders", 3);
-    chunks.chunkBytes(CHUNK_BYTES);
+    table.chunkBytes(CHUNK_BYTES);
     var memory = new PayloadLoader.PayloadMemoryLimit(budget, MAX_LOADED_BYTES);
-    this.payloads = PayloadStorageFixture.create(chunks, memory, loads, deletions, clock, registry);
+    this.payloads = PayloadStorageFixture.create(table, memory, loads, deletions, clock, registry);
     var codec = new BundleCodec();
     MessageDeliverer deliverer = delivery();
     var sender =

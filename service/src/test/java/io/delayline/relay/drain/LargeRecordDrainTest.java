@@ -2,6 +2,7 @@ package io.delayline.relay.drain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.TableCall;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.SampleMessages;
 import io.delayline.model.DeadLetter;
@@ -11,7 +12,6 @@ import io.delayline.model.RejectReason;
 import io.delayline.model.Rejection;
 import io.delayline.model.SendOutcome;
 import io.delayline.relay.payload.ChunkStore.Chunk;
-import io.delayline.relay.payload.FakeChunkStore.ChunkCall;
 import io.delayline.relay.payload.PayloadChunker;
 import io.delayline.relay.payload.PayloadOffloader;
 import io.delayline.relay.payload.PayloadWriter;
@@ -59,7 +59,7 @@ class LargeRecordDrainTest {
   private void assertSettled() {
     assertThat(fixture.queue.size()).isZero();
     fixture.deletions.runAll();
-    assertThat(fixture.chunks.all()).as("chunks").isEmpty();
+    assertThat(fixture.table.contents().chunks()).as("chunks").isEmpty();
     fixture.assertNothingInFlight();
   }
 
@@ -74,7 +74,7 @@ class LargeRecordDrainTest {
           assertThat(sent.message().source().key()).isEqualTo(large.source().key());
           assertThat(sent.message().source().value()).isEqualTo(large.source().value());
         });
-    assertThat(fixture.chunks.all()).as("removed in the background only").hasSize(3);
+    assertThat(fixture.table.contents().chunks()).as("removed in the background only").hasSize(3);
     assertSettled();
   }
 
@@ -85,7 +85,7 @@ class LargeRecordDrainTest {
     drain();
     fixture.deletions.runAll();
     fixture.put(fixture.payloads.writer().store(large).message());
-    fixture.chunks.all().forEach(chunk -> fixture.chunks.delete(chunk.key()));
+    fixture.table.contents().chunks().forEach(chunk -> fixture.table.chunks().delete(chunk.key()));
     drain();
     assertThat(fixture.emitter.delivered()).hasSize(1);
     assertThat(alreadySettled()).isEqualTo(1);
@@ -116,9 +116,9 @@ class LargeRecordDrainTest {
   void settlesADuplicateAndLeavesItsRemainingChunksToTtl() throws Exception {
     send(large);
     drain();
-    fixture.chunks.fail(ChunkCall.DELETE, CallFault.THROTTLED);
+    fixture.table.fail(TableCall.DELETE_CHUNK, CallFault.THROTTLED);
     fixture.deletions.runAll();
-    assertThat(fixture.chunks.all()).as("left").hasSize(1);
+    assertThat(fixture.table.contents().chunks()).as("left").hasSize(1);
     assertThat(fixture.registry.counter(MeterNames.CHUNKS, "kind", "left").count()).isEqualTo(1);
 
     DelayedMessage reference =
@@ -132,7 +132,9 @@ class LargeRecordDrainTest {
     assertThat(alreadySettled()).isEqualTo(1);
     assertThat(fixture.queue.size()).isZero();
     fixture.deletions.runAll();
-    assertThat(fixture.chunks.all()).as("chunks that a recovery may be restoring").hasSize(1);
+    assertThat(fixture.table.contents().chunks())
+        .as("chunks that a recovery may be restoring")
+        .hasSize(1);
     fixture.assertNothingInFlight();
   }
 
@@ -142,7 +144,7 @@ class LargeRecordDrainTest {
     send(large);
     drain();
     fixture.deletions.runAll();
-    assertThat(fixture.chunks.all()).hasSize(3);
+    assertThat(fixture.table.contents().chunks()).hasSize(3);
     fixture.advance(Duration.ofSeconds(30));
     drain();
     assertThat(fixture.emitter.delivered()).hasSize(1);
@@ -151,7 +153,7 @@ class LargeRecordDrainTest {
 
   @Test
   void releasesTheBundleWhenAChunkReadFails() throws Exception {
-    fixture.chunks.fail(ChunkCall.READ, CallFault.LOST_REQUEST);
+    fixture.table.fail(TableCall.READ_CHUNK, CallFault.LOST_REQUEST);
     send(large);
     drain();
     assertThat(fixture.emitter.attempts()).isEmpty();
@@ -165,7 +167,7 @@ class LargeRecordDrainTest {
 
   @Test
   void sendsNothingWhenTheLoadUsesUpTheLease() throws Exception {
-    fixture.chunks.during(ChunkCall.READ, () -> fixture.clock.advance(Duration.ofSeconds(5)));
+    fixture.table.during(TableCall.READ_CHUNK, () -> fixture.clock.advance(Duration.ofSeconds(5)));
     send(large);
     drain();
     assertThat(fixture.emitter.attempts()).isEmpty();
@@ -206,18 +208,18 @@ class LargeRecordDrainTest {
     fixture.topics.create("elsewhere", 1);
     send(new DelayedMessage(large.source(), new DeliveryTarget("missing", null), large.id()));
     drain();
-    int loads = fixture.chunks.calls(ChunkCall.READ);
+    int loads = fixture.table.calls(TableCall.READ_CHUNK);
     assertThat(loads).as("loaded while the topic status is unknown").isPositive();
     fixture.advance(Duration.ofSeconds(1));
     drain();
-    assertThat(fixture.chunks.calls(ChunkCall.READ)).isEqualTo(loads);
+    assertThat(fixture.table.calls(TableCall.READ_CHUNK)).isEqualTo(loads);
     assertThat(fixture.queue.size()).isEqualTo(1);
   }
 
   @Test
   void deadLettersARecordWhosePayloadExpired() throws Exception {
     send(large);
-    fixture.chunks.all().forEach(chunk -> fixture.chunks.delete(chunk.key()));
+    fixture.table.contents().chunks().forEach(chunk -> fixture.table.chunks().delete(chunk.key()));
     fixture.advance(Duration.ofDays(30));
     drain();
     assertThat(fixture.deadLetters.letters())
@@ -229,15 +231,17 @@ class LargeRecordDrainTest {
   @Test
   void deadLettersACorruptPayloadAndLeavesItsChunksToTtl() throws Exception {
     send(large);
-    Chunk last = fixture.chunks.all().getLast();
-    fixture.chunks.putDirectly(new Chunk(last.key(), new byte[] {1}, last.expiresAt()));
+    Chunk last = fixture.table.contents().chunks().getLast();
+    fixture.table.chunks().put(new Chunk(last.key(), new byte[] {1}, last.expiresAt()));
     drain();
     assertThat(fixture.deadLetters.letters())
         .singleElement()
         .satisfies(letter -> assertThat(letter.rejection().detail()).contains("checksum"));
     assertThat(fixture.queue.size()).isZero();
     fixture.deletions.runAll();
-    assertThat(fixture.chunks.all()).as("chunks that a recovery may be restoring").hasSize(3);
+    assertThat(fixture.table.contents().chunks())
+        .as("chunks that a recovery may be restoring")
+        .hasSize(3);
     fixture.assertNothingInFlight();
   }
 }

@@ -2,7 +2,7 @@ package io.delayline.relay.intake;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.relay.park.FakeParkedStore.ParkedStoreCall;
+import io.delayline.adapter.aws.dynamodb.TableCall;
 import io.delayline.relay.queue.FakeDelayQueue;
 import io.delayline.relay.queue.FakeDelayQueue.CallFault;
 import io.delayline.runtime.MeterNames;
@@ -42,8 +42,8 @@ class AccumulatorRouterTest {
     fixture.intake.runOnce();
     assertThat(fixture.slots.records()).isEqualTo(30);
     fixture.calls.runAll();
-    assertThat(fixture.store.size()).isEqualTo(30);
-    assertThat(fixture.store.calls(ParkedStoreCall.PUT)).isEqualTo(2);
+    assertThat(fixture.table.contents().rowCount()).isEqualTo(30);
+    assertThat(fixture.table.calls(TableCall.PUT_ROWS)).isEqualTo(2);
     assertNothingInFlight();
     assertThat(committed()).isEqualTo(30);
   }
@@ -64,7 +64,7 @@ class AccumulatorRouterTest {
     fixture.slots.acquire(300, 0);
     writeAnHourAhead(10);
     fixture.start();
-    assertThat(fixture.store.calls(ParkedStoreCall.PUT)).isZero();
+    assertThat(fixture.table.calls(TableCall.PUT_ROWS)).isZero();
     assertThat(fixture.queue.size()).isEqualTo(10);
     assertThat(committed()).isEqualTo(10);
     assertThat(fixture.slots.records()).isEqualTo(300);
@@ -73,7 +73,7 @@ class AccumulatorRouterTest {
     fixture.slots.release(300, 0);
     writeAnHourAhead(10);
     fixture.runIteration();
-    assertThat(fixture.store.size()).isEqualTo(10);
+    assertThat(fixture.table.contents().rowCount()).isEqualTo(10);
     assertNothingInFlight();
   }
 
@@ -87,7 +87,7 @@ class AccumulatorRouterTest {
     fixture.slots.release(300, 0);
     fixture.calls.runAll();
 
-    assertThat(fixture.store.size()).isEqualTo(10);
+    assertThat(fixture.table.contents().rowCount()).isEqualTo(10);
     assertThat(fixture.queue.size()).isZero();
     assertNothingInFlight();
     assertThat(committed()).isEqualTo(10);
@@ -96,7 +96,7 @@ class AccumulatorRouterTest {
   @Test
   void releasesSlotsAfterFailedWrite() {
     writeAnHourAhead(4);
-    fixture.store.fail(ParkedStoreCall.PUT, CallFault.LOST_RESPONSE);
+    fixture.table.fail(TableCall.PUT_ROWS, CallFault.LOST_RESPONSE);
     fixture.queue.fail(FakeDelayQueue.QueueCall.SEND, CallFault.THROTTLED);
     fixture.start();
     assertThat(fixture.slots.records()).isZero();
@@ -120,7 +120,7 @@ class AccumulatorRouterTest {
     fixture.calls.open();
     fixture.clock.advance(Duration.ofSeconds(1));
     fixture.runIteration();
-    assertThat(fixture.store.size()).isEqualTo(4);
+    assertThat(fixture.table.contents().rowCount()).isEqualTo(4);
     assertNothingInFlight();
   }
 
@@ -128,12 +128,12 @@ class AccumulatorRouterTest {
   void deadLettersOnlyPermanentlyRejectedRow() {
     fixture.write(ZERO, "orders", HOUR);
     fixture.write(ZERO, "orders", HOUR + 1_000);
-    fixture.store.fail(ParkedStoreCall.PUT, CallFault.PARTLY_REJECTED);
+    fixture.table.fail(TableCall.PUT_ROWS, CallFault.PARTLY_REJECTED);
     fixture.start();
     fixture.clock.advance(Duration.ofSeconds(1));
     fixture.runIteration();
     assertThat(fixture.rejected()).containsExactly("UNREADABLE");
-    assertThat(fixture.store.size()).isEqualTo(1);
+    assertThat(fixture.table.contents().rowCount()).isEqualTo(1);
     assertThat(committed()).isEqualTo(2);
     assertNothingInFlight();
   }
@@ -142,7 +142,7 @@ class AccumulatorRouterTest {
   void shortDelaysDoNotWaitForTheTable() {
     writeAnHourAhead(20);
     fixture.write(ZERO, "orders", 60_000);
-    fixture.store.fail(ParkedStoreCall.PUT, CallFault.THROTTLED, CallFault.THROTTLED);
+    fixture.table.fail(TableCall.PUT_ROWS, CallFault.THROTTLED, CallFault.THROTTLED);
     fixture.start();
     assertThat(fixture.queue.size()).as("all overflow, and the short one").isEqualTo(21);
     assertThat(committed()).isEqualTo(21);

@@ -2,12 +2,12 @@ package io.delayline.relay.intake;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
 import io.delayline.feature.requests.cancel.CancellationFixture;
 import io.delayline.feature.requests.cancel.WatermarkLimit;
 import io.delayline.feature.requests.headers.RequestDecoder;
-import io.delayline.feature.requests.index.FakeIdIndexStore;
 import io.delayline.feature.requests.index.IdIndexer;
 import io.delayline.feature.requests.intake.RequestIntake;
 import io.delayline.feature.requests.intake.RequestSteps;
@@ -19,7 +19,6 @@ import io.delayline.model.Route;
 import io.delayline.model.TargetRules;
 import io.delayline.relay.RecoveryLog;
 import io.delayline.relay.RelayListener;
-import io.delayline.relay.checkpoint.FakeCheckpointStore;
 import io.delayline.relay.checkpoint.Frontier;
 import io.delayline.relay.checkpoint.ShardCountCache;
 import io.delayline.relay.delivery.ClusterHealthProbe;
@@ -33,12 +32,10 @@ import io.delayline.relay.delivery.MessageDeliverer;
 import io.delayline.relay.delivery.TargetStatusCache;
 import io.delayline.relay.headers.MessageDecoder;
 import io.delayline.relay.park.AdaptiveRateLimiter;
-import io.delayline.relay.park.FakeParkedStore;
 import io.delayline.relay.park.ParkMetrics;
 import io.delayline.relay.park.ParkedRowFactory;
 import io.delayline.relay.park.RowParker;
 import io.delayline.relay.park.RowRollback;
-import io.delayline.relay.payload.FakeChunkStore;
 import io.delayline.relay.payload.PayloadStorageFixture;
 import io.delayline.relay.queue.QueueWriter;
 import io.delayline.runtime.AdaptiveConcurrencyLimit;
@@ -90,11 +87,9 @@ public final class IntakeLoopFixture {
   public final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   public final QueuedExecutor calls = new QueuedExecutor();
   public final InFlightBudget budget;
-  final FakeParkedStore store = new FakeParkedStore(clock);
-  final FakeCheckpointStore checkpoints = new FakeCheckpointStore();
+  final TestTable table = new TestTable();
   final ShardCountCache shards = new ShardCountCache();
   final InFlightBudget slots = new InFlightBudget(300, 30_000_000);
-  final FakeChunkStore chunks = new FakeChunkStore();
   public final DeliveryTimer timer =
       new DeliveryTimer(clock, clock::nanos, skewMonitor, new FakeSleeper(clock));
   final BundlePacker packer = new BundlePacker(new BundleCodec(), 61_440);
@@ -102,7 +97,6 @@ public final class IntakeLoopFixture {
   final List<DelayedMessage> accepted = new ArrayList<>();
   public final CancellationFixture cancels =
       new CancellationFixture(clock, skewMonitor, calls, registry);
-  private final FakeIdIndexStore index = new FakeIdIndexStore();
   public final IdIndexer indexer = indexer();
   private final Executor lingerTimer;
   final RecordDispatcher dispatcher;
@@ -157,10 +151,10 @@ public final class IntakeLoopFixture {
             metrics);
     var writer =
         new QueueWriter(queue, Optional.empty(), clock, skewMonitor, limits, new Random(1));
-    chunks.chunkBytes(CHUNK_BYTES);
+    table.chunkBytes(CHUNK_BYTES);
     var payloads =
         PayloadStorageFixture.create(
-            chunks, PayloadStorageFixture.ampleMemory(), calls, calls, clock, registry);
+            table, PayloadStorageFixture.ampleMemory(), calls, calls, clock, registry);
     var rows = new ParkedRowFactory(packer, 100_000, shards, Duration.ofDays(7), new Random(2));
     var host = new FakeHost(clock);
     var steps = new RequestSteps(cancels.service.handler(), indexer, Optional.empty());
@@ -186,9 +180,10 @@ public final class IntakeLoopFixture {
 
   private IdIndexer indexer() {
     return new IdIndexer(
-        index,
+        table.idIndex(),
         cancels.service.handler(),
-        Redefinition.rules(index, cancels.service.handler().decider(), clock, Duration.ofDays(7)),
+        Redefinition.rules(
+            table.idIndex(), cancels.service.handler().decider(), clock, Duration.ofDays(7)),
         clock,
         Duration.ofDays(7),
         new BoundedExecutor(calls, Integer.MAX_VALUE),
@@ -197,15 +192,21 @@ public final class IntakeLoopFixture {
   }
 
   private RowParker parker(QueueWriter writer, Route.Limits limits) {
-    checkpoints.createFrontier(new Frontier(NOON.getEpochSecond(), 4));
-    shards.update(checkpoints.frontier().orElseThrow());
+    table.checkpoints().createFrontier(new Frontier(NOON.getEpochSecond(), 4));
+    shards.update(table.checkpoints().frontier().orElseThrow());
     var metrics = new ParkMetrics(registry, RelayListener.NONE);
     var rollback =
         new RowRollback(
-            store, checkpoints, RecoveryLog.NONE, clock, slots, new FakeSleeper(clock), metrics);
+            table.rows(),
+            table.checkpoints(),
+            RecoveryLog.NONE,
+            clock,
+            slots,
+            new FakeSleeper(clock),
+            metrics);
     return new RowParker(
-        store,
-        checkpoints,
+        table.rows(),
+        table.checkpoints(),
         new AdaptiveRateLimiter(clock::nanos),
         shards,
         rollback,

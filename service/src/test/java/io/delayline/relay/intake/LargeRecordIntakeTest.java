@@ -2,10 +2,10 @@ package io.delayline.relay.intake;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.TableCall;
 import io.delayline.model.SendOutcome;
 import io.delayline.relay.payload.ChunkStore.Chunk;
 import io.delayline.relay.payload.ChunkStore.ChunkKey;
-import io.delayline.relay.payload.FakeChunkStore.ChunkCall;
 import io.delayline.relay.queue.FakeDelayQueue;
 import io.delayline.relay.queue.FakeDelayQueue.CallFault;
 import java.time.Duration;
@@ -62,9 +62,9 @@ class LargeRecordIntakeTest {
     write(HOUR);
     fixture.write(ZERO, "orders", 60_000);
     fixture.start();
-    assertThat(fixture.chunks.all()).hasSize(6);
+    assertThat(fixture.table.contents().chunks()).hasSize(6);
     assertThat(fixture.queue.bodies()).allSatisfy(body -> assertThat(body).hasSizeLessThan(600));
-    assertThat(fixture.store.size()).isEqualTo(1);
+    assertThat(fixture.table.contents().rowCount()).isEqualTo(1);
     assertThat(committed()).isEqualTo(3);
     assertThat(fixture.budget.records()).isZero();
     assertThat(fixture.slots.bytes()).isZero();
@@ -94,7 +94,7 @@ class LargeRecordIntakeTest {
     write(1_500);
     fixture.start();
     deliverAllHeld();
-    assertThat(fixture.chunks.calls(ChunkCall.PUT)).isZero();
+    assertThat(fixture.table.calls(TableCall.PUT_CHUNK)).isZero();
     assertDelivered();
   }
 
@@ -105,7 +105,7 @@ class LargeRecordIntakeTest {
     fixture.start();
     deliverAllHeld();
     fixture.runIteration();
-    assertThat(fixture.chunks.all()).hasSize(3);
+    assertThat(fixture.table.contents().chunks()).hasSize(3);
     assertThat(fixture.queue.size()).isEqualTo(1);
     assertThat(committed()).isEqualTo(1);
   }
@@ -118,13 +118,13 @@ class LargeRecordIntakeTest {
     fixture.delayTopics.withhold(ZERO);
     fixture.runIteration();
     assertThat(fixture.queue.size()).isEqualTo(1);
-    assertThat(fixture.chunks.all()).hasSize(3);
+    assertThat(fixture.table.contents().chunks()).hasSize(3);
     assertThat(fixture.delayTopics.committed(ZERO)).isEqualTo(1);
   }
 
   @Test
   void retriesPayloadWriteWithoutBlockingSmallRecords() {
-    fixture.chunks.fail(ChunkCall.PUT, CallFault.THROTTLED, CallFault.LOST_RESPONSE);
+    fixture.table.fail(TableCall.PUT_CHUNK, CallFault.THROTTLED, CallFault.LOST_RESPONSE);
     write(60_000);
     fixture.write(ZERO, "orders", 60_000);
     fixture.start();
@@ -138,7 +138,7 @@ class LargeRecordIntakeTest {
 
   @Test
   void deliversFromMemoryIfDueBeforeStored() throws Exception {
-    fixture.chunks.fail(ChunkCall.PUT, CallFault.THROTTLED, CallFault.THROTTLED);
+    fixture.table.fail(TableCall.PUT_CHUNK, CallFault.THROTTLED, CallFault.THROTTLED);
     write(3_000);
     fixture.start();
     advanceAndRun(Duration.ofSeconds(2));
@@ -153,11 +153,11 @@ class LargeRecordIntakeTest {
     fixture.queue.fail(FakeDelayQueue.QueueCall.SEND, CallFault.THROTTLED);
     write(3_000);
     fixture.start();
-    assertThat(fixture.chunks.all()).hasSize(3);
+    assertThat(fixture.table.contents().chunks()).hasSize(3);
     advanceAndRun(Duration.ofSeconds(2));
     deliverAllHeld();
     assertDelivered();
-    assertThat(fixture.chunks.all()).isEmpty();
+    assertThat(fixture.table.contents().chunks()).isEmpty();
   }
 
   /** The first owner loses the partition after storing the payload. */
@@ -166,12 +166,12 @@ class LargeRecordIntakeTest {
     fixture.queue.fail(FakeDelayQueue.QueueCall.SEND, CallFault.THROTTLED);
     write(60_000);
     fixture.start();
-    List<ChunkKey> before = fixture.chunks.all().stream().map(Chunk::key).toList();
+    List<ChunkKey> before = fixture.table.contents().chunks().stream().map(Chunk::key).toList();
     fixture.delayTopics.expel(fixture.source);
     fixture.runIteration();
     fixture.runIteration();
-    assertThat(fixture.chunks.calls(ChunkCall.PUT)).isEqualTo(2 * before.size());
-    assertThat(fixture.chunks.all().stream().map(Chunk::key)).isEqualTo(before);
+    assertThat(fixture.table.calls(TableCall.PUT_CHUNK)).isEqualTo(2 * before.size());
+    assertThat(fixture.table.contents().chunks().stream().map(Chunk::key)).isEqualTo(before);
     assertThat(fixture.queue.size()).isEqualTo(1);
   }
 }

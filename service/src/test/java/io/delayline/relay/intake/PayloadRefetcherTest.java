@@ -2,9 +2,9 @@ package io.delayline.relay.intake;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.TableCall;
 import io.delayline.model.DeadLetter;
 import io.delayline.model.SendOutcome;
-import io.delayline.relay.payload.FakeChunkStore.ChunkCall;
 import io.delayline.relay.queue.FakeDelayQueue.CallFault;
 import io.delayline.runtime.MeterNames;
 import java.time.Duration;
@@ -31,8 +31,9 @@ class PayloadRefetcherTest {
   private final List<byte[]> written = new ArrayList<>();
 
   private void throttleChunkWrites(int calls) {
-    fixture.chunks.fail(
-        ChunkCall.PUT, Collections.nCopies(calls, CallFault.THROTTLED).toArray(CallFault[]::new));
+    fixture.table.fail(
+        TableCall.PUT_CHUNK,
+        Collections.nCopies(calls, CallFault.THROTTLED).toArray(CallFault[]::new));
   }
 
   private void writeLarge(int count, long dueAfterMillis) {
@@ -91,7 +92,7 @@ class PayloadRefetcherTest {
     fixture.start();
     assertThat(gauge(MeterNames.UNLOADED)).isGreaterThan(LARGE / 2);
     runIterations(100);
-    assertThat(fixture.chunks.all()).hasSize(3 * LARGE);
+    assertThat(fixture.table.contents().chunks()).hasSize(3 * LARGE);
     assertThat(fixture.reader.reads()).as("each once").hasSizeLessThan(LARGE);
     assertAllCommittedAndReleased();
   }
@@ -135,7 +136,7 @@ class PayloadRefetcherTest {
     fixture.reader.fail(3);
     fixture.start();
     runIterations(100);
-    assertThat(fixture.chunks.all()).hasSize(3 * LARGE);
+    assertThat(fixture.table.contents().chunks()).hasSize(3 * LARGE);
     assertAllCommittedAndReleased();
   }
 
@@ -147,7 +148,7 @@ class PayloadRefetcherTest {
     int gone = (int) gauge(MeterNames.UNLOADED);
     fixture.delayTopics.expire(ZERO, LARGE);
     runIterations(100);
-    assertThat(fixture.chunks.all()).hasSize(3 * (LARGE - gone));
+    assertThat(fixture.table.contents().chunks()).hasSize(3 * (LARGE - gone));
     assertThat(fixture.deadLetters.letters())
         .hasSize(gone)
         .extracting(DeadLetter::rejection)

@@ -39,7 +39,7 @@ class RecordDispatcherTest {
 
     assertThat(fixture.timer.size()).isEqualTo(2);
     assertThat(fixture.queue.size()).isEqualTo(2);
-    assertThat(fixture.store.size()).isEqualTo(2);
+    assertThat(fixture.table.contents().rowCount()).isEqualTo(2);
     assertThat(fixture.emitter.attempts()).isEmpty();
   }
 

@@ -27,7 +27,7 @@ class LargeRowsTest {
       assertThat(fixture.parker.park(List.of(row))).containsExactly(SendOutcome.ACKNOWLEDGED);
       fixture.clock.advance(Duration.ofSeconds(2));
     }
-    assertThat(fixture.store.size()).isEqualTo(25);
+    assertThat(fixture.table.contents().rowCount()).isEqualTo(25);
     assertThat(fixture.parker.park(rows)).containsOnly(SendOutcome.ACKNOWLEDGED);
   }
 }

@@ -3,10 +3,10 @@ package io.delayline.relay.park;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.delayline.adapter.aws.dynamodb.TableCall;
 import io.delayline.codec.SampleMessages;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
-import io.delayline.relay.checkpoint.FakeCheckpointStore.CheckpointCall;
 import io.delayline.relay.queue.DelayQueue.OutgoingBundle;
 import io.delayline.relay.queue.FakeDelayQueue;
 import io.delayline.relay.queue.FakeDelayQueue.CallFault;
@@ -27,7 +27,7 @@ class LateWriteCheckTest {
 
   private static ParkedRow written(ParkFixture fixture, long offset, Instant due) {
     ParkedRow row = fixture.row(SampleMessages.message(offset, due, 100));
-    assertThat(fixture.store.put(List.of(row))).containsExactly(SendOutcome.ACKNOWLEDGED);
+    assertThat(fixture.table.rows().put(List.of(row))).containsExactly(SendOutcome.ACKNOWLEDGED);
     return row;
   }
 
@@ -45,7 +45,7 @@ class LateWriteCheckTest {
     assertThat(fixture.parked()).containsExactly(1L, 2L, 3L);
     assertThat(fixture.queue.size()).isZero();
     assertThat(fixture.rowsWritten()).isEqualTo(3);
-    assertThat(fixture.checkpoints.calls(CheckpointCall.FRONTIER))
+    assertThat(fixture.table.calls(TableCall.READ_FRONTIER))
         .as("one read for the batch and one in the fixture")
         .isEqualTo(2);
   }
@@ -81,9 +81,9 @@ class LateWriteCheckTest {
         List.of(
             written(1, ParkFixture.FRONTIER.plusSeconds(60)),
             written(2, ParkFixture.FRONTIER.plusSeconds(3_600)));
-    fixture.checkpoints.fail(CheckpointCall.FRONTIER, CallFault.THROTTLED);
+    fixture.table.fail(TableCall.READ_FRONTIER, CallFault.THROTTLED);
     fixture.lateWriteCheck.check(rows);
-    fixture.checkpoints.raiseFrontier(ParkFixture.FRONTIER.getEpochSecond() + 61);
+    fixture.table.checkpoints().raiseFrontier(ParkFixture.FRONTIER.getEpochSecond() + 61);
     fixture.runRollbacks();
     assertThat(fixture.redelivered()).as("the frontier passed only the first row").isEqualTo(1);
   }
@@ -97,7 +97,7 @@ class LateWriteCheckTest {
             new FakeDelayQueue(clock) {
               @Override
               public synchronized List<SendOutcome> send(List<OutgoingBundle> entries) {
-                rowsAtSend.add(itself[0].store.size());
+                rowsAtSend.add(itself[0].table.contents().rowCount());
                 return super.send(entries);
               }
             });
@@ -106,19 +106,19 @@ class LateWriteCheckTest {
     itself[0].runRollbacks();
 
     assertThat(rowsAtSend).containsExactly(1);
-    assertThat(itself[0].store.size()).isZero();
+    assertThat(itself[0].table.contents().rowCount()).isZero();
   }
 
   @Test
   void overflowsAndRollsBackIfFrontierIsUnreadable() {
     ParkedRow row = written(1, ParkFixture.FRONTIER.plusSeconds(3_600));
-    fixture.checkpoints.fail(CheckpointCall.FRONTIER, CallFault.THROTTLED);
+    fixture.table.fail(TableCall.READ_FRONTIER, CallFault.THROTTLED);
 
     assertThat(fixture.lateWriteCheck.check(List.of(row)).outcomes())
         .containsExactly(SendOutcome.ACKNOWLEDGED);
     assertThat(fixture.queued()).containsExactly(1L);
     fixture.runRollbacks();
-    assertThat(fixture.store.size()).isZero();
+    assertThat(fixture.table.contents().rowCount()).isZero();
     assertThat(fixture.overflowed()).isEqualTo(1);
     assertThat(fixture.lateWrites()).isZero();
     assertThat(fixture.rowsWritten()).isEqualTo(1);
@@ -127,7 +127,7 @@ class LateWriteCheckTest {
   /** Otherwise every row would be written, sent and rolled back. */
   @Test
   void probesWithOneRowWhileFrontierIsUnreadable() {
-    fixture.checkpoints.fail(CheckpointCall.FRONTIER, CallFault.THROTTLED, CallFault.THROTTLED);
+    fixture.table.fail(TableCall.READ_FRONTIER, CallFault.THROTTLED, CallFault.THROTTLED);
     assertThat(fixture.parker.park(fixture.anHourAhead(5)))
         .hasSize(5)
         .containsOnly(SendOutcome.ACKNOWLEDGED);
@@ -156,7 +156,7 @@ class LateWriteCheckTest {
     assertThat(fixture.lateWriteCheck.check(List.of(row)).outcomes())
         .as("the row may still be promoted")
         .allMatch(ParkFixture::isUnknown);
-    assertThat(fixture.store.size()).isEqualTo(1);
+    assertThat(fixture.table.contents().rowCount()).isEqualTo(1);
     assertThat(fixture.lateWrites()).isZero();
   }
 
@@ -172,7 +172,7 @@ class LateWriteCheckTest {
     assertThat(outcomes.getFirst()).isEqualTo(SendOutcome.ACKNOWLEDGED);
     assertThat(outcomes.getLast()).isInstanceOf(SendOutcome.PermanentFailure.class);
     fixture.runRollbacks();
-    assertThat(fixture.store.size()).isZero();
+    assertThat(fixture.table.contents().rowCount()).isZero();
   }
 
   @Test
@@ -190,7 +190,7 @@ class LateWriteCheckTest {
 
   @Test
   void updatesShardCountFromFrontier() {
-    fixture.checkpoints.raiseShards(9);
+    fixture.table.checkpoints().raiseShards(9);
     fixture.lateWriteCheck.check(List.of(written(1, ParkFixture.FRONTIER)));
     assertThat(fixture.shards.orOne()).isEqualTo(9);
   }
@@ -198,7 +198,7 @@ class LateWriteCheckTest {
   @Test
   void retriesFailedRollback() {
     ParkedRow row = written(1, ParkFixture.FRONTIER.minus(Duration.ofMinutes(1)));
-    fixture.store.fail(FakeParkedStore.ParkedStoreCall.ROLL_BACK, CallFault.THROTTLED);
+    fixture.table.fail(TableCall.ROLL_BACK_ROW, CallFault.THROTTLED);
     assertThat(fixture.lateWriteCheck.check(List.of(row)).outcomes())
         .containsExactly(SendOutcome.ACKNOWLEDGED);
     assertThatThrownBy(fixture.rollback::runOnce)
@@ -210,7 +210,7 @@ class LateWriteCheckTest {
         .isEqualTo(1);
 
     fixture.runRollbacks();
-    assertThat(fixture.store.size()).isZero();
+    assertThat(fixture.table.contents().rowCount()).isZero();
     assertThat(fixture.writeBudget.records()).isZero();
     assertThat(fixture.writeBudget.bytes()).isZero();
   }

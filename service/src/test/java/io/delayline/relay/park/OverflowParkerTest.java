@@ -3,6 +3,7 @@ package io.delayline.relay.park;
 import static io.delayline.relay.park.ParkFixture.dueIn;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.TableCall;
 import io.delayline.codec.SampleMessages;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.SendOutcome;
@@ -38,7 +39,7 @@ class OverflowParkerTest {
 
   @Test
   void returnsOneOutcomePerMessageInOrder() {
-    fixture.store.fail(FakeParkedStore.ParkedStoreCall.PUT, CallFault.PARTLY_REJECTED);
+    fixture.table.fail(TableCall.PUT_ROWS, CallFault.PARTLY_REJECTED);
     List<DelayedMessage> messages = ofOneSecond(0, 20);
     List<List<SendOutcome>> answers =
         parking.park(
@@ -71,14 +72,14 @@ class OverflowParkerTest {
     assertThat(parking.park(List.of(overflowed(ofOneSecond(0, 5)))).getFirst())
         .hasSize(5)
         .containsOnly(SendOutcome.ACKNOWLEDGED);
-    assertThat(fixture.store.calls(FakeParkedStore.ParkedStoreCall.PUT)).isZero();
+    assertThat(fixture.table.calls(TableCall.PUT_ROWS)).isZero();
     assertThat(fixture.queued()).containsExactlyInAnyOrder(0L, 1L, 2L, 3L, 4L);
     assertThat(writeBudget.records()).isEqualTo(100);
   }
 
   @Test
   void releasesWriteBudgetAfterFailure() {
-    fixture.store.fail(FakeParkedStore.ParkedStoreCall.PUT, CallFault.LOST_RESPONSE);
+    fixture.table.fail(TableCall.PUT_ROWS, CallFault.LOST_RESPONSE);
     fixture.queue.fail(FakeDelayQueue.QueueCall.SEND, CallFault.LOST_REQUEST);
     assertThat(
             parking.park(

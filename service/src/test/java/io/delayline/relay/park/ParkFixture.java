@@ -1,5 +1,6 @@
 package io.delayline.relay.park;
 
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.codec.BundleBase64;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
@@ -12,7 +13,6 @@ import io.delayline.model.Route;
 import io.delayline.model.SendOutcome;
 import io.delayline.relay.RecoveryLog;
 import io.delayline.relay.RelayListener;
-import io.delayline.relay.checkpoint.FakeCheckpointStore;
 import io.delayline.relay.checkpoint.Frontier;
 import io.delayline.relay.checkpoint.ShardCountCache;
 import io.delayline.relay.queue.FakeDelayQueue;
@@ -43,10 +43,9 @@ final class ParkFixture {
       new ClockSkewMonitor(clock, clock::nanos, Duration.ofSeconds(2));
   final Route.Limits limits = new Route.Limits(Duration.ofSeconds(2), Duration.ofMinutes(15));
   final FakeDelayQueue queue;
-  final FakeParkedStore store = new FakeParkedStore(clock);
+  final TestTable table = new TestTable();
 
   final AtomicInteger overflows = new AtomicInteger();
-  final FakeCheckpointStore checkpoints = new FakeCheckpointStore();
   final ShardCountCache shards = new ShardCountCache();
   final InFlightBudget writeBudget = new InFlightBudget(1_000, 100_000_000);
   final AdaptiveRateLimiter rateLimiter = new AdaptiveRateLimiter(clock::nanos);
@@ -73,17 +72,18 @@ final class ParkFixture {
     this.writer =
         new QueueWriter(queue, Optional.empty(), clock, skewMonitor, limits, new Random(1));
     var metrics = new ParkMetrics(registry, RelayListener.NONE);
-    this.rollback = rollbackFor(store);
-    this.lateWriteCheck = new LateWriteCheck(checkpoints, rollback, writer, shards, metrics);
-    this.parker = parkerFor(store, rollback);
-    checkpoints.createFrontier(new Frontier(FRONTIER.getEpochSecond(), SHARDS));
-    shards.update(checkpoints.frontier().orElseThrow());
+    this.rollback = rollbackFor(table.rows());
+    this.lateWriteCheck =
+        new LateWriteCheck(table.checkpoints(), rollback, writer, shards, metrics);
+    this.parker = parkerFor(table.rows(), rollback);
+    table.checkpoints().createFrontier(new Frontier(FRONTIER.getEpochSecond(), SHARDS));
+    shards.update(table.checkpoints().frontier().orElseThrow());
   }
 
   RowParker parkerFor(ParkedStore other, RowRollback rowRollback) {
     return new RowParker(
         other,
-        checkpoints,
+        table.checkpoints(),
         rateLimiter,
         shards,
         rowRollback,
@@ -97,7 +97,7 @@ final class ParkFixture {
   RowRollback rollbackFor(ParkedStore other) {
     return new RowRollback(
         other,
-        checkpoints,
+        table.checkpoints(),
         RecoveryLog.NONE,
         clock,
         writeBudget,
@@ -147,8 +147,8 @@ final class ParkFixture {
 
   /** The offsets of the records that the table has, smallest first. */
   List<Long> parked() {
-    return store.keys().stream()
-        .flatMap(key -> store.rows(key).stream())
+    return table.contents().rowKeys().stream()
+        .flatMap(key -> table.contents().rows(key).stream())
         .map(ParkedStore.StoredRow.class::cast)
         .flatMap(row -> offsets(row.bundle()))
         .sorted()

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The contract of {@link ParkedStore}, run against the fake and the DynamoDB adapter. */
+/** The contract of {@link ParkedStore}, run on the table in memory and on an emulator. */
 public abstract class ParkedStoreContract {
   protected static final RowPartitionKey KEY =
       new RowPartitionKey(SampleMessages.NOON.getEpochSecond(), 3);

@@ -4,6 +4,7 @@ import static io.delayline.relay.park.ParkFixture.dueIn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.delayline.adapter.aws.dynamodb.TableCall;
 import io.delayline.codec.SliceReferenceCodec;
 import io.delayline.model.Bundle;
 import io.delayline.model.DelayIdBloomFilter;
@@ -12,7 +13,6 @@ import io.delayline.model.SendOutcome;
 import io.delayline.model.SliceReference;
 import io.delayline.relay.RelayListener;
 import io.delayline.relay.checkpoint.ShardCountCache;
-import io.delayline.relay.park.FakeParkedStore.ParkedStoreCall;
 import io.delayline.relay.queue.FakeDelayQueue;
 import io.delayline.relay.queue.FakeDelayQueue.CallFault;
 import java.time.Duration;
@@ -40,7 +40,7 @@ class RowParkerTest {
 
   @Test
   void overflowsUnprocessedRowsAndLowersRate() {
-    fixture.store.fail(ParkedStoreCall.PUT, CallFault.PARTLY_REFUSED);
+    fixture.table.fail(TableCall.PUT_ROWS, CallFault.PARTLY_REFUSED);
     assertThat(fixture.parker.park(fixture.anHourAhead(4)))
         .hasSize(4)
         .containsOnly(SendOutcome.ACKNOWLEDGED);
@@ -55,8 +55,8 @@ class RowParkerTest {
 
   @Test
   void raisesRateOnlyAfterSuccess() {
-    fixture.store.fail(
-        ParkedStoreCall.PUT,
+    fixture.table.fail(
+        TableCall.PUT_ROWS,
         Collections.nCopies(20, CallFault.LOST_REQUEST).toArray(CallFault[]::new));
     double slowest = AdaptiveRateLimiter.MAX_RATE;
     for (int second = 0; second < 20; second++) {
@@ -67,14 +67,14 @@ class RowParkerTest {
     }
     assertThat(slowest).isLessThan(AdaptiveRateLimiter.MAX_RATE / 100);
 
-    fixture.store.heal();
+    fixture.table.heal();
     fixture.parker.park(fixture.anHourAhead(1));
     assertThat(fixture.rateLimiter.rate()).isGreaterThan(slowest);
   }
 
   @Test
   void returnsRetriableIfTableAndQueueThrottle() {
-    fixture.store.fail(ParkedStoreCall.PUT, CallFault.THROTTLED);
+    fixture.table.fail(TableCall.PUT_ROWS, CallFault.THROTTLED);
     fixture.queue.fail(FakeDelayQueue.QueueCall.SEND, CallFault.THROTTLED);
 
     assertThat(fixture.parker.park(fixture.anHourAhead(1)))
@@ -90,7 +90,7 @@ class RowParkerTest {
     fixture.clock.advance(Duration.ofMinutes(1));
 
     assertThat(fixture.parker.park(List.of(row))).containsExactly(SendOutcome.ACKNOWLEDGED);
-    assertThat(fixture.store.calls(ParkedStoreCall.PUT)).isZero();
+    assertThat(fixture.table.calls(TableCall.PUT_ROWS)).isZero();
     assertThat(fixture.queued()).containsExactly(1L);
     assertThat(fixture.overflowed()).as("a short delay is not an overflow").isZero();
   }
@@ -131,8 +131,8 @@ class RowParkerTest {
   void overflowsUntilCheckpointIsRead() {
     var parker =
         new RowParker(
-            fixture.store,
-            fixture.checkpoints,
+            fixture.table.rows(),
+            fixture.table.checkpoints(),
             fixture.rateLimiter,
             new ShardCountCache(),
             fixture.rollback,
@@ -142,7 +142,7 @@ class RowParkerTest {
             new ParkMetrics(fixture.registry, RelayListener.NONE),
             () -> {});
     assertThat(parker.park(fixture.anHourAhead(2))).containsOnly(SendOutcome.ACKNOWLEDGED);
-    assertThat(fixture.store.calls(ParkedStoreCall.PUT)).isZero();
+    assertThat(fixture.table.calls(TableCall.PUT_ROWS)).isZero();
     assertThat(fixture.queue.size()).isEqualTo(2);
   }
 
@@ -150,44 +150,48 @@ class RowParkerTest {
   void overflowsAboveRateLimitWithoutWriting() {
     assertThat(fixture.rateLimiter.tryAcquire((int) AdaptiveRateLimiter.MAX_RATE)).isTrue();
     assertThat(fixture.parker.park(fixture.anHourAhead(2))).containsOnly(SendOutcome.ACKNOWLEDGED);
-    assertThat(fixture.store.calls(ParkedStoreCall.PUT)).isZero();
+    assertThat(fixture.table.calls(TableCall.PUT_ROWS)).isZero();
     assertThat(fixture.overflowed()).isEqualTo(2);
   }
 
   @Test
   void rollsBackUnknownWriteAfterEnqueuing() {
-    fixture.store.fail(ParkedStoreCall.PUT, CallFault.LOST_RESPONSE);
+    fixture.table.fail(TableCall.PUT_ROWS, CallFault.LOST_RESPONSE);
     assertThat(fixture.parker.park(fixture.anHourAhead(2))).containsOnly(SendOutcome.ACKNOWLEDGED);
     assertThat(fixture.queued()).containsExactly(0L, 1L);
-    assertThat(fixture.store.size()).as("rollback is asynchronous").isEqualTo(2);
+    assertThat(fixture.table.contents().rowCount()).as("rollback is asynchronous").isEqualTo(2);
     fixture.runRollbacks();
-    assertThat(fixture.store.size()).isZero();
+    assertThat(fixture.table.contents().rowCount()).isZero();
   }
 
   @Test
   void outcomeIsUnknownIfWriteIsUnknownAndSendFails() {
-    fixture.store.fail(ParkedStoreCall.PUT, CallFault.LOST_RESPONSE);
+    fixture.table.fail(TableCall.PUT_ROWS, CallFault.LOST_RESPONSE);
     fixture.queue.fail(FakeDelayQueue.QueueCall.SEND, CallFault.THROTTLED);
 
     assertThat(fixture.parker.park(fixture.anHourAhead(1))).allMatch(ParkFixture::isUnknown);
-    assertThat(fixture.store.size()).as("the row stays until SQS has the bundle").isEqualTo(1);
+    assertThat(fixture.table.contents().rowCount())
+        .as("the row stays until SQS has the bundle")
+        .isEqualTo(1);
   }
 
   @Test
   void rollsBackUnknownWriteThatSqsPermanentlyRejects() {
-    fixture.store.fail(ParkedStoreCall.PUT, CallFault.LOST_RESPONSE);
+    fixture.table.fail(TableCall.PUT_ROWS, CallFault.LOST_RESPONSE);
     fixture.queue.fail(FakeDelayQueue.QueueCall.SEND, CallFault.PARTLY_REJECTED);
 
     List<SendOutcome> outcomes = fixture.parker.park(fixture.anHourAhead(2));
     assertThat(outcomes.getFirst()).isEqualTo(SendOutcome.ACKNOWLEDGED);
     assertThat(outcomes.getLast()).isInstanceOf(SendOutcome.PermanentFailure.class);
     fixture.runRollbacks();
-    assertThat(fixture.store.size()).as("the caller handles the rejected bundle").isZero();
+    assertThat(fixture.table.contents().rowCount())
+        .as("the caller handles the rejected bundle")
+        .isZero();
   }
 
   @Test
   void doesNotEnqueueRowThatTablePermanentlyRejects() {
-    fixture.store.fail(ParkedStoreCall.PUT, CallFault.PARTLY_REJECTED);
+    fixture.table.fail(TableCall.PUT_ROWS, CallFault.PARTLY_REJECTED);
     List<SendOutcome> outcomes = fixture.parker.park(fixture.anHourAhead(3));
     assertThat(outcomes.get(0)).isEqualTo(SendOutcome.ACKNOWLEDGED);
     assertThat(outcomes.get(1)).isInstanceOf(SendOutcome.PermanentFailure.class);
@@ -198,11 +202,11 @@ class RowParkerTest {
 
   @Test
   void probesWithOneRowAfterTimeout() {
-    fixture.store.fail(ParkedStoreCall.PUT, CallFault.LOST_REQUEST, CallFault.LOST_REQUEST);
+    fixture.table.fail(TableCall.PUT_ROWS, CallFault.LOST_REQUEST, CallFault.LOST_REQUEST);
     fixture.parker.park(fixture.anHourAhead(10));
     fixture.parker.park(fixture.anHourAhead(10));
     fixture.runRollbacks();
-    assertThat(fixture.store.calls(ParkedStoreCall.ROLL_BACK))
+    assertThat(fixture.table.calls(TableCall.ROLL_BACK_ROW))
         .as("ten, then the probe")
         .isEqualTo(11);
 
@@ -210,32 +214,32 @@ class RowParkerTest {
     assertThat(fixture.parked()).as("the probe").containsExactly(0L);
 
     fixture.parker.park(fixture.anHourAhead(10));
-    assertThat(fixture.store.size()).isEqualTo(10);
+    assertThat(fixture.table.contents().rowCount()).isEqualTo(10);
   }
 
   @Test
   void anErrorDuringTheProbeDoesNotEndParking() {
-    fixture.store.fail(ParkedStoreCall.PUT, CallFault.LOST_REQUEST);
+    fixture.table.fail(TableCall.PUT_ROWS, CallFault.LOST_REQUEST);
     fixture.parker.park(fixture.anHourAhead(1));
-    fixture.store.during(
-        ParkedStoreCall.PUT,
+    fixture.table.during(
+        TableCall.PUT_ROWS,
         () -> {
           throw new StackOverflowError();
         });
     assertThatThrownBy(() -> fixture.parker.park(fixture.anHourAhead(1)))
         .isInstanceOf(StackOverflowError.class);
 
-    fixture.store.during(ParkedStoreCall.PUT, () -> {});
+    fixture.table.during(TableCall.PUT_ROWS, () -> {});
     fixture.parker.park(fixture.anHourAhead(1));
     assertThat(fixture.parked()).containsExactly(0L);
   }
 
   @Test
   void throttlingDoesNotOpenCircuitBreaker() {
-    fixture.store.fail(ParkedStoreCall.PUT, CallFault.THROTTLED);
+    fixture.table.fail(TableCall.PUT_ROWS, CallFault.THROTTLED);
     fixture.parker.park(fixture.anHourAhead(10));
     fixture.parker.park(fixture.anHourAhead(10));
-    assertThat(fixture.store.size()).isEqualTo(10);
+    assertThat(fixture.table.contents().rowCount()).isEqualTo(10);
   }
 
   @Test
@@ -243,7 +247,7 @@ class RowParkerTest {
     assertThat(fixture.parker.overflow(fixture.anHourAhead(2)))
         .containsOnly(SendOutcome.ACKNOWLEDGED);
     assertThat(fixture.queue.size()).isEqualTo(2);
-    assertThat(fixture.store.calls(ParkedStoreCall.PUT)).isZero();
+    assertThat(fixture.table.calls(TableCall.PUT_ROWS)).isZero();
     assertThat(fixture.overflowed()).isEqualTo(2);
   }
 

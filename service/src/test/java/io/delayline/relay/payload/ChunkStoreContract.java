@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** The {@link ChunkStore} contract, run against the fake and the DynamoDB adapter. */
+/** The {@link ChunkStore} contract, run on the table in memory and on an emulator. */
 public abstract class ChunkStoreContract {
   private static final String ID = "0123456789abcdef".repeat(4);
 

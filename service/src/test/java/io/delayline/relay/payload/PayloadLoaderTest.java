@@ -2,10 +2,12 @@ package io.delayline.relay.payload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.ItemKind;
+import io.delayline.adapter.aws.dynamodb.TableCall;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.codec.SampleMessages;
 import io.delayline.model.ChunkReference;
 import io.delayline.model.DelayedMessage;
-import io.delayline.relay.payload.FakeChunkStore.ChunkCall;
 import io.delayline.relay.queue.FakeDelayQueue.CallFault;
 import io.delayline.runtime.InFlightBudget;
 import io.delayline.runtime.ManualClock;
@@ -24,18 +26,18 @@ class PayloadLoaderTest {
   private static final int MAX_BYTES = 3 * (SIZE + 500);
 
   private final ManualClock clock = new ManualClock(SampleMessages.NOON);
-  private final FakeChunkStore store = new FakeChunkStore();
+  private final TestTable table = new TestTable();
   private final QueuedExecutor threads = new QueuedExecutor();
   private final InFlightBudget drain = new InFlightBudget(1_000, 100_000_000);
   private final List<PayloadLoadResult> loaded = new ArrayList<>();
   private final PayloadStorage payloads;
 
   PayloadLoaderTest() {
-    store.chunkBytes(1_000);
+    table.chunkBytes(1_000);
     var memory = new PayloadLoader.PayloadMemoryLimit(drain, MAX_BYTES);
     payloads =
         PayloadStorageFixture.create(
-            store, memory, threads, threads, clock, new SimpleMeterRegistry());
+            table, memory, threads, threads, clock, new SimpleMeterRegistry());
   }
 
   private DelayedMessage stored(int offset, int size) {
@@ -109,7 +111,7 @@ class PayloadLoaderTest {
   @Test
   void treatsMissingChunksAsSettledUntilTheirTtl() {
     DelayedMessage reference = stored(1, SIZE);
-    store.delete(store.all().getLast().key());
+    table.chunks().delete(table.contents().chunks().getLast().key());
     assertThat(load(reference)).isInstanceOf(PayloadLoadResult.AlreadySettled.class);
     clock.advance(PayloadStorageFixture.TTL_GRACE.plus(Duration.ofDays(15)));
     assertThat(load(reference))
@@ -124,22 +126,22 @@ class PayloadLoaderTest {
     var old = SampleMessages.message(1, SampleMessages.NOON.minus(Duration.ofDays(3_000)), SIZE);
     payloads.writer().store(old);
     clock.advance(PayloadStorageFixture.TTL_GRACE.plus(Duration.ofDays(14)));
-    store.sweep(clock);
-    assertThat(store.all()).hasSize(3);
+    table.editor().expire(ItemKind.CHUNKS, clock.instant());
+    assertThat(table.contents().chunks()).hasSize(3);
   }
 
   @Test
   void reportsFailedAndUnneededLoadsAsRetriable() {
     DelayedMessage reference = stored(1, SIZE);
-    store.fail(ChunkCall.READ, CallFault.THROTTLED);
+    table.fail(TableCall.READ_CHUNK, CallFault.THROTTLED);
     assertThat(load(reference)).isInstanceOf(PayloadLoadResult.RetryLoad.class);
     assertThat(load(reference)).isInstanceOf(PayloadLoadResult.Loaded.class);
     payloads.loader().release(message(loaded.size() - 1));
-    int calls = store.calls(ChunkCall.READ);
+    int calls = table.calls(TableCall.READ_CHUNK);
     payloads.loader().load(reference, () -> false, loaded::add);
     threads.runAll();
     assertThat(loaded.getLast()).isInstanceOf(PayloadLoadResult.RetryLoad.class);
-    assertThat(store.calls(ChunkCall.READ)).isEqualTo(calls);
+    assertThat(table.calls(TableCall.READ_CHUNK)).isEqualTo(calls);
     assertThat(drain.bytes()).isZero();
   }
 

@@ -1,5 +1,6 @@
 package io.delayline.relay.payload;
 
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.codec.BundleBase64;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
@@ -9,7 +10,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
 
-/** Builds payload storage over a fake chunk store. */
+/** Builds payload storage over a table in memory. */
 public final class PayloadStorageFixture {
   /** How long rows are kept after their due time. */
   public static final Duration TTL_GRACE = Duration.ofDays(7);
@@ -17,12 +18,13 @@ public final class PayloadStorageFixture {
   private PayloadStorageFixture() {}
 
   public static PayloadStorage create(
-      FakeChunkStore store,
+      TestTable table,
       PayloadLoader.PayloadMemoryLimit memory,
       Executor loads,
       Executor removals,
       InstantSource clock,
       MeterRegistry registry) {
+    ChunkStore store = table.chunks();
     BundleCodec codec = new BundleCodec();
     var chunker = new PayloadChunker(codec, store.chunkBytes(), PayloadOffloader.NONE);
     var metrics = new PayloadMetrics(registry);

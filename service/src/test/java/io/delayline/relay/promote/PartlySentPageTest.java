@@ -3,8 +3,8 @@ package io.delayline.relay.promote;
 import static io.delayline.relay.promote.PromoteFixture.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.TableCall;
 import io.delayline.relay.checkpoint.Cursor;
-import io.delayline.relay.checkpoint.FakeCheckpointStore.CheckpointCall;
 import io.delayline.relay.queue.FakeDelayQueue;
 import io.delayline.relay.queue.FakeDelayQueue.CallFault;
 import io.delayline.runtime.MeterNames;
@@ -45,13 +45,13 @@ class PartlySentPageTest {
     LongStream.range(0, 3).forEach(i -> fixture.park(i, 60_000));
     fixture.frontier(900);
     for (int i = 0; i < 5_000; i++) {
-      fixture.checkpoints.fail(CheckpointCall.MOVE_CURSOR, CallFault.LOST_REQUEST);
+      fixture.table.fail(TableCall.MOVE_CURSOR, CallFault.LOST_REQUEST);
     }
     assertThat(fixture.promote()).isFalse();
     assertThat(fixture.cursor()).isEqualTo(Cursor.at(NOON));
     assertThat(possibleDuplicates()).isEqualTo(3);
 
-    fixture.checkpoints.heal();
+    fixture.table.heal();
     assertThat(fixture.promote()).isTrue();
     assertThat(fixture.queued()).hasSize(6);
     assertThat(possibleDuplicates()).as("each duplicate is counted once").isEqualTo(3);

@@ -1,19 +1,18 @@
 package io.delayline.relay.promote;
 
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.codec.BundleBase64;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
 import io.delayline.codec.NewerBundleVersionException;
 import io.delayline.codec.SampleMessages;
 import io.delayline.codec.UnreadableBundleException;
-import io.delayline.feature.purge.FakePurgeStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Route;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.model.TargetRules;
 import io.delayline.relay.RelayListener;
 import io.delayline.relay.checkpoint.Cursor;
-import io.delayline.relay.checkpoint.FakeCheckpointStore;
 import io.delayline.relay.checkpoint.Frontier;
 import io.delayline.relay.checkpoint.ShardCountCache;
 import io.delayline.relay.delivery.ClusterHealthProbe;
@@ -25,7 +24,6 @@ import io.delayline.relay.delivery.FakeTopicMetadata;
 import io.delayline.relay.delivery.MessageDeliverer;
 import io.delayline.relay.delivery.TargetStatusCache;
 import io.delayline.relay.park.AdaptiveRateLimiter;
-import io.delayline.relay.park.FakeParkedStore;
 import io.delayline.relay.park.ParkedRow;
 import io.delayline.relay.park.ParkedRowFactory;
 import io.delayline.relay.promote.TickMessage.Assignment;
@@ -60,8 +58,7 @@ final class PromoteFixture {
   final ClockSkewMonitor skewMonitor =
       new ClockSkewMonitor(clock, clock::nanos, Duration.ofSeconds(2));
   final ScriptedDelayQueue queue = new ScriptedDelayQueue(clock);
-  final FakeParkedStore store = new FakeParkedStore(clock);
-  final FakeCheckpointStore checkpoints = new FakeCheckpointStore();
+  final TestTable table = new TestTable();
   final FakeTickQueue ticks = new FakeTickQueue(clock);
   final FakeDeadLetterSink deadLetters = new FakeDeadLetterSink();
   final SimpleMeterRegistry registry = new SimpleMeterRegistry();
@@ -73,7 +70,7 @@ final class PromoteFixture {
   final QueueLagTracker lag = new QueueLagTracker(clock, clock::nanos, LEAD);
   final AdaptiveRateLimiter rateLimiter = new AdaptiveRateLimiter(clock::nanos);
   final PromotedRowDeleter deleter =
-      new PromotedRowDeleter(store, rateLimiter, metrics, clock::nanos, RETENTION, true);
+      new PromotedRowDeleter(table.rows(), rateLimiter, metrics, clock::nanos, RETENTION, true);
   final BundleCodec codec = new BundleCodec();
   final ParkedRowFactory rows =
       new ParkedRowFactory(
@@ -95,8 +92,8 @@ final class PromoteFixture {
     var sender = new RowPageEnqueuer(writer, deadLetterer, lag, clock, this::pause, metrics);
     this.promoter =
         new ShardPromoter(
-            checkpoints,
-            store,
+            table.checkpoints(),
+            table.rows(),
             shards,
             codec,
             BUNDLE_BYTES,
@@ -107,8 +104,8 @@ final class PromoteFixture {
             new FakeHost(clock),
             PERIOD,
             Optional.empty());
-    checkpoints.createCursor(0, Cursor.at(NOON));
-    checkpoints.createFrontier(new Frontier(NOON, 1));
+    table.checkpoints().createCursor(0, Cursor.at(NOON));
+    table.checkpoints().createFrontier(new Frontier(NOON, 1));
   }
 
   private Sleeper pause() {
@@ -145,7 +142,7 @@ final class PromoteFixture {
             new FakeSleeper(clock),
             clock::nanos,
             new RateLimitedLogger(clock::nanos, _ -> {})),
-        new FakePurgeStore().newMonitor(clock, registry),
+        new TestTable().newPurgeMonitor(clock, registry),
         Duration.ofMinutes(5),
         clock,
         Runnable::run,
@@ -159,13 +156,13 @@ final class PromoteFixture {
 
   ParkedRow park(DelayedMessage... messages) {
     ParkedRow row = rows.of(List.of(messages)).getFirst().row();
-    store.put(List.of(row));
+    table.rows().put(List.of(row));
     return row;
   }
 
   /** Raises the frontier to {@code seconds} after noon. */
   void frontier(long seconds) {
-    checkpoints.raiseFrontier(NOON + seconds);
+    table.checkpoints().raiseFrontier(NOON + seconds);
   }
 
   /** Receives a new assignment of the shard. */
@@ -211,7 +208,7 @@ final class PromoteFixture {
   }
 
   Cursor cursor() {
-    return checkpoints.cursor(0).orElseThrow();
+    return table.checkpoints().cursor(0).orElseThrow();
   }
 
   /** The offsets in each bundle that the delay queue has, oldest first. */

@@ -4,10 +4,10 @@ import static io.delayline.relay.promote.PromoteFixture.NOON;
 import static io.delayline.relay.promote.PromoteFixture.RETENTION;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.TableCall;
 import io.delayline.codec.BundleCounts;
 import io.delayline.model.Bundle;
 import io.delayline.relay.checkpoint.Cursor;
-import io.delayline.relay.park.FakeParkedStore.ParkedStoreCall;
 import io.delayline.relay.park.ParkedRow;
 import io.delayline.relay.park.ParkedStore.StoredItem;
 import io.delayline.relay.park.RowKey;
@@ -43,7 +43,9 @@ class PromotedRowDeleterTest {
   }
 
   private List<String> storedSortKeys() {
-    return fixture.store.rows(fixture.key(60)).stream().map(StoredItem::sortKey).toList();
+    return fixture.table.contents().rows(fixture.key(60)).stream()
+        .map(StoredItem::sortKey)
+        .toList();
   }
 
   private static List<String> sortKeys(List<DecodedRow> rows) {
@@ -55,12 +57,12 @@ class PromotedRowDeleterTest {
     schedule(parked(3));
     fixture.advance(RETENTION.minusMillis(1));
     assertThat(fixture.deleter.runOnce()).isFalse();
-    assertThat(fixture.store.calls(ParkedStoreCall.READ)).isZero();
-    assertThat(fixture.store.size()).isEqualTo(3);
+    assertThat(fixture.table.calls(TableCall.READ_ROWS)).isZero();
+    assertThat(fixture.table.contents().rowCount()).isEqualTo(3);
 
     fixture.advance(Duration.ofMillis(1));
     fixture.deleteDueRows();
-    assertThat(fixture.store.size()).isZero();
+    assertThat(fixture.table.contents().rowCount()).isZero();
   }
 
   @Test
@@ -74,11 +76,11 @@ class PromotedRowDeleterTest {
   void queriesEachPartitionOnceAndDeletesInCallsOfTwentyFive() {
     schedule(LongStream.range(0, 60).mapToObj(i -> inspected(fixture.park(i, i * 1_000))).toList());
     fixture.deleteAfterRetention();
-    assertThat(fixture.store.size()).isZero();
+    assertThat(fixture.table.contents().rowCount()).isZero();
     assertThat(fixture.counter(MeterNames.ROWS_REMOVED)).isEqualTo(60);
     assertThat(fixture.deleter.runOnce()).isFalse();
-    assertThat(fixture.store.calls(ParkedStoreCall.READ)).isEqualTo(60);
-    assertThat(fixture.store.calls(ParkedStoreCall.DELETE)).isEqualTo(3);
+    assertThat(fixture.table.calls(TableCall.READ_ROWS)).isEqualTo(60);
+    assertThat(fixture.table.calls(TableCall.DELETE_ROWS)).isEqualTo(3);
   }
 
   /** The rows before belong to another replica, and the cursor may not have passed those after. */
@@ -86,7 +88,7 @@ class PromotedRowDeleterTest {
   @ValueSource(ints = {1, 2, 3, 100})
   void deletesOnlyItsOwnPartOfAPartition(int pageRows) {
     List<DecodedRow> rows = parked(9);
-    fixture.store.pageRows(pageRows);
+    fixture.table.pageItems(pageRows);
     var from = new Cursor(NOON + 60, rows.get(1).key().sortKey());
     fixture.deleter.schedule(from, rows.subList(2, 7), List.of());
     fixture.deleteAfterRetention();
@@ -98,7 +100,7 @@ class PromotedRowDeleterTest {
   void startsALaterPartitionAtItsFirstRow() {
     fixture.deleter.schedule(new Cursor(NOON + 59, "zzz"), parked(2), List.of());
     fixture.deleteAfterRetention();
-    assertThat(fixture.store.size()).isZero();
+    assertThat(fixture.table.contents().rowCount()).isZero();
   }
 
   @Test
@@ -114,7 +116,7 @@ class PromotedRowDeleterTest {
     assertThat(storedSortKeys()).isEqualTo(sortKeys(rows.subList(2, 4)));
     fixture.advance(Duration.ofMinutes(1));
     fixture.deleteDueRows();
-    assertThat(fixture.store.size()).isZero();
+    assertThat(fixture.table.contents().rowCount()).isZero();
   }
 
   @Test
@@ -128,14 +130,14 @@ class PromotedRowDeleterTest {
     assertThat(fixture.counter(MeterNames.ROWS_LEFT)).isEqualTo(3);
 
     fixture.deleteAfterRetention();
-    assertThat(fixture.store.keys()).containsExactly(fixture.key(60));
+    assertThat(fixture.table.contents().rowKeys()).containsExactly(fixture.key(60));
   }
 
   @Test
   void deletesNothingWhenDisabled() {
     var idle =
         new PromotedRowDeleter(
-            fixture.store,
+            fixture.table.rows(),
             fixture.rateLimiter,
             fixture.metrics,
             fixture.clock::nanos,
@@ -144,7 +146,7 @@ class PromotedRowDeleterTest {
     idle.schedule(START, parked(3), List.of(new RowKey(fixture.key(61), "a")));
     fixture.advance(RETENTION);
     assertThat(idle.runOnce()).isFalse();
-    assertThat(fixture.store.size()).isEqualTo(3);
+    assertThat(fixture.table.contents().rowCount()).isEqualTo(3);
   }
 
   @Test
@@ -154,21 +156,21 @@ class PromotedRowDeleterTest {
     fixture.advance(RETENTION);
     assertThat(fixture.rateLimiter.tryAcquire(40_000)).isTrue();
     fixture.deleteDueRows();
-    assertThat(fixture.store.size()).isEqualTo(26);
-    assertThat(fixture.store.calls(ParkedStoreCall.READ)).isEqualTo(1);
+    assertThat(fixture.table.contents().rowCount()).isEqualTo(26);
+    assertThat(fixture.table.calls(TableCall.READ_ROWS)).isEqualTo(1);
 
     fixture.advance(Duration.ofSeconds(1));
     fixture.deleteDueRows();
-    assertThat(fixture.store.size()).isZero();
+    assertThat(fixture.table.contents().rowCount()).isZero();
   }
 
   @Test
   void leavesFailedDeletesToTtlAndLowersRate() {
     schedule(parked(4));
-    fixture.store.fail(ParkedStoreCall.DELETE, CallFault.PARTLY_REFUSED);
+    fixture.table.fail(TableCall.DELETE_ROWS, CallFault.PARTLY_REFUSED);
     fixture.deleteAfterRetention();
-    assertThat(fixture.store.size()).isEqualTo(2);
-    assertThat(fixture.store.calls(ParkedStoreCall.DELETE)).isEqualTo(1);
+    assertThat(fixture.table.contents().rowCount()).isEqualTo(2);
+    assertThat(fixture.table.calls(TableCall.DELETE_ROWS)).isEqualTo(1);
     assertThat(fixture.counter(MeterNames.ROWS_REMOVED)).isEqualTo(2);
     assertThat(fixture.counter(MeterNames.ROWS_LEFT)).isEqualTo(2);
     double slow = fixture.rateLimiter.rate();
@@ -185,9 +187,9 @@ class PromotedRowDeleterTest {
   void leavesRowsToTtlIfTheirQueryFails() {
     schedule(parked(4));
     schedule(List.of(inspected(fixture.park(9, 61_000))));
-    fixture.store.fail(ParkedStoreCall.READ, CallFault.THROTTLED);
+    fixture.table.fail(TableCall.READ_ROWS, CallFault.THROTTLED);
     fixture.deleteAfterRetention();
-    assertThat(fixture.store.keys()).containsExactly(fixture.key(60));
+    assertThat(fixture.table.contents().rowKeys()).containsExactly(fixture.key(60));
     assertThat(fixture.counter(MeterNames.ROWS_LEFT)).isEqualTo(4);
     assertThat(fixture.counter(MeterNames.ROWS_REMOVED)).isEqualTo(1);
   }
@@ -198,10 +200,10 @@ class PromotedRowDeleterTest {
     ParkedRow row = fixture.park(1, 60_000);
     var bundle = new Bundle(new byte[] {version, 1});
     var kept = new ParkedRow(row.key(), "a", row.due(), 1, bundle, row.expiresAt(), 1);
-    fixture.store.put(List.of(kept));
+    fixture.table.rows().put(List.of(kept));
     schedule(List.of(inspected(kept)));
     fixture.deleteAfterRetention();
-    assertThat(fixture.store.calls(ParkedStoreCall.READ)).as("no query for it alone").isZero();
+    assertThat(fixture.table.calls(TableCall.READ_ROWS)).as("no query for it alone").isZero();
 
     schedule(List.of(inspected(kept), inspected(row)));
     fixture.deleteAfterRetention();
@@ -214,13 +216,13 @@ class PromotedRowDeleterTest {
     schedule(rows);
     schedule(rows);
     fixture.deleteAfterRetention();
-    assertThat(fixture.store.size()).isZero();
+    assertThat(fixture.table.contents().rowCount()).isZero();
   }
 
   @Test
   void deletesDeadLetteredRows() {
     fixture.deleter.schedule(START, List.of(), List.of(fixture.park(1, 60_000).rowKey()));
     fixture.deleteAfterRetention();
-    assertThat(fixture.store.size()).isZero();
+    assertThat(fixture.table.contents().rowCount()).isZero();
   }
 }

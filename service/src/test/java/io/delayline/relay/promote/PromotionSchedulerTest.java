@@ -4,10 +4,11 @@ import static io.delayline.relay.promote.PromoteFixture.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.delayline.adapter.aws.dynamodb.TableCall;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.codec.SampleMessages;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
-import io.delayline.relay.checkpoint.FakeCheckpointStore;
 import io.delayline.relay.promote.TickMessage.Tick;
 import io.delayline.relay.queue.FakeDelayQueue.CallFault;
 import java.time.Duration;
@@ -22,7 +23,7 @@ class PromotionSchedulerTest {
 
   private PromotionScheduler scheduler(TickQueue queue) {
     return new PromotionScheduler(
-        fixture.checkpoints,
+        fixture.table.checkpoints(),
         queue,
         fixture.shards,
         fixture.clock,
@@ -41,13 +42,13 @@ class PromotionSchedulerTest {
   }
 
   private long frontier() {
-    return fixture.checkpoints.frontier().orElseThrow().second();
+    return fixture.table.checkpoints().frontier().orElseThrow().second();
   }
 
   @Test
   void raisesFrontierAndAssignsEachShardOnce() {
     fixture.confirmClock();
-    fixture.checkpoints.raiseShards(3);
+    fixture.table.checkpoints().raiseShards(3);
     assertThat(schedule(SampleMessages.NOON)).isTrue();
     assertThat(frontier()).isEqualTo(NOON + 900);
     assertThat(fixture.ticks.size()).as("assignments").isEqualTo(3);
@@ -107,7 +108,7 @@ class PromotionSchedulerTest {
     fixture.confirmClock();
     var early =
         new PromotionScheduler(
-            new FakeCheckpointStore(),
+            new TestTable().checkpoints(),
             fixture.ticks,
             fixture.shards,
             fixture.clock,
@@ -123,17 +124,15 @@ class PromotionSchedulerTest {
   @Test
   void retryAfterPartialFailureIsIdempotent() {
     fixture.confirmClock();
-    fixture.checkpoints.raiseShards(4);
+    fixture.table.checkpoints().raiseShards(4);
     fixture.ticks.send(new Tick(SampleMessages.NOON).encode());
     TickLease lease = fixture.received();
-    fixture.checkpoints.fail(
-        FakeCheckpointStore.CheckpointCall.RAISE_FRONTIER, CallFault.THROTTLED);
+    fixture.table.fail(TableCall.RAISE_FRONTIER, CallFault.THROTTLED);
     assertThatThrownBy(() -> scheduler.schedule(new Tick(SampleMessages.NOON), lease))
         .isInstanceOf(ServiceUnavailableException.class);
     assertThat(fixture.ticks.size()).as("no assignment before the frontier is raised").isEqualTo(1);
 
-    fixture.checkpoints.fail(
-        FakeCheckpointStore.CheckpointCall.RAISE_FRONTIER, CallFault.LOST_RESPONSE);
+    fixture.table.fail(TableCall.RAISE_FRONTIER, CallFault.LOST_RESPONSE);
     assertThatThrownBy(() -> scheduler.schedule(new Tick(SampleMessages.NOON), lease))
         .isInstanceOf(ServiceUnavailableException.class);
     fixture.ticks.fail(FakeTickQueue.TickQueueCall.POST, CallFault.LOST_RESPONSE);
@@ -158,7 +157,7 @@ class PromotionSchedulerTest {
   @Test
   void extendsLeaseWhileScheduling() {
     fixture.confirmClock();
-    fixture.checkpoints.raiseShards(40);
+    fixture.table.checkpoints().raiseShards(40);
     PromotionScheduler slow = scheduler(new SlowTickQueue());
     fixture.ticks.send(new Tick(SampleMessages.NOON).encode());
     TickLease lease = fixture.received();
@@ -174,7 +173,7 @@ class PromotionSchedulerTest {
   @Test
   void lateTickCoversMissedPeriods() {
     fixture.confirmClock();
-    fixture.checkpoints.raiseShards(3);
+    fixture.table.checkpoints().raiseShards(3);
     fixture.ticks.send(new Tick(SampleMessages.NOON).encode());
     TickLease first = fixture.received();
     fixture.advance(Duration.ofSeconds(150));
@@ -203,7 +202,7 @@ class PromotionSchedulerTest {
   @Test
   void stopsAfterLosingLease() {
     fixture.confirmClock();
-    fixture.checkpoints.raiseShards(40);
+    fixture.table.checkpoints().raiseShards(40);
     fixture.ticks.send(new Tick(SampleMessages.NOON).encode());
     TickLease lease = fixture.received();
     fixture.advance(Duration.ofMinutes(6));

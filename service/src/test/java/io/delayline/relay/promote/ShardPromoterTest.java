@@ -4,11 +4,10 @@ import static io.delayline.relay.promote.PromoteFixture.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.delayline.adapter.aws.dynamodb.TableCall;
 import io.delayline.codec.SampleMessages;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.relay.checkpoint.Cursor;
-import io.delayline.relay.checkpoint.FakeCheckpointStore.CheckpointCall;
-import io.delayline.relay.park.FakeParkedStore;
 import io.delayline.relay.promote.TickMessage.Assignment;
 import io.delayline.relay.queue.FakeDelayQueue;
 import io.delayline.relay.queue.FakeDelayQueue.CallFault;
@@ -25,7 +24,7 @@ class ShardPromoterTest {
   private final PromoteFixture fixture = new PromoteFixture();
 
   private void moveCursorElsewhere() {
-    fixture.checkpoints.moveCursor(0, fixture.cursor(), Cursor.at(NOON + 500));
+    fixture.table.checkpoints().moveCursor(0, fixture.cursor(), Cursor.at(NOON + 500));
   }
 
   @Test
@@ -72,7 +71,7 @@ class ShardPromoterTest {
 
   @Test
   void paginatesWithinOneSecond() throws Exception {
-    fixture.store.pageRows(2);
+    fixture.table.pageItems(2);
     for (int i = 0; i < 7; i++) {
       fixture.park(i, 60_000);
     }
@@ -83,13 +82,12 @@ class ShardPromoterTest {
 
   @Test
   void movesCursorInBoundedStepsWithinOneSecond() throws Exception {
-    fixture.store.pageRows(30);
+    fixture.table.pageItems(30);
     LongStream.range(0, 1_000).forEach(i -> fixture.park(i, 60_000));
     fixture.frontier(61);
-    int moves = fixture.checkpoints.calls(CheckpointCall.MOVE_CURSOR);
+    int moves = fixture.table.calls(TableCall.MOVE_CURSOR);
     assertThat(fixture.promote()).isTrue();
-    assertThat(fixture.checkpoints.calls(CheckpointCall.MOVE_CURSOR) - moves)
-        .isGreaterThanOrEqualTo(8);
+    assertThat(fixture.table.calls(TableCall.MOVE_CURSOR) - moves).isGreaterThanOrEqualTo(8);
     assertThat(fixture.queued()).hasSize(1_000).doesNotHaveDuplicates();
   }
 
@@ -98,8 +96,8 @@ class ShardPromoterTest {
     fixture.frontier(900);
     assertThat(fixture.promote()).isTrue();
     assertThat(fixture.queue.calls(FakeDelayQueue.QueueCall.SEND)).isZero();
-    assertThat(fixture.store.calls(FakeParkedStore.ParkedStoreCall.READ)).isEqualTo(900);
-    assertThat(fixture.checkpoints.calls(CheckpointCall.MOVE_CURSOR)).isEqualTo(1);
+    assertThat(fixture.table.calls(TableCall.READ_ROWS)).isEqualTo(900);
+    assertThat(fixture.table.calls(TableCall.MOVE_CURSOR)).isEqualTo(1);
   }
 
   @Test
@@ -145,7 +143,7 @@ class ShardPromoterTest {
             visibility,
             fixture.clock::nanos,
             fixture.skewMonitor,
-            () -> fixture.store.rowsRead() >= 50);
+            () -> fixture.table.itemsRead(TableCall.READ_ROWS) >= 50);
     var lease =
         new TickLease(
             fixture.ticks, redelivered, endsAfter50Reads, fixture.clock.nanos(), visibility);
@@ -163,7 +161,7 @@ class ShardPromoterTest {
     fixture.frontier(90);
     assertThat(fixture.promote()).isTrue();
     assertThat(fixture.queued()).hasSize(120);
-    assertThat(fixture.store.rowsRead()).isLessThanOrEqualTo(120 + 32);
+    assertThat(fixture.table.itemsRead(TableCall.READ_ROWS)).isLessThanOrEqualTo(120 + 32);
   }
 
   @Test
@@ -182,8 +180,8 @@ class ShardPromoterTest {
   void readsCursorBackAfterUnknownMove() throws Exception {
     fixture.park(1, 60_000);
     fixture.frontier(61);
-    fixture.checkpoints.fail(
-        CheckpointCall.MOVE_CURSOR,
+    fixture.table.fail(
+        TableCall.MOVE_CURSOR,
         CallFault.LOST_REQUEST,
         CallFault.THROTTLED,
         CallFault.LOST_RESPONSE);
@@ -191,7 +189,7 @@ class ShardPromoterTest {
     assertThat(fixture.queued()).as("sent once").containsExactly(1L);
     assertThat(fixture.cursor()).isEqualTo(Cursor.at(NOON + 61));
     fixture.deleteAfterRetention();
-    assertThat(fixture.store.size()).isZero();
+    assertThat(fixture.table.contents().rowCount()).isZero();
   }
 
   @Test
@@ -200,7 +198,7 @@ class ShardPromoterTest {
     fixture.frontier(900);
     fixture.queue.afterSend(() -> {
       moveCursorElsewhere();
-      fixture.checkpoints.fail(CheckpointCall.MOVE_CURSOR, CallFault.LOST_REQUEST);
+      fixture.table.fail(TableCall.MOVE_CURSOR, CallFault.LOST_REQUEST);
     });
     assertThat(fixture.promote()).isFalse();
     assertThat(fixture.cursor()).isEqualTo(Cursor.at(NOON + 500));
@@ -226,7 +224,7 @@ class ShardPromoterTest {
     TickLease lease = fixture.lease();
     assertThat(fixture.promoter.promote(new Assignment(SampleMessages.NOON, 99), lease)).isTrue();
     lease.complete();
-    fixture.checkpoints.fail(CheckpointCall.FRONTIER, CallFault.THROTTLED);
+    fixture.table.fail(TableCall.READ_FRONTIER, CallFault.THROTTLED);
     assertThatThrownBy(fixture::promote).isInstanceOf(ServiceUnavailableException.class);
   }
 
@@ -234,7 +232,7 @@ class ShardPromoterTest {
   void keepsCursorIfReadFails() {
     fixture.park(1, 60_000);
     fixture.frontier(61);
-    fixture.store.fail(FakeParkedStore.ParkedStoreCall.READ, CallFault.THROTTLED);
+    fixture.table.fail(TableCall.READ_ROWS, CallFault.THROTTLED);
     assertThatThrownBy(fixture::promote).isInstanceOf(ServiceUnavailableException.class);
     assertThat(fixture.cursor()).isEqualTo(Cursor.at(NOON));
   }
@@ -254,9 +252,9 @@ class ShardPromoterTest {
     fixture.park(2, 900_000);
     fixture.frontier(900);
     fixture.promote();
-    assertThat(fixture.store.size()).isEqualTo(2);
+    assertThat(fixture.table.contents().rowCount()).isEqualTo(2);
     fixture.deleteAfterRetention();
-    assertThat(fixture.store.keys()).containsExactly(fixture.key(900));
+    assertThat(fixture.table.contents().rowKeys()).containsExactly(fixture.key(900));
   }
 
   @Test
@@ -264,9 +262,9 @@ class ShardPromoterTest {
     fixture.park(1, 0);
     fixture.frontier(900);
     fixture.promote();
-    fixture.store.fail(FakeParkedStore.ParkedStoreCall.DELETE, CallFault.THROTTLED);
+    fixture.table.fail(TableCall.DELETE_ROWS, CallFault.THROTTLED);
     fixture.deleteAfterRetention();
-    assertThat(fixture.store.size()).isEqualTo(1);
+    assertThat(fixture.table.contents().rowCount()).isEqualTo(1);
     fixture.advance(Duration.ofDays(9));
     fixture.frontier(9 * 86_400);
     assertThat(fixture.promote()).isTrue();

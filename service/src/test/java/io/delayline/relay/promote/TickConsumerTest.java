@@ -4,10 +4,10 @@ import static io.delayline.relay.promote.PromoteFixture.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.delayline.adapter.aws.dynamodb.TableCall;
 import io.delayline.codec.SampleMessages;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.relay.checkpoint.Cursor;
-import io.delayline.relay.checkpoint.FakeCheckpointStore;
 import io.delayline.relay.promote.FakeTickQueue.TickQueueCall;
 import io.delayline.relay.promote.TickMessage.Assignment;
 import io.delayline.relay.promote.TickMessage.Tick;
@@ -32,7 +32,7 @@ class TickConsumerTest {
   private TickConsumer consumer(Duration visibility) {
     var scheduler =
         new PromotionScheduler(
-            fixture.checkpoints,
+            fixture.table.checkpoints(),
             fixture.ticks,
             fixture.shards,
             fixture.clock,
@@ -72,7 +72,7 @@ class TickConsumerTest {
     fixture.park(1, 60_000);
     post(new Tick(SampleMessages.NOON));
     pollAndRun();
-    assertThat(fixture.checkpoints.frontier().orElseThrow().second()).isEqualTo(NOON + 900);
+    assertThat(fixture.table.checkpoints().frontier().orElseThrow().second()).isEqualTo(NOON + 900);
     assertThat(fixture.ticks.size()).as("the assignment; the tick is deleted").isEqualTo(1);
     assertThat(fixture.counter(MeterNames.TICKS_RECEIVED)).isEqualTo(1);
 
@@ -106,15 +106,14 @@ class TickConsumerTest {
     pollAndRun();
     pollAndRun();
     assertThat(fixture.counter(MeterNames.TICKS_GARBAGE)).isEqualTo(2);
-    assertThat(fixture.checkpoints.frontier().orElseThrow().second()).isEqualTo(NOON + 900);
+    assertThat(fixture.table.checkpoints().frontier().orElseThrow().second()).isEqualTo(NOON + 900);
     assertThat(fixture.ticks.size()).as("the assignment").isEqualTo(1);
   }
 
   @Test
   void releasesFailedTaskWithGrowingBackoff() {
     post(new Assignment(SampleMessages.NOON, 0));
-    fixture.checkpoints.fail(
-        FakeCheckpointStore.CheckpointCall.FRONTIER, CallFault.THROTTLED, CallFault.THROTTLED);
+    fixture.table.fail(TableCall.READ_FRONTIER, CallFault.THROTTLED, CallFault.THROTTLED);
     pollAndRun();
     fixture.advance(Duration.ofMillis(999));
     assertThat(isVisible()).isFalse();
@@ -132,11 +131,11 @@ class TickConsumerTest {
   void warnsOfAFirstFailureOnlyAfterTheCheckpointWasRead(
       boolean wasRead, int failures, int warnings) {
     if (wasRead) {
-      fixture.shards.update(fixture.checkpoints.frontier().orElseThrow());
+      fixture.shards.update(fixture.table.checkpoints().frontier().orElseThrow());
     }
     post(new Assignment(SampleMessages.NOON, 0));
     for (int i = 0; i < failures; i++) {
-      fixture.checkpoints.fail(FakeCheckpointStore.CheckpointCall.FRONTIER, CallFault.THROTTLED);
+      fixture.table.fail(TableCall.READ_FRONTIER, CallFault.THROTTLED);
       pollAndRun();
       fixture.advance(PromoteFixture.VISIBILITY);
     }
@@ -149,7 +148,7 @@ class TickConsumerTest {
     TickConsumer impatient = consumer(visibility);
     post(new Assignment(SampleMessages.NOON, 0));
     for (int failures = 0; failures < 5; failures++) {
-      fixture.checkpoints.fail(FakeCheckpointStore.CheckpointCall.FRONTIER, CallFault.THROTTLED);
+      fixture.table.fail(TableCall.READ_FRONTIER, CallFault.THROTTLED);
       impatient.runOnce();
       threads.runAll();
       fixture.advance(visibility);
@@ -164,7 +163,7 @@ class TickConsumerTest {
   void retriesWithinFiveSecondsAfterManyFailures() {
     post(new Assignment(SampleMessages.NOON, 0));
     for (int failures = 0; failures < 8; failures++) {
-      fixture.checkpoints.fail(FakeCheckpointStore.CheckpointCall.FRONTIER, CallFault.THROTTLED);
+      fixture.table.fail(TableCall.READ_FRONTIER, CallFault.THROTTLED);
       pollAndRun();
       fixture.advance(Duration.ofSeconds(5));
     }
@@ -177,7 +176,7 @@ class TickConsumerTest {
   @Test
   void runsAtMostFourTasks() {
     for (int shard = 0; shard < 6; shard++) {
-      fixture.checkpoints.createCursor(shard, Cursor.at(NOON));
+      fixture.table.checkpoints().createCursor(shard, Cursor.at(NOON));
       post(new Assignment(SampleMessages.NOON, shard));
     }
     for (int i = 0; i < 4; i++) {
@@ -243,12 +242,12 @@ class TickConsumerTest {
     consumer.runOnce();
     fixture.clock.step(Duration.ofMinutes(-1));
     threads.runAll();
-    assertThat(fixture.checkpoints.frontier().orElseThrow().second()).isEqualTo(NOON);
+    assertThat(fixture.table.checkpoints().frontier().orElseThrow().second()).isEqualTo(NOON);
     fixture.clock.step(Duration.ofMinutes(1));
     fixture.advance(Duration.ofSeconds(1));
     fixture.confirmClock();
     pollAndRun();
-    assertThat(fixture.checkpoints.frontier().orElseThrow().second())
+    assertThat(fixture.table.checkpoints().frontier().orElseThrow().second())
         .as("the tick was redelivered")
         .isEqualTo(NOON + 900);
   }

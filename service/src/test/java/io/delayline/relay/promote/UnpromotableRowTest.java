@@ -8,7 +8,6 @@ import io.delayline.model.Bundle;
 import io.delayline.model.SendOutcome;
 import io.delayline.relay.checkpoint.Cursor;
 import io.delayline.relay.park.ParkedRow;
-import io.delayline.relay.park.ParkedStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -18,27 +17,31 @@ import org.junit.jupiter.api.Timeout;
 /** Rows that cannot be promoted neither block other rows nor cause duplicates. */
 @Timeout(120)
 class UnpromotableRowTest {
+  private static final String TOO_SHORT =
+      "The item's attribute 'bundle' is too short to be a bundle.";
+
   private final PromoteFixture fixture = new PromoteFixture();
 
   private void insertMalformed(long seconds, String sortKey) {
-    fixture.store.insertMalformed(
-        fixture.key(seconds),
-        new ParkedStore.MalformedItem(sortKey, new byte[] {7, 7}, "malformed item"));
+    fixture.table.editor().putRow(fixture.key(seconds), sortKey, new byte[] {7});
   }
 
   /** A row whose bundle is these bytes. */
   private void parkBytes(long millis, byte... bytes) {
     ParkedRow like = fixture.park(99, millis);
-    fixture.store.put(
-        List.of(
-            new ParkedRow(
-                like.key(),
-                like.sortKey(),
-                like.due(),
-                1,
-                new Bundle(bytes),
-                like.expiresAt(),
-                1)));
+    fixture
+        .table
+        .rows()
+        .put(
+            List.of(
+                new ParkedRow(
+                    like.key(),
+                    like.sortKey(),
+                    like.due(),
+                    1,
+                    new Bundle(bytes),
+                    like.expiresAt(),
+                    1)));
   }
 
   @Test
@@ -56,18 +59,18 @@ class UnpromotableRowTest {
         .hasSize(2)
         .allSatisfy(letter -> {
           assertThat(letter.rejection().reason().name()).isEqualTo("UNREADABLE");
-          assertThat(letter.rejection().detail()).isEqualTo("malformed item");
+          assertThat(letter.rejection().detail()).isEqualTo(TOO_SHORT);
         });
     assertThat(fixture.deadLetteredRows()).isEqualTo(2);
     assertThat(fixture.warnings)
         .singleElement()
         .asString()
-        .contains("dead-letter topic", fixture.key(60) + ", a\\n\\u001b[31mxx", "malformed item")
+        .contains("dead-letter topic", fixture.key(60) + ", a\\n\\u001b[31mxx", TOO_SHORT)
         .doesNotContainPattern("\\p{Cntrl}")
         .hasSizeLessThan(500);
     assertThat(fixture.cursor()).isEqualTo(Cursor.at(NOON + 900));
     fixture.deleteAfterRetention();
-    assertThat(fixture.store.size()).isZero();
+    assertThat(fixture.table.contents().rowCount()).isZero();
   }
 
   @Test
@@ -93,7 +96,7 @@ class UnpromotableRowTest {
     assertThat(fixture.bundles()).as("the newer bundle is sent alone").contains(List.of(-1L));
     assertThat(fixture.deadLetters.letters()).isEmpty();
     fixture.deleteAfterRetention();
-    assertThat(fixture.store.size()).as("the newer row is kept").isEqualTo(1);
+    assertThat(fixture.table.contents().rowCount()).as("the newer row is kept").isEqualTo(1);
     assertThat(fixture.warnings)
         .singleElement()
         .asString()

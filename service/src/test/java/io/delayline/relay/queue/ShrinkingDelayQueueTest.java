@@ -3,6 +3,8 @@ package io.delayline.relay.queue;
 import static io.delayline.codec.SampleMessages.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.TableCall;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.codec.BundleBase64;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.SampleMessages;
@@ -11,8 +13,6 @@ import io.delayline.model.Bundle;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.SendOutcome;
 import io.delayline.relay.payload.BundleShrinker;
-import io.delayline.relay.payload.FakeChunkStore;
-import io.delayline.relay.payload.FakeChunkStore.ChunkCall;
 import io.delayline.relay.payload.PayloadStorageFixture;
 import io.delayline.relay.payload.PayloadWriter;
 import io.delayline.relay.queue.DelayQueue.OutgoingBundle;
@@ -36,7 +36,7 @@ class ShrinkingDelayQueueTest {
   private final ManualClock clock = new ManualClock(NOON);
   private final BundleCodec codec = new BundleCodec();
   private final FakeDelayQueue sqs = new FakeDelayQueue(clock);
-  private final FakeChunkStore chunks = new FakeChunkStore();
+  private final TestTable table = new TestTable();
   private final InFlightBudget budget = new InFlightBudget(1, Long.MAX_VALUE);
   private final DelayQueue queue;
   private boolean mustStayInline;
@@ -44,7 +44,7 @@ class ShrinkingDelayQueueTest {
   ShrinkingDelayQueueTest() {
     PayloadWriter payloads =
         PayloadStorageFixture.create(
-                chunks,
+                table,
                 PayloadStorageFixture.ampleMemory(),
                 Runnable::run,
                 Runnable::run,
@@ -89,7 +89,7 @@ class ShrinkingDelayQueueTest {
     List<DelayedMessage> messages = codec.decode(Bundle.joined(receiveAfter(10)));
     assertThat(messages).map(DelayedMessage::id).hasSize(7).doesNotHaveDuplicates();
     assertThat(messages).filteredOn(each -> each.chunks().isPresent()).hasSize(2);
-    assertThat(chunks.calls(ChunkCall.PUT)).isEqualTo(2);
+    assertThat(table.calls(TableCall.PUT_CHUNK)).isEqualTo(2);
   }
 
   @Test
@@ -108,7 +108,7 @@ class ShrinkingDelayQueueTest {
 
   @Test
   void shortensTheDelayByTheTimeThatTheChunksTook() throws Exception {
-    chunks.during(ChunkCall.PUT, () -> clock.advance(Duration.ofSeconds(3)));
+    table.during(TableCall.PUT_CHUNK, () -> clock.advance(Duration.ofSeconds(3)));
     send(bundle(5_000));
 
     assertThat(receiveAfter(6)).isEmpty();
@@ -117,7 +117,7 @@ class ShrinkingDelayQueueTest {
 
   @Test
   void sendsNoPartAndTriesNoFurtherBundleIfAChunkFails() {
-    chunks.fail(ChunkCall.PUT, CallFault.LOST_RESPONSE);
+    table.fail(TableCall.PUT_CHUNK, CallFault.LOST_RESPONSE);
 
     List<SendOutcome> outcomes = send(bundle(100, 5_000), bundle(5_000), bundle(100));
 
@@ -130,7 +130,7 @@ class ShrinkingDelayQueueTest {
 
   @Test
   void sendsNoFurtherPartIfTheFirstFails() {
-    chunks.during(ChunkCall.PUT, () -> sqs.fail(QueueCall.SEND, CallFault.THROTTLED));
+    table.during(TableCall.PUT_CHUNK, () -> sqs.fail(QueueCall.SEND, CallFault.THROTTLED));
 
     assertThat(send(bundle(9_000, 2_500, 2_500, 2_500)).getFirst())
         .isInstanceOf(SendOutcome.Retriable.class);
@@ -156,7 +156,7 @@ class ShrinkingDelayQueueTest {
     budget.acquire(1, 0);
 
     assertThat(send(bundle(5_000)).getFirst()).isInstanceOf(SendOutcome.Retriable.class);
-    assertThat(chunks.all()).isEmpty();
+    assertThat(table.contents().chunks()).isEmpty();
   }
 
   @Test
@@ -166,7 +166,7 @@ class ShrinkingDelayQueueTest {
     assertThat(send(bundle(100, 5_000), new Bundle(new byte[5_000])))
         .hasOnlyElementsOfType(SendOutcome.PermanentFailure.class);
     assertThat(sqs.size()).isZero();
-    assertThat(chunks.all()).isEmpty();
+    assertThat(table.contents().chunks()).isEmpty();
   }
 
   @Test

@@ -15,8 +15,7 @@ import java.util.stream.Stream;
 
 /** Keeps cancel markers in memory, for the test relay and tests. Nothing expires. Thread-safe. */
 public class InMemoryMarkerStore implements MarkerStore {
-  /** A marker with its attributes. */
-  public record Item(CancelMarker marker, MarkerState state, Instant expiresAt) {}
+  private record Item(CancelMarker marker, MarkerState state) {}
 
   private static final int PAGE_MARKERS = 4_000;
 
@@ -27,15 +26,12 @@ public class InMemoryMarkerStore implements MarkerStore {
 
   @Override
   public synchronized MarkerState createIfAbsent(CancelMarker marker, Instant expiresAt) {
-    return items
-        .computeIfAbsent(keyOf(marker), _ -> new Item(marker, MarkerState.ASKED, expiresAt))
-        .state();
+    return items.computeIfAbsent(keyOf(marker), _ -> new Item(marker, MarkerState.ASKED)).state();
   }
 
   @Override
   public synchronized List<SendOutcome> putAll(List<CancelMarker> markers, Duration retention) {
-    markers.forEach(
-        marker -> putItem(new Item(marker, MarkerState.ASKED, marker.expiry(retention))));
+    markers.forEach(marker -> items.put(keyOf(marker), new Item(marker, MarkerState.ASKED)));
     return Collections.nCopies(markers.size(), SendOutcome.ACKNOWLEDGED);
   }
 
@@ -44,10 +40,7 @@ public class InMemoryMarkerStore implements MarkerStore {
     Item item =
         items.computeIfPresent(
             keyOf(marker),
-            (_, old) ->
-                old.state() == MarkerState.ASKED
-                    ? new Item(old.marker(), decision, old.expiresAt())
-                    : old);
+            (_, old) -> old.state() == MarkerState.ASKED ? new Item(old.marker(), decision) : old);
     return item == null ? MarkerState.TOO_LATE : item.state();
   }
 
@@ -114,43 +107,16 @@ public class InMemoryMarkerStore implements MarkerStore {
     logs.put(log.topic(), log);
   }
 
-  /** Returns a snapshot of all items, sorted by key. */
-  public synchronized List<Item> items() {
-    return List.copyOf(items.values());
-  }
-
   /** Returns a snapshot of all packs, sorted by key. */
   public synchronized List<MarkerPack> packs() {
     return List.copyOf(packs.values());
-  }
-
-  /** Writes an item unconditionally. */
-  public synchronized void putItem(Item item) {
-    items.put(keyOf(item.marker()), item);
-  }
-
-  synchronized void removeItem(Item item) {
-    items.remove(keyOf(item.marker()));
-  }
-
-  /** Deletes the markers, the packs, the logs and the watermark. */
-  public synchronized void clear() {
-    items.clear();
-    packs.clear();
-    logs.clear();
-    watermarks = Watermarks.NONE;
   }
 
   public synchronized int size() {
     return items.size();
   }
 
-  /** Returns the items whose sort key has this prefix. The caller holds the lock. */
-  Stream<Item> itemsOf(MarkerShard key, String prefix) {
-    return select(items, new MarkerRange(key, prefix, Optional.empty(), Optional.empty()));
-  }
-
-  static Map<CancelMarker, MarkerState> states(Stream<Item> found) {
+  private static Map<CancelMarker, MarkerState> states(Stream<Item> found) {
     Map<CancelMarker, MarkerState> states = new LinkedHashMap<>();
     found.forEach(item -> states.put(item.marker(), item.state()));
     return states;

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /** Keeps the id index in memory, for the test relay and tests. Nothing expires. Thread-safe. */
 public class InMemoryIdIndexStore implements SeriesStore {
-  protected static final Comparator<IndexEntry> LIST_ORDER =
+  private static final Comparator<IndexEntry> LIST_ORDER =
       Comparator.comparing(
           entry -> entry.key().topic() + "#" + entry.key().delayId() + " " + entry.order());
 
@@ -32,23 +32,13 @@ public class InMemoryIdIndexStore implements SeriesStore {
    *
    * @param series empty unless the entry is a definition
    * @param token the token of the latest claim
-   * @param expiresAt the TTL; empty while a series runs
    * @param definition the stored definition, while the series is listed
    */
-  public record Item(
+  private record Item(
       IndexEntry entry,
       Optional<SeriesState> series,
       Optional<String> token,
-      Optional<Instant> expiresAt,
-      Optional<DelayedMessage> definition) {
-    public Item(
-        IndexEntry entry,
-        Optional<SeriesState> series,
-        Optional<String> token,
-        Optional<Instant> expiresAt) {
-      this(entry, series, token, expiresAt, Optional.empty());
-    }
-  }
+      Optional<DelayedMessage> definition) {}
 
   private final Map<IndexRange, NavigableMap<String, Item>> groups = new LinkedHashMap<>();
   private final Set<IndexRange> groupsWithSeries = new HashSet<>();
@@ -58,7 +48,7 @@ public class InMemoryIdIndexStore implements SeriesStore {
   @Override
   public synchronized void put(IndexEntry entry, Instant expiresAt) {
     if (!entry.isSeries()) {
-      putItem(new Item(entry, Optional.empty(), Optional.empty(), Optional.of(expiresAt)));
+      putItem(new Item(entry, Optional.empty(), Optional.empty(), Optional.empty()));
     } else if (state(entry).isEmpty()) {
       var state = new SeriesState(entry, Instant.EPOCH, Instant.EPOCH, SeriesState.OPEN);
       putItem(new Item(entry, Optional.of(state), Optional.empty(), Optional.empty()));
@@ -111,14 +101,13 @@ public class InMemoryIdIndexStore implements SeriesStore {
                     state.startsAfter(),
                     state.endsAt(),
                     state.continuation().withClaimedAt(now.isAfter(due) ? now : Instant.EPOCH)),
-                Optional.of(token),
-                expiry(definition)));
+                Optional.of(token)));
   }
 
   @Override
   public synchronized Optional<SeriesState> end(
       IndexEntry definition, Instant endsAt, Instant expiresAt) {
-    Optional<SeriesState> ended = lowerEnd(definition, endsAt, expiresAt);
+    Optional<SeriesState> ended = lowerEnd(definition, endsAt);
     ended.ifPresent(state -> save(state, state.continuation(), Optional.empty()));
     return ended;
   }
@@ -126,13 +115,12 @@ public class InMemoryIdIndexStore implements SeriesStore {
   @Override
   public synchronized Optional<SeriesState> stop(
       IndexEntry definition, Instant endsAt, Instant expiresAt) {
-    return lowerEnd(definition, endsAt, expiresAt)
+    return lowerEnd(definition, endsAt)
         .filter(state -> state.needsSweep(endsAt))
         .or(() -> end(definition, endsAt, expiresAt));
   }
 
-  protected Optional<SeriesState> lowerEnd(
-      IndexEntry definition, Instant endsAt, Instant expiresAt) {
+  private Optional<SeriesState> lowerEnd(IndexEntry definition, Instant endsAt) {
     return state(definition)
         .map(state ->
             state.endsAt().isAfter(endsAt)
@@ -143,8 +131,7 @@ public class InMemoryIdIndexStore implements SeriesStore {
                         state.startsAfter(),
                         endsAt,
                         state.continuation()),
-                    token(definition),
-                    Optional.of(expiresAt))
+                    token(definition))
                 : state);
   }
 
@@ -155,8 +142,7 @@ public class InMemoryIdIndexStore implements SeriesStore {
             save(
                 new SeriesState(
                     state.definition(), state.claimed(), due, state.endsAt(), state.continuation()),
-                token(definition),
-                expiry(definition)));
+                token(definition)));
   }
 
   @Override
@@ -235,13 +221,7 @@ public class InMemoryIdIndexStore implements SeriesStore {
     return item(definition).flatMap(Item::token);
   }
 
-  /** Returns a snapshot of all items, in an order that the same writes always give. */
-  public synchronized List<Item> items() {
-    return groups.values().stream().flatMap(group -> group.values().stream()).toList();
-  }
-
-  /** Writes an item unconditionally. */
-  public synchronized void putItem(Item item) {
+  private void putItem(Item item) {
     IndexEntry entry = item.entry();
     var group = groups.computeIfAbsent(groupOf(entry), _ -> new TreeMap<>());
     if (item.series().isPresent() || item.definition().isPresent()) {
@@ -253,20 +233,13 @@ public class InMemoryIdIndexStore implements SeriesStore {
     }
   }
 
-  public synchronized void clear() {
-    groups.clear();
-    groupsWithSeries.clear();
-    size = 0;
-    hasStoredDefinitions = false;
-  }
-
   public synchronized int size() {
     return size;
   }
 
-  private SeriesState save(SeriesState state, Optional<String> token, Optional<Instant> expiry) {
+  private SeriesState save(SeriesState state, Optional<String> token) {
     Optional<DelayedMessage> definition = definition(state.definition());
-    putItem(new Item(state.definition(), Optional.of(state), token, expiry, definition));
+    putItem(new Item(state.definition(), Optional.of(state), token, definition));
     return state;
   }
 
@@ -275,11 +248,7 @@ public class InMemoryIdIndexStore implements SeriesStore {
     IndexEntry entry = old.definition();
     var state =
         new SeriesState(entry, old.claimed(), old.startsAfter(), old.endsAt(), continuation);
-    putItem(new Item(entry, Optional.of(state), token(entry), expiry(entry), definition));
-  }
-
-  private Optional<Instant> expiry(IndexEntry entry) {
-    return item(entry).flatMap(Item::expiresAt);
+    putItem(new Item(entry, Optional.of(state), token(entry), definition));
   }
 
   private Optional<Item> item(IndexEntry entry) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.delayline.codec.SampleMessages;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.model.SendOutcome;
-import io.delayline.relay.park.DynamoLimitAssertions;
 import io.delayline.relay.park.ParkedRow;
 import io.delayline.runtime.MeterNames;
 import java.time.Instant;
@@ -26,7 +25,7 @@ class DynamoPutTest extends DynamoBatchContract {
   protected List<SendOutcome> call(int entries) {
     List<ParkedRow> rows =
         IntStream.range(0, entries).mapToObj(i -> row(KEY, Integer.toString(i))).toList();
-    DynamoLimitAssertions.checkPut(rows);
+    assertThat(rows).as("entries of a batch").hasSizeLessThanOrEqualTo(25);
     return store.put(rows);
   }
 

@@ -1,13 +1,13 @@
 package io.delayline.adapter.aws.dynamodb;
 
 import io.delayline.adapter.aws.AwsErrors;
+import io.delayline.testkit.table.RequestExecutor;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.BatchWriteItemRequest;
 import software.amazon.awssdk.services.dynamodb.model.BatchWriteItemResponse;
 import software.amazon.awssdk.services.dynamodb.model.ConditionalCheckFailedException;
@@ -32,7 +32,7 @@ import software.amazon.awssdk.services.dynamodb.model.UpdateItemRequest;
 import software.amazon.awssdk.services.dynamodb.model.UpdateItemResponse;
 
 /** A DynamoDB client that returns scripted responses in order, then empty ones. */
-final class StubDynamo implements DynamoDbClient {
+final class StubDynamo implements RequestExecutor {
   private final Deque<Function<DynamoDbRequest, DynamoDbResponse>> script = new ArrayDeque<>();
 
   final List<DynamoDbRequest> requests = new ArrayList<>();
@@ -66,64 +66,25 @@ final class StubDynamo implements DynamoDbClient {
         ConditionalCheckFailedException.builder(), 400, "ConditionalCheckFailedException");
   }
 
-  private <R extends DynamoDbResponse> R respond(DynamoDbRequest request, R empty) {
+  @Override
+  public DynamoDbResponse execute(DynamoDbRequest request) {
     requests.add(request);
-    Function<DynamoDbRequest, DynamoDbResponse> responder = script.poll();
-    @SuppressWarnings("unchecked") // a scripted response of the wrong type fails the test
-    R response = responder == null ? empty : (R) responder.apply(request);
-    return response;
+    return script.isEmpty() ? emptyResponse(request) : script.remove().apply(request);
   }
 
-  @Override
-  public BatchWriteItemResponse batchWriteItem(BatchWriteItemRequest request) {
-    return respond(request, BatchWriteItemResponse.builder().unprocessedItems(Map.of()).build());
+  private static DynamoDbResponse emptyResponse(DynamoDbRequest request) {
+    return switch (request) {
+      case BatchWriteItemRequest _ ->
+          BatchWriteItemResponse.builder().unprocessedItems(Map.of()).build();
+      case DeleteItemRequest _ -> DeleteItemResponse.builder().build();
+      case QueryRequest _ -> QueryResponse.builder().items(List.of()).build();
+      case ExecuteStatementRequest _ -> ExecuteStatementResponse.builder().items(List.of()).build();
+      case GetItemRequest _ -> GetItemResponse.builder().build();
+      case PutItemRequest _ -> PutItemResponse.builder().build();
+      case UpdateItemRequest _ -> UpdateItemResponse.builder().build();
+      case DescribeTableRequest _ -> DescribeTableResponse.builder().build();
+      case DescribeTimeToLiveRequest _ -> DescribeTimeToLiveResponse.builder().build();
+      default -> throw new AssertionError("Unexpected request: " + request);
+    };
   }
-
-  @Override
-  public DeleteItemResponse deleteItem(DeleteItemRequest request) {
-    return respond(request, DeleteItemResponse.builder().build());
-  }
-
-  @Override
-  public QueryResponse query(QueryRequest request) {
-    return respond(request, QueryResponse.builder().items(List.of()).build());
-  }
-
-  @Override
-  public ExecuteStatementResponse executeStatement(ExecuteStatementRequest request) {
-    return respond(request, ExecuteStatementResponse.builder().items(List.of()).build());
-  }
-
-  @Override
-  public GetItemResponse getItem(GetItemRequest request) {
-    return respond(request, GetItemResponse.builder().build());
-  }
-
-  @Override
-  public PutItemResponse putItem(PutItemRequest request) {
-    return respond(request, PutItemResponse.builder().build());
-  }
-
-  @Override
-  public UpdateItemResponse updateItem(UpdateItemRequest request) {
-    return respond(request, UpdateItemResponse.builder().build());
-  }
-
-  @Override
-  public DescribeTableResponse describeTable(DescribeTableRequest request) {
-    return respond(request, DescribeTableResponse.builder().build());
-  }
-
-  @Override
-  public DescribeTimeToLiveResponse describeTimeToLive(DescribeTimeToLiveRequest request) {
-    return respond(request, DescribeTimeToLiveResponse.builder().build());
-  }
-
-  @Override
-  public String serviceName() {
-    return "dynamodb";
-  }
-
-  @Override
-  public void close() {}
 }

@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
 /** Reads a table's items with the adapters' mappers, without making a request. */
@@ -38,6 +39,10 @@ public record TableContents(TableItems items) {
             Comparator.comparingLong(RowPartitionKey::second)
                 .thenComparingInt(RowPartitionKey::shard))
         .toList();
+  }
+
+  public int rowCount() {
+    return all(ItemKind.ROWS).size();
   }
 
   public List<ParkedStore.StoredItem> rows(RowPartitionKey key) {
@@ -91,10 +96,26 @@ public record TableContents(TableItems items) {
   /** The entries of all kinds, the oldest first. */
   public List<JournalEntry> journal() {
     return all(ItemKind.JOURNAL).stream()
-        .flatMap(item ->
-            AbstractKeyedItem.read(JournalItem.SCHEMA, item.attributes()).toEntry().stream())
+        .flatMap(TableContents::journalEntry)
         .sorted(Comparator.comparing(JournalEntry::at))
         .toList();
+  }
+
+  /** Returns a list to which each later journal entry is added when it is first written. */
+  public List<JournalEntry> watchJournal() {
+    List<JournalEntry> written = new CopyOnWriteArrayList<>();
+    items.onChange((before, after) -> {
+      if (before == null
+          && after != null
+          && ItemKind.of(after.key().partition()) == ItemKind.JOURNAL) {
+        journalEntry(after).forEach(written::add);
+      }
+    });
+    return written;
+  }
+
+  private static Stream<JournalEntry> journalEntry(TableItem item) {
+    return AbstractKeyedItem.read(JournalItem.SCHEMA, item.attributes()).toEntry().stream();
   }
 
   private <T extends ScannedItem> Stream<T> parsed(ItemKind kind, Class<T> type) {

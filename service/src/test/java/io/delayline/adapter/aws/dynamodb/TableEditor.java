@@ -8,6 +8,7 @@ import io.delayline.model.MessageId;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.relay.checkpoint.Cursor;
 import io.delayline.relay.checkpoint.Frontier;
+import io.delayline.testkit.table.ItemKey;
 import io.delayline.testkit.table.TableItem;
 import io.delayline.testkit.table.TableItems;
 import java.time.Instant;
@@ -29,6 +30,36 @@ public record TableEditor(TableItems items) {
   /** Overwrites a cursor. */
   public void put(int shard, Cursor cursor) {
     put(CheckpointItemMapper.SCHEMA.itemToMap(CheckpointItemMapper.item(shard, cursor), true));
+  }
+
+  /** Replaces the frontier with an item that has only its key. */
+  public void corruptFrontier() {
+    put(CheckpointItemMapper.frontierKey());
+  }
+
+  /** Replaces a cursor with an item that has only its key. */
+  public void corruptCursor(int shard) {
+    put(CheckpointItemMapper.cursorKey(shard));
+  }
+
+  public void removeFrontier() {
+    items.remove(ItemKey.of(CheckpointItemMapper.frontierKey()));
+  }
+
+  public void removeCursor(int shard) {
+    items.remove(ItemKey.of(CheckpointItemMapper.cursorKey(shard)));
+  }
+
+  /** Sets the format version of the purge rules. This release reads only version 1. */
+  public void setPurgeVersion(long version) {
+    var item =
+        new HashMap<>(
+            items
+                .get(ItemKey.of(DynamoPurgeStore.KEY))
+                .map(TableItem::attributes)
+                .orElse(DynamoPurgeStore.KEY));
+    item.put("version", TableAttributes.number(version));
+    put(item);
   }
 
   /** Overwrites a marker. */

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.aws.AwsErrorClassifier;
 import io.delayline.feature.backlog.BacklogStore;
+import io.delayline.feature.events.LifecycleEventRecorder;
 import io.delayline.feature.journal.JournalStore;
+import io.delayline.feature.purge.PurgeMonitor;
 import io.delayline.feature.purge.PurgeRule;
 import io.delayline.feature.purge.PurgeRules;
 import io.delayline.feature.purge.PurgeStore;
@@ -17,15 +19,18 @@ import io.delayline.relay.payload.ChunkStore;
 import io.delayline.relay.queue.FakeDelayQueue;
 import io.delayline.relay.queue.FaultScript;
 import io.delayline.runtime.FakeHost;
+import io.delayline.runtime.FakeSleeper;
 import io.delayline.runtime.ManualClock;
 import io.delayline.testkit.table.InMemoryDynamoDb;
 import io.delayline.testkit.table.RequestExecutor;
 import io.delayline.testkit.table.TableBehavior;
 import io.delayline.testkit.table.TableErrors;
 import io.delayline.testkit.table.TableItems;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Instant;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +43,7 @@ import software.amazon.awssdk.services.dynamodb.model.DynamoDbRequest;
 import software.amazon.awssdk.services.dynamodb.model.DynamoDbResponse;
 import software.amazon.awssdk.services.dynamodb.model.ExecuteStatementResponse;
 import software.amazon.awssdk.services.dynamodb.model.QueryResponse;
+import software.amazon.awssdk.services.dynamodb.model.WriteRequest;
 
 /**
  * The real stores on a table in memory, with scripted faults and request counts. A request that
@@ -50,6 +56,7 @@ public class TestTable {
   private final DynamoStores stores;
   private final FaultScript<TableCall> script = new FaultScript<>();
   private final Map<TableCall, Integer> itemsRead = new EnumMap<>(TableCall.class);
+  private final Set<WriteRequest> invalidEntries = new HashSet<>();
   private volatile int pageItems = Integer.MAX_VALUE;
   private volatile int chunkBytes = ChunkStore.MAX_CHUNK_BYTES;
   private volatile boolean unavailable;
@@ -117,6 +124,21 @@ public class TestTable {
     return new TableEditor(items);
   }
 
+  /** Creates a monitor of the purge rules, which has not read them yet. */
+  public PurgeMonitor newPurgeMonitor(ManualClock clock, MeterRegistry registry) {
+    return new PurgeMonitor(
+        purges(),
+        clock,
+        clock::nanos,
+        new FakeSleeper(clock),
+        LifecycleEventRecorder.NONE,
+        registry);
+  }
+
+  public void setPurges(List<PurgeRule> rules) {
+    setPurges(rules, List.of());
+  }
+
   /** Replaces the purge rules, as an operator does. */
   public void setPurges(List<PurgeRule> rules, List<PurgeRule> ended) {
     var _ = purges().replace(new PurgeRules(purges().read().revision() + 1, rules, ended));
@@ -163,7 +185,10 @@ public class TestTable {
     unavailable = value;
   }
 
-  /** Appends faults to the script. Each fails one request of this kind. */
+  /**
+   * Appends faults to the script. Each fails one request of this kind. {@code PARTLY_REJECTED} also
+   * makes every second entry of a batch invalid until {@link #heal}.
+   */
   public synchronized void fail(TableCall call, FakeDelayQueue.CallFault... faults) {
     script.fail(call, faults);
   }
@@ -171,11 +196,22 @@ public class TestTable {
   /** Discards the remaining scripted faults. */
   public synchronized void heal() {
     script.clearFaults();
+    invalidEntries.clear();
   }
 
   /** Runs an action before each later request of this kind takes effect. */
   public synchronized void during(TableCall call, Runnable action) {
     script.during(call, action);
+  }
+
+  /** Runs an action before the next request of this kind takes effect. */
+  public void duringNext(TableCall call, Runnable action) {
+    during(
+        call,
+        () -> {
+          during(call, () -> {});
+          action.run();
+        });
   }
 
   /** How many requests of this kind have arrived, the failed ones included. */
@@ -212,11 +248,29 @@ public class TestTable {
         throw TableErrors.timedOut();
       }
       case PARTLY_REFUSED -> answer(call, request, new ScriptedBehavior(true));
-      case PARTLY_REJECTED -> throw TableErrors.invalid("scripted");
+      case PARTLY_REJECTED -> {
+        if (request instanceof BatchWriteItemRequest batch) {
+          List<WriteRequest> entries = TableCall.entriesOf(batch);
+          for (int i = 1; i < entries.size(); i += 2) {
+            invalidEntries.add(entries.get(i));
+          }
+        }
+        throw TableErrors.invalid("scripted");
+      }
     };
   }
 
+  /** Rejects a whole batch for one invalid entry, as DynamoDB does. */
+  private void rejectInvalidEntries(DynamoDbRequest request) {
+    if (request instanceof BatchWriteItemRequest batch
+        && !invalidEntries.isEmpty()
+        && TableCall.entriesOf(batch).stream().anyMatch(invalidEntries::contains)) {
+      throw TableErrors.invalid("scripted");
+    }
+  }
+
   private DynamoDbResponse answer(TableCall call, DynamoDbRequest request, TableBehavior behavior) {
+    rejectInvalidEntries(request);
     try {
       DynamoDbResponse response = new InMemoryDynamoDb(items, behavior).execute(request);
       if (response instanceof QueryResponse page) {

@@ -4,10 +4,10 @@ import static io.delayline.feature.requests.cancel.CancellationFixture.message;
 import static io.delayline.feature.requests.cancel.CancellationFixture.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.TableCall;
 import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.feature.events.LifecycleEvent.EventType;
 import io.delayline.feature.requests.marker.CancelKey;
-import io.delayline.feature.requests.marker.FakeMarkerStore.Call;
 import io.delayline.feature.requests.marker.MarkerState;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RecordOrigin;
@@ -97,7 +97,7 @@ class CancelDeciderTest {
     assertThat(fixture.cancel(message)).isInstanceOf(SendOutcome.Retriable.class);
     clock.advance(Duration.ofMillis(500));
     assertThat(fixture.cancel(message)).isEqualTo(SendOutcome.ACKNOWLEDGED);
-    assertThat(fixture.store.all()).isEmpty();
+    assertThat(fixture.table.contents().markers()).isEmpty();
     assertResult(EventType.TOO_LATE);
   }
 
@@ -132,8 +132,8 @@ class CancelDeciderTest {
   @Test
   void reportsTooLateIfReadPrecedesMarker() {
     CancellationService other = fixture.newReplica();
-    fixture.store.during(
-        Call.ASK,
+    fixture.table.during(
+        TableCall.PUT_MARKER,
         () -> {
           advanceTo(BEFORE_DELIVERY);
           assertThat(verdict(other, message)).isEqualTo(Verdict.DELIVER);
@@ -146,10 +146,10 @@ class CancelDeciderTest {
   @Test
   void readerDecidesUndecidedMarkerAsTooLate() {
     CancellationService other = fixture.newReplica();
-    fixture.store.during(
-        Call.CLOSED,
+    fixture.table.during(
+        TableCall.READ_WATERMARK,
         () -> {
-          fixture.store.during(Call.CLOSED, () -> {});
+          fixture.table.during(TableCall.READ_WATERMARK, () -> {});
           advanceTo(BEFORE_DELIVERY);
           assertThat(verdict(other, message)).isEqualTo(Verdict.DELIVER);
         });
@@ -160,7 +160,7 @@ class CancelDeciderTest {
   /** The second was open after the marker was written, so every reader finds the marker. */
   @Test
   void lateDecisionTakesEffectBeforeFirstRead() {
-    fixture.store.during(Call.DECIDE, () -> advanceTo(DUE.minusSeconds(1)));
+    fixture.table.during(TableCall.DECIDE_MARKER, () -> advanceTo(DUE.minusSeconds(1)));
     fixture.cancel(message);
     assertResult(EventType.CANCELLED);
   }
@@ -178,8 +178,9 @@ class CancelDeciderTest {
   @Test
   void succeedsOnRetryAfterLostResponses() {
     Instant written = clock.instant();
-    for (Call call : new Call[] {Call.ASK, Call.CLOSED, Call.DECIDE}) {
-      fixture.store.fail(call, CallFault.LOST_RESPONSE);
+    for (TableCall call :
+        new TableCall[] {TableCall.PUT_MARKER, TableCall.READ_WATERMARK, TableCall.DECIDE_MARKER}) {
+      fixture.table.fail(call, CallFault.LOST_RESPONSE);
       assertThat(fixture.cancel(message, written)).isInstanceOf(SendOutcome.Retriable.class);
       assertThat(fixture.topic.events()).isEmpty();
     }
@@ -191,9 +192,9 @@ class CancelDeciderTest {
   @Test
   void aMarkerThatWasNeverDecidedIsTooLate() {
     Instant written = clock.instant();
-    fixture.store.fail(Call.CLOSED, CallFault.THROTTLED);
+    fixture.table.fail(TableCall.READ_WATERMARK, CallFault.THROTTLED);
     fixture.cancel(message, written);
-    assertThat(fixture.store.all()).containsValue(MarkerState.ASKED);
+    assertThat(fixture.table.contents().markers()).containsValue(MarkerState.ASKED);
     advanceTo(DUE.minusSeconds(5));
     fixture.cancel(message, written);
     assertResult(EventType.TOO_LATE);
@@ -214,8 +215,8 @@ class CancelDeciderTest {
     }
     assertThat(attempts.getLast().getAsBoolean()).isTrue();
     assertVerdict(CancellationCheck.CANCELLED);
-    assertThat(fixture.store.all()).hasSize(3);
-    assertThat(fixture.store.calls(Call.DECIDE)).isEqualTo(1);
+    assertThat(fixture.table.contents().markers()).hasSize(3);
+    assertThat(fixture.table.calls(TableCall.DECIDE_MARKER)).isEqualTo(1);
   }
 
   @Test
@@ -257,7 +258,7 @@ class CancelDeciderTest {
     "1, 6, 1, true"
   })
   void offsetsDecideWithinAPartition(int partition, long offset, long skew, boolean cancelled) {
-    fixture.store.putTopicLog(new DelayTopicLog("delay", "log", Instant.EPOCH));
+    fixture.table.markers().putTopicLog(new DelayTopicLog("delay", "log", Instant.EPOCH));
     fixture.cancel(message, at(skew, partition, offset));
 
     assertVerdict(cancelled ? CancellationCheck.CANCELLED : Verdict.DELIVER);
@@ -266,7 +267,10 @@ class CancelDeciderTest {
   @ParameterizedTest
   @CsvSource({"900, -2000, -1000, false", "0, 2000, 1000, true"})
   void timestampsDecideAcrossARecreation(long offset, long at, long recreated, boolean cancelled) {
-    fixture.store.putTopicLog(new DelayTopicLog("delay", "log", NOON.plusMillis(recreated)));
+    fixture
+        .table
+        .markers()
+        .putTopicLog(new DelayTopicLog("delay", "log", NOON.plusMillis(recreated)));
     fixture.cancel(message, at(at, 0, offset));
 
     assertVerdict(cancelled ? CancellationCheck.CANCELLED : Verdict.DELIVER);
@@ -274,7 +278,7 @@ class CancelDeciderTest {
 
   @Test
   void aRepeatedCancelKeepsTheMessageAfterItsOriginal() {
-    fixture.store.putTopicLog(new DelayTopicLog("delay", "log", Instant.EPOCH));
+    fixture.table.markers().putTopicLog(new DelayTopicLog("delay", "log", Instant.EPOCH));
     fixture.cancel(message, at(-1_000, 0, 6));
     fixture.cancel(message, at(-1_000, 0, 8));
 
@@ -283,7 +287,7 @@ class CancelDeciderTest {
 
   @Test
   void cancelsAMessageWhoseClockIsAheadByMoreThanItsDelay() {
-    fixture.store.putTopicLog(new DelayTopicLog("delay", "log", Instant.EPOCH));
+    fixture.table.markers().putTopicLog(new DelayTopicLog("delay", "log", Instant.EPOCH));
     DelayedMessage byDueTime = message("a", NOON.plusSeconds(7_200), DUE);
     DelayedMessage byId = message("b", NOON.plusSeconds(7_200), DUE);
     fixture.cancel(byDueTime);

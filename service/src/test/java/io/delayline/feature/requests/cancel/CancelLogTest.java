@@ -5,14 +5,13 @@ import static io.delayline.feature.requests.cancel.CancellationFixture.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.delayline.adapter.aws.dynamodb.TableCall;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.feature.events.LifecycleEvent.EventType;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
-import io.delayline.feature.requests.marker.FakeMarkerStore;
-import io.delayline.feature.requests.marker.FakeMarkerStore.Call;
 import io.delayline.feature.requests.marker.FixtureMarkers;
-import io.delayline.feature.requests.marker.InMemoryMarkerStore;
 import io.delayline.feature.requests.marker.Lane;
 import io.delayline.feature.requests.marker.MarkerPack;
 import io.delayline.feature.requests.marker.MarkerPlace;
@@ -21,13 +20,12 @@ import io.delayline.feature.requests.marker.MarkerState;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SendOutcome;
-import io.delayline.model.ServiceUnavailableException;
-import io.delayline.model.ThrottledException;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.DeliveryGate.Verdict;
 import io.delayline.relay.queue.FakeDelayQueue.CallFault;
 import io.delayline.runtime.ManualClock;
 import io.delayline.runtime.Sleeper;
+import io.delayline.testkit.table.TableErrors;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,7 +48,7 @@ class CancelLogTest {
 
   private final ManualClock clock = new ManualClock(NOON);
   private final CancellationFixture fixture = new CancellationFixture(clock);
-  private final FakeMarkerStore store = fixture.store;
+  private final TestTable table = fixture.table;
   private final List<DelayedMessage> messages = messages(8, DUE);
 
   @BeforeEach
@@ -90,11 +88,11 @@ class CancelLogTest {
   }
 
   /** Runs an action before the next call of this kind takes effect. */
-  private void beforeNext(Call call, Runnable action) {
-    store.during(
+  private void beforeNext(TableCall call, Runnable action) {
+    table.during(
         call,
         () -> {
-          store.during(call, () -> {});
+          table.during(call, () -> {});
           action.run();
         });
   }
@@ -107,7 +105,7 @@ class CancelLogTest {
   }
 
   private List<Class<?>> places() {
-    return store.packs().stream()
+    return table.contents().packs().stream()
         .<Class<?>>map(pack -> pack.place().getClass())
         .distinct()
         .toList();
@@ -120,8 +118,8 @@ class CancelLogTest {
         .extracting(LifecycleEvent::kind)
         .hasSize(8)
         .containsOnly(EventType.CANCELLED);
-    assertThat(store.packs()).hasSize(1);
-    assertThat(store.all()).isEmpty();
+    assertThat(table.contents().packs()).hasSize(1);
+    assertThat(table.contents().markers()).isEmpty();
 
     assertFoundIn(MarkerPlace.Log.class);
     tick();
@@ -140,7 +138,7 @@ class CancelLogTest {
 
     assertThat(cancel(messages)).containsOnly(SendOutcome.ACKNOWLEDGED);
 
-    assertThat(store.packs()).hasSize(packs);
+    assertThat(table.contents().packs()).hasSize(packs);
     assertThat(verdicts()).containsOnly(CancellationCheck.CANCELLED);
   }
 
@@ -153,14 +151,14 @@ class CancelLogTest {
 
     assertThat(cancel(replica, messages)).containsOnly(SendOutcome.ACKNOWLEDGED);
 
-    assertThat(store.packs()).hasSize(1);
-    assertThat(store.all()).isEmpty();
+    assertThat(table.contents().packs()).hasSize(1);
+    assertThat(table.contents().markers()).isEmpty();
     fixture.limit.raiseTo(DUE.getEpochSecond() + 1);
     assertThat(verdicts()).containsOnly(CancellationCheck.CANCELLED);
   }
 
   private void assertFoundIn(Class<?> place) {
-    var status = new CancelStatusQuery(store, Sleeper::real);
+    var status = new CancelStatusQuery(table.markers(), Sleeper::real);
     assertThat(messages).allMatch(status::isCancelled);
     assertThat(status.isCancelled(message("other", NOON.minusSeconds(60), DUE))).isFalse();
     assertThat(status.latestCancel("orders", messages.getFirst().id()).orElseThrow().upTo())
@@ -173,10 +171,10 @@ class CancelLogTest {
   void closingASecondOnlyReadsWhatTheTicksLeft(int ticks) {
     cancel(messages);
     IntStream.range(0, ticks).forEach(_ -> tick());
-    List<MarkerPack> before = store.packs();
+    List<MarkerPack> before = table.contents().packs();
 
     assertThat(verdicts()).containsOnly(CancellationCheck.CANCELLED);
-    assertThat(store.packs()).isEqualTo(before);
+    assertThat(table.contents().packs()).isEqualTo(before);
   }
 
   @Test
@@ -184,18 +182,21 @@ class CancelLogTest {
     cancel(messages(1_000, DUE));
     tick();
 
-    assertThat(store.packs()).allMatch(pack -> pack.sortKey().startsWith("~pack#to=orders "));
+    assertThat(table.contents().packs())
+        .allMatch(pack -> pack.sortKey().startsWith("~pack#to=orders "));
   }
 
   @Test
   void theSecondTickRemovesAPackThatItsWriterLeftUndecided() {
-    store.fail(Call.DECIDE_PACK, CallFault.LOST_REQUEST);
+    table.fail(TableCall.DECIDE_PACK, CallFault.LOST_REQUEST);
     cancel(messages);
     fixture.service.log().onTick();
-    assertThat(store.packs()).extracting(MarkerPack::state).containsExactly(MarkerState.ASKED);
+    assertThat(table.contents().packs())
+        .extracting(MarkerPack::state)
+        .containsExactly(MarkerState.ASKED);
     fixture.service.log().onTick();
 
-    assertThat(store.packs()).isEmpty();
+    assertThat(table.contents().packs()).isEmpty();
   }
 
   /** The replica reads the window for an earlier second, and the log only later for this one. */
@@ -204,7 +205,7 @@ class CancelLogTest {
     List<DelayedMessage> later = messages(8, DUE.plusSeconds(100));
     cancel(later);
     beforeNext(
-        Call.PUT_PACKS,
+        TableCall.PUT_PACKS,
         () -> {
           advanceTo(DUE);
           verdict(fixture.service, messages.getFirst());
@@ -222,20 +223,20 @@ class CancelLogTest {
     fixture.writesPacks = false;
     cancel(messages.subList(3, 8));
 
-    assertThat(store.packs()).isEmpty();
-    assertThat(store.all().values()).hasSize(16).containsOnly(MarkerState.CANCELLED);
+    assertThat(table.contents().packs()).isEmpty();
+    assertThat(table.contents().markers().values()).hasSize(16).containsOnly(MarkerState.CANCELLED);
   }
 
   @Test
   void aPackThatArrivesAfterTheClosingDoesNotTakeEffect() {
-    beforeNext(Call.PUT_PACKS, () -> assertThat(verdicts()).containsOnly(Verdict.DELIVER));
+    beforeNext(TableCall.PUT_PACKS, () -> assertThat(verdicts()).containsOnly(Verdict.DELIVER));
 
     assertTooLate(cancel(messages));
   }
 
   @Test
   void theClosingDecidesAPackBeforeItsWriterDoes() {
-    beforeNext(Call.DECIDE_PACK, () -> assertThat(verdicts()).containsOnly(Verdict.DELIVER));
+    beforeNext(TableCall.DECIDE_PACK, () -> assertThat(verdicts()).containsOnly(Verdict.DELIVER));
 
     assertTooLate(cancel(messages));
   }
@@ -251,7 +252,7 @@ class CancelLogTest {
 
   @Test
   void aTickLeavesAnUndecidedPackToItsWriter() {
-    beforeNext(Call.DECIDE_PACK, this::tick);
+    beforeNext(TableCall.DECIDE_PACK, this::tick);
 
     assertThat(cancel(messages)).containsOnly(SendOutcome.ACKNOWLEDGED);
     assertThat(verdicts()).containsOnly(CancellationCheck.CANCELLED);
@@ -259,19 +260,22 @@ class CancelLogTest {
 
   @Test
   void aRepeatedPackHasANewKey() {
-    store.fail(Call.DECIDE_PACK, CallFault.LOST_RESPONSE);
+    table.fail(TableCall.DECIDE_PACK, CallFault.LOST_RESPONSE);
     assertThat(cancel(messages)).doesNotContain(SendOutcome.ACKNOWLEDGED);
     assertThat(cancel(messages)).containsOnly(SendOutcome.ACKNOWLEDGED);
 
-    assertThat(store.packs()).extracting(MarkerPack::sortKey).hasSize(2).doesNotHaveDuplicates();
+    assertThat(table.contents().packs())
+        .extracting(MarkerPack::sortKey)
+        .hasSize(2)
+        .doesNotHaveDuplicates();
   }
 
   /** The tick read the log long ago, and now copies to a window that is already near. */
   @ParameterizedTest
   @EnumSource(names = {"READ_LOG", "READ_WINDOW"})
-  void theClosingFindsMarkersThatASlowTickMoves(Call overtaken) {
+  void theClosingFindsMarkersThatASlowTickMoves(TableCall overtaken) {
     cancel(messages);
-    List<MarkerPack> logged = store.packs();
+    List<MarkerPack> logged = table.contents().packs();
     List<MarkerPack> copies =
         MarkerPack.copies(
             MarkerPlace.Window.allOf(DUE.getEpochSecond()).getFirst(),
@@ -279,8 +283,8 @@ class CancelLogTest {
     beforeNext(
         overtaken,
         () -> {
-          store.putPacks(copies, Duration.ZERO);
-          store.deletePacks(logged);
+          table.markers().putPacks(copies, Duration.ZERO);
+          table.markers().deletePacks(logged);
         });
 
     assertThat(verdicts()).containsOnly(CancellationCheck.CANCELLED);
@@ -288,15 +292,15 @@ class CancelLogTest {
 
   @ParameterizedTest
   @EnumSource(names = {"READ_LOG", "READ_WINDOW", "PUT_PACKS", "DELETE_PACKS"})
-  void aFailedMoveLosesNoMarker(Call failing) {
+  void aFailedMoveLosesNoMarker(TableCall failing) {
     cancel(messages);
-    store.during(
+    table.during(
         failing,
         () -> {
-          throw new ServiceUnavailableException("injected");
+          throw TableErrors.serverError();
         });
     tick();
-    store.during(failing, () -> {});
+    table.during(failing, () -> {});
 
     assertThat(places()).contains(MarkerPlace.Log.class);
     assertThat(verdicts()).containsOnly(CancellationCheck.CANCELLED);
@@ -304,9 +308,9 @@ class CancelLogTest {
 
   @ParameterizedTest
   @EnumSource(names = {"READ_LOG", "READ_WINDOW", "PUT_PACKS", "DELETE_PACKS"})
-  void aMoveContinuesAfterAFailedCall(Call failing) {
+  void aMoveContinuesAfterAFailedCall(TableCall failing) {
     cancel(messages);
-    store.fail(failing, CallFault.LOST_REQUEST);
+    table.fail(failing, CallFault.LOST_REQUEST);
     tick();
 
     assertFoundIn(MarkerPlace.Window.class);
@@ -314,9 +318,9 @@ class CancelLogTest {
 
   @ParameterizedTest
   @EnumSource(names = {"READ_LOG", "READ_WINDOW"})
-  void aFailedClosingHoldsItsMessageBackAndIsContinued(Call failing) {
+  void aFailedClosingHoldsItsMessageBackAndIsContinued(TableCall failing) {
     cancel(messages);
-    store.fail(failing, CallFault.LOST_REQUEST);
+    table.fail(failing, CallFault.LOST_REQUEST);
     List<Verdict> verdicts = verdicts();
 
     assertThat(verdicts.getFirst()).isInstanceOf(Verdict.Wait.class);
@@ -329,7 +333,7 @@ class CancelLogTest {
   void aRepeatedCancelFindsItsPackAfterTheSecondWasClosed(int secondsLeft) {
     cancel(messages);
     advanceTo(DUE.minusSeconds(secondsLeft));
-    store.raiseWatermark(Lane.ALL, DUE.getEpochSecond() + 1);
+    table.markers().raiseWatermark(Lane.ALL, DUE.getEpochSecond() + 1);
 
     assertThat(fixture.cancel(messages.getFirst(), REQUEST)).isEqualTo(SendOutcome.ACKNOWLEDGED);
     assertThat(fixture.lastResult()).isEqualTo(EventType.CANCELLED);
@@ -342,9 +346,9 @@ class CancelLogTest {
       verdict(fixture.service, message("id", NOON, DUE.plusMillis(millis)));
     }
 
-    assertThat(store.calls(Call.CLOSE)).isOne();
-    assertThat(store.calls(Call.READ_LOG)).isEqualTo(MarkerPlace.SHARDS);
-    assertThat(store.calls(Call.READ_WINDOW)).isEqualTo(MarkerPlace.SHARDS);
+    assertThat(table.calls(TableCall.RAISE_WATERMARK)).isOne();
+    assertThat(table.calls(TableCall.READ_LOG)).isEqualTo(MarkerPlace.SHARDS);
+    assertThat(table.calls(TableCall.READ_WINDOW)).isEqualTo(MarkerPlace.SHARDS);
   }
 
   @ParameterizedTest
@@ -355,24 +359,26 @@ class CancelLogTest {
       tick();
       advanceTo(DUE.minusSeconds(599));
     }
-    List<MarkerPack> intact = store.packs();
+    List<MarkerPack> intact = table.contents().packs();
     for (MarkerPack pack : intact) {
       byte[] corrupt = pack.content().clone();
       corrupt[corrupt.length / 2] ^= 1;
-      store.putPacks(
-          List.of(new MarkerPack(pack.place(), pack.sortKey(), pack.state(), corrupt)),
-          Duration.ZERO);
+      table
+          .markers()
+          .putPacks(
+              List.of(new MarkerPack(pack.place(), pack.sortKey(), pack.state(), corrupt)),
+              Duration.ZERO);
     }
 
     assertThat(verdicts()).hasOnlyElementsOfType(Verdict.Wait.class);
     verdict(fixture.service, messages.getFirst());
     assertThat(fixture.service.log().problem().orElseThrow())
         .contains("pk 'cancel", "cannot be read", "restore the item");
-    assertThatThrownBy(
-            () -> new CancelStatusQuery(store, Sleeper::real).isCancelled(messages.getFirst()))
+    assertThatThrownBy(() ->
+            new CancelStatusQuery(table.markers(), Sleeper::real).isCancelled(messages.getFirst()))
         .hasMessageContaining("cannot be read");
 
-    store.putPacks(intact, Duration.ZERO);
+    table.markers().putPacks(intact, Duration.ZERO);
     assertThat(verdict(fixture.service, messages.getFirst()))
         .isEqualTo(CancellationCheck.CANCELLED);
     clock.advance(Duration.ofMinutes(5));
@@ -382,7 +388,7 @@ class CancelLogTest {
   @Test
   void anUnreadablePackDoesNotKeepOthersInTheLog() {
     var newer = new MarkerPack(new MarkerPlace.Log(0), "0", MarkerState.CANCELLED, new byte[] {2});
-    store.appendPack(newer);
+    table.markers().appendPack(newer);
     cancel(messages);
     fixture.service.log().onTick();
 
@@ -392,19 +398,20 @@ class CancelLogTest {
 
   @Test
   void aThrottledReadOutlastsAFewFailuresAndKeepsItsPages() {
+    table.pageItems(4_000);
     DelayedMessage message = messages.getFirst();
     MarkerShard key = CancelKey.of(message).shard();
-    store.cancel(message);
+    table.editor().cancel(message);
     for (int i = 0; i < 5_000; i++) {
       var marker =
           FixtureMarkers.inShard(key, CancelKey.of(message("other" + i, NOON, DUE)), REQUEST);
-      store.putItem(new InMemoryMarkerStore.Item(marker, MarkerState.CANCELLED, DUE));
+      table.editor().put(marker, MarkerState.CANCELLED);
     }
-    store.during(
-        Call.READ,
+    table.during(
+        TableCall.READ_MARKERS,
         () -> {
-          if (store.calls(Call.READ) > 1 && store.calls(Call.READ) <= 8) {
-            throw new ThrottledException("throttled", new IllegalStateException());
+          if (table.calls(TableCall.READ_MARKERS) > 1 && table.calls(TableCall.READ_MARKERS) <= 8) {
+            throw TableErrors.throttled();
           }
         });
     advanceTo(DUE.minusSeconds(2));
@@ -413,7 +420,7 @@ class CancelLogTest {
 
     assertThat(verdict(replica, message)).isInstanceOf(Verdict.Wait.class);
     assertThat(verdict(replica, message)).isEqualTo(CancellationCheck.CANCELLED);
-    assertThat(store.calls(Call.READ)).isEqualTo(9);
+    assertThat(table.calls(TableCall.READ_MARKERS)).isEqualTo(9);
   }
 
   @ParameterizedTest
@@ -428,25 +435,24 @@ class CancelLogTest {
                 FixtureMarkers.inShard(key, CancelKey.of(message("x" + i, NOON, DUE)), position))
             .toList();
     if (asSingleMarkers) {
-      filler.forEach(marker ->
-          store.putItem(new InMemoryMarkerStore.Item(marker, MarkerState.CANCELLED, DUE)));
+      filler.forEach(marker -> table.editor().put(marker, MarkerState.CANCELLED));
     } else {
-      store.putPacks(MarkerPack.copies(key, filler), Duration.ZERO);
+      table.markers().putPacks(MarkerPack.copies(key, filler), Duration.ZERO);
     }
     List<DelayedMessage> inShard =
         messages(100, DUE).stream()
             .filter(message -> CancelKey.of(message).shard().equals(key))
             .toList();
     cancel(inShard.subList(0, 4));
-    store.cancel(inShard.get(4));
+    table.editor().cancel(inShard.get(4));
     fixture.limits = new MarkerLimits(500_000, 64, Integer.MAX_VALUE, 8_000);
     CancellationService replica = fixture.newReplica();
     advanceTo(DUE.minusSeconds(2));
     verdict(replica, packed);
-    int reads = store.calls(Call.READ);
+    int reads = table.calls(TableCall.READ_MARKERS);
 
     assertThat(verdict(replica, packed)).isEqualTo(CancellationCheck.CANCELLED);
-    assertThat(store.calls(Call.READ) - reads).isOne();
+    assertThat(table.calls(TableCall.READ_MARKERS) - reads).isOne();
     assertThat(verdict(replica, inShard.get(4))).isEqualTo(CancellationCheck.CANCELLED);
     assertThat(verdict(replica, inShard.get(5))).isEqualTo(Verdict.DELIVER);
   }
@@ -456,7 +462,7 @@ class CancelLogTest {
   void aLargeMovePausesWhileItRegroups() {
     cancel(messages(10_000, DUE));
     List<Instant> firstWrite = new ArrayList<>();
-    beforeNext(Call.PUT_PACKS, () -> firstWrite.add(clock.instant()));
+    beforeNext(TableCall.PUT_PACKS, () -> firstWrite.add(clock.instant()));
 
     tick();
 
@@ -477,7 +483,7 @@ class CancelLogTest {
   }
 
   private List<String> sortKeysWithoutIds() {
-    return store.packs().stream()
+    return table.contents().packs().stream()
         .map(pack -> pack.sortKey().replaceFirst("[0-9a-f]{32}$", ""))
         .toList();
   }

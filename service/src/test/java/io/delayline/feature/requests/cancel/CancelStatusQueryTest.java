@@ -20,7 +20,8 @@ class CancelStatusQueryTest {
   private static final Instant DUE = NOON.plusSeconds(60);
 
   private final CancellationFixture fixture = new CancellationFixture(new ManualClock(NOON));
-  private final CancelStatusQuery query = new CancelStatusQuery(fixture.store, Sleeper::real);
+  private final CancelStatusQuery query =
+      new CancelStatusQuery(fixture.table.markers(), Sleeper::real);
 
   @Test
   void findsCancelByDueSecond() {
@@ -41,8 +42,8 @@ class CancelStatusQueryTest {
         CancelMarker.of(
             CancelKey.of(message("a", NOON, DUE)),
             new RecordPosition(NOON, new RecordOrigin("delay", 0, 8)));
-    fixture.store.createIfAbsent(asked, DUE);
+    fixture.table.markers().createIfAbsent(asked, DUE);
     assertThat(query.latestCancel("orders", new MessageId("a", DUE))).isEmpty();
-    assertThat(fixture.store.all()).containsEntry(asked, MarkerState.ASKED);
+    assertThat(fixture.table.contents().markers()).containsEntry(asked, MarkerState.ASKED);
   }
 }

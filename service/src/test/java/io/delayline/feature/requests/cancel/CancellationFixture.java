@@ -1,10 +1,10 @@
 package io.delayline.feature.requests.cancel;
 
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.feature.events.EventPublisher;
 import io.delayline.feature.events.FakeEventSink;
 import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.feature.requests.marker.CancelKey;
-import io.delayline.feature.requests.marker.FakeMarkerStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryTarget;
 import io.delayline.model.MessageId;
@@ -32,7 +32,7 @@ import java.util.concurrent.Executor;
 public final class CancellationFixture {
   public static final Duration WINDOW = Duration.ofSeconds(10);
 
-  public final FakeMarkerStore store = new FakeMarkerStore();
+  public final TestTable table = new TestTable();
   public final FakeEventSink topic = new FakeEventSink();
   public final CancellationService service;
   public Executor lingerTimer = Runnable::run;
@@ -81,7 +81,7 @@ public final class CancellationFixture {
     var events = new EventPublisher(topic, calls, registry.counter("lost"), log);
     reporters.add(new CancelReporter(registry, events, log, clock, cancelledDueTimes::add));
     return new CancellationService(
-        store,
+        table.markers(),
         clock,
         skewMonitor,
         new CancelExecutors(

@@ -2,7 +2,7 @@ package io.delayline.feature.requests.cancel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.feature.requests.marker.FakeMarkerStore.Call;
+import io.delayline.adapter.aws.dynamodb.TableCall;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
 import io.delayline.model.SourceRecord;
@@ -44,7 +44,7 @@ class CancelledDrainTest {
 
   @Test
   void settlesCancelledRecordsAndDeliversTheRest() throws Exception {
-    fixture.cancels.store.cancel(message(2));
+    fixture.cancels.table.editor().cancel(message(2));
     fixture.put(message(1), message(2), message(3));
     drain();
     assertThat(fixture.delivered()).containsExactly(1L, 3L);
@@ -54,8 +54,8 @@ class CancelledDrainTest {
 
   @Test
   void retriesTheBundleWhenTheCancellationCheckFails() throws Exception {
-    fixture.cancels.store.cancel(message(1));
-    fixture.cancels.store.fail(Call.READ, CallFault.LOST_REQUEST);
+    fixture.cancels.table.editor().cancel(message(1));
+    fixture.cancels.table.fail(TableCall.READ_MARKERS, CallFault.LOST_REQUEST);
     fixture.put(message(1));
     drain();
     assertThat(fixture.queue.size()).isEqualTo(1);

@@ -3,10 +3,10 @@ package io.delayline.feature.requests.cancel;
 import static io.delayline.feature.requests.cancel.CancellationFixture.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.TableCall;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
-import io.delayline.feature.requests.marker.FakeMarkerStore;
-import io.delayline.feature.requests.marker.FakeMarkerStore.Call;
 import io.delayline.feature.requests.marker.FixtureMarkers;
 import io.delayline.feature.requests.marker.MarkerPack;
 import io.delayline.feature.requests.marker.MarkerPlace;
@@ -15,11 +15,11 @@ import io.delayline.feature.requests.marker.MarkerState;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryTarget;
 import io.delayline.model.SendOutcome;
-import io.delayline.model.ThrottledException;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.DeliveryGate.Verdict;
 import io.delayline.runtime.ManualClock;
 import io.delayline.runtime.Sleeper;
+import io.delayline.testkit.table.TableErrors;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -48,13 +48,13 @@ class CrowdedMarkersTest {
 
   private final ManualClock clock = new ManualClock(DUE.minusSeconds(2));
   private final CancellationFixture fixture = new CancellationFixture(clock);
-  private final FakeMarkerStore store = fixture.store;
+  private final TestTable table = fixture.table;
   private final Random random = new Random(1);
   private final List<DelayedMessage> crowd = messages("crowd", 0, 1_000);
   private final DelayedMessage kept = messages("crowd", 100_000, 1).getFirst();
 
   private CancellationService newReplica(long cacheBytes) {
-    store.pageItems(2);
+    table.pageItems(2);
     fixture.limits = new MarkerLimits(cacheBytes, PACK_MARKERS, 1, 100_000);
     return fixture.newReplica();
   }
@@ -78,20 +78,22 @@ class CrowdedMarkersTest {
       switch (where) {
         case LOG ->
             MarkerPack.forLog(markers, random, PACK_MARKERS)
-                .forEach(pack -> store.appendPack(pack.withState(MarkerState.CANCELLED)));
+                .forEach(pack -> table.markers().appendPack(pack.withState(MarkerState.CANCELLED)));
         case WINDOW -> put(new MarkerPlace.Window(SHARD.second(), 0), markers);
         case SECOND -> put(SHARD, markers);
-        case SINGLY -> batch.forEach(store::cancel);
+        case SINGLY -> batch.forEach(table.editor()::cancel);
       }
     }
   }
 
   private void put(MarkerPlace place, List<CancelMarker> markers) {
-    store.putPacks(MarkerPack.copies(place, markers, PACK_MARKERS), Duration.ZERO);
+    table.markers().putPacks(MarkerPack.copies(place, markers, PACK_MARKERS), Duration.ZERO);
   }
 
   private int reads() {
-    return store.calls(Call.READ_LOG) + store.calls(Call.READ_WINDOW) + store.calls(Call.READ);
+    return table.calls(TableCall.READ_LOG)
+        + table.calls(TableCall.READ_WINDOW)
+        + table.calls(TableCall.READ_MARKERS);
   }
 
   private static void assertCancelled(CancellationService replica, List<DelayedMessage> messages) {
@@ -130,7 +132,8 @@ class CrowdedMarkersTest {
 
     assertCancelled(replica, crowd);
     assertThat(verdict(replica, kept)).isEqualTo(Verdict.DELIVER);
-    assertThat(reads()).isLessThan((store.size() + store.packs().size()) / 2 + 25);
+    assertThat(reads())
+        .isLessThan((table.contents().markers().size() + table.contents().packs().size()) / 2 + 25);
   }
 
   @ParameterizedTest
@@ -141,7 +144,7 @@ class CrowdedMarkersTest {
     verdict(replica, messages("other", 0, 1).getFirst());
     replica.log().onTick();
 
-    assertThat(store.packs()).extracting(MarkerPack::place).containsOnly(SHARD);
+    assertThat(table.contents().packs()).extracting(MarkerPack::place).containsOnly(SHARD);
     assertCancelled(replica, crowd);
   }
 
@@ -150,7 +153,7 @@ class CrowdedMarkersTest {
   void findsMarkersThatDoNotFitInMemoryBeforeAndAfterTheirMove(Stored where) {
     cancel(crowd, where);
     CancellationService replica = newReplica(5_000);
-    var query = new CancelStatusQuery(store, Sleeper::real, 5_000);
+    var query = new CancelStatusQuery(table.markers(), Sleeper::real, 5_000);
     for (List<DelayedMessage> some : List.of(crowd.subList(0, 5), crowd.subList(5, 10))) {
       assertCancelled(replica, some);
       assertThat(some).allMatch(query::isCancelled);
@@ -167,10 +170,10 @@ class CrowdedMarkersTest {
     CancellationService replica = newReplica(1 << 20);
     DelayedMessage other = messages("other", 0, 1).getFirst();
     List<Object> results = new ArrayList<>();
-    store.during(
-        Call.READ,
+    table.during(
+        TableCall.READ_MARKERS,
         () -> {
-          if (store.calls(Call.READ) == 50) {
+          if (table.calls(TableCall.READ_MARKERS) == 50) {
             results.add(verdict(replica, other));
             var late =
                 new CancelRequest(
@@ -190,22 +193,22 @@ class CrowdedMarkersTest {
     CancellationService replica = newReplica(1 << 20);
     clock.advance(Duration.ofSeconds(30));
     replica.log().onTick();
-    assertThat(store.packs()).extracting(MarkerPack::place).doesNotContain(SHARD);
-    assertThat(store.calls(Call.READ_LOG)).isLessThan(20);
+    assertThat(table.contents().packs()).extracting(MarkerPack::place).doesNotContain(SHARD);
+    assertThat(table.calls(TableCall.READ_LOG)).isLessThan(20);
 
     clock.advance(Duration.ofMinutes(10));
     replica.log().onTick();
-    assertThat(store.packs()).extracting(MarkerPack::place).containsOnly(SHARD);
+    assertThat(table.contents().packs()).extracting(MarkerPack::place).containsOnly(SHARD);
   }
 
   @Test
   void theReadOfTheCrowdPausesWhenItIsThrottled() {
     cancel(crowd, Stored.SECOND);
-    store.during(
-        Call.READ,
+    table.during(
+        TableCall.READ_MARKERS,
         () -> {
-          if (store.calls(Call.READ) / 5 == 10) {
-            throw new ThrottledException("throttled", new IllegalStateException());
+          if (table.calls(TableCall.READ_MARKERS) / 5 == 10) {
+            throw TableErrors.throttled();
           }
         });
 
@@ -225,10 +228,10 @@ class CrowdedMarkersTest {
                       message("payment-timeouts-of-the-shop-in-europe", i, DUE)))
               .toList());
     }
-    var query = new CancelStatusQuery(store, Sleeper::real);
+    var query = new CancelStatusQuery(table.markers(), Sleeper::real);
 
     assertThat(messages("payment-timeouts-of-the-shop-in-europe", 0, 10))
         .allMatch(query::isCancelled);
-    assertThat(store.calls(Call.READ_WINDOW)).isEqualTo(MarkerPlace.SHARDS);
+    assertThat(table.calls(TableCall.READ_WINDOW)).isEqualTo(MarkerPlace.SHARDS);
   }
 }

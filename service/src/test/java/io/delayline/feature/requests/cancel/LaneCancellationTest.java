@@ -58,23 +58,24 @@ class LaneCancellationTest {
 
   @Test
   void aLaneLeavesTheUndecidedMarkersOfOtherTargetsToTheirWriters() {
-    fixture.store.createIfAbsent(markerOf(invoice), NOON.plusSeconds(600));
-    fixture.store.createIfAbsent(markerOf(order), NOON.plusSeconds(600));
+    fixture.table.markers().createIfAbsent(markerOf(invoice), NOON.plusSeconds(600));
+    fixture.table.markers().createIfAbsent(markerOf(order), NOON.plusSeconds(600));
     MarkerPack ofInvoice = appendPack(invoice);
     MarkerPack mixed = appendPack(invoice, order);
 
     IntStream.range(0, 20).forEach(i -> verdict(reader, message("orders", NOON.plusMillis(i))));
 
     MarkerState wanted = MarkerState.CANCELLED;
-    assertThat(fixture.store.decide(markerOf(invoice), wanted)).isEqualTo(wanted);
-    assertThat(fixture.store.decidePack(ofInvoice, wanted)).isEqualTo(wanted);
-    assertThat(fixture.store.decide(markerOf(order), wanted)).isEqualTo(MarkerState.TOO_LATE);
-    assertThat(fixture.store.decidePack(mixed, wanted)).isEqualTo(MarkerState.TOO_LATE);
+    assertThat(fixture.table.markers().decide(markerOf(invoice), wanted)).isEqualTo(wanted);
+    assertThat(fixture.table.markers().decidePack(ofInvoice, wanted)).isEqualTo(wanted);
+    assertThat(fixture.table.markers().decide(markerOf(order), wanted))
+        .isEqualTo(MarkerState.TOO_LATE);
+    assertThat(fixture.table.markers().decidePack(mixed, wanted)).isEqualTo(MarkerState.TOO_LATE);
   }
 
   @Test
   void aRefusalInALaneLetsNoOtherTargetPass() {
-    fixture.store.createIfAbsent(markerOf(order), NOON.plusSeconds(600));
+    fixture.table.markers().createIfAbsent(markerOf(order), NOON.plusSeconds(600));
     verdict(reader, order);
     CancellationService writer = replica(false);
 
@@ -88,7 +89,7 @@ class LaneCancellationTest {
   void aLaneFindsAPackWhoseEarliestSecondItHasPassed() {
     DelayedMessage later = message("orders", NOON.plusSeconds(20));
     verdict(reader, order);
-    fixture.store.decidePack(appendPack(invoice, later), MarkerState.CANCELLED);
+    fixture.table.markers().decidePack(appendPack(invoice, later), MarkerState.CANCELLED);
 
     clock.advance(Duration.ofSeconds(20));
 
@@ -101,7 +102,10 @@ class LaneCancellationTest {
     DelayedMessage later = message("orders", NOON.plusSeconds(20));
     verdict(reader, order);
     var window = new MarkerPlace.Window(NOON.getEpochSecond(), 0);
-    fixture.store.putPacks(MarkerPack.copies(window, List.of(markerOf(later))), Duration.ofDays(1));
+    fixture
+        .table
+        .markers()
+        .putPacks(MarkerPack.copies(window, List.of(markerOf(later))), Duration.ofDays(1));
 
     clock.advance(Duration.ofSeconds(20));
 
@@ -112,14 +116,15 @@ class LaneCancellationTest {
   void afterTheLagTheWatermarkOfAllTargetsReplacesTheLane() {
     verdict(reader, order);
     reader.watermark().removePassedLanes();
-    assertThat(fixture.store.readWatermarks().lanes()).containsOnlyKeys(LANE);
+    assertThat(fixture.table.markers().readWatermarks().lanes()).containsOnlyKeys(LANE);
 
     readerLimit.raiseTo(NOON.plusSeconds(30).getEpochSecond());
     assertThat(reader.watermark().hasPassedLanes()).isTrue();
     reader.watermark().removePassedLanes();
 
-    assertThat(fixture.store.readWatermarks().ofAll()).isGreaterThan(NOON.getEpochSecond());
-    assertThat(fixture.store.readWatermarks().lanes()).isEmpty();
+    assertThat(fixture.table.markers().readWatermarks().ofAll())
+        .isGreaterThan(NOON.getEpochSecond());
+    assertThat(fixture.table.markers().readWatermarks().lanes()).isEmpty();
     assertThat(reader.watermark().hasPassedLanes()).isFalse();
   }
 
@@ -151,7 +156,7 @@ class LaneCancellationTest {
     List<CancelMarker> markers =
         List.of(messages).stream().map(LaneCancellationTest::markerOf).toList();
     MarkerPack pack = MarkerPack.forLog(markers, new Random(messages.length), 64).getFirst();
-    fixture.store.appendPack(pack);
+    fixture.table.markers().appendPack(pack);
     return pack;
   }
 

@@ -4,7 +4,7 @@ import static io.delayline.feature.requests.cancel.CancellationFixture.message;
 import static io.delayline.feature.requests.cancel.CancellationFixture.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.feature.requests.marker.FakeMarkerStore.Call;
+import io.delayline.adapter.aws.dynamodb.TableCall;
 import io.delayline.model.SendOutcome;
 import io.delayline.relay.DeliveryGate.Verdict;
 import io.delayline.relay.queue.FakeDelayQueue.CallFault;
@@ -31,8 +31,8 @@ class MarkerCheckTest {
     for (int i = 0; i < 1_000; i++) {
       assertThat(check("id-" + i, EARLIER, NOON.plusMillis(1_000 + i))).isEqualTo(Verdict.DELIVER);
     }
-    assertThat(fixture.store.calls(Call.READ)).isEqualTo(4);
-    assertThat(fixture.store.calls(Call.CLOSE)).isEqualTo(1);
+    assertThat(fixture.table.calls(TableCall.READ_MARKERS)).isEqualTo(4);
+    assertThat(fixture.table.calls(TableCall.RAISE_WATERMARK)).isEqualTo(1);
   }
 
   @Test
@@ -58,7 +58,7 @@ class MarkerCheckTest {
       check("id", EARLIER, clock.instant().plusSeconds(2));
       clock.advance(Duration.ofSeconds(1));
     }
-    assertThat(fixture.store.calls(Call.CLOSE)).isBetween(15, 30);
+    assertThat(fixture.table.calls(TableCall.RAISE_WATERMARK)).isBetween(15, 30);
   }
 
   /** The delay is below the minimum window, or the id is generated. */
@@ -69,13 +69,16 @@ class MarkerCheckTest {
     check("id", EARLIER, EARLIER);
     check("delay-0-7", NOON, EARLIER);
     check("delay-0-7", EARLIER, NOON.plusSeconds(1));
-    assertThat(fixture.store.calls(Call.READ) + fixture.store.calls(Call.CLOSE)).isZero();
+    assertThat(
+            fixture.table.calls(TableCall.READ_MARKERS)
+                + fixture.table.calls(TableCall.RAISE_WATERMARK))
+        .isZero();
   }
 
   @Test
   void doesNotCacheFailures() {
-    for (Call call : new Call[] {Call.CLOSE, Call.READ}) {
-      fixture.store.fail(call, CallFault.LOST_REQUEST);
+    for (TableCall call : new TableCall[] {TableCall.RAISE_WATERMARK, TableCall.READ_MARKERS}) {
+      fixture.table.fail(call, CallFault.LOST_REQUEST);
       assertThat(check("id", EARLIER, NOON)).isInstanceOf(Verdict.Wait.class);
     }
     assertThat(check("id", EARLIER, NOON)).isEqualTo(Verdict.DELIVER);
@@ -84,18 +87,18 @@ class MarkerCheckTest {
   /** Otherwise every message would hold its lease and memory until its read timed out. */
   @Test
   void allowsOneProbeWhileBreakerIsOpen() {
-    fixture.store.fail(Call.READ, CallFault.LOST_REQUEST);
+    fixture.table.fail(TableCall.READ_MARKERS, CallFault.LOST_REQUEST);
     check("id", EARLIER, NOON);
-    fixture.store.during(
-        Call.READ,
+    fixture.table.during(
+        TableCall.READ_MARKERS,
         () -> {
-          fixture.store.during(Call.READ, () -> {});
-          int before = fixture.store.calls(Call.READ);
+          fixture.table.during(TableCall.READ_MARKERS, () -> {});
+          int before = fixture.table.calls(TableCall.READ_MARKERS);
           for (int second = 1; second < 10; second++) {
             assertThat(check("id", EARLIER, NOON.plusSeconds(second)))
                 .isInstanceOf(Verdict.Wait.class);
           }
-          assertThat(fixture.store.calls(Call.READ)).isEqualTo(before);
+          assertThat(fixture.table.calls(TableCall.READ_MARKERS)).isEqualTo(before);
         });
     assertThat(check("id", EARLIER, NOON)).isEqualTo(Verdict.DELIVER);
     assertThat(check("id", EARLIER, NOON.plusSeconds(1))).isEqualTo(Verdict.DELIVER);
@@ -104,12 +107,12 @@ class MarkerCheckTest {
   /** One second's markers can exceed the read throughput of a partition key. */
   @Test
   void throttlingDoesNotOpenBreaker() {
-    fixture.store.fail(Call.READ, CallFault.THROTTLED);
+    fixture.table.fail(TableCall.READ_MARKERS, CallFault.THROTTLED);
     assertThat(check("id", EARLIER, NOON)).isInstanceOf(Verdict.Wait.class);
-    fixture.store.during(
-        Call.READ,
+    fixture.table.during(
+        TableCall.READ_MARKERS,
         () -> {
-          fixture.store.during(Call.READ, () -> {});
+          fixture.table.during(TableCall.READ_MARKERS, () -> {});
           assertThat(check("id", EARLIER, NOON.plusSeconds(1))).isEqualTo(Verdict.DELIVER);
         });
     assertThat(check("id", EARLIER, NOON)).isEqualTo(Verdict.DELIVER);
@@ -119,12 +122,12 @@ class MarkerCheckTest {
   @Test
   void aSecondIsNotClosedDaysAhead() {
     assertThat(check("id", EARLIER, NOON.plusSeconds(86_400))).isInstanceOf(Verdict.Wait.class);
-    assertThat(fixture.store.readWatermarks().ofAll())
+    assertThat(fixture.table.markers().readWatermarks().ofAll())
         .isLessThan(NOON.plusSeconds(11).getEpochSecond());
-    fixture.store.during(
-        Call.READ,
+    fixture.table.during(
+        TableCall.READ_MARKERS,
         () -> {
-          fixture.store.during(Call.READ, () -> {});
+          fixture.table.during(TableCall.READ_MARKERS, () -> {});
           assertThat(check("id", EARLIER, NOON.plusSeconds(1)))
               .as("the circuit breaker stays closed")
               .isEqualTo(Verdict.DELIVER);
@@ -137,6 +140,6 @@ class MarkerCheckTest {
   void doesNotRaiseWatermarkAfterClockJump() {
     clock.step(Duration.ofHours(1));
     assertThat(check("id", EARLIER, clock.instant())).isInstanceOf(Verdict.Wait.class);
-    assertThat(fixture.store.readWatermarks().ofAll()).isZero();
+    assertThat(fixture.table.markers().readWatermarks().ofAll()).isZero();
   }
 }

@@ -18,12 +18,13 @@ class MarkerReadOrderTest {
   private final DelayedMessage message =
       CancellationFixture.message("a", DUE.minusSeconds(3_600), DUE);
   private final CancellationFixture fixture = new CancellationFixture(new ManualClock(DUE));
-  private final CancelStatusQuery query = new CancelStatusQuery(fixture.store, Sleeper::real);
+  private final CancelStatusQuery query =
+      new CancelStatusQuery(fixture.table.markers(), Sleeper::real);
 
   @ParameterizedTest
   @EnumSource(MovingMarker.class)
   void aReplicaDropsTheMessage(MovingMarker marker) {
-    marker.cancel(fixture.store, message);
+    marker.cancel(fixture.table, message);
 
     assertThat(CancellationFixture.verdict(fixture.service, message))
         .isInstanceOf(Verdict.Drop.class);
@@ -32,7 +33,7 @@ class MarkerReadOrderTest {
   @ParameterizedTest
   @EnumSource(MovingMarker.class)
   void aQueryForTheMessageFindsTheCancel(MovingMarker marker) {
-    marker.cancel(fixture.store, message);
+    marker.cancel(fixture.table, message);
 
     assertThat(query.isCancelled(message)).isTrue();
   }
@@ -40,7 +41,7 @@ class MarkerReadOrderTest {
   @ParameterizedTest
   @EnumSource(MovingMarker.class)
   void aQueryForTheSecondFindsTheCancel(MovingMarker marker) {
-    marker.cancel(fixture.store, message);
+    marker.cancel(fixture.table, message);
 
     assertThat(query.latestCancel("orders", message.id())).isPresent();
   }

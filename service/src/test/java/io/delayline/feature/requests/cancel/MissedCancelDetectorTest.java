@@ -4,8 +4,8 @@ import static io.delayline.feature.requests.cancel.CancellationFixture.message;
 import static io.delayline.feature.requests.cancel.CancellationFixture.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.TableCall;
 import io.delayline.feature.requests.marker.CancelKey;
-import io.delayline.feature.requests.marker.FakeMarkerStore.Call;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
@@ -95,10 +95,10 @@ class MissedCancelDetectorTest {
   @Test
   void aFailedReadNeitherHoldsTheMessageBackNorEndsTheSearch() {
     fixture.cancel(message("a", WRITTEN, DUE.minusMillis(1)));
-    fixture.store.during(
-        Call.READ,
+    fixture.table.during(
+        TableCall.READ_MARKERS,
         () -> {
-          if (fixture.store.calls(Call.READ) == 2) {
+          if (fixture.table.calls(TableCall.READ_MARKERS) == 2) {
             throw new ServiceUnavailableException("injected");
           }
         });

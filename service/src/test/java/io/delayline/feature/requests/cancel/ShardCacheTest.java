@@ -2,7 +2,7 @@ package io.delayline.feature.requests.cancel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.feature.requests.marker.FakeMarkerStore;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.feature.requests.marker.Lane;
 import io.delayline.feature.requests.marker.MarkerShard;
 import io.delayline.runtime.ClockSkewMonitor;
@@ -18,7 +18,7 @@ class ShardCacheTest {
   @Test
   void evictsShardsThatWereNeverLoaded() {
     var clock = new ManualClock(Instant.parse("2026-06-01T12:00:00Z"));
-    var store = new FakeMarkerStore();
+    var table = new TestTable();
     var policy =
         new CancelPolicy(
             CancellationFixture.WINDOW,
@@ -28,7 +28,7 @@ class ShardCacheTest {
             MarkerLimits.withCache(1 << 20));
     var source =
         new MarkerSource(
-            store,
+            table.markers(),
             page -> page,
             policy.limits(),
             new MarkerMemory(1 << 20, clock),
@@ -38,7 +38,8 @@ class ShardCacheTest {
     var skew = new ClockSkewMonitor(clock, clock::nanos, policy.maxClockSkew());
     var cache =
         new ShardCache(
-            source, new CancelWatermark(store, clock, skew, policy, WatermarkLimit.none()));
+            source,
+            new CancelWatermark(table.markers(), clock, skew, policy, WatermarkLimit.none()));
     var first = cache.get(Lane.ALL, new MarkerShard(0, 0));
     assertThat(cache.get(Lane.ALL, new MarkerShard(0, 0))).isSameAs(first);
 

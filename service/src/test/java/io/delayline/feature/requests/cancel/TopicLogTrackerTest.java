@@ -2,7 +2,8 @@ package io.delayline.feature.requests.cancel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.feature.requests.marker.FakeMarkerStore;
+import io.delayline.adapter.aws.dynamodb.ItemKind;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.feature.requests.marker.Lane;
 import io.delayline.model.SourceLog;
 import io.delayline.order.DelayTopicLog;
@@ -16,10 +17,10 @@ class TopicLogTrackerTest {
   private static final Instant NOON = Instant.parse("2026-06-01T12:00:00Z");
 
   private final ManualClock clock = new ManualClock(NOON);
-  private final FakeMarkerStore store = new FakeMarkerStore();
+  private final TestTable table = new TestTable();
 
   private List<DelayTopicLog> startReplica(String logId, boolean hasCommits) {
-    var tracker = new TopicLogTracker(store, clock);
+    var tracker = new TopicLogTracker(table.markers(), clock);
     tracker.observe(new SourceLog("delay", logId, hasCommits, true));
     return tracker.current().logs();
   }
@@ -40,14 +41,18 @@ class TopicLogTrackerTest {
   void leavesTheRecordsOfAnEarlierReleaseToTheirTimestamps() {
     assertThat(startReplica("a", true)).containsExactly(new DelayTopicLog("delay", "a", NOON));
 
-    store.clear();
-    store.raiseWatermark(Lane.ALL, 1); // The topic was recreated, which deletes its commits.
+    table.editor().deleteAll(ItemKind.CONTROL);
+    table
+        .markers()
+        .raiseWatermark(Lane.ALL, 1); // The topic was recreated, which deletes its commits.
     assertThat(startReplica("a", false)).containsExactly(new DelayTopicLog("delay", "a", NOON));
   }
 
   @Test
   void adoptsTheLogOfARecovery() {
-    store.putTopicLog(new DelayTopicLog("delay", DelayTopicLog.UNKNOWN_ID, Instant.EPOCH));
+    table
+        .markers()
+        .putTopicLog(new DelayTopicLog("delay", DelayTopicLog.UNKNOWN_ID, Instant.EPOCH));
 
     assertThat(startReplica("a", true))
         .containsExactly(new DelayTopicLog("delay", "a", Instant.EPOCH));
@@ -55,7 +60,7 @@ class TopicLogTrackerTest {
 
   @Test
   void doesNotRestoreALogThatAnotherReplicaHasReplaced() {
-    var tracker = new TopicLogTracker(store, clock);
+    var tracker = new TopicLogTracker(table.markers(), clock);
     tracker.observe(new SourceLog("delay", "a", false, true));
     tracker.storeOrRetry(Runnable::run);
     List<DelayTopicLog> recreated = startReplica("b", false);

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The behaviour that the fake and the DynamoDB id index share. */
+/** The behaviour that the in-memory store and the DynamoDB id index share. */
 public abstract class IdIndexStoreContract {
   protected static final IndexKey KEY = new IndexKey("orders", new ApplicationId("order #42 é"));
   protected static final Instant DUE = Instant.parse("2100-01-01T00:00:00Z");

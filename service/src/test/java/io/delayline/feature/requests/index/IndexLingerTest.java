@@ -2,12 +2,13 @@ package io.delayline.feature.requests.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** Which records wait for a shared write. */
 class IndexLingerTest {
-  private final IndexerFixture fixture = new IndexerFixture(new FakeIdIndexStore());
+  private final IndexerFixture fixture = new IndexerFixture(new TestTable().idIndex());
 
   @Test
   void recordsLingerUnlessTheyFollowAQuietPeriod() {

@@ -79,7 +79,10 @@ final class IndexerFixture {
     var skew = new ClockSkewMonitor(clock, clock::nanos, Duration.ofSeconds(2));
     var cancellation = new CancellationFixture(clock, skew, Runnable::run, registry);
     cancellation.lingerTimer = timers::add;
-    cancellation.store.putTopicLog(new DelayTopicLog("delay", "cluster/topic", Instant.EPOCH));
+    cancellation
+        .table
+        .markers()
+        .putTopicLog(new DelayTopicLog("delay", "cluster/topic", Instant.EPOCH));
 
     return new IdIndexer(
         store,

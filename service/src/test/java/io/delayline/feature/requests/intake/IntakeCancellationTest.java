@@ -3,9 +3,9 @@ package io.delayline.feature.requests.intake;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.TableCall;
 import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.feature.events.LifecycleEvent.EventType;
-import io.delayline.feature.requests.marker.FakeMarkerStore.Call;
 import io.delayline.model.Header;
 import io.delayline.model.SendOutcome;
 import io.delayline.relay.intake.IntakeLoopFixture;
@@ -107,7 +107,7 @@ class IntakeCancellationTest {
 
   @Test
   void dispatchesReplacementAfterCancelIsDecided() {
-    fixture.cancels.store.fail(Call.DECIDE, CallFault.THROTTLED);
+    fixture.cancels.table.fail(TableCall.DECIDE_MARKER, CallFault.THROTTLED);
     writeReplacement();
     fixture.runIteration();
     assertThat(fixture.queue.size()).isZero();
@@ -149,7 +149,7 @@ class IntakeCancellationTest {
   @Test
   void enqueuesMessageWhenCancellationCheckFails() {
     advanceToDue();
-    fixture.cancels.store.fail(Call.READ, CallFault.LOST_REQUEST);
+    fixture.cancels.table.fail(TableCall.READ_MARKERS, CallFault.LOST_REQUEST);
     write(IntakeLoopFixture.NOON, "delay-until", millis(DUE));
     fixture.runIteration();
     fixture.runIteration();

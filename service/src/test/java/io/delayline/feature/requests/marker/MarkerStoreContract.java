@@ -17,7 +17,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The contract of {@link MarkerStore}, run against the fake and the DynamoDB adapter. */
+/**
+ * The contract of {@link MarkerStore}, run against the in-memory store and the DynamoDB adapter.
+ */
 public abstract class MarkerStoreContract {
   private static final Instant DUE = Instant.parse("2026-06-01T12:00:00.250Z");
   private static final Instant EXPIRES = DUE.plus(Duration.ofDays(22));

@@ -1,6 +1,7 @@
 package io.delayline.feature.requests.marker;
 
-import io.delayline.feature.requests.marker.FakeMarkerStore.Call;
+import io.delayline.adapter.aws.dynamodb.TableCall;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.model.DelayedMessage;
 import java.time.Duration;
 import java.util.List;
@@ -23,15 +24,15 @@ public enum MovingMarker {
   }
 
   /** Stores the message's marker, and moves it when its level is read. */
-  public void cancel(FakeMarkerStore store, DelayedMessage message) {
+  public void cancel(TestTable table, DelayedMessage message) {
     CancelMarker marker = FixtureMarkers.cancelling(message);
     List<MarkerPack> original = packs(from, marker);
-    store.putPacks(original, Duration.ZERO);
-    store.during(
-        from == MarkerLevel.LOG ? Call.READ_LOG : Call.READ_WINDOW,
+    table.markers().putPacks(original, Duration.ZERO);
+    table.during(
+        from == MarkerLevel.LOG ? TableCall.READ_LOG : TableCall.READ_WINDOW,
         () -> {
-          store.putPacks(packs(to, marker), Duration.ZERO);
-          store.deletePacks(original);
+          table.markers().putPacks(packs(to, marker), Duration.ZERO);
+          table.markers().deletePacks(original);
         });
   }
 

@@ -2,11 +2,12 @@ package io.delayline.feature.requests.series;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.ItemKind;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.feature.requests.cancel.CancelRequest;
 import io.delayline.feature.requests.cancel.CancelStatusQuery;
 import io.delayline.feature.requests.cancel.CancellationFixture;
-import io.delayline.feature.requests.index.FakeIdIndexStore;
 import io.delayline.feature.requests.index.IdIndexer;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexEntry.EntryKind;
@@ -55,7 +56,7 @@ class RequestOrderTest {
   /** A table, and a replica that uses it. */
   private static final class Replica {
     final ManualClock clock = new ManualClock(NOW);
-    final FakeIdIndexStore store = new FakeIdIndexStore();
+    final TestTable table = new TestTable();
     final CancellationFixture cancels =
         new CancellationFixture(
             clock,
@@ -64,9 +65,10 @@ class RequestOrderTest {
             new SimpleMeterRegistry());
     final IdIndexer indexer =
         new IdIndexer(
-            store,
+            table.idIndex(),
             cancels.service.handler(),
-            Redefinition.rules(store, cancels.service.handler().decider(), clock, RETENTION),
+            Redefinition.rules(
+                table.idIndex(), cancels.service.handler().decider(), clock, RETENTION),
             clock,
             RETENTION,
             new BoundedExecutor(Runnable::run, Integer.MAX_VALUE),
@@ -84,7 +86,7 @@ class RequestOrderTest {
     }
 
     void store(IndexEntry entry) {
-      store.put(entry, NOW.plus(RETENTION));
+      table.idIndex().put(entry, NOW.plus(RETENTION));
     }
 
     boolean isCancelled(IndexEntry message) {
@@ -98,7 +100,7 @@ class RequestOrderTest {
     }
 
     private CancelStatusQuery newQuery() {
-      return new CancelStatusQuery(cancels.store, Sleeper::real);
+      return new CancelStatusQuery(cancels.table.markers(), Sleeper::real);
     }
   }
 
@@ -156,7 +158,7 @@ class RequestOrderTest {
     history.subList(3, history.size() - 1).forEach(replica::store);
     replica.apply(history.getLast());
 
-    assertThat(replica.store.state(history.get(2)).map(SeriesState::endsAt))
+    assertThat(replica.table.idIndex().state(history.get(2)).map(SeriesState::endsAt))
         .contains(history.getLast().position().timestamp());
     assertThat(replica.isCancelled(history.get(1))).isTrue();
     assertThat(replica.cancels.topic.events())
@@ -170,8 +172,8 @@ class RequestOrderTest {
     List<IndexEntry> history = history("AmrAAS");
     var replica = new Replica();
     history.subList(0, 4).forEach(replica::apply);
-    replica.store.expire(NOW.plus(Duration.ofDays(30)));
-    assertThat(replica.store.state(history.getFirst())).isEmpty();
+    replica.table.editor().expire(ItemKind.INDEX, NOW.plus(Duration.ofDays(30)));
+    assertThat(replica.table.idIndex().state(history.getFirst())).isEmpty();
 
     replica.apply(history.get(4));
     assertThat(replica.skipsTheMovedOccurrence(history.get(4))).isTrue();
@@ -204,7 +206,7 @@ class RequestOrderTest {
 
     history.subList(1, 3).forEach(replica::apply);
 
-    assertThat(replica.cancels.store.all())
+    assertThat(replica.cancels.table.contents().markers())
         .containsKey(CancelMarker.forSingleMessage(MOVED_OCCURRENCE, history.get(2).position()));
     assertThat(replica.skipsTheMovedOccurrence(history.get(2))).isFalse();
   }
@@ -214,7 +216,7 @@ class RequestOrderTest {
     List<IndexEntry> history = history("AmSAA");
     var replica = new Replica();
     history.subList(0, 4).forEach(replica::apply);
-    replica.store.expire(NOW.plus(Duration.ofDays(8)));
+    replica.table.editor().expire(ItemKind.INDEX, NOW.plus(Duration.ofDays(8)));
     replica.apply(history.get(4));
 
     assertThat(history.subList(3, 5)).noneMatch(replica::skipsTheMovedOccurrence);
@@ -243,7 +245,7 @@ class RequestOrderTest {
       List<IndexEntry> requests =
           history.stream().filter(entry -> entry.kind() == EntryKind.REQUEST).toList();
       for (IndexEntry definition : requests.stream().filter(IndexEntry::isSeries).toList()) {
-        assertThat(replica.store.state(definition).map(SeriesState::hasEnded))
+        assertThat(replica.table.idIndex().state(definition).map(SeriesState::hasEnded))
             .as("%s, seed %d", letters, seed)
             .contains(!definition.equals(requests.getLast()));
       }
@@ -313,7 +315,7 @@ class RequestOrderTest {
 
   private static Replica withLogSince(Instant since) {
     var replica = new Replica();
-    replica.cancels.store.putTopicLog(new DelayTopicLog("delay", "log", since));
+    replica.cancels.table.markers().putTopicLog(new DelayTopicLog("delay", "log", since));
     return replica;
   }
 

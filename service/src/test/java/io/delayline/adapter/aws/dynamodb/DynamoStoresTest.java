@@ -1,0 +1,94 @@
+package io.delayline.adapter.aws.dynamodb;
+
+import io.delayline.feature.backlog.BacklogStore;
+import io.delayline.feature.backlog.BacklogStoreContract;
+import io.delayline.feature.journal.JournalStore;
+import io.delayline.feature.journal.JournalStoreContract;
+import io.delayline.feature.purge.PurgeStore;
+import io.delayline.feature.purge.PurgeStoreContract;
+import io.delayline.feature.requests.index.IdIndexStoreContract;
+import io.delayline.feature.requests.marker.MarkerStore;
+import io.delayline.feature.requests.marker.MarkerStoreContract;
+import io.delayline.feature.requests.series.SeriesStore;
+import io.delayline.model.RowPartitionKey;
+import io.delayline.relay.checkpoint.CheckpointStore;
+import io.delayline.relay.checkpoint.CheckpointStoreContract;
+import io.delayline.relay.park.ParkedStore;
+import io.delayline.relay.park.ParkedStoreContract;
+import io.delayline.relay.payload.ChunkStore;
+import io.delayline.relay.payload.ChunkStoreContract;
+import org.junit.jupiter.api.Nested;
+
+/** Runs the store contracts on the adapters, over a table in memory. */
+class DynamoStoresTest {
+  private final TestTable table = new TestTable();
+
+  @Nested
+  class Rows extends ParkedStoreContract {
+    @Override
+    protected ParkedStore store() {
+      return table.rows();
+    }
+
+    @Override
+    protected void insertMalformed(RowPartitionKey key, String sortKey) {
+      table.editor().putRow(key, sortKey, new byte[] {'x'});
+    }
+  }
+
+  @Nested
+  class Chunks extends ChunkStoreContract {
+    @Override
+    protected ChunkStore store() {
+      return table.stores().chunkStore();
+    }
+  }
+
+  @Nested
+  class Markers extends MarkerStoreContract {
+    @Override
+    protected MarkerStore store() {
+      return table.markers();
+    }
+  }
+
+  @Nested
+  class IdIndex extends IdIndexStoreContract {
+    @Override
+    protected SeriesStore newStore() {
+      return new TestTable().idIndex();
+    }
+  }
+
+  @Nested
+  class Checkpoints extends CheckpointStoreContract {
+    @Override
+    protected CheckpointStore checkpoints() {
+      return table.checkpoints();
+    }
+  }
+
+  @Nested
+  class Backlog extends BacklogStoreContract {
+    @Override
+    protected BacklogStore store() {
+      return table.backlog();
+    }
+  }
+
+  @Nested
+  class Purges extends PurgeStoreContract {
+    @Override
+    protected PurgeStore newStore() {
+      return new TestTable().purges();
+    }
+  }
+
+  @Nested
+  class Journal extends JournalStoreContract {
+    @Override
+    protected JournalStore newStore() {
+      return new TestTable().journal();
+    }
+  }
+}

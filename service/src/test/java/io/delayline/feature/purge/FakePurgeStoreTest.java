@@ -1,8 +1,0 @@
-package io.delayline.feature.purge;
-
-class FakePurgeStoreTest extends PurgeStoreContract {
-  @Override
-  protected PurgeStore newStore() {
-    return new FakePurgeStore();
-  }
-}
