@@ -107,7 +107,7 @@ record CombinedOracle(
   List<String> unfinished() {
     var invariants = new InvariantChecker(env);
     List<String> violations = invariants.uncommittedOffsets();
-    violations.addAll(invariants.cursorRegressions());
+    violations.addAll(invariants.tableRegressions());
     violations.addAll(new SeriesOracle(env).wrongCopyCounts());
     if (!settings.has(Feature.BULK_LOAD)) { // The payloads of a backfill stay for days.
       boolean deletes = "delete".equals(settings.config().variables().get("CLEANUP"));

@@ -10,12 +10,16 @@ import io.delayline.ops.table.DynamoTableMaintenance;
 import io.delayline.ops.table.TableMaintenance;
 import io.delayline.runtime.FakeHost;
 import io.delayline.runtime.ManualClock;
+import io.delayline.sim.harness.fault.ServiceBehavior;
+import io.delayline.testkit.table.InMemoryDynamoDb;
+import io.delayline.testkit.table.TableBehavior;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -29,7 +33,19 @@ record SimTableMaintenance(TestTable table, Random random) implements TableMaint
 
   private TableMaintenance real() {
     var host = new FakeHost(new ManualClock(Instant.EPOCH));
-    var raw = new RawTable(table.client(), table.items().name(), new SimpleMeterRegistry());
+    var pages = new ServiceBehavior(new Random(random.nextLong()));
+    var behavior =
+        new TableBehavior() {
+          @Override
+          public OptionalInt shortPage(int items) {
+            return pages.shortRowPage(items, Integer.MAX_VALUE);
+          }
+        };
+    var raw =
+        new RawTable(
+            new InMemoryDynamoDb(table.items(), behavior),
+            table.items().name(),
+            new SimpleMeterRegistry());
     return new DynamoTableMaintenance(raw, host, new BulkRetrier(host));
   }
 

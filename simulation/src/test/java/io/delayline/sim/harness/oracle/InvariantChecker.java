@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -107,7 +108,7 @@ public final class InvariantChecker {
     if (env.queue().size() > 0) {
       left.add("left in the queue: " + env.queue().size() + " messages");
     }
-    left.addAll(cursorRegressions());
+    left.addAll(tableRegressions());
     int rows = env.table().unpromotedRows();
     if (rows > 0) {
       left.add("left in the table: " + rows + " rows");
@@ -116,9 +117,9 @@ public final class InvariantChecker {
     return left;
   }
 
-  public List<String> cursorRegressions() {
-    int count = env.table().writes().cursorRegressions();
-    return count == 0 ? List.of() : List.of("a cursor went back " + count + " times");
+  public List<String> tableRegressions() {
+    Set<String> items = env.table().writes().regressions();
+    return items.isEmpty() ? List.of() : List.of("went back in the table: " + items);
   }
 
   /** Every offset is committed. */

@@ -10,7 +10,6 @@ import io.delayline.model.Bundle;
 import io.delayline.model.MessageId;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
-import io.delayline.relay.checkpoint.Cursor;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.engine.SimProcess;
 import io.delayline.testkit.table.ItemKey;
@@ -21,6 +20,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +35,7 @@ public final class TableWriteObserver implements TableItems.ChangeListener {
   private final SimEnvironment env;
   private final Map<ItemKey, Integer> records = new HashMap<>();
   private final Map<CancelKey, Set<CancelMarker>> effectiveMarkers = new HashMap<>();
-  private int cursorRegressions;
+  private final Set<String> regressions = new TreeSet<>();
   private @Nullable Request request;
 
   public TableWriteObserver(SimEnvironment env) {
@@ -64,8 +64,8 @@ public final class TableWriteObserver implements TableItems.ChangeListener {
       trace(after, request.caller(), "written to the table, ");
     } else if (request.call() == TableCall.ROLL_BACK_ROW && before != null) {
       trace(before, request.caller(), "rolled back from the table, ");
-    } else if (request.call() == TableCall.MOVE_CURSOR && before != null && after != null) {
-      cursorRegressions += cursor(after).compareTo(cursor(before)) < 0 ? 1 : 0;
+    } else if (before != null && after != null) {
+      TableRegressions.find(before, after).ifPresent(regressions::add);
     }
   }
 
@@ -102,12 +102,6 @@ public final class TableWriteObserver implements TableItems.ChangeListener {
     return new Bundle(attribute(row, "bundle").b().asByteArrayUnsafe());
   }
 
-  private static Cursor cursor(TableItem item) {
-    return new Cursor(
-        Long.parseLong(attribute(item, "second").n()),
-        item.attributes().getOrDefault("after", AttributeValue.fromS("")).s());
-  }
-
   private static AttributeValue attribute(TableItem item, String name) {
     return Objects.requireNonNull(item.attributes().get(name), name);
   }
@@ -121,9 +115,9 @@ public final class TableWriteObserver implements TableItems.ChangeListener {
                 : !WriteOrder.BY_TIMESTAMP.isAfter(message, StoredMarker.of(marker).upTo()));
   }
 
-  /** How often a cursor moved back, which duplicates the rows that it passes again. */
-  public int cursorRegressions() {
-    return cursorRegressions;
+  /** What the replicas' writes have moved back. */
+  public Set<String> regressions() {
+    return regressions;
   }
 
   /** How many records the replicas have written into rows, each row counted once. */
