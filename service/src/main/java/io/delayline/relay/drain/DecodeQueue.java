@@ -17,6 +17,8 @@ public final class DecodeQueue {
   /** Further bundles return to SQS, where other replicas can receive them. */
   private static final int MAX_WAITING = 1_000;
 
+  private static final int CROWDING_BUNDLES = 4;
+
   private final InFlightBudget drainBudget;
   private final InFlightBudget budget;
   private final Executor executor;
@@ -40,6 +42,11 @@ public final class DecodeQueue {
    */
   synchronized boolean tryReserve(long bytes) {
     return waiting.isEmpty() && budget.tryAcquire(1, bytes);
+  }
+
+  /** Whether a few bundles of this decoded size would fill the budget, and hold up all others. */
+  boolean wouldBeCrowdedBy(long bytes) {
+    return bytes > budget.maxBytes() / CROWDING_BUNDLES;
   }
 
   synchronized boolean hasWaiting() {

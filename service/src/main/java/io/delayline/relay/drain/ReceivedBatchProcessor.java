@@ -40,8 +40,8 @@ import java.util.function.Supplier;
  * records, and finalizes the leases. One thread owns each batch until its messages are deleted.
  * Thread-safe.
  *
- * @param large takes the {@linkplain DecodedBundle#isLarge large} bundles, so that no others wait
- *     behind them
+ * @param large takes the {@linkplain DecodedBundle#isLarge large} bundles, and those that would
+ *     crowd a small budget, so that no others wait behind them
  * @param sleepers creates one sleeper per batch
  * @param executor runs each batch on its own thread
  */
@@ -229,8 +229,9 @@ public record ReceivedBatchProcessor(
               ? decoded.footprint() + (long) messages.size() * PreparedDelivery.OVERHEAD_BYTES
               : Records.footprint(messages);
       var contents = new Encoded(bundle, decoded.due(), messages.size(), bytes);
-      if (decoded.isLarge() || !ordinary.tryReserve(bytes)) {
-        DecodeQueue memory = decoded.isLarge() ? large : ordinary;
+      boolean isLarge = decoded.isLarge() || ordinary.wouldBeCrowdedBy(bytes);
+      if (isLarge || !ordinary.tryReserve(bytes)) {
+        DecodeQueue memory = isLarge ? large : ordinary;
         acquire(incoming, contents, memory)
             .ifPresent(lease ->
                 memory.add(

@@ -21,6 +21,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.DoubleAccumulator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -56,6 +57,14 @@ class DecodedMemorySimulationTest {
             check(run, path);
           }
         });
+  }
+
+  /** Two bundles with many headers arrive first, and one also has a record that is due later. */
+  @Test
+  void bundlesThatWouldFillTheMemoryHoldUpNoOthers() {
+    try (var run = new ScenarioRun(282_297_998, _ -> {})) {
+      check(run, Path.PARKED);
+    }
   }
 
   /** Only one fits in memory, so the next one waits for the delete of each. */
