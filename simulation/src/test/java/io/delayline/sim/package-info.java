@@ -19,8 +19,9 @@
  *       one {@code SimThread} at a time, until that thread blocks. Computation takes no simulated
  *       time, and idle time is skipped.
  *   <li>{@code SimEnvironment} holds the services. Each {@code SimReplica} reaches them through its
- *       own ports, such as {@code SimDelayQueue}. {@code RemoteCallSimulator} splits a call into
- *       request, effect and response, so a fault or a crash can fall between any two.
+ *       own ports, such as {@code SimDelayQueue}, or for the table through the real adapters and a
+ *       {@code SimDynamoClient}. {@code RemoteCallSimulator} splits a call into request, effect and
+ *       response, so a fault or a crash can fall between any two.
  *   <li>{@code SimLedger} records every delivery in true time. A fault that may legitimately
  *       duplicate a record, such as a lost response, allows that record one duplicate.
  *   <li>{@code InvariantChecker} then verifies that no record was lost, altered, early or

@@ -1,6 +1,6 @@
 /**
- * A replica's ports to the simulated Kafka, SQS, DynamoDB and S3. {@link RemoteCallSimulator} adds
- * latency and faults to their calls.
+ * A replica's ports to the simulated Kafka, SQS and S3, and its DynamoDB client. {@link
+ * RemoteCallSimulator} adds latency and faults to their calls.
  */
 @NullMarked
 package io.delayline.sim.harness.fake;
