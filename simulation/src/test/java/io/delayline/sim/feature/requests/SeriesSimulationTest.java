@@ -72,6 +72,7 @@ public class SeriesSimulationTest {
     violations.addAll(invariants.altered());
     violations.addAll(invariants.duplicates());
     violations.addAll(invariants.uncommittedOffsets());
+    violations.addAll(invariants.tableRegressions());
     return violations;
   }
 
