@@ -15,10 +15,11 @@ class LateTableWriteSimulationTest {
   void aCursorDoesNotGoBackWithinASecond(ScenarioRun run) {
     Scenario s = run.scenario(ScenarioConfig.SCALED.shards(1).pageRows(1));
     s.env().catalog().useRandomValues(100_000);
-    for (int written = 1; written <= 30; written++) {
+    for (double written = 1; written <= 30; written += 0.25) {
       s.produce(0, written, 70 - written);
     }
-    s.failCalls(35, 150, RemoteOperation.MOVE_CURSOR, CallFault.SLOW, 0.5);
+    s.failCalls(55, 150, RemoteOperation.MOVE_CURSOR, CallFault.SLOW_WITHIN_TIMEOUT, 1);
+    s.at(60, () -> freezeBefore(s, RemoteOperation.MOVE_CURSOR, 20));
 
     run.assertNoViolations(s.run(220).violationsExceptLateness());
   }
