@@ -88,7 +88,7 @@ class DecodedMemoryTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 300000", "20, 3000"})
+  @CsvSource({"1, 300000", "20, 3000", "1, 10000"})
   void bundlesWithVeryManyHeadersTakeTurnsAndDelayNoOthers(int records, int headers)
       throws Exception {
     for (int i = 0; i < 3; i++) {
@@ -112,12 +112,12 @@ class DecodedMemoryTest {
   @Test
   void aBundleWaitsIfOnlyItsHeadersDoNotFit() throws Exception {
     for (int i = 0; i < 10; i++) {
-      fixture.put(SampleMessages.withHeaders(i, SampleMessages.NOON, 10_000, Header.of("h", "v")));
+      fixture.put(SampleMessages.withHeaders(i, SampleMessages.NOON, 6_000, Header.of("h", "v")));
     }
 
     fixture.drainer.runOnce();
 
-    assertThat(fixture.timer.size()).isEqualTo(2);
+    assertThat(fixture.timer.size()).isEqualTo(4);
     fixture.finishBatches();
     assertThat(fixture.delivered()).hasSize(10);
     fixture.assertNothingInFlight();
