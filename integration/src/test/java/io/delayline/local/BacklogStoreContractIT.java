@@ -2,7 +2,6 @@ package io.delayline.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.adapter.aws.dynamodb.DynamoStores;
 import io.delayline.feature.backlog.BacklogMinute;
 import io.delayline.feature.backlog.BacklogStore;
 import io.delayline.feature.backlog.BacklogStoreContract;
@@ -11,43 +10,21 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
-import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
 /** Runs the backlog store contract against the DynamoDB adapter. */
 @ResourceLock(Resources.SYSTEM_PROPERTIES)
 @Tag("contract")
 class BacklogStoreContractIT extends BacklogStoreContract {
-  @TempDir private static Path directory;
-  private static DynamoTableFixture tables;
-
-  private BacklogStore store;
-
-  @BeforeAll
-  static void start() {
-    tables = new DynamoTableFixture(directory);
-  }
-
-  @AfterAll
-  static void stop() {
-    tables.close();
-  }
-
-  @BeforeEach
-  void freshTable() {
-    store = tables.create().backlog();
-  }
+  @RegisterExtension static final DynamoTableFixture TABLE = new DynamoTableFixture();
 
   @Override
   protected BacklogStore store() {
-    return store;
+    return TABLE.stores().backlog();
   }
 
   @Test
@@ -56,14 +33,11 @@ class BacklogStoreContractIT extends BacklogStoreContract {
         DynamoJson.parse(
             Files.readString(Path.of("src/test/resources/backlog-cancels-v1.jsonl")).strip());
     List<BacklogMinute> counts = List.of(new BacklogMinute(4_076_283_660L, 9, 900, 1 << 3, 7));
-    DynamoStores written = tables.create();
-    DynamoStores stored = tables.create();
-    try (DynamoDbClient client = Tables.client(tables.server)) {
-      written.backlog().add(counts);
-      assertThat(client.scan(request -> request.tableName(written.name())).items())
-          .containsExactly(item);
-      client.putItem(request -> request.tableName(stored.name()).item(item));
-    }
-    assertThat(stored.backlog().read(0, Long.MAX_VALUE)).isEqualTo(counts);
+    store().add(counts);
+    assertThat(TABLE.items()).containsExactly(item);
+
+    TABLE.reset();
+    TABLE.put(item);
+    assertThat(store().read(0, Long.MAX_VALUE)).isEqualTo(counts);
   }
 }

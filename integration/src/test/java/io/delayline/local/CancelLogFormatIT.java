@@ -3,7 +3,6 @@ package io.delayline.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.luben.zstd.Zstd;
-import io.delayline.adapter.aws.dynamodb.DynamoStores;
 import io.delayline.feature.requests.cancel.CancelStatusQuery;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
@@ -30,15 +29,12 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
-import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
 /** Pins the stored format of packs in the log, in a window and under a second. */
@@ -55,21 +51,7 @@ class CancelLogFormatIT {
   private static final CancelKey IN_WINDOW = subject("window");
   private static final CancelKey IN_SECOND = subject("second");
 
-  @TempDir private static Path directory;
-  private static DynamoTableFixture tables;
-  private static DynamoDbClient client;
-
-  @BeforeAll
-  static void start() {
-    tables = new DynamoTableFixture(directory);
-    client = Tables.client(tables.server);
-  }
-
-  @AfterAll
-  static void stop() {
-    client.close();
-    tables.close();
-  }
+  @RegisterExtension static final DynamoTableFixture TABLE = new DynamoTableFixture();
 
   private static CancelKey subject(String id) {
     return new CancelKey("orders", new MessageId(id, DUE));
@@ -85,32 +67,28 @@ class CancelLogFormatIT {
 
   @Test
   void readsFormatVersion1() throws IOException {
-    DynamoStores table = tables.create();
+    MarkerStore store = TABLE.stores().markerStore();
     List<CancelMarker> effective = new ArrayList<>();
-    for (Map<String, AttributeValue> item : fixture()) {
-      client.putItem(request -> request.tableName(table.name()).item(item));
-    }
+    fixture().forEach(TABLE::put);
 
     fixture().stream()
         .map(item -> MarkerPlace.parse(text(item, "pk")).orElseThrow())
         .distinct()
-        .flatMap(
-            place -> FixtureMarkers.readPacks(table.markerStore(), MarkerRange.all(place)).stream())
+        .flatMap(place -> FixtureMarkers.readPacks(store, MarkerRange.all(place)).stream())
         .forEach(pack -> effective.addAll(pack.effectiveMarkers()));
 
     List<CancelKey> cancelled = List.of(IN_LOG, IN_WINDOW, IN_SECOND);
     assertThat(effective)
         .containsExactlyInAnyOrderElementsOf(
             cancelled.stream().flatMap(subject -> markers(subject).stream()).toList());
-    var status = new CancelStatusQuery(table.markerStore(), Sleeper::real);
+    var status = new CancelStatusQuery(store, Sleeper::real);
     assertThat(cancelled).allMatch(subject -> status.isCancelled(subject, WRITTEN, false));
     assertThat(status.isCancelled(UNDECIDED, WRITTEN, false)).isFalse();
   }
 
   @Test
   void writesFormatVersion1() throws IOException {
-    DynamoStores table = tables.create();
-    MarkerStore store = table.markerStore();
+    MarkerStore store = TABLE.stores().markerStore();
     MarkerPack decided = FixtureMarkers.logPack(markers(IN_LOG), 1);
     store.appendPack(decided);
     store.decidePack(decided, MarkerState.CANCELLED);
@@ -121,7 +99,7 @@ class CancelLogFormatIT {
             FixtureMarkers.secondPack(markers(IN_SECOND))),
         Duration.ofDays(22));
 
-    assertThat(client.scan(request -> request.tableName(table.name())).items())
+    assertThat(TABLE.items())
         .map(CancelLogFormatIT::decompressed)
         .containsExactlyInAnyOrderElementsOf(
             fixture().stream().map(CancelLogFormatIT::decompressed).toList());

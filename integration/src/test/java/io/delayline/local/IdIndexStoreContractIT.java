@@ -2,7 +2,6 @@ package io.delayline.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.adapter.aws.dynamodb.DynamoStores;
 import io.delayline.feature.requests.cancel.CancelStatusQuery;
 import io.delayline.feature.requests.index.IdIndexStoreContract;
 import io.delayline.feature.requests.index.IndexEntry;
@@ -11,69 +10,49 @@ import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.FixtureMarkers;
 import io.delayline.feature.requests.marker.MarkerState;
+import io.delayline.feature.requests.marker.MarkerStore;
 import io.delayline.feature.requests.series.SeriesState;
 import io.delayline.feature.requests.series.SeriesStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
 import io.delayline.order.DelayTopicLog;
 import io.delayline.runtime.Sleeper;
-import io.delayline.testkit.DynamoJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
-import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
 /** Runs the id index contract against the DynamoDB adapter, and pins its stored format. */
 @ResourceLock(value = Resources.SYSTEM_PROPERTIES, mode = ResourceAccessMode.READ)
 @Tag("contract")
 class IdIndexStoreContractIT extends IdIndexStoreContract {
-  @TempDir private static Path directory;
-  private static DynamoTableFixture tables;
-
-  @BeforeAll
-  static void start() {
-    tables = new DynamoTableFixture(directory);
-  }
-
-  @AfterAll
-  static void stop() {
-    tables.close();
-  }
+  @RegisterExtension static final DynamoTableFixture TABLE = new DynamoTableFixture();
 
   @Override
-  protected SeriesStore newStore() {
-    return tables.create().idIndex();
+  protected SeriesStore store() {
+    return TABLE.stores().idIndex();
   }
 
   /** The contract reads the same entries back, so the fixture stays readable too. */
   @Test
   void writesFormatVersion1() throws IOException {
-    DynamoStores table = tables.create();
-    ENTRIES.forEach(entry -> table.idIndex().put(entry, DUE));
+    ENTRIES.forEach(entry -> store().put(entry, DUE));
     var subject = new CancelKey(KEY.topic(), new MessageId(KEY.delayId(), DUE));
     CancelMarker marker = FixtureMarkers.cancellingOnly(subject, ENTRIES.getFirst().position());
-    table.markerStore().createIfAbsent(marker, DUE);
-    table.markerStore().decide(marker, MarkerState.CANCELLED);
+    markers().createIfAbsent(marker, DUE);
+    markers().decide(marker, MarkerState.CANCELLED);
 
-    try (DynamoDbClient client = Tables.client(tables.server)) {
-      assertThat(client.scan(request -> request.tableName(table.name())).items())
-          .map(DynamoJson::toJson)
-          .containsExactlyInAnyOrderElementsOf(
-              Files.readAllLines(Path.of("src/test/resources/id-index-v1.jsonl")));
-    }
-    var status = new CancelStatusQuery(table.markerStore(), Sleeper::real);
+    assertStoredAs("id-index-v1.jsonl");
+    var status = new CancelStatusQuery(markers(), Sleeper::real);
     assertThat(ENTRIES)
         .filteredOn(entry -> status.isCancelled(subject, entry.position(), false))
         .containsExactly(ENTRIES.getFirst());
@@ -81,85 +60,56 @@ class IdIndexStoreContractIT extends IdIndexStoreContract {
 
   @Test
   void aTaggedMarkerKeepsItsFormatAndCoversItsMillisecond() throws IOException {
-    DynamoStores table = tables.create();
     var subject = new CancelKey(KEY.topic(), new MessageId(KEY.delayId(), DUE));
     CancelMarker marker = FixtureMarkers.tagged(subject, ENTRIES.getFirst().position(), "5f3a");
-    table.markerStore().putAll(List.of(marker), Duration.ZERO);
-    table.markerStore().decide(marker, MarkerState.CANCELLED);
+    markers().putAll(List.of(marker), Duration.ZERO);
+    markers().decide(marker, MarkerState.CANCELLED);
 
-    try (DynamoDbClient client = Tables.client(tables.server)) {
-      assertThat(client.scan(request -> request.tableName(table.name())).items())
-          .map(DynamoJson::toJson)
-          .isEqualTo(Files.readAllLines(Path.of("src/test/resources/tagged-marker.jsonl")));
-    }
-    var status = new CancelStatusQuery(table.markerStore(), Sleeper::real);
+    assertStoredAs("tagged-marker.jsonl");
+    var status = new CancelStatusQuery(markers(), Sleeper::real);
     assertThat(ENTRIES).allMatch(entry -> status.isCancelled(subject, entry.position(), false));
   }
 
   @Test
   void writesAndReadsADelayTopicLogInFormatVersion1() throws IOException {
-    DynamoStores table = tables.create();
     var log = new DelayTopicLog("delay", "cluster/topic", DUE);
-    table.markerStore().putTopicLog(log);
+    markers().putTopicLog(log);
 
-    try (DynamoDbClient client = Tables.client(tables.server)) {
-      assertThat(client.scan(request -> request.tableName(table.name())).items())
-          .map(DynamoJson::toJson)
-          .isEqualTo(Files.readAllLines(Path.of("src/test/resources/delay-topic-log-v1.jsonl")));
-    }
-    assertThat(table.markerStore().readTopicLogs()).containsExactly(log);
+    assertStoredAs("delay-topic-log-v1.jsonl");
+    assertThat(markers().readTopicLogs()).containsExactly(log);
   }
 
   /** The contract reads such items back, so the fixture stays readable too. */
   @Test
   void writesSeriesInFormatVersion1() throws IOException {
-    DynamoStores table = tables.create();
     IndexEntry replacement = definition(KEY.topic(), KEY.delayId(), 21);
-    table.idIndex().put(DEFINITION, DUE);
-    table.idIndex().claim(DEFINITION, DUE, "0");
-    table.idIndex().put(replacement, DUE);
-    table.idIndex().end(DEFINITION, replacement.position().timestamp(), DUE);
-    table.idIndex().startAfter(replacement, DUE);
+    store().put(DEFINITION, DUE);
+    store().claim(DEFINITION, DUE, "0");
+    store().put(replacement, DUE);
+    store().end(DEFINITION, replacement.position().timestamp(), DUE);
+    store().startAfter(replacement, DUE);
 
-    try (DynamoDbClient client = Tables.client(tables.server)) {
-      assertThat(client.scan(request -> request.tableName(table.name())).items())
-          .map(DynamoJson::toJson)
-          .containsExactlyInAnyOrderElementsOf(
-              Files.readAllLines(Path.of("src/test/resources/series-v1.jsonl")));
-    }
+    assertStoredAs("series-v1.jsonl");
   }
 
   /** The contract reads the same entries back, so the fixture stays readable too. */
   @Test
   void writesChangesOfSeriesInFormatVersion1() throws IOException {
-    DynamoStores table = tables.create();
-    SERIES_CHANGES.forEach(entry -> table.idIndex().put(entry, DUE));
+    SERIES_CHANGES.forEach(entry -> store().put(entry, DUE));
 
-    try (DynamoDbClient client = Tables.client(tables.server)) {
-      assertThat(client.scan(request -> request.tableName(table.name())).items())
-          .map(DynamoJson::toJson)
-          .containsExactlyInAnyOrderElementsOf(
-              Files.readAllLines(Path.of("src/test/resources/series-changes-v1.jsonl")));
-    }
+    assertStoredAs("series-changes-v1.jsonl");
   }
 
   @Test
   void writesDefinitionsInFormatVersion1() throws IOException {
-    DynamoStores table = tables.create();
     DelayedMessage occurrence = occurrence(new byte[] {1, 2, 3});
-    table.idIndex().put(DEFINITION, DUE);
-    table.idIndex().putDefinition(occurrence);
-    SeriesState late =
-        table.idIndex().claim(DEFINITION, DUE, "0", DUE.plusSeconds(5)).orElseThrow();
-    table.idIndex().markContinued(late, DUE.plusSeconds(3_700));
+    store().put(DEFINITION, DUE);
+    store().putDefinition(occurrence);
+    SeriesState late = store().claim(DEFINITION, DUE, "0", DUE.plusSeconds(5)).orElseThrow();
+    store().markContinued(late, DUE.plusSeconds(3_700));
 
-    try (DynamoDbClient client = Tables.client(tables.server)) {
-      assertThat(client.scan(request -> request.tableName(table.name())).items())
-          .map(DynamoJson::toJson)
-          .containsExactlyInAnyOrderElementsOf(
-              Files.readAllLines(Path.of("src/test/resources/definitions-v1.jsonl")));
-    }
-    assertThat(table.idIndex().definition(DEFINITION))
+    assertStoredAs("definitions-v1.jsonl");
+    assertThat(store().definition(DEFINITION))
         .get()
         .usingRecursiveComparison()
         .isEqualTo(occurrence);
@@ -167,18 +117,24 @@ class IdIndexStoreContractIT extends IdIndexStoreContract {
 
   @Test
   void readsPastAMalformedItem() {
-    DynamoStores table = tables.create();
     IndexEntry entry = ENTRIES.getFirst();
-    table.idIndex().put(entry, DUE);
-    var item =
+    store().put(entry, DUE);
+    TABLE.put(
         Map.of(
             "pk",
             AttributeValue.fromS("id1#orders#" + KEY.delayId()),
             "sk",
-            AttributeValue.fromS("m#9"));
-    try (DynamoDbClient client = Tables.client(tables.server)) {
-      client.putItem(request -> request.tableName(table.name()).item(item));
-    }
-    assertThat(table.idIndex().latest(IndexRange.all(KEY, entry.kind()), 1)).containsExactly(entry);
+            AttributeValue.fromS("m#9")));
+    assertThat(store().latest(IndexRange.all(KEY, entry.kind()), 1)).containsExactly(entry);
+  }
+
+  private static MarkerStore markers() {
+    return TABLE.stores().markerStore();
+  }
+
+  private static void assertStoredAs(String fixture) throws IOException {
+    assertThat(TABLE.lines())
+        .containsExactlyInAnyOrderElementsOf(
+            Files.readAllLines(Path.of("src/test/resources", fixture)));
   }
 }

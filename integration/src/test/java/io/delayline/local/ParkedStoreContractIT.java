@@ -18,7 +18,6 @@ import io.delayline.relay.park.ParkedStoreContract;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.ConfigurationException;
 import io.delayline.runtime.MeterNames;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -27,68 +26,46 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
-import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
 /** Runs the parked store contract against the DynamoDB adapter. */
 @ResourceLock(value = Resources.SYSTEM_PROPERTIES, mode = ResourceAccessMode.READ)
 @Tag("contract")
 class ParkedStoreContractIT extends ParkedStoreContract {
-  @TempDir private static Path directory;
-  private static DynamoTableFixture tables;
-  private static DynamoDbClient admin;
-
-  private DynamoStores table;
+  @RegisterExtension static final DynamoTableFixture TABLE = new DynamoTableFixture();
 
   @BeforeAll
-  static void start() {
-    tables = new DynamoTableFixture(directory).withExactResponses();
-    admin = Tables.client(tables.server);
-  }
-
-  @AfterAll
-  static void stop() {
-    admin.close();
-    tables.close();
-  }
-
-  @BeforeEach
-  void freshTable() {
-    table = tables.create();
+  static void useExactResponses() {
+    TABLE.server.withExactResponses();
   }
 
   @Override
   protected ParkedStore store() {
-    return table.parkedStore();
+    return TABLE.stores().parkedStore();
   }
 
   @Override
   protected void insertMalformed(RowPartitionKey key, String sortKey) {
-    admin.putItem(request ->
-        request
-            .tableName(table.name())
-            .item(
-                Map.of(
-                    "pk", AttributeValue.fromS(key.toString()),
-                    "sk", AttributeValue.fromS(sortKey))));
+    TABLE.put(
+        Map.of(
+            "pk", AttributeValue.fromS(key.toString()),
+            "sk", AttributeValue.fromS(sortKey)));
   }
 
   @Test
   void keepsCheckpointItemsSeparateFromRows() {
-    table.checkpoints().createFrontier(new Frontier(1_000, 1));
-    table.checkpoints().createCursor(0, Cursor.at(1_000));
+    TABLE.stores().checkpoints().createFrontier(new Frontier(1_000, 1));
+    TABLE.stores().checkpoints().createCursor(0, Cursor.at(1_000));
     assertThat(store().put(List.of(row(KEY, "a")))).containsExactly(SendOutcome.ACKNOWLEDGED);
     assertThat(readAll(KEY)).hasSize(1);
-    assertThat(table.checkpoints().cursors()).hasSize(1);
+    assertThat(TABLE.stores().checkpoints().cursors()).hasSize(1);
   }
 
   /** DynamoDB rejects duplicate keys in a batch. With individual writes, the last row wins. */
@@ -143,7 +120,7 @@ class ParkedStoreContractIT extends ParkedStoreContract {
   }
 
   private static double units(String meter, String action) {
-    return tables.registry.find(meter).tag("action", action).counters().stream()
+    return TABLE.registry.find(meter).tag("action", action).counters().stream()
         .mapToDouble(counter -> counter.count())
         .sum();
   }
@@ -151,14 +128,14 @@ class ParkedStoreContractIT extends ParkedStoreContract {
   @Test
   void reportsAMissingTable() {
     assertThatExceptionOfType(ConfigurationException.class)
-        .isThrownBy(() -> DynamoStores.open(tables.clients, "nowhere", tables.registry))
+        .isThrownBy(() -> DynamoStores.open(TABLE.clients, "nowhere", TABLE.registry))
         .withMessageContaining("'nowhere'")
         .withMessageContaining(SqsEmulator.REGION);
   }
 
   @Test
   void warnsWhenTtlIsDisabled() {
-    assertThat(table.warnings()).singleElement().asString().contains("TTL", "'expiresAt'");
+    assertThat(TABLE.stores().warnings()).singleElement().asString().contains("TTL", "'expiresAt'");
   }
 
   @Test
@@ -167,29 +144,29 @@ class ParkedStoreContractIT extends ParkedStoreContract {
         new ClockSkewMonitor(
             () -> Instant.now().plus(Duration.ofHours(1)), System::nanoTime, Duration.ofSeconds(2));
     try (DynamoClients others =
-        SdkSettings.ofDynamo(tables.server, () -> DynamoClients.create(ahead, 1))) {
+        SdkSettings.ofDynamo(TABLE.server, () -> DynamoClients.create(ahead, 1))) {
       assertThat(ahead.isTrusted()).isTrue();
-      DynamoStores.open(others, table.name(), tables.registry);
+      DynamoStores.open(others, TABLE.stores().name(), TABLE.registry);
     }
     assertThat(ahead.isTrusted()).isFalse();
-    assertThat(tables.skewMonitor.isTrusted()).isTrue();
+    assertThat(TABLE.skewMonitor.isTrusted()).isTrue();
   }
 
   @Test
   void treatsAnUnreachableServerAsRetriable() {
-    tables.server.stop();
+    TABLE.server.stop();
     try {
       assertThatExceptionOfType(ServiceUnavailableException.class)
           .isThrownBy(() -> store().read(KEY, Optional.empty()));
       assertThatExceptionOfType(ServiceUnavailableException.class)
-          .isThrownBy(() -> table.checkpoints().frontier());
+          .isThrownBy(() -> TABLE.stores().checkpoints().frontier());
       // The reads used up the stale connections, on which a write's outcome would be unknown.
       assertThat(store().put(List.of(row(KEY, "a"))))
           .singleElement()
           .isInstanceOfSatisfying(
               SendOutcome.Retriable.class, later -> assertThat(later.unknown()).isFalse());
     } finally {
-      tables.server.start();
+      TABLE.server.start();
     }
     assertThat(store().read(KEY, Optional.empty()).rows()).isEmpty();
   }

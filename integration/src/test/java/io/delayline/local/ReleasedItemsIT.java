@@ -53,7 +53,6 @@ import io.delayline.relay.payload.ChunkStore.ChunkKey;
 import io.delayline.runtime.Sleeper;
 import io.delayline.testkit.DynamoJson;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -64,17 +63,15 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
 /**
  * The stores write the same DynamoDB items as the released versions, and read and update the items
@@ -87,20 +84,11 @@ class ReleasedItemsIT {
   private static final long SECOND = DUE.getEpochSecond();
   private static final Frontier FRONTIER = new Frontier(SECOND, 4);
 
-  @TempDir private static Path directory;
-  private static DynamoTableFixture tables;
-  private static DynamoDbClient client;
+  @RegisterExtension static final DynamoTableFixture TABLE = new DynamoTableFixture();
 
   @BeforeAll
-  static void start() {
-    tables = new DynamoTableFixture(directory).withExactResponses();
-    client = Tables.client(tables.server);
-  }
-
-  @AfterAll
-  static void stop() {
-    client.close();
-    tables.close();
+  static void useExactResponses() {
+    TABLE.server.withExactResponses();
   }
 
   @ParameterizedTest
@@ -141,7 +129,7 @@ class ReleasedItemsIT {
         .containsExactlyInAnyOrderElementsOf(messages);
     released.parkedStore().rollBack(rows.getFirst());
     released.parkedStore().delete(rows.stream().skip(1).map(ParkedRow::rowKey).toList());
-    assertThat(scan(released)).isEmpty();
+    assertThat(TABLE.lines()).isEmpty();
   }
 
   /**
@@ -182,7 +170,7 @@ class ReleasedItemsIT {
       assertThat(released.chunkStore().read(chunk.key())).contains(chunk.bytes());
       released.chunkStore().delete(chunk.key());
     }
-    assertThat(scan(released)).isEmpty();
+    assertThat(TABLE.lines()).isEmpty();
   }
 
   @Test
@@ -324,14 +312,14 @@ class ReleasedItemsIT {
     IndexEntry running =
         definition(21, Map.of("delay-cron", "0 * * * *", "delay-zone", "Europe/Berlin"));
     Instant replacedAt = running.position().timestamp();
-    DynamoStores table = tables.create();
+    DynamoStores table = TABLE.stores();
     table.idIndex().put(replaced, EXPIRES_AT);
     table.idIndex().claim(replaced, DUE, "0");
     table.idIndex().put(running, EXPIRES_AT);
     table.idIndex().end(replaced, replacedAt, EXPIRES_AT);
     table.idIndex().startAfter(running, DUE);
-    Released.recordIfRequested(fixture("0.3.0/series"), scan(table));
-    assertThat(scan(table)).containsAll(Released.lines(fixture("0.3.0/series")));
+    Released.recordIfRequested(fixture("0.3.0/series"), TABLE.lines());
+    assertThat(TABLE.lines()).containsAll(Released.lines(fixture("0.3.0/series")));
 
     var released = load("0.3.0/series").idIndex();
     Instant next = DUE.plusSeconds(3_600);
@@ -623,9 +611,9 @@ class ReleasedItemsIT {
 
   /** Asserts that the writes leave exactly the released items in an empty table. */
   private static void assertWrites(String kind, Consumer<DynamoStores> writes) throws IOException {
-    DynamoStores table = tables.create();
-    writes.accept(table);
-    List<String> written = scan(table);
+    TABLE.reset();
+    writes.accept(TABLE.stores());
+    List<String> written = TABLE.lines();
     Released.recordIfRequested(fixture(kind), written);
     assertThat(decompressed(written))
         .containsExactlyInAnyOrderElementsOf(decompressed(Released.lines(fixture(kind))));
@@ -646,24 +634,11 @@ class ReleasedItemsIT {
     return result;
   }
 
-  /** Returns a new table that holds the released items. */
+  /** Switches to a new table that holds the released items. */
   private static DynamoStores load(String kind) throws IOException {
-    DynamoStores table = tables.create();
-    for (String line : Released.lines(fixture(kind))) {
-      var item = DynamoJson.parse(line);
-      client.putItem(request -> request.tableName(table.name()).item(item));
-    }
-    return table;
-  }
-
-  private static List<String> scan(DynamoStores table) {
-    return client
-        .scan(request -> request.tableName(table.name()).consistentRead(true))
-        .items()
-        .stream()
-        .map(DynamoJson::toJson)
-        .sorted()
-        .toList();
+    TABLE.reset();
+    TABLE.putAll(Released.lines(fixture(kind)));
+    return TABLE.stores();
   }
 
   /** The kind may start with the directory of a release. */

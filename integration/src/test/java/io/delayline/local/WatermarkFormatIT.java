@@ -2,7 +2,6 @@ package io.delayline.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.adapter.aws.dynamodb.DynamoStores;
 import io.delayline.feature.requests.marker.Lane;
 import io.delayline.feature.requests.marker.MarkerStore;
 import io.delayline.feature.requests.marker.Watermarks;
@@ -13,17 +12,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
 /** Pins the stored format of the cancel watermark with lanes. */
@@ -32,21 +28,7 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 class WatermarkFormatIT {
   private static final Path FIXTURE = Path.of("src/test/resources/watermark-lanes-v1.jsonl");
 
-  @TempDir private static Path directory;
-  private static DynamoTableFixture tables;
-  private static DynamoDbClient client;
-
-  @BeforeAll
-  static void start() {
-    tables = new DynamoTableFixture(directory);
-    client = Tables.client(tables.server);
-  }
-
-  @AfterAll
-  static void stop() {
-    client.close();
-    tables.close();
-  }
+  @RegisterExtension static final DynamoTableFixture TABLE = new DynamoTableFixture();
 
   /** A lane that is raised first also creates {@code second}, which earlier releases require. */
   static Stream<Arguments> items() throws IOException {
@@ -64,23 +46,20 @@ class WatermarkFormatIT {
   @ParameterizedTest
   @MethodSource("items")
   void readsFormatVersion1(Watermarks watermarks, Map<String, AttributeValue> item) {
-    DynamoStores table = tables.create();
-    client.putItem(request -> request.tableName(table.name()).item(item));
+    TABLE.put(item);
 
-    assertThat(table.markerStore().readWatermarks()).isEqualTo(watermarks);
+    assertThat(TABLE.stores().markerStore().readWatermarks()).isEqualTo(watermarks);
   }
 
   @ParameterizedTest
   @MethodSource("items")
   void writesFormatVersion1(Watermarks watermarks, Map<String, AttributeValue> item) {
-    DynamoStores table = tables.create();
-    MarkerStore store = table.markerStore();
+    MarkerStore store = TABLE.stores().markerStore();
     if (watermarks.ofAll() > 0) {
       store.raiseWatermark(Lane.ALL, watermarks.ofAll());
     }
     watermarks.lanes().forEach(store::raiseWatermark);
 
-    assertThat(client.scan(request -> request.tableName(table.name())).items())
-        .containsExactly(item);
+    assertThat(TABLE.items()).containsExactly(item);
   }
 }

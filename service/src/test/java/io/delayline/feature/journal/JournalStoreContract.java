@@ -42,7 +42,8 @@ public abstract class JournalStoreContract {
               "delay",
               Map.of("KmsMasterKeyId", "alias/delay", "MaximumMessageSize", "1048576")));
 
-  protected abstract JournalStore newStore();
+  /** Returns the same, initially empty store throughout a test. */
+  protected abstract JournalStore store();
 
   protected static List<JournalEntry> readAll(JournalStore store) {
     return ENTRIES.stream()
@@ -54,28 +55,25 @@ public abstract class JournalStoreContract {
 
   @Test
   void returnsEachEntryOnceAlthoughItsWriteIsRepeated() {
-    JournalStore store = newStore();
-    assertThat(readAll(store)).isEmpty();
+    assertThat(readAll(store())).isEmpty();
 
-    ENTRIES.forEach(store::put);
-    ENTRIES.forEach(store::put);
+    ENTRIES.forEach(store()::put);
+    ENTRIES.forEach(store()::put);
 
-    assertThat(readAll(store)).isEqualTo(ENTRIES);
+    assertThat(readAll(store())).isEqualTo(ENTRIES);
   }
 
   @Test
   void readsFromATimeOnOldestFirst() {
-    JournalStore store = newStore();
-    IntStream.of(1, -1, 0).forEach(millis -> store.put(new Overflow(AT.plusMillis(millis))));
+    IntStream.of(1, -1, 0).forEach(millis -> store().put(new Overflow(AT.plusMillis(millis))));
 
-    assertThat(store.read(Overflow.class, AT))
+    assertThat(store().read(Overflow.class, AT))
         .containsExactly(new Overflow(AT), new Overflow(AT.plusMillis(1)));
-    assertThat(store.read(Overflow.class, Instant.MIN)).hasSize(3);
+    assertThat(store().read(Overflow.class, Instant.MIN)).hasSize(3);
   }
 
   @Test
   void keepsDifferentEntriesOfOneMillisecond() {
-    JournalStore store = newStore();
     List<JournalEntry> entries =
         List.of(
             new Settings(AT, Map.of(), true),
@@ -88,19 +86,18 @@ public abstract class JournalStoreContract {
             new Regrouped(AT, Set.of("a")),
             new Regrouped(AT, Set.of("b")));
 
-    entries.forEach(store::put);
+    entries.forEach(store()::put);
 
-    assertThat(readAll(store)).containsExactlyInAnyOrderElementsOf(entries);
+    assertThat(readAll(store())).containsExactlyInAnyOrderElementsOf(entries);
   }
 
   @Test
   void storesTheChecksumsOfAFullSqsMessage() {
-    JournalStore store = newStore();
     Set<String> checksums =
         IntStream.range(0, 1_000).mapToObj("%032x"::formatted).collect(Collectors.toSet());
 
-    store.put(new Regrouped(AT, checksums));
+    store().put(new Regrouped(AT, checksums));
 
-    assertThat(store.read(Regrouped.class, AT)).containsExactly(new Regrouped(AT, checksums));
+    assertThat(store().read(Regrouped.class, AT)).containsExactly(new Regrouped(AT, checksums));
   }
 }

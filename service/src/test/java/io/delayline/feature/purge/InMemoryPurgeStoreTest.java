@@ -3,8 +3,10 @@ package io.delayline.feature.purge;
 import io.delayline.feature.events.LifecycleEventRecorder;
 
 class InMemoryPurgeStoreTest extends PurgeStoreContract {
+  private final PurgeStore store = new InMemoryPurgeStore(LifecycleEventRecorder.NONE);
+
   @Override
-  protected PurgeStore newStore() {
-    return new InMemoryPurgeStore(LifecycleEventRecorder.NONE);
+  protected PurgeStore store() {
+    return store;
   }
 }

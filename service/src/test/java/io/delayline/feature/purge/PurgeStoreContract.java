@@ -12,7 +12,8 @@ public abstract class PurgeStoreContract {
   protected static final PurgeRules FIRST =
       new PurgeRules(1, List.of(rule("5f3a9c1e", "orders"), rule("00c0ffee", "reminders.eu")));
 
-  protected abstract PurgeStore newStore();
+  /** Returns the same, initially empty store throughout a test. */
+  protected abstract PurgeStore store();
 
   private static PurgeRule rule(String id, String target) {
     Instant from = Instant.parse("2026-01-01T09:00:00.001Z");
@@ -23,26 +24,24 @@ public abstract class PurgeStoreContract {
 
   @Test
   void storesTheEndedRules() {
-    PurgeStore store = newStore();
     var undone = new PurgeRules(1, List.of(), FIRST.rules());
 
-    assertThat(store.replace(undone)).isTrue();
-    assertThat(store.read()).isEqualTo(undone);
+    assertThat(store().replace(undone)).isTrue();
+    assertThat(store().read()).isEqualTo(undone);
   }
 
   @Test
   void storesOnlyTheNextRevision() {
-    PurgeStore store = newStore();
     var empty = new PurgeRules(2, List.of());
-    assertThat(store.replace(empty)).isFalse();
-    assertThat(store.read()).isEqualTo(PurgeRules.NONE);
+    assertThat(store().replace(empty)).isFalse();
+    assertThat(store().read()).isEqualTo(PurgeRules.NONE);
 
-    assertThat(store.replace(FIRST)).isTrue();
-    assertThat(store.replace(new PurgeRules(1, List.of()))).isFalse();
-    assertThat(store.replace(new PurgeRules(3, List.of()))).isFalse();
-    assertThat(store.read()).isEqualTo(FIRST);
+    assertThat(store().replace(FIRST)).isTrue();
+    assertThat(store().replace(new PurgeRules(1, List.of()))).isFalse();
+    assertThat(store().replace(new PurgeRules(3, List.of()))).isFalse();
+    assertThat(store().read()).isEqualTo(FIRST);
 
-    assertThat(store.replace(empty)).isTrue();
-    assertThat(store.read()).isEqualTo(empty);
+    assertThat(store().replace(empty)).isTrue();
+    assertThat(store().read()).isEqualTo(empty);
   }
 }

@@ -41,7 +41,7 @@ class ValidatingCheckpointStoreTest {
     private final ManualClock soon = new ManualClock(Instant.ofEpochSecond(1_000));
 
     @Override
-    protected CheckpointStore checkpoints() {
+    protected CheckpointStore store() {
       return new ValidatingCheckpointStore(
           table.checkpoints(),
           soon,

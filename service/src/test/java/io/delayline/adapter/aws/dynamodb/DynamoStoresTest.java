@@ -55,15 +55,15 @@ class DynamoStoresTest {
   @Nested
   class IdIndex extends IdIndexStoreContract {
     @Override
-    protected SeriesStore newStore() {
-      return new TestTable().idIndex();
+    protected SeriesStore store() {
+      return table.idIndex();
     }
   }
 
   @Nested
   class Checkpoints extends CheckpointStoreContract {
     @Override
-    protected CheckpointStore checkpoints() {
+    protected CheckpointStore store() {
       return table.checkpoints();
     }
   }
@@ -79,16 +79,16 @@ class DynamoStoresTest {
   @Nested
   class Purges extends PurgeStoreContract {
     @Override
-    protected PurgeStore newStore() {
-      return new TestTable().purges();
+    protected PurgeStore store() {
+      return table.purges();
     }
   }
 
   @Nested
   class Journal extends JournalStoreContract {
     @Override
-    protected JournalStore newStore() {
-      return new TestTable().journal();
+    protected JournalStore store() {
+      return table.journal();
     }
   }
 }

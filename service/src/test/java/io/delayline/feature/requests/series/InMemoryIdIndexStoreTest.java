@@ -3,8 +3,10 @@ package io.delayline.feature.requests.series;
 import io.delayline.feature.requests.index.IdIndexStoreContract;
 
 class InMemoryIdIndexStoreTest extends IdIndexStoreContract {
+  private final SeriesStore store = new InMemoryIdIndexStore();
+
   @Override
-  protected SeriesStore newStore() {
-    return new InMemoryIdIndexStore();
+  protected SeriesStore store() {
+    return store;
   }
 }
