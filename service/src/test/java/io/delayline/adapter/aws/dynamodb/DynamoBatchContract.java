@@ -6,10 +6,8 @@ import io.delayline.adapter.aws.BatchCallContract;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.model.SendOutcome;
 import io.delayline.relay.park.RowKey;
-import io.delayline.runtime.Host;
 import io.delayline.runtime.MeterNames;
 import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -23,11 +21,7 @@ abstract class DynamoBatchContract extends BatchCallContract {
   static final RowPartitionKey KEY = new RowPartitionKey(1_780_315_200L, 3);
 
   final StubDynamo dynamo = new StubDynamo();
-  private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-
-  final DynamoParkedStore store =
-      new DynamoParkedStore(
-          new DynamoCaller(dynamo, "parked", new DynamoMetrics(registry), Host.real()));
+  final DynamoParkedStore store = new DynamoParkedStore(dynamo.caller());
 
   abstract String sortKey(WriteRequest request);
 
@@ -39,7 +33,7 @@ abstract class DynamoBatchContract extends BatchCallContract {
   @Override
   protected void failNextEntries(int... indexes) {
     dynamo.then(request -> {
-      List<WriteRequest> entries = entries((BatchWriteItemRequest) request);
+      List<WriteRequest> entries = TableCall.entriesOf((BatchWriteItemRequest) request);
       List<WriteRequest> left = Arrays.stream(indexes).mapToObj(entries::get).toList();
       return BatchWriteItemResponse.builder()
           .unprocessedItems(left.isEmpty() ? Map.of() : Map.of("parked", left))
@@ -70,15 +64,11 @@ abstract class DynamoBatchContract extends BatchCallContract {
     assertThat(requestedEntries()).hasSize(1);
   }
 
-  static List<WriteRequest> entries(BatchWriteItemRequest request) {
-    return request.requestItems().getOrDefault("parked", List.of());
-  }
-
   @Override
   protected List<List<Integer>> requestedEntries() {
     return dynamo.requests.stream()
         .map(request ->
-            entries((BatchWriteItemRequest) request).stream()
+            TableCall.entriesOf((BatchWriteItemRequest) request).stream()
                 .map(this::sortKey)
                 .map(Integer::valueOf)
                 .toList())
@@ -101,7 +91,7 @@ abstract class DynamoBatchContract extends BatchCallContract {
   }
 
   double sum(String meter) {
-    return registry.find(meter).tag("action", "BatchWriteItem").counters().stream()
+    return dynamo.registry.find(meter).tag("action", "BatchWriteItem").counters().stream()
         .mapToDouble(Counter::count)
         .sum();
   }

@@ -5,18 +5,13 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.ThrottledException;
-import io.delayline.runtime.Host;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DynamoCallerTest {
   private final StubDynamo dynamo = new StubDynamo();
-  private final DynamoCheckpointStore checkpoints =
-      new DynamoCheckpointStore(
-          new DynamoCaller(
-              dynamo, "parked", new DynamoMetrics(new SimpleMeterRegistry()), Host.real()));
+  private final DynamoCheckpointStore checkpoints = new DynamoCheckpointStore(dynamo.caller());
 
   @ParameterizedTest
   @ValueSource(

@@ -1,5 +1,6 @@
 package io.delayline.adapter.aws.dynamodb;
 
+import static io.delayline.adapter.aws.dynamodb.TableAttributes.number;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -7,15 +8,12 @@ import io.delayline.adapter.aws.AwsErrors;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.relay.checkpoint.Cursor;
 import io.delayline.relay.checkpoint.Frontier;
-import io.delayline.runtime.Host;
 import io.delayline.runtime.MeterNames;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.GetItemRequest;
-import software.amazon.awssdk.services.dynamodb.model.GetItemResponse;
 import software.amazon.awssdk.services.dynamodb.model.PutItemRequest;
 import software.amazon.awssdk.services.dynamodb.model.QueryRequest;
 import software.amazon.awssdk.services.dynamodb.model.QueryResponse;
@@ -26,18 +24,12 @@ class DynamoCheckpointStoreTest {
   private static final AttributeValue FRONTIER = AttributeValue.fromS("frontier");
 
   private final StubDynamo dynamo = new StubDynamo();
-  private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-  private final DynamoCheckpointStore checkpoints =
-      new DynamoCheckpointStore(
-          new DynamoCaller(dynamo, "parked", new DynamoMetrics(registry), Host.real()));
+  private final DynamoCheckpointStore checkpoints = new DynamoCheckpointStore(dynamo.caller());
 
   @Test
   void readsTheFrontierConsistently() {
     assertThat(checkpoints.frontier()).isEmpty();
-    dynamo.then(
-        GetItemResponse.builder()
-            .item(Map.of("pk", PK, "sk", FRONTIER, "second", number(1_000), "shards", number(16)))
-            .build());
+    checkpoints.createFrontier(new Frontier(1_000, 16));
     assertThat(checkpoints.frontier()).contains(new Frontier(1_000, 16));
     GetItemRequest request = dynamo.last(GetItemRequest.class);
     assertThat(request.consistentRead()).isTrue();
@@ -65,6 +57,7 @@ class DynamoCheckpointStoreTest {
 
   @Test
   void raisesAttributeOnlyIfLower() {
+    checkpoints.createFrontier(new Frontier(1_000, 16));
     assertThat(checkpoints.raiseFrontier(1_060)).isTrue();
     assertRaises("second", 1_060);
     assertThat(checkpoints.raiseShards(32)).isTrue();
@@ -82,6 +75,7 @@ class DynamoCheckpointStoreTest {
 
   @Test
   void movesCursorConditionally() {
+    checkpoints.createCursor(3, Cursor.at(1_000));
     assertThat(checkpoints.moveCursor(3, Cursor.at(1_000), new Cursor(1_000, "k"))).isTrue();
     PutItemRequest first = dynamo.last(PutItemRequest.class);
     assertThat(first.conditionExpression())
@@ -94,22 +88,19 @@ class DynamoCheckpointStoreTest {
         .isEqualTo(Map.of("#second", "second", "#after", "after"));
     assertThat(second.expressionAttributeValues())
         .isEqualTo(Map.of(":second", number(1_000), ":after", AttributeValue.fromS("k")));
-    assertThat(second.item())
-        .isEqualTo(
-            Map.of("pk", PK, "sk", AttributeValue.fromS("cursor#3"), "second", number(1_001)));
+    assertThat(second.item()).isEqualTo(cursor(3, 1_001));
   }
 
   @Test
   void returnsFalseWhenConditionFails() {
-    for (int i = 0; i < 5; i++) {
-      dynamo.fail(StubDynamo.conditionFailed());
-    }
+    checkpoints.createFrontier(new Frontier(1, 1));
+    checkpoints.createCursor(0, Cursor.at(5));
     assertThat(checkpoints.createFrontier(new Frontier(1, 1))).isFalse();
     assertThat(checkpoints.createCursor(0, Cursor.at(1))).isFalse();
     assertThat(checkpoints.raiseFrontier(1)).isFalse();
     assertThat(checkpoints.raiseShards(1)).isFalse();
     assertThat(checkpoints.moveCursor(0, Cursor.at(1), Cursor.at(2))).isFalse();
-    assertThat(registry.find(MeterNames.DYNAMODB_FAILURES).counters()).isEmpty();
+    assertThat(dynamo.registry.find(MeterNames.DYNAMODB_FAILURES).counters()).isEmpty();
   }
 
   @Test
@@ -145,7 +136,7 @@ class DynamoCheckpointStoreTest {
     dynamo
         .then(QueryResponse.builder().items(List.of(cursor(10, 5))).lastEvaluatedKey(last).build())
         .then(QueryResponse.builder().items(List.of()).lastEvaluatedKey(last).build())
-        .then(QueryResponse.builder().items(List.of(cursor(2, 7))).build());
+        .thenItems(List.of(cursor(2, 7)));
     assertThat(checkpoints.cursors()).isEqualTo(Map.of(10, Cursor.at(5), 2, Cursor.at(7)));
     assertThat(dynamo.requests).hasSize(3);
     QueryRequest request = dynamo.last(QueryRequest.class);
@@ -165,9 +156,5 @@ class DynamoCheckpointStoreTest {
   private static Map<String, AttributeValue> cursor(int shard, long second) {
     return Map.of(
         "pk", PK, "sk", AttributeValue.fromS("cursor#" + shard), "second", number(second));
-  }
-
-  private static AttributeValue number(long value) {
-    return AttributeValue.fromN(Long.toString(value));
   }
 }

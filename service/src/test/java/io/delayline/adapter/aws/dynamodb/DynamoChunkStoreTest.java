@@ -6,15 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.delayline.adapter.aws.AwsErrors;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.relay.payload.ChunkStore;
 import io.delayline.relay.payload.ChunkStore.Chunk;
 import io.delayline.relay.payload.ChunkStore.ChunkKey;
-import io.delayline.resilience.ResilientChunkStore;
-import io.delayline.resilience.ResourceCaller;
-import io.delayline.runtime.FakeHost;
-import io.delayline.runtime.Host;
-import io.delayline.runtime.ManualClock;
 import io.delayline.runtime.MeterNames;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -39,10 +34,8 @@ class DynamoChunkStoreTest {
       new Chunk(KEY, new byte[] {1, 2}, Instant.ofEpochSecond(1_780_315_200L));
 
   private final StubDynamo dynamo = new StubDynamo();
-  private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-  private final DynamoChunkStore store =
-      new DynamoChunkStore(
-          new DynamoCaller(dynamo, "parked", new DynamoMetrics(registry), Host.real()));
+  private final DynamoChunkStore store = new DynamoChunkStore(dynamo.caller());
+  private final ChunkStore retrying = dynamo.storesWithRetries().chunkStore();
 
   @Test
   void writesChunkWithOwnPartitionKeyAndTtl() {
@@ -62,22 +55,22 @@ class DynamoChunkStoreTest {
                 BYTES,
                 "expiresAt",
                 AttributeValue.fromN("1780315200")));
-    assertThat(registry.get(MeterNames.DYNAMODB_WRITE_UNITS).counter().count()).isEqualTo(3);
+    assertThat(dynamo.registry.get(MeterNames.DYNAMODB_WRITE_UNITS).counter().count()).isEqualTo(3);
   }
 
   @Test
   void retriesPutsAndDeletesUpToTheLimit() {
     dynamo.fail(AwsErrors.timedOut()).fail(StubDynamo.error(400, "ThrottlingException"));
-    assertThat(retrying().put(CHUNK)).isEqualTo(SendOutcome.ACKNOWLEDGED);
+    assertThat(retrying.put(CHUNK)).isEqualTo(SendOutcome.ACKNOWLEDGED);
     Collections.nCopies(12, AwsErrors.timedOut()).forEach(dynamo::fail);
-    assertThat(retrying().delete(KEY)).isInstanceOf(SendOutcome.Retriable.class);
+    assertThat(retrying.delete(KEY)).isInstanceOf(SendOutcome.Retriable.class);
     assertThat(dynamo.requests).hasSize(3 + 12);
     assertThat(dynamo.last(DeleteItemRequest.class).key()).isEqualTo(Map.of("pk", PK, "sk", SK));
   }
 
   @Test
   void readsConsistently() {
-    dynamo.then(QueryResponse.builder().items(List.of(Map.of("chunk", BYTES))).build());
+    dynamo.thenItems(List.of(Map.of("chunk", BYTES)));
     assertThat(store.read(KEY)).hasValue(new byte[] {1, 2});
     QueryRequest request = dynamo.last(QueryRequest.class);
     assertThat(request.consistentRead()).isTrue();
@@ -96,12 +89,7 @@ class DynamoChunkStoreTest {
 
   @Test
   void doesNotMistakeMalformedItemForMissingChunk() {
-    dynamo.then(QueryResponse.builder().items(List.of(Map.of("pk", PK))).build());
+    dynamo.thenItems(List.of(Map.of("pk", PK)));
     assertThat(store.read(KEY)).hasValue(new byte[0]);
-  }
-
-  private ResilientChunkStore retrying() {
-    return new ResilientChunkStore(
-        store, ResourceCaller.unmonitored(new FakeHost(new ManualClock(Instant.EPOCH))));
   }
 }

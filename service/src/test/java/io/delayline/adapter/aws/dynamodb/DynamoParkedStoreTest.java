@@ -10,17 +10,12 @@ import io.delayline.model.RowPartitionKey;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.relay.park.ParkedRow;
+import io.delayline.relay.park.ParkedStore;
 import io.delayline.relay.park.ParkedStore.MalformedItem;
 import io.delayline.relay.park.ParkedStore.RowPage;
 import io.delayline.relay.park.ParkedStore.StoredItem;
 import io.delayline.relay.park.ParkedStore.StoredRow;
-import io.delayline.resilience.ResilientParkedStore;
-import io.delayline.resilience.ResourceCaller;
-import io.delayline.runtime.FakeHost;
-import io.delayline.runtime.Host;
-import io.delayline.runtime.ManualClock;
 import io.delayline.runtime.MeterNames;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -48,10 +43,8 @@ class DynamoParkedStoreTest {
           42);
 
   private final StubDynamo dynamo = new StubDynamo();
-  private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-  private final DynamoParkedStore store =
-      new DynamoParkedStore(
-          new DynamoCaller(dynamo, "parked", new DynamoMetrics(registry), Host.real()));
+  private final DynamoParkedStore store = new DynamoParkedStore(dynamo.caller());
+  private final ParkedStore retrying = dynamo.storesWithRetries().parkedStore();
 
   @Test
   void rollsBackOnlyIfStampMatches() {
@@ -66,20 +59,19 @@ class DynamoParkedStoreTest {
 
   @Test
   void rollbackSucceedsForDeletedOrOverwrittenRow() {
-    dynamo.fail(StubDynamo.conditionFailed());
     assertThat(store.rollBack(ROW)).isEqualTo(SendOutcome.ACKNOWLEDGED);
     assertThat(dynamo.requests).hasSize(1);
-    assertThat(registry.find(MeterNames.DYNAMODB_FAILURES).counters()).isEmpty();
+    assertThat(dynamo.registry.find(MeterNames.DYNAMODB_FAILURES).counters()).isEmpty();
   }
 
   @Test
   void retriesRollbackUpToTheLimit() {
     dynamo.fail(AwsErrors.timedOut()).fail(StubDynamo.error(400, "ThrottlingException"));
-    assertThat(retrying().rollBack(ROW)).isEqualTo(SendOutcome.ACKNOWLEDGED);
+    assertThat(retrying.rollBack(ROW)).isEqualTo(SendOutcome.ACKNOWLEDGED);
     assertThat(count(MeterNames.DYNAMODB_THROTTLES, "DeleteItem")).isEqualTo(1);
     assertThat(count(MeterNames.DYNAMODB_FAILURES, "DeleteItem")).isEqualTo(2);
     Collections.nCopies(12, AwsErrors.timedOut()).forEach(dynamo::fail);
-    assertThat(retrying().rollBack(ROW)).isInstanceOf(SendOutcome.Retriable.class);
+    assertThat(retrying.rollBack(ROW)).isInstanceOf(SendOutcome.Retriable.class);
     assertThat(dynamo.requests).hasSize(3 + 12);
   }
 
@@ -105,7 +97,6 @@ class DynamoParkedStoreTest {
 
   @Test
   void readFirstRequestsOneRow() {
-    dynamo.then(QueryResponse.builder().items(List.of()).build());
     assertThat(store.readFirst(KEY)).isEqualTo(new RowPage(List.of(), Optional.empty()));
     assertThat(dynamo.last(QueryRequest.class).limit()).isEqualTo(1);
     assertThat(dynamo.last(QueryRequest.class).consistentRead()).isTrue();
@@ -147,10 +138,7 @@ class DynamoParkedStoreTest {
                 AttributeValue.fromL(
                     List.of(AttributeValue.fromNul(true), AttributeValue.fromBool(true))),
             "map", AttributeValue.fromM(Map.of("x", AttributeValue.fromSs(List.of("y")))));
-    dynamo.then(
-        QueryResponse.builder()
-            .items(List.of(item("a", new byte[] {1, 2}), strange, item("c", new byte[] {1})))
-            .build());
+    dynamo.thenItems(List.of(item("a", new byte[] {1, 2}), strange, item("c", new byte[] {1})));
     List<StoredItem> rows = store.read(KEY, Optional.empty()).rows();
     assertThat(rows).extracting(StoredItem::sortKey).containsExactly("a", "b", "c");
     assertThat(rows.get(0)).isInstanceOf(StoredRow.class);
@@ -165,15 +153,17 @@ class DynamoParkedStoreTest {
   @Test
   void truncatesMalformedItemContent() {
     Map<String, AttributeValue> item =
-        Map.of("pk", PK, "sk", AttributeValue.fromS("a"), "x", text(400_000));
-    dynamo.then(QueryResponse.builder().items(List.of(item)).build());
+        Map.of(
+            "pk",
+            PK,
+            "sk",
+            AttributeValue.fromS("a"),
+            "x",
+            AttributeValue.fromS("x".repeat(400_000)));
+    dynamo.thenItems(List.of(item));
     assertThat(text(store.read(KEY, Optional.empty()).rows().getFirst()))
         .startsWith("{\"pk\":")
         .hasSize(256 * 1024);
-  }
-
-  private static AttributeValue text(int size) {
-    return AttributeValue.fromS("x".repeat(size));
   }
 
   private static String text(StoredItem stored) {
@@ -203,18 +193,13 @@ class DynamoParkedStoreTest {
 
   @Test
   void attributesEmptyReadsToIdle() {
-    ConsumedCapacity one = ConsumedCapacity.builder().capacityUnits(1.0).build();
-    dynamo.then(QueryResponse.builder().items(List.of()).consumedCapacity(one).build());
     store.read(KEY, Optional.empty());
-    dynamo.then(
-        QueryResponse.builder()
-            .items(List.of(item("a", new byte[] {1, 2})))
-            .consumedCapacity(one)
-            .build());
+    store.put(List.of(ROW));
     store.readFirst(KEY);
     for (String meter : List.of(MeterNames.DYNAMODB_CALLS, MeterNames.DYNAMODB_READ_UNITS)) {
-      assertThat(registry.get(meter).tag("purpose", "idle").counter().count()).isEqualTo(1);
-      assertThat(registry.get(meter).tag("purpose", "promotion").counter().count()).isEqualTo(1);
+      assertThat(dynamo.registry.get(meter).tag("purpose", "idle").counter().count()).isEqualTo(1);
+      assertThat(dynamo.registry.get(meter).tag("purpose", "promotion").counter().count())
+          .isEqualTo(1);
     }
   }
 
@@ -226,11 +211,6 @@ class DynamoParkedStoreTest {
   }
 
   private double count(String meter, String action) {
-    return registry.get(meter).tag("action", action).counter().count();
-  }
-
-  private ResilientParkedStore retrying() {
-    return new ResilientParkedStore(
-        store, ResourceCaller.unmonitored(new FakeHost(new ManualClock(Instant.EPOCH))));
+    return dynamo.registry.get(meter).tag("action", action).counter().count();
   }
 }

@@ -15,8 +15,6 @@ import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.BatchWriteItemRequest;
-import software.amazon.awssdk.services.dynamodb.model.BatchWriteItemResponse;
-import software.amazon.awssdk.services.dynamodb.model.ConsumedCapacity;
 import software.amazon.awssdk.services.dynamodb.model.ReturnConsumedCapacity;
 import software.amazon.awssdk.services.dynamodb.model.WriteRequest;
 
@@ -50,8 +48,9 @@ class DynamoPutTest extends DynamoBatchContract {
     ParkedRow row = row(KEY, "delay-3-17#ab");
     store.put(List.of(row));
     BatchWriteItemRequest request = dynamo.last(BatchWriteItemRequest.class);
+    assertThat(request.requestItems()).containsOnlyKeys("parked");
     assertThat(request.returnConsumedCapacity()).isEqualTo(ReturnConsumedCapacity.TOTAL);
-    assertThat(entries(request).getFirst().putRequest().item())
+    assertThat(TableCall.entriesOf(request).getFirst().putRequest().item())
         .containsOnly(
             Map.entry("pk", AttributeValue.fromS("1780315200#3")),
             Map.entry("sk", AttributeValue.fromS("delay-3-17#ab")),
@@ -81,7 +80,6 @@ class DynamoPutTest extends DynamoBatchContract {
   /** DynamoDB rejects a whole batch that repeats a key. */
   @Test
   void writesDuplicateKeysOneByOne() {
-    failNext(error(400, "ValidationException"));
     assertThat(store.put(List.of(row(KEY, "1"), row(KEY, "1"))))
         .containsExactly(SendOutcome.ACKNOWLEDGED, SendOutcome.ACKNOWLEDGED);
     assertThat(requestedEntries()).containsExactly(List.of(1, 1), List.of(1), List.of(1));
@@ -89,11 +87,6 @@ class DynamoPutTest extends DynamoBatchContract {
 
   @Test
   void countsUnitsAndThrottles() {
-    dynamo.then(
-        BatchWriteItemResponse.builder()
-            .unprocessedItems(Map.of())
-            .consumedCapacity(ConsumedCapacity.builder().capacityUnits(12.0).build())
-            .build());
     call(12);
     assertThat(sum(MeterNames.DYNAMODB_CALLS)).isEqualTo(1);
     assertThat(sum(MeterNames.DYNAMODB_WRITE_UNITS)).isEqualTo(12);

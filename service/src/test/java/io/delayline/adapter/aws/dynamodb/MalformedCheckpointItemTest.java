@@ -7,9 +7,7 @@ import io.delayline.relay.checkpoint.Cursor;
 import io.delayline.relay.checkpoint.Frontier;
 import io.delayline.relay.checkpoint.InvalidCheckpointException;
 import io.delayline.relay.checkpoint.StoredCursors;
-import io.delayline.runtime.Host;
 import io.delayline.runtime.MeterNames;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,12 +15,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.GetItemResponse;
-import software.amazon.awssdk.services.dynamodb.model.QueryResponse;
 
 /** Error messages for malformed frontier and cursor items. */
 class MalformedCheckpointItemTest {
@@ -41,14 +39,7 @@ class MalformedCheckpointItemTest {
           Optional.of(AttributeValue.fromN("9".repeat(38))));
 
   private final StubDynamo dynamo = new StubDynamo();
-  private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-  private final DynamoCheckpointStore checkpoints =
-      new DynamoCheckpointStore(
-          new DynamoCaller(dynamo, "parked", new DynamoMetrics(registry), Host.real()));
-
-  static Stream<Optional<AttributeValue>> invalidSeconds() {
-    return INVALID_SECONDS.stream();
-  }
+  private final DynamoCheckpointStore checkpoints = new DynamoCheckpointStore(dynamo.caller());
 
   static Stream<Optional<AttributeValue>> invalidShardCounts() {
     return Stream.concat(
@@ -56,12 +47,8 @@ class MalformedCheckpointItemTest {
         Stream.of("0", "257", "1000000").map(AttributeValue::fromN).map(Optional::of));
   }
 
-  static Stream<Arguments> invalidShardNumbers() {
-    return Stream.of("", "x", "-1", "1.5", "256", "99999999999", "1\n").map(Arguments::of);
-  }
-
   @ParameterizedTest
-  @MethodSource("invalidSeconds")
+  @FieldSource("INVALID_SECONDS")
   void reportsFrontierWithInvalidSecond(Optional<AttributeValue> second) {
     stubGet(item(attributes(new Frontier(1_000, 4)), "second", second));
     assertReports(checkpoints::frontier, "sk 'frontier'", "'second'", "Delete");
@@ -75,7 +62,7 @@ class MalformedCheckpointItemTest {
   }
 
   @ParameterizedTest
-  @MethodSource("invalidSeconds")
+  @FieldSource("INVALID_SECONDS")
   void reportsCursorWithInvalidSecond(Optional<AttributeValue> second) {
     Map<String, AttributeValue> bad = item(attributes(3, new Cursor(1_000, "k")), "second", second);
     stubGet(bad);
@@ -86,8 +73,7 @@ class MalformedCheckpointItemTest {
 
   @Test
   void reportsCursorWithNonStringAfter() {
-    Map<String, AttributeValue> bad =
-        item(attributes(3, Cursor.at(1_000)), "after", Optional.of(AttributeValue.fromN("7")));
+    Map<String, AttributeValue> bad = malformedCursor(3, "after", AttributeValue.fromN("7"));
     stubGet(bad);
     assertReports(() -> checkpoints.cursor(3), "sk 'cursor#3'", "'after'", "Remove its");
     stubQuery(bad);
@@ -95,28 +81,21 @@ class MalformedCheckpointItemTest {
   }
 
   @ParameterizedTest
-  @MethodSource("invalidShardNumbers")
+  @ValueSource(strings = {"", "x", "-1", "1.5", "256", "99999999999", "1\n"})
   void reportsCursorWithInvalidShardNumber(String shard) {
-    stubQuery(
-        item(
-            attributes(3, Cursor.at(1_000)),
-            "sk",
-            Optional.of(AttributeValue.fromS("cursor#" + shard))));
+    stubQuery(malformedCursor(3, "sk", AttributeValue.fromS("cursor#" + shard)));
     assertReports(checkpoints::cursors, "sk 'cursor#", "has no valid shard number", "Delete");
   }
 
   @Test
   void reportsAllInvalidCursorsAndReturnsValidOnes() {
-    dynamo.then(
-        QueryResponse.builder()
-            .items(
-                List.of(
-                    malformedCursor(0, "second", AttributeValue.fromN("-5")),
-                    attributes(1, Cursor.at(1_000)),
-                    malformedCursor(2, "second", AttributeValue.fromS("soon")),
-                    malformedCursor(3, "after", AttributeValue.fromBool(true)),
-                    malformedCursor(4, "sk", AttributeValue.fromS("cursor#x"))))
-            .build());
+    dynamo.thenItems(
+        List.of(
+            malformedCursor(0, "second", AttributeValue.fromN("-5")),
+            attributes(1, Cursor.at(1_000)),
+            malformedCursor(2, "second", AttributeValue.fromS("soon")),
+            malformedCursor(3, "after", AttributeValue.fromBool(true)),
+            malformedCursor(4, "sk", AttributeValue.fromS("cursor#x"))));
     StoredCursors items = checkpoints.cursorItems();
     assertThat(items.valid()).containsExactly(Map.entry(1, Cursor.at(1_000)));
     assertThat(new InvalidCheckpointException(items.invalid()))
@@ -157,7 +136,7 @@ class MalformedCheckpointItemTest {
   }
 
   private void stubQuery(Map<String, AttributeValue> bad) {
-    dynamo.then(QueryResponse.builder().items(List.of(attributes(0, Cursor.at(1)), bad)).build());
+    dynamo.thenItems(List.of(attributes(0, Cursor.at(1)), bad));
   }
 
   private static Map<String, AttributeValue> item(
@@ -179,6 +158,6 @@ class MalformedCheckpointItemTest {
         .doesNotContain("unavailable")
         .doesNotContainPattern("\\p{Cntrl}")
         .hasSizeLessThan(800);
-    assertThat(registry.find(MeterNames.DYNAMODB_FAILURES).counters()).isEmpty();
+    assertThat(dynamo.registry.find(MeterNames.DYNAMODB_FAILURES).counters()).isEmpty();
   }
 }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.delayline.model.ThrottledException;
 import io.delayline.runtime.Host;
 import io.delayline.runtime.MeterNames;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -24,11 +23,10 @@ class MultiPartitionReaderTest {
   private static final Map<String, AttributeValue> ITEM = TableAttributes.key("a", "1");
 
   private final StubDynamo dynamo = new StubDynamo();
-  private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private long nanos;
   private final MultiPartitionReader reader =
       new MultiPartitionReader(
-          new DynamoCaller(dynamo, "my-table", new DynamoMetrics(registry), Host.real()),
+          new DynamoCaller(dynamo, "my-table", new DynamoMetrics(dynamo.registry), Host.real()),
           () -> nanos);
 
   private static ExecuteStatementResponse.Builder page(int items) {
@@ -99,7 +97,7 @@ class MultiPartitionReaderTest {
     assertThat(read()).isEmpty();
     assertThat(read()).isEmpty();
     assertThat(dynamo.requests).hasSize(2);
-    assertThat(registry.find(MeterNames.DYNAMODB_FAILURES).counters()).isEmpty();
+    assertThat(dynamo.registry.find(MeterNames.DYNAMODB_FAILURES).counters()).isEmpty();
   }
 
   @Test

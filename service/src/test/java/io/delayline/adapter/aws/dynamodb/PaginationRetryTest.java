@@ -8,13 +8,6 @@ import io.delayline.feature.requests.marker.MarkerShard;
 import io.delayline.feature.requests.series.SeriesStore;
 import io.delayline.model.ApplicationId;
 import io.delayline.relay.payload.ChunkStore.ChunkKey;
-import io.delayline.resilience.ResilientMarkerStore;
-import io.delayline.resilience.ResourceCaller;
-import io.delayline.runtime.FakeHost;
-import io.delayline.runtime.Host;
-import io.delayline.runtime.ManualClock;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,35 +22,31 @@ class PaginationRetryTest {
   private static final Map<String, AttributeValue> KEY = Map.of("sk", AttributeValue.fromS("a"));
 
   private final StubDynamo dynamo = new StubDynamo();
-  private final DynamoMetrics metrics = new DynamoMetrics(new SimpleMeterRegistry());
 
   @BeforeEach
   void throttleTheSecondPageOnce() {
     dynamo.then(QueryResponse.builder().items(List.of()).lastEvaluatedKey(KEY).build());
     dynamo.fail(StubDynamo.error(400, "ThrottlingException"));
-    dynamo.then(QueryResponse.builder().items(List.of()).build());
+    dynamo.thenItems(List.of());
   }
 
   @Test
   void markerQueryResumesAtTheThrottledPage() {
-    var store = new DynamoMarkerStore(new DynamoCaller(dynamo, "parked", metrics, Host.real()));
-    var host = new FakeHost(new ManualClock(Instant.EPOCH));
     MarkerRange.all(new MarkerShard(1, 0))
-        .readAll(new ResilientMarkerStore(store, ResourceCaller.unmonitored(host)), _ -> {});
+        .readAll(dynamo.storesWithRetries().markerStore(), _ -> {});
     var key = TableAttributes.key("cancel#1#0", "a");
     assertThat(startKeys()).containsExactly(Map.of(), key, key);
   }
 
   @Test
   void backlogQueryResumesAtTheThrottledPage() {
-    new DynamoBacklogStore(new DynamoCaller(dynamo, "parked", metrics, Host.real()))
-        .read(0, Long.MAX_VALUE);
+    new DynamoBacklogStore(dynamo.caller()).read(0, Long.MAX_VALUE);
     assertThat(startKeys()).containsExactly(Map.of(), KEY, KEY);
   }
 
   @Test
   void indexQueryResumesAtTheThrottledPage() {
-    new DynamoIdIndexStore(new DynamoCaller(dynamo, "parked", metrics, Host.real()))
+    new DynamoIdIndexStore(dynamo.caller())
         .entriesOf(new IndexKey("orders", new ApplicationId("42")), 10);
     assertThat(startKeys()).containsExactly(Map.of(), KEY, KEY);
   }
@@ -65,8 +54,7 @@ class PaginationRetryTest {
   @Test
   void seriesListResumesAtTheThrottledShard() {
     dynamo.fail(StubDynamo.error(400, "ThrottlingException"));
-    new DynamoIdIndexStore(new DynamoCaller(dynamo, "parked", metrics, Host.real()))
-        .list(Optional.empty(), Optional.empty(), 10);
+    new DynamoIdIndexStore(dynamo.caller()).list(Optional.empty(), Optional.empty(), 10);
     assertThat(dynamo.requests)
         .extracting(query -> ((QueryRequest) query).expressionAttributeValues().get(":pk"))
         .extracting(AttributeValue::s)
@@ -76,15 +64,14 @@ class PaginationRetryTest {
 
   @Test
   void cursorQueryResumesAtTheThrottledPage() {
-    new DynamoCheckpointStore(new DynamoCaller(dynamo, "parked", metrics, Host.real()))
-        .cursorItems();
+    new DynamoCheckpointStore(dynamo.caller()).cursorItems();
     assertThat(startKeys()).containsExactly(Map.of(), KEY, KEY);
   }
 
   /** A missing chunk means that its record was delivered. */
   @Test
   void chunkIsMissingOnlyAfterTheLastPage() {
-    var chunks = new DynamoChunkStore(new DynamoCaller(dynamo, "parked", metrics, Host.real()));
+    var chunks = new DynamoChunkStore(dynamo.caller());
     assertThat(chunks.read(new ChunkKey("id", 0))).isEmpty();
     assertThat(startKeys()).containsExactly(Map.of(), KEY, KEY);
   }

@@ -1,18 +1,23 @@
 package io.delayline.adapter.aws.dynamodb;
 
 import io.delayline.adapter.aws.AwsErrors;
+import io.delayline.resilience.ResourceCaller;
+import io.delayline.runtime.FakeHost;
+import io.delayline.runtime.Host;
+import io.delayline.runtime.ManualClock;
+import io.delayline.testkit.table.InMemoryDynamoDb;
 import io.delayline.testkit.table.RequestExecutor;
+import io.delayline.testkit.table.TableBehavior;
+import io.delayline.testkit.table.TableItems;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import software.amazon.awssdk.services.dynamodb.model.BatchWriteItemRequest;
-import software.amazon.awssdk.services.dynamodb.model.BatchWriteItemResponse;
-import software.amazon.awssdk.services.dynamodb.model.ConditionalCheckFailedException;
-import software.amazon.awssdk.services.dynamodb.model.DeleteItemRequest;
-import software.amazon.awssdk.services.dynamodb.model.DeleteItemResponse;
+import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.DescribeTableRequest;
 import software.amazon.awssdk.services.dynamodb.model.DescribeTableResponse;
 import software.amazon.awssdk.services.dynamodb.model.DescribeTimeToLiveRequest;
@@ -20,22 +25,28 @@ import software.amazon.awssdk.services.dynamodb.model.DescribeTimeToLiveResponse
 import software.amazon.awssdk.services.dynamodb.model.DynamoDbException;
 import software.amazon.awssdk.services.dynamodb.model.DynamoDbRequest;
 import software.amazon.awssdk.services.dynamodb.model.DynamoDbResponse;
-import software.amazon.awssdk.services.dynamodb.model.ExecuteStatementRequest;
-import software.amazon.awssdk.services.dynamodb.model.ExecuteStatementResponse;
-import software.amazon.awssdk.services.dynamodb.model.GetItemRequest;
-import software.amazon.awssdk.services.dynamodb.model.GetItemResponse;
-import software.amazon.awssdk.services.dynamodb.model.PutItemRequest;
-import software.amazon.awssdk.services.dynamodb.model.PutItemResponse;
-import software.amazon.awssdk.services.dynamodb.model.QueryRequest;
 import software.amazon.awssdk.services.dynamodb.model.QueryResponse;
-import software.amazon.awssdk.services.dynamodb.model.UpdateItemRequest;
-import software.amazon.awssdk.services.dynamodb.model.UpdateItemResponse;
 
-/** A DynamoDB client that returns scripted responses in order, then empty ones. */
+/** A DynamoDB client that returns scripted responses in order, then those of a table in memory. */
 final class StubDynamo implements RequestExecutor {
   private final Deque<Function<DynamoDbRequest, DynamoDbResponse>> script = new ArrayDeque<>();
+  private final InMemoryDynamoDb table =
+      new InMemoryDynamoDb(new TableItems("parked"), TableBehavior.KIND);
 
   final List<DynamoDbRequest> requests = new ArrayList<>();
+  final SimpleMeterRegistry registry = new SimpleMeterRegistry();
+
+  /** Returns a caller for the table "parked" that counts its calls in {@link #registry}. */
+  DynamoCaller caller() {
+    return new DynamoCaller(this, "parked", new DynamoMetrics(registry), Host.real());
+  }
+
+  /** Returns the stores with retries, which take no real time. */
+  DynamoStores storesWithRetries() {
+    var host = new FakeHost(new ManualClock(Instant.EPOCH));
+    return DynamoStores.of(this, "parked", host, registry)
+        .through(() -> ResourceCaller.unmonitored(host));
+  }
 
   StubDynamo then(DynamoDbResponse response) {
     return then(request -> response);
@@ -44,6 +55,11 @@ final class StubDynamo implements RequestExecutor {
   StubDynamo then(Function<DynamoDbRequest, DynamoDbResponse> responder) {
     script.add(responder);
     return this;
+  }
+
+  /** Answers a query with its last page. */
+  StubDynamo thenItems(List<Map<String, AttributeValue>> items) {
+    return then(QueryResponse.builder().items(items).build());
   }
 
   StubDynamo fail(RuntimeException failure) {
@@ -61,30 +77,19 @@ final class StubDynamo implements RequestExecutor {
     return AwsErrors.error(DynamoDbException.builder(), status, code);
   }
 
-  static RuntimeException conditionFailed() {
-    return AwsErrors.error(
-        ConditionalCheckFailedException.builder(), 400, "ConditionalCheckFailedException");
-  }
-
   @Override
   public DynamoDbResponse execute(DynamoDbRequest request) {
     requests.add(request);
-    return script.isEmpty() ? emptyResponse(request) : script.remove().apply(request);
+    return script.isEmpty() ? table.execute(request) : script.remove().apply(request);
   }
 
-  private static DynamoDbResponse emptyResponse(DynamoDbRequest request) {
-    return switch (request) {
-      case BatchWriteItemRequest _ ->
-          BatchWriteItemResponse.builder().unprocessedItems(Map.of()).build();
-      case DeleteItemRequest _ -> DeleteItemResponse.builder().build();
-      case QueryRequest _ -> QueryResponse.builder().items(List.of()).build();
-      case ExecuteStatementRequest _ -> ExecuteStatementResponse.builder().items(List.of()).build();
-      case GetItemRequest _ -> GetItemResponse.builder().build();
-      case PutItemRequest _ -> PutItemResponse.builder().build();
-      case UpdateItemRequest _ -> UpdateItemResponse.builder().build();
-      case DescribeTableRequest _ -> DescribeTableResponse.builder().build();
-      case DescribeTimeToLiveRequest _ -> DescribeTimeToLiveResponse.builder().build();
-      default -> throw new AssertionError("Unexpected request: " + request);
-    };
+  @Override
+  public DescribeTableResponse describeTable(DescribeTableRequest request) {
+    return (DescribeTableResponse) execute(request);
+  }
+
+  @Override
+  public DescribeTimeToLiveResponse describeTimeToLive(DescribeTimeToLiveRequest request) {
+    return (DescribeTimeToLiveResponse) execute(request);
   }
 }
