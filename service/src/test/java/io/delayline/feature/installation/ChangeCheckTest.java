@@ -1,8 +1,8 @@
 package io.delayline.feature.installation;
 
-import static io.delayline.feature.installation.TableContents.cancel;
-import static io.delayline.feature.installation.TableContents.count;
-import static io.delayline.feature.installation.TableContents.park;
+import static io.delayline.feature.installation.FixtureItems.cancel;
+import static io.delayline.feature.installation.FixtureItems.count;
+import static io.delayline.feature.installation.FixtureItems.park;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.feature.journal.JournalEntry;

@@ -1,11 +1,11 @@
 package io.delayline.feature.installation;
 
-import static io.delayline.feature.installation.TableContents.WRITTEN;
-import static io.delayline.feature.installation.TableContents.cancel;
-import static io.delayline.feature.installation.TableContents.count;
-import static io.delayline.feature.installation.TableContents.defineSeries;
-import static io.delayline.feature.installation.TableContents.message;
-import static io.delayline.feature.installation.TableContents.park;
+import static io.delayline.feature.installation.FixtureItems.WRITTEN;
+import static io.delayline.feature.installation.FixtureItems.cancel;
+import static io.delayline.feature.installation.FixtureItems.count;
+import static io.delayline.feature.installation.FixtureItems.defineSeries;
+import static io.delayline.feature.installation.FixtureItems.message;
+import static io.delayline.feature.installation.FixtureItems.park;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.codec.BundleCodec;

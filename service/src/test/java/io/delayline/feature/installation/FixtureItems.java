@@ -23,10 +23,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Writes the items that replicas would have left in an installation's table. */
-final class TableContents {
+final class FixtureItems {
   static final Instant WRITTEN = Instant.parse("2027-03-01T08:00:00Z");
 
-  private TableContents() {}
+  private FixtureItems() {}
 
   static void count(Installation installation, Instant due) {
     installation.table().backlog().add(List.of(BacklogMinute.of(due, 1)));
