@@ -26,7 +26,7 @@ public final class PurgeOracle {
     private final Instant from;
     private final Instant to;
     private final Instant addedAt;
-    private Instant effectiveAt;
+    private final Instant effectiveAt;
     private Instant undoneAt = Instant.MAX;
 
     private PlannedPurge(String target, double from, double to, double addedAt) {
@@ -35,12 +35,6 @@ public final class PurgeOracle {
       this.to = SimEnvironment.instant(to);
       this.addedAt = SimEnvironment.instant(addedAt);
       this.effectiveAt = this.addedAt.plus(PurgeMonitor.PROPAGATION_TIME);
-    }
-
-    /** Excuses deliveries until a replica that could not read the table has had time to. */
-    void unreadableUntil(double seconds) {
-      Instant readable = SimEnvironment.instant(seconds).plus(PurgeMonitor.PROPAGATION_TIME);
-      effectiveAt = readable.isAfter(effectiveAt) ? readable : effectiveAt;
     }
 
     private boolean covers(TrackedRecord record) {
