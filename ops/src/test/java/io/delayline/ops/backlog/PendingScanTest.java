@@ -27,7 +27,6 @@ import io.delayline.ops.text.PendingText;
 import io.delayline.relay.checkpoint.CheckpointSnapshot;
 import io.delayline.relay.checkpoint.Cursor;
 import io.delayline.relay.checkpoint.Frontier;
-import io.delayline.relay.park.ParkedRow;
 import io.delayline.runtime.ManualClock;
 import io.delayline.runtime.ReplicaLifecycle;
 import java.time.Duration;
@@ -74,17 +73,8 @@ class PendingScanTest {
     Instant due = messages.getFirst().due();
     Bundle bundle = new BundlePacker(new BundleCodec(), 61_440).pack(messages).getFirst().bundle();
     table
-        .rows()
-        .put(
-            List.of(
-                new ParkedRow(
-                    new RowPartitionKey(due.getEpochSecond(), shard),
-                    sortKey,
-                    due,
-                    messages.size(),
-                    bundle,
-                    due,
-                    1)));
+        .editor()
+        .putRow(new RowPartitionKey(due.getEpochSecond(), shard), sortKey, bundle.bytes());
     messages.forEach(counter::accepted);
   }
 

@@ -16,7 +16,6 @@ import io.delayline.ops.client.ArrivalFixture;
 import io.delayline.ops.client.ParkedRowReader;
 import io.delayline.relay.checkpoint.Cursor;
 import io.delayline.relay.checkpoint.Frontier;
-import io.delayline.relay.park.ParkedRow;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -54,12 +53,7 @@ final class ParkedMessageFixture {
   void park(String sortKey, DelayedMessage message) {
     Bundle bundle =
         new BundlePacker(new BundleCodec(), 61_440).pack(List.of(message)).getFirst().bundle();
-    Instant expiry = DUE.plusSeconds(60);
-    table
-        .rows()
-        .put(
-            List.of(
-                new ParkedRow(RowPartitionKey.of(message, 1), sortKey, DUE, 1, bundle, expiry, 1)));
+    table.editor().putRow(RowPartitionKey.of(message, 1), sortKey, bundle.bytes());
   }
 
   /** Places the cursor at this row of the due second. */

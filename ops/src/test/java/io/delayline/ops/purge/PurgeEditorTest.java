@@ -3,14 +3,14 @@ package io.delayline.ops.purge;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.delayline.adapter.aws.dynamodb.TableCall;
 import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.feature.purge.PurgeRule;
 import io.delayline.feature.purge.PurgeRules;
-import io.delayline.feature.purge.PurgeStore;
+import io.delayline.relay.queue.FakeDelayQueue.CallFault;
 import io.delayline.runtime.ManualClock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,24 +28,6 @@ class PurgeEditorTest {
     return PurgeRange.parse(topic, "2h", "now", NOW);
   }
 
-  /** Returns an editor whose writes go through this function. */
-  private PurgeEditor writingWith(Predicate<PurgeRules> write) {
-    return new PurgeEditor(
-        new PurgeStore() {
-          @Override
-          public PurgeRules read() {
-            return table.purges().read();
-          }
-
-          @Override
-          public boolean replace(PurgeRules next) {
-            return write.test(next);
-          }
-        },
-        clock,
-        LIFETIME);
-  }
-
   @Test
   void repeatingAPurgeWritesNothing() {
     PurgeEditor.AddedPurge first = editor.add(range("orders"));
@@ -58,12 +40,8 @@ class PurgeEditorTest {
 
   @Test
   void keepsTheChangeOfAConcurrentOperator() {
-    writingWith(
-            next -> {
-              editor.add(range("theirs"));
-              return table.purges().replace(next);
-            })
-        .add(range("mine"));
+    table.duringNext(TableCall.WRITE_PURGES, () -> editor.add(range("theirs")));
+    editor.add(range("mine"));
     assertThat(editor.list().purges())
         .extracting(PurgeView::topic)
         .containsExactly("theirs", "mine");
@@ -71,13 +49,12 @@ class PurgeEditorTest {
 
   @Test
   void recognizesItsOwnWriteAfterALostResponse() {
-    PurgeEditor unlucky =
-        writingWith(next -> {
-          table.purges().replace(next);
-          return false; // The retry finds that the revision has changed.
-        });
+    // Each retry finds that the revision has changed.
+    var unlucky = new PurgeEditor(table.storesWithRetries().purges(), clock, LIFETIME);
+    table.fail(TableCall.WRITE_PURGES, CallFault.LOST_RESPONSE);
     PurgeView purge = unlucky.add(range("orders")).purge();
     assertThat(editor.list().purges()).containsExactly(purge);
+    table.fail(TableCall.WRITE_PURGES, CallFault.LOST_RESPONSE);
     assertThat(unlucky.undo(purge.id()).purge()).isEqualTo(purge);
     assertThat(editor.list().purges()).isEmpty();
   }

@@ -9,7 +9,6 @@ import io.delayline.model.ServiceUnavailableException;
 import io.delayline.relay.checkpoint.ShardExpander.ExpansionResult;
 import io.delayline.relay.queue.FakeDelayQueue.CallFault;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -84,55 +83,10 @@ class ShardExpanderTest {
   @Test
   void reportsActualCountAfterConcurrentExpansion() {
     twoShards();
-    assertThat(new ShardExpander(new RacingCheckpointStore(table.checkpoints(), 5)).raise(3))
-        .isEqualTo(new ExpansionResult.AlreadyHigher(5));
-    assertThat(new ShardExpander(new RacingCheckpointStore(table.checkpoints(), 6)).raise(6))
-        .isEqualTo(new ExpansionResult.Expanded(5, 6));
-  }
-
-  /** Simulates another command that raises the shard count just before the caller does. */
-  private record RacingCheckpointStore(CheckpointStore real, int others)
-      implements CheckpointStore {
-    @Override
-    public boolean raiseShards(int shards) {
-      new ShardExpander(real).raise(others);
-      return real.raiseShards(shards);
-    }
-
-    @Override
-    public Optional<Frontier> frontier() {
-      return real.frontier();
-    }
-
-    @Override
-    public boolean createFrontier(Frontier frontier) {
-      return real.createFrontier(frontier);
-    }
-
-    @Override
-    public boolean raiseFrontier(long second) {
-      return real.raiseFrontier(second);
-    }
-
-    @Override
-    public Optional<Cursor> cursor(int shard) {
-      return real.cursor(shard);
-    }
-
-    @Override
-    public boolean createCursor(int shard, Cursor cursor) {
-      return real.createCursor(shard, cursor);
-    }
-
-    @Override
-    public boolean moveCursor(int shard, Cursor from, Cursor to) {
-      return real.moveCursor(shard, from, to);
-    }
-
-    @Override
-    public StoredCursors cursorItems() {
-      return real.cursorItems();
-    }
+    table.duringNext(TableCall.RAISE_FRONTIER, () -> shards.raise(5));
+    assertThat(shards.raise(3)).isEqualTo(new ExpansionResult.AlreadyHigher(5));
+    table.duringNext(TableCall.RAISE_FRONTIER, () -> shards.raise(6));
+    assertThat(shards.raise(6)).isEqualTo(new ExpansionResult.Expanded(5, 6));
   }
 
   @Test

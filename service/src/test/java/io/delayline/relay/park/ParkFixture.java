@@ -72,21 +72,29 @@ final class ParkFixture {
     this.writer =
         new QueueWriter(queue, Optional.empty(), clock, skewMonitor, limits, new Random(1));
     var metrics = new ParkMetrics(registry, RelayListener.NONE);
-    this.rollback = rollbackFor(table.rows());
+    this.rollback =
+        new RowRollback(
+            table.rows(),
+            table.checkpoints(),
+            RecoveryLog.NONE,
+            clock,
+            writeBudget,
+            new FakeSleeper(clock),
+            metrics);
     this.lateWriteCheck =
         new LateWriteCheck(table.checkpoints(), rollback, writer, shards, metrics);
-    this.parker = parkerFor(table.rows(), rollback);
+    this.parker = parkerFor(table.rows());
     table.checkpoints().createFrontier(new Frontier(FRONTIER.getEpochSecond(), SHARDS));
     shards.update(table.checkpoints().frontier().orElseThrow());
   }
 
-  RowParker parkerFor(ParkedStore other, RowRollback rowRollback) {
+  RowParker parkerFor(ParkedStore other) {
     return new RowParker(
         other,
         table.checkpoints(),
         rateLimiter,
         shards,
-        rowRollback,
+        rollback,
         writer,
         clock,
         limits,
@@ -94,26 +102,11 @@ final class ParkFixture {
         overflows::incrementAndGet);
   }
 
-  RowRollback rollbackFor(ParkedStore other) {
-    return new RowRollback(
-        other,
-        table.checkpoints(),
-        RecoveryLog.NONE,
-        clock,
-        writeBudget,
-        new FakeSleeper(clock),
-        new ParkMetrics(registry, RelayListener.NONE));
-  }
-
   /** Runs all pending rollbacks. */
   void runRollbacks() {
-    runRollbacks(rollback);
-  }
-
-  static void runRollbacks(RowRollback rowRollback) {
     try {
-      while (rowRollback.size() > 0) {
-        rowRollback.runOnce();
+      while (rollback.size() > 0) {
+        rollback.runOnce();
       }
     } catch (InterruptedException e) {
       throw new AssertionError(e);

@@ -15,6 +15,8 @@ import io.delayline.relay.RelayListener;
 import io.delayline.relay.checkpoint.ShardCountCache;
 import io.delayline.relay.queue.FakeDelayQueue;
 import io.delayline.relay.queue.FakeDelayQueue.CallFault;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -285,14 +287,22 @@ class RowParkerTest {
 
   @Test
   void treatsStoreExceptionAsUnknownOutcome() {
-    List<ParkedRow> rolledBack = new ArrayList<>();
-    var breaking = new ThrowingParkedStore(rolledBack);
-    var rollback = fixture.rollbackFor(breaking);
-    RowParker parker = fixture.parkerFor(breaking, rollback);
     List<ParkedRow> rows = fixture.anHourAhead(2);
-    assertThat(parker.park(rows)).containsOnly(SendOutcome.ACKNOWLEDGED);
+    InvocationHandler writeThenThrow =
+        (_, _, _) -> {
+          fixture.table.rows().put(rows);
+          throw new IllegalStateException("simulated contract violation");
+        };
+    var breaking =
+        (ParkedStore)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {ParkedStore.class}, writeThenThrow);
+
+    assertThat(fixture.parkerFor(breaking).park(rows)).containsOnly(SendOutcome.ACKNOWLEDGED);
     assertThat(fixture.queue.size()).isEqualTo(2);
-    ParkFixture.runRollbacks(rollback);
-    assertThat(rolledBack).isEqualTo(rows);
+    assertThat(fixture.parked()).hasSize(2);
+    fixture.runRollbacks();
+    assertThat(fixture.table.calls(TableCall.ROLL_BACK_ROW)).isEqualTo(2);
+    assertThat(fixture.parked()).isEmpty();
   }
 }

@@ -29,19 +29,7 @@ class UnpromotableRowTest {
   /** A row whose bundle is these bytes. */
   private void parkBytes(long millis, byte... bytes) {
     ParkedRow like = fixture.park(99, millis);
-    fixture
-        .table
-        .rows()
-        .put(
-            List.of(
-                new ParkedRow(
-                    like.key(),
-                    like.sortKey(),
-                    like.due(),
-                    1,
-                    new Bundle(bytes),
-                    like.expiresAt(),
-                    1)));
+    fixture.table.editor().putRow(like.key(), like.sortKey(), bytes);
   }
 
   @Test

@@ -18,6 +18,7 @@ import io.delayline.relay.park.ParkedStore;
 import io.delayline.relay.payload.ChunkStore;
 import io.delayline.relay.queue.FakeDelayQueue;
 import io.delayline.relay.queue.FaultScript;
+import io.delayline.resilience.ResourceCaller;
 import io.delayline.runtime.FakeHost;
 import io.delayline.runtime.FakeSleeper;
 import io.delayline.runtime.ManualClock;
@@ -53,6 +54,7 @@ public class TestTable {
   public static final String NAME = "delayline";
 
   private final TableItems items;
+  private final FakeHost host = new FakeHost(new ManualClock(Instant.EPOCH));
   private final DynamoStores stores;
   private final FaultScript<TableCall> script = new FaultScript<>();
   private final Map<TableCall, Integer> itemsRead = new EnumMap<>(TableCall.class);
@@ -68,7 +70,6 @@ public class TestTable {
   @SuppressWarnings("this-escape") // Creating the stores makes no request.
   public TestTable(TableItems items) {
     this.items = items;
-    var host = new FakeHost(new ManualClock(Instant.EPOCH));
     this.stores = DynamoStores.of(client(), items.name(), host, new SimpleMeterRegistry());
   }
 
@@ -78,6 +79,11 @@ public class TestTable {
 
   public DynamoStores stores() {
     return stores;
+  }
+
+  /** Returns the stores with retries, which take no real time. */
+  public DynamoStores storesWithRetries() {
+    return stores.through(() -> ResourceCaller.unmonitored(host));
   }
 
   public ParkedStore rows() {
