@@ -33,7 +33,8 @@ public final class CancellationService {
       BooleanSupplier writesPacks,
       CancelReporter reporter) {
     this.log = new CancelLog(store, wall, executors.sleepers(), executors.moves(), policy);
-    this.watermark = new CancelWatermark(store, wall, clock, policy, limit);
+    var topicLogs = new TopicLogTracker(store, wall);
+    this.watermark = new CancelWatermark(store, wall, clock, policy, limit, topicLogs);
     var resolver = new CancelMarkerResolver(store);
     var source =
         new MarkerSource(
@@ -65,11 +66,7 @@ public final class CancellationService {
     var writer = new ReplicaMarkerWriter(store, watermark, limit, reads, wall, policy);
     this.handler =
         new CancelHandler(
-            new CancelDecider(store, writer, paths),
-            new TopicLogTracker(store, wall),
-            reporter,
-            writes,
-            wall);
+            new CancelDecider(store, writer, paths), topicLogs, reporter, writes, wall);
   }
 
   /** Tells delivery which messages are cancelled. */

@@ -83,6 +83,16 @@ public final class TopicLogTracker {
     return snapshot.order();
   }
 
+  /**
+   * Stores the observed logs before this replica raises a watermark. A watermark without any log
+   * would pass for that of an earlier release.
+   */
+  void storeObserved() {
+    if (!sightings.isEmpty()) {
+      var _ = current();
+    }
+  }
+
   private void storeIfNew(Sighting sighting, List<DelayTopicLog> logs) {
     SourceLog log = sighting.log();
     Optional<DelayTopicLog> last =
@@ -92,6 +102,11 @@ public final class TopicLogTracker {
       // An earlier release may have stored records of another log.
       boolean wasUsed =
           log.hasCommits() || (logs.isEmpty() && store.readWatermarks().highest() > 0);
+      List<DelayTopicLog> latest = wasUsed ? store.readTopicLogs() : logs;
+      if (!latest.equals(logs)) {
+        storeIfNew(sighting, latest); // Another replica has started since the first read.
+        return;
+      }
       since = wasUsed ? sighting.at() : Instant.EPOCH;
     } else if (last.get().id().equals(log.id())) {
       return;

@@ -3,6 +3,7 @@ package io.delayline.feature.requests.cancel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.aws.dynamodb.ItemKind;
+import io.delayline.adapter.aws.dynamodb.TableCall;
 import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.feature.requests.marker.Lane;
 import io.delayline.model.SourceLog;
@@ -46,6 +47,31 @@ class TopicLogTrackerTest {
         .markers()
         .raiseWatermark(Lane.ALL, 1); // The topic was recreated, which deletes its commits.
     assertThat(startReplica("a", false)).containsExactly(new DelayTopicLog("delay", "a", NOON));
+  }
+
+  @Test
+  void doesNotTakeAReplicaThatStartsAtTheSameTimeForAnEarlierRelease() {
+    var first = new DelayTopicLog("delay", "a", Instant.EPOCH);
+    table.duringNext(
+        TableCall.READ_WATERMARK,
+        () -> {
+          table.markers().putTopicLog(first);
+          table.markers().raiseWatermark(Lane.ALL, 1);
+        });
+
+    assertThat(startReplica("a", false)).containsExactly(first);
+  }
+
+  @Test
+  void doesNotTakeItsOwnWatermarkForThatOfAnEarlierRelease() {
+    var fixture = new CancellationFixture(clock);
+    TopicLogTracker tracker = fixture.service.handler().topicLogs();
+    tracker.observe(new SourceLog("delay", "a", false, true));
+
+    fixture.service.watermark().close(Lane.ALL, NOON.getEpochSecond());
+
+    assertThat(tracker.current().logs())
+        .containsExactly(new DelayTopicLog("delay", "a", Instant.EPOCH));
   }
 
   @Test
