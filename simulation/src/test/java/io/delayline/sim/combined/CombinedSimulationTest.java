@@ -54,6 +54,9 @@ class CombinedSimulationTest {
   /** A page's send hangs beyond its lease, and the replica exits before another one takes over. */
   private static final long LEASE_EXPIRES_IN_A_SHUTDOWN = 174_937_566;
 
+  /** A new owner reads as many records of a target as of a bulk, which then keeps growing. */
+  private static final long NEW_BYSTANDER = 204_635_799;
+
   static LongStream seeds() {
     return Seeds.exploredOr(
         LongStream.concat(
@@ -72,7 +75,8 @@ class CombinedSimulationTest {
                 OVERTAKEN_OCCURRENCE,
                 CHECK_AFTER_A_FREEZE,
                 EXPIRING_ASSIGNMENTS,
-                LEASE_EXPIRES_IN_A_SHUTDOWN)));
+                LEASE_EXPIRES_IN_A_SHUTDOWN,
+                NEW_BYSTANDER)));
   }
 
   @ParameterizedTest(name = "seed {0}")

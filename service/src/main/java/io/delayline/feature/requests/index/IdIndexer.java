@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -438,6 +439,27 @@ public final class IdIndexer {
           starter.add(next);
           starter.flushNow(); // These records have already waited for the previous batch.
         });
+    advance(loads.takeNewBystanders()).forEach(starter::add);
+  }
+
+  /** Schedules the unstarted batches of these targets again, with their head start. */
+  private List<ScheduledBatch> advance(Set<String> targets) {
+    if (targets.isEmpty()) {
+      return List.of();
+    }
+    Instant now = wall.instant();
+    List<ScheduledBatch> advanced = new ArrayList<>();
+    synchronized (this) {
+      for (ScheduledBatch batch : List.copyOf(unstarted)) {
+        String target = batch.key().id().topic();
+        if (targets.contains(target) && !batch.deadline().equals(NO_DEADLINE)) {
+          Instant deadline = Collections.min(List.of(batch.deadline(), now.plus(shiftOf(target))));
+          advanced.add(
+              schedule(batch.key(), Objects.requireNonNull(queues.get(batch.key())), deadline));
+        }
+      }
+    }
+    return advanced;
   }
 
   /** Ends the running batch. Removes the key and returns empty if no attempt is waiting. */

@@ -3,9 +3,11 @@ package io.delayline.feature.requests.index;
 import io.delayline.relay.queue.DeadlineBatcher;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -22,6 +24,9 @@ final class TargetLoads {
   private static final class Load {
     final NavigableMap<Duration, Integer> countsByAge = new TreeMap<>();
     int count;
+
+    /** Whether an operation was added while the target was no bystander. */
+    boolean lacksHeadStart;
   }
 
   private final Map<String, Load> loads = new HashMap<>();
@@ -35,6 +40,7 @@ final class TargetLoads {
     load.countsByAge.merge(age, 1, Integer::sum);
     load.count++;
     total++;
+    load.lacksHeadStart |= !isBystander(target);
   }
 
   synchronized void remove(String target, Duration age) {
@@ -65,6 +71,21 @@ final class TargetLoads {
    */
   synchronized boolean isBystander(String target) {
     return halvings(target) >= 2;
+  }
+
+  /**
+   * Returns the targets that have become bystanders since they added an operation, each only once.
+   * Their remaining operations would otherwise wait among those of the bulk.
+   */
+  synchronized Set<String> takeNewBystanders() {
+    Set<String> found = new HashSet<>();
+    loads.forEach((target, load) -> {
+      if (load.lacksHeadStart && isBystander(target)) {
+        load.lacksHeadStart = false;
+        found.add(target);
+      }
+    });
+    return found;
   }
 
   private int halvings(String target) {

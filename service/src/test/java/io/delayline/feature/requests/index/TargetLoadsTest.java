@@ -42,4 +42,21 @@ class TargetLoadsTest {
     loads.remove("invoices", age);
     assertThat(loads.shiftOf("invoices")).isZero();
   }
+
+  @Test
+  void reportsOnceThatABulkHasOutgrownATarget() {
+    var growing = new TargetLoads();
+    for (int i = 0; i < 20; i++) {
+      growing.add("shop", Duration.ZERO);
+      growing.add("billing", Duration.ZERO);
+    }
+    assertThat(growing.takeNewBystanders()).isEmpty();
+
+    for (int i = 0; i < 60; i++) {
+      growing.add("billing", Duration.ZERO);
+    }
+
+    assertThat(growing.takeNewBystanders()).containsExactly("shop");
+    assertThat(growing.takeNewBystanders()).isEmpty();
+  }
 }
