@@ -12,21 +12,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
 /** Parses table items of any kind with the rules of the stores, for the operator commands. */
 public final class RawItemParser {
   private RawItemParser() {}
 
-  /**
-   * Returns whether a partition key is for checkpoint, backlog, purge, journal, chunk or marker
-   * items.
-   */
+  /** Returns whether a partition key belongs to a kind of item other than rows. */
   public static boolean isReserved(String key) {
     return key.equals(TableAttributes.CONTROL)
         || key.equals(TableAttributes.BACKLOG)
         || key.equals(PurgeStore.PARTITION_KEY)
-        || key.startsWith(TableAttributes.CHUNK + "#")
+        || Stream.of(
+                TableAttributes.CHUNK,
+                TableAttributes.ID_INDEX,
+                TableAttributes.DEFINITION,
+                TableAttributes.SERIES_LIST)
+            .anyMatch(prefix -> key.startsWith(prefix + "#"))
         || key.startsWith(TableAttributes.JOURNAL)
         || MarkerPlace.parse(key).isPresent();
   }
