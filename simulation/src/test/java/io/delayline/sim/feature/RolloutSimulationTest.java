@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.delayline.feature.backlog.BacklogSummary;
 import io.delayline.model.RejectReason;
 import io.delayline.relay.queue.FakeDelayQueue.QueueCall;
+import io.delayline.sim.harness.MutedLogs;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.engine.Seeds;
-import io.delayline.sim.harness.engine.SimulationRunner;
 import io.delayline.sim.harness.oracle.Guarantees;
 import io.delayline.sim.harness.oracle.IdIndexOracle;
 import io.delayline.sim.harness.oracle.InvariantChecker;
@@ -19,14 +19,14 @@ import io.delayline.sim.harness.workload.SeriesWorkload;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Follows "Turning features on and off" in docs/deployment.md under load. Each deployment restarts
  * one replica after the other, so that both configurations run side by side.
  */
+@ExtendWith(MutedLogs.class)
 class RolloutSimulationTest {
   private static final ScenarioConfig OFF = ScenarioConfig.SCALED;
   private static final ScenarioConfig CANCEL_OBEY = OFF.with("CANCEL", "obey");
@@ -46,16 +46,6 @@ class RolloutSimulationTest {
 
   private static final int SETTLED = 5;
   private static final int DEPLOYMENT = MIXED + SETTLED;
-
-  @BeforeAll
-  static void muteLogs() {
-    SimulationRunner.muteLogs();
-  }
-
-  @AfterAll
-  static void restoreLogs() {
-    SimulationRunner.restoreLogs();
-  }
 
   private static Scenario running(ScenarioConfig config) {
     return new Scenario(Seeds.exploredOr(0), config).allowedLateness(Guarantees.HANDOVER).run(5);

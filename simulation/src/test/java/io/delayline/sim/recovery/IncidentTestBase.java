@@ -4,18 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.aws.dynamodb.ItemKind;
 import io.delayline.ops.recovery.RecoveryPlan;
+import io.delayline.sim.harness.MutedLogs;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.engine.Seeds;
-import io.delayline.sim.harness.engine.SimulationRunner;
 import io.delayline.sim.recovery.Incident.Damage;
 import java.util.EnumSet;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Sets up a single incident with real periods. */
 @SuppressWarnings("NullAway.Init") // Each test first calls prepare.
+@ExtendWith(MutedLogs.class)
 abstract class IncidentTestBase {
   static final ScenarioConfig SETUP =
       ScenarioConfig.DEFAULT
@@ -30,16 +30,6 @@ abstract class IncidentTestBase {
   Scenario s;
   Incident incident;
   RecoveryWorkload workload;
-
-  @BeforeAll
-  static void muteLogs() {
-    SimulationRunner.muteLogs();
-  }
-
-  @AfterAll
-  static void restoreLogs() {
-    SimulationRunner.restoreLogs();
-  }
 
   void prepare(ScenarioConfig setup, double damagedAt, Damage damage) {
     s = new Scenario(Seeds.exploredOr(1), setup);

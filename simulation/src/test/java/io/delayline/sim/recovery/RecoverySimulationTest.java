@@ -6,11 +6,11 @@ import io.delayline.ops.recovery.RecoveryOptions;
 import io.delayline.ops.recovery.RecoveryPlan;
 import io.delayline.sim.combined.CombinedSettings;
 import io.delayline.sim.combined.RandomFaultInjector;
+import io.delayline.sim.harness.MutedLogs;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.engine.Seeds;
-import io.delayline.sim.harness.engine.SimulationRunner;
 import io.delayline.sim.harness.fault.CallFaultSchedule;
 import io.delayline.sim.harness.fault.RemoteOperation;
 import io.delayline.sim.recovery.Incident.Copy;
@@ -23,9 +23,8 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -35,20 +34,11 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>Each seed draws the features, what is lost and when, the time of the copy, the consumer lag,
  * other faults and interruptions.
  */
+@ExtendWith(MutedLogs.class)
 class RecoverySimulationTest {
 
   /** The first delay level, in seconds, until the settings change. */
   private static final int LEVEL = 800;
-
-  @BeforeAll
-  static void muteLogs() {
-    SimulationRunner.muteLogs();
-  }
-
-  @AfterAll
-  static void restoreLogs() {
-    SimulationRunner.restoreLogs();
-  }
 
   static LongStream seeds() {
     return Seeds.exploredOrFirst(5);

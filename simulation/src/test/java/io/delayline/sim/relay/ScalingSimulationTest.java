@@ -3,23 +3,23 @@ package io.delayline.sim.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.runtime.MeterNames;
+import io.delayline.sim.harness.MutedLogs;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.engine.Seeds;
-import io.delayline.sim.harness.engine.SimulationRunner;
 import io.delayline.sim.harness.fault.CallFaultSchedule.CallFault;
 import io.delayline.sim.harness.fault.RemoteOperation;
 import io.delayline.sim.harness.fault.TargetFaultSchedule;
 import io.delayline.sim.relay.SimAutoScaler.MetricSample;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Runs whole replicas under auto scaling, in real minutes and with 1/1000 of the real counts and
  * rates.
  */
+@ExtendWith(MutedLogs.class)
 class ScalingSimulationTest {
 
   private static final int RATE = 10;
@@ -58,16 +58,6 @@ class ScalingSimulationTest {
     int latenessMinutes() {
       return (int) Math.ceil(Scenario.maxLateness(scenario.env().ledger().entries()) / 60);
     }
-  }
-
-  @BeforeAll
-  static void muteLogs() {
-    SimulationRunner.muteLogs();
-  }
-
-  @AfterAll
-  static void restoreLogs() {
-    SimulationRunner.restoreLogs();
   }
 
   @Test

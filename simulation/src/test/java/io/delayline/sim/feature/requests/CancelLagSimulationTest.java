@@ -8,11 +8,11 @@ import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.feature.events.LifecycleEvent.EventType;
 import io.delayline.model.SourceLog;
 import io.delayline.runtime.MeterNames;
+import io.delayline.sim.harness.MutedLogs;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.engine.Seeds;
-import io.delayline.sim.harness.engine.SimulationRunner;
 import io.delayline.sim.harness.oracle.Guarantees;
 import io.delayline.sim.harness.oracle.InvariantChecker;
 import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
@@ -21,9 +21,8 @@ import io.delayline.sim.harness.workload.ShopLoad;
 import io.delayline.sim.harness.workload.TeamLoad;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Cancels while intake has more work than it can do. SQS and DynamoDB share a server with a fixed
  * rate, so that thousands of records take as long as millions do on a real replica.
  */
+@ExtendWith(MutedLogs.class)
 class CancelLagSimulationTest {
   private static final double START = 20;
   private static final double DAY = 86_400;
@@ -41,16 +41,6 @@ class CancelLagSimulationTest {
 
   private static final ScenarioConfig CONFIG =
       ShopLoad.CONFIG.shards(1).with("MAX_IN_FLIGHT_RECORDS", "4000");
-
-  @BeforeAll
-  static void muteLogs() {
-    SimulationRunner.muteLogs();
-  }
-
-  @AfterAll
-  static void restoreLogs() {
-    SimulationRunner.restoreLogs();
-  }
 
   /** The shop's cancels are behind the backfill too, and so are their messages. */
   @ParameterizedTest

@@ -13,11 +13,11 @@ import io.delayline.feature.requests.marker.MarkerPlace;
 import io.delayline.feature.requests.marker.MarkerShard;
 import io.delayline.model.SourceLog;
 import io.delayline.relay.intake.SourcePartition;
+import io.delayline.sim.harness.MutedLogs;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.engine.Seeds;
-import io.delayline.sim.harness.engine.SimulationRunner;
 import io.delayline.sim.harness.fault.CallPhase;
 import io.delayline.sim.harness.fault.RemoteOperation;
 import io.delayline.sim.harness.oracle.Guarantees;
@@ -34,13 +34,13 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The cost and the punctuality of heavy traffic of which 90 % is cancelled by due time. */
+@ExtendWith(MutedLogs.class)
 class CancelLoadSimulationTest {
   /** A burst of 300,000 takes minutes to simulate. */
   private static final int BURST = Integer.getInteger("simulation.burst", 30_000);
@@ -62,16 +62,6 @@ class CancelLoadSimulationTest {
   private static final int WINDOW_START = 900;
 
   private final Map<String, Instant> requested = new HashMap<>();
-
-  @BeforeAll
-  static void muteLogs() {
-    SimulationRunner.muteLogs();
-  }
-
-  @AfterAll
-  static void restoreLogs() {
-    SimulationRunner.restoreLogs();
-  }
 
   @Test
   void deliversTheRestOfAPackedBurstOnTime() {

@@ -5,13 +5,13 @@ import static io.delayline.sim.harness.workload.ShopLoad.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.relay.intake.FakeDelayTopics;
+import io.delayline.sim.harness.MutedLogs;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioRun;
 import io.delayline.sim.harness.ScenarioTest;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.SimFleet;
 import io.delayline.sim.harness.engine.Seeds;
-import io.delayline.sim.harness.engine.SimulationRunner;
 import io.delayline.sim.harness.fault.CallFaultSchedule.CallFault;
 import io.delayline.sim.harness.fault.HangingService;
 import io.delayline.sim.harness.fault.RemoteOperation;
@@ -22,8 +22,7 @@ import io.delayline.sim.harness.workload.CancelIntent;
 import io.delayline.sim.harness.workload.SeriesWorkload.Timetable;
 import io.delayline.sim.harness.workload.ShopLoad;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -32,6 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Requests that are written in time take effect, although an outage outlasts their messages'
  * delays.
  */
+@ExtendWith(MutedLogs.class)
 public class CancelOutageSimulationTest {
   private static final double START = 20;
 
@@ -47,16 +47,6 @@ public class CancelOutageSimulationTest {
     BROKER,
     COMMITS,
     ASSIGNMENTS
-  }
-
-  @BeforeAll
-  static void muteLogs() {
-    SimulationRunner.muteLogs();
-  }
-
-  @AfterAll
-  static void restoreLogs() {
-    SimulationRunner.restoreLogs();
   }
 
   @ParameterizedTest

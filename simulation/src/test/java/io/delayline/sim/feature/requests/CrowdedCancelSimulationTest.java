@@ -11,12 +11,12 @@ import io.delayline.feature.requests.marker.MarkerState;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.order.RecordPosition;
+import io.delayline.sim.harness.MutedLogs;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.engine.EventScheduler;
 import io.delayline.sim.harness.engine.Seeds;
-import io.delayline.sim.harness.engine.SimulationRunner;
 import io.delayline.sim.harness.fault.CallFaultSchedule.CallFault;
 import io.delayline.sim.harness.fault.RemoteOperation;
 import io.delayline.sim.harness.oracle.Guarantees;
@@ -30,9 +30,8 @@ import java.util.UUID;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -41,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * are put into the table directly, and only a sample of their burst's messages is written. The
  * build runs a hundredth of each size, and {@code loadtest/crowded-cancels} the full size.
  */
+@ExtendWith(MutedLogs.class)
 class CrowdedCancelSimulationTest {
   private static final int PERCENT = Integer.getInteger("simulation.percent", 1);
   private static final int REPLICAS = Integer.getInteger("simulation.replicas", 3);
@@ -63,16 +63,6 @@ class CrowdedCancelSimulationTest {
   private final List<TrackedRecord> burst = new ArrayList<>();
   private final List<TrackedRecord> others = new ArrayList<>();
   private long offset;
-
-  @BeforeAll
-  static void muteLogs() {
-    SimulationRunner.muteLogs();
-  }
-
-  @AfterAll
-  static void restoreLogs() {
-    SimulationRunner.restoreLogs();
-  }
 
   /** Each window has the markers of 100 million messages a day. */
   @ParameterizedTest

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.feature.requests.marker.Lane;
 import io.delayline.runtime.MeterNames;
+import io.delayline.sim.harness.MutedLogs;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.engine.Seeds;
-import io.delayline.sim.harness.engine.SimulationRunner;
 import io.delayline.sim.harness.oracle.Guarantees;
 import io.delayline.sim.harness.oracle.InvariantChecker;
 import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
@@ -23,15 +23,15 @@ import io.delayline.sim.harness.workload.TeamLoad.BulkKind;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * The life of a lane in which the shop's messages pass billing's: its start, its handover and its
  * end. All times are in seconds.
  */
 @SuppressWarnings("NullAway.Init") // Each test begins with start.
+@ExtendWith(MutedLogs.class)
 class LaneSimulationTest {
   private static final String BILLING_TOPIC = "billing";
   private static final double START = 30;
@@ -48,16 +48,6 @@ class LaneSimulationTest {
   private Scenario s;
   private TeamLoad shop;
   private TeamLoad billing;
-
-  @BeforeAll
-  static void muteLogs() {
-    SimulationRunner.muteLogs();
-  }
-
-  @AfterAll
-  static void restoreLogs() {
-    SimulationRunner.restoreLogs();
-  }
 
   @Test
   void aLaneStartsWhenEveryMemberObeysItAndIsRemovedAfterTheLag() {

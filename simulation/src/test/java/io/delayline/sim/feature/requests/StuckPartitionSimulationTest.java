@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.relay.intake.FakeDelayTopics;
 import io.delayline.runtime.MeterNames;
+import io.delayline.sim.harness.MutedLogs;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.engine.Seeds;
-import io.delayline.sim.harness.engine.SimulationRunner;
 import io.delayline.sim.harness.fault.CallFaultSchedule.CallFault;
 import io.delayline.sim.harness.fault.CallPhase;
 import io.delayline.sim.harness.fault.RemoteOperation;
@@ -21,30 +21,20 @@ import io.delayline.sim.harness.workload.ShopLoad;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How long messages wait for partitions that are not read, and what that wait costs. */
+@ExtendWith(MutedLogs.class)
 class StuckPartitionSimulationTest {
   private static final double START = 20;
 
   enum Cause {
     OFFLINE,
     UNASSIGNED
-  }
-
-  @BeforeAll
-  static void muteLogs() {
-    SimulationRunner.muteLogs();
-  }
-
-  @AfterAll
-  static void restoreLogs() {
-    SimulationRunner.restoreLogs();
   }
 
   @ParameterizedTest

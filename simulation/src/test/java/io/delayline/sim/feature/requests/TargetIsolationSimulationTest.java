@@ -5,10 +5,10 @@ import static io.delayline.sim.harness.SimEnvironment.DELAY_TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.relay.intake.SourcePartition;
+import io.delayline.sim.harness.MutedLogs;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.engine.Seeds;
-import io.delayline.sim.harness.engine.SimulationRunner;
 import io.delayline.sim.harness.fault.CallFaultSchedule.CallFault;
 import io.delayline.sim.harness.fault.RemoteOperation.RemoteService;
 import io.delayline.sim.harness.oracle.Guarantees;
@@ -26,11 +26,10 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -39,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Both teams write timeouts of 60 s, and cancel most of them 40 s ahead. The seed draws the cancel
  * mode, the partitions and the replicas. All times are in seconds.
  */
+@ExtendWith(MutedLogs.class)
 class TargetIsolationSimulationTest {
 
   private static final String BILLING_TOPIC = "billing";
@@ -96,16 +96,6 @@ class TargetIsolationSimulationTest {
   }
 
   private final Random random = new Random(0);
-
-  @BeforeAll
-  static void muteLogs() {
-    SimulationRunner.muteLogs();
-  }
-
-  @AfterAll
-  static void restoreLogs() {
-    SimulationRunner.restoreLogs();
-  }
 
   /** With one seed, each test still gets another installation. */
   @BeforeEach

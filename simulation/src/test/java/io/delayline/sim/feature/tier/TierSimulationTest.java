@@ -7,6 +7,7 @@ import io.delayline.model.RejectReason;
 import io.delayline.relay.park.AdaptiveRateLimiter;
 import io.delayline.relay.park.ParkedStore;
 import io.delayline.runtime.MeterNames;
+import io.delayline.sim.harness.MutedLogs;
 import io.delayline.sim.harness.Safeguard;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioAssertions;
@@ -16,7 +17,6 @@ import io.delayline.sim.harness.ScenarioTest;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.SimTimeScale;
 import io.delayline.sim.harness.engine.Seeds;
-import io.delayline.sim.harness.engine.SimulationRunner;
 import io.delayline.sim.harness.fault.CallFaultSchedule.CallFault;
 import io.delayline.sim.harness.fault.CallPhase;
 import io.delayline.sim.harness.fault.RemoteOperation;
@@ -26,15 +26,15 @@ import io.delayline.sim.harness.workload.CancelGenerator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs replicas with the S3 tier through faults, and counts what they pay. */
+@ExtendWith(MutedLogs.class)
 class TierSimulationTest {
   /** Cheap objects send even the few small records of a simulation through S3. */
   private static final ScenarioConfig TIERED =
@@ -45,16 +45,6 @@ class TierSimulationTest {
   private static final ScenarioConfig REAL_PRICES =
       ScenarioConfig.DEFAULT.replicas(1).with("S3_BUCKET", "bucket");
   private static final Set<RemoteOperation> S3 = RemoteOperation.RemoteService.BUCKET.operations();
-
-  @BeforeAll
-  static void muteLogs() {
-    SimulationRunner.muteLogs();
-  }
-
-  @AfterAll
-  static void restoreLogs() {
-    SimulationRunner.restoreLogs();
-  }
 
   private static Scenario scattered(long seed, ScenarioConfig setup) {
     Scenario s = new Scenario(seed, setup);

@@ -4,10 +4,10 @@ import static io.delayline.sim.harness.Scenario.maxLateness;
 import static io.delayline.sim.harness.workload.IdIndexWorkload.Placement.on;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.sim.harness.MutedLogs;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.engine.Seeds;
-import io.delayline.sim.harness.engine.SimulationRunner;
 import io.delayline.sim.harness.oracle.Guarantees;
 import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
 import io.delayline.sim.harness.workload.IdIndexWorkload;
@@ -15,9 +15,8 @@ import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -25,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * More bundles wait for cancels than the queue allows in flight. The quota, and with it each
  * replica's share, is a hundredth of the real one. All times are in seconds.
  */
+@ExtendWith(MutedLogs.class)
 class InFlightQuotaSimulationTest {
   private static final int QUOTA = 1_200;
   private static final int REPLICAS = 20;
@@ -34,16 +34,6 @@ class InFlightQuotaSimulationTest {
 
   private static final ScenarioConfig CONFIG =
       ScenarioConfig.DEFAULT.with("CANCEL", "on").with("ID_INDEX", "on");
-
-  @BeforeAll
-  static void muteLogs() {
-    SimulationRunner.muteLogs();
-  }
-
-  @AfterAll
-  static void restoreLogs() {
-    SimulationRunner.restoreLogs();
-  }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "4", "20"})
