@@ -61,8 +61,8 @@ final class ConfigKeys {
           "PRODUCER_DELIVERY_TIMEOUT_MS",
           "8000",
           ConfigValueType.longNumber("milliseconds", 1000, 15_000).map(Duration::ofMillis),
-          "The producers' delivery.timeout.ms. Raising it or LEAD lengthens the SQS lease, and so a"
-              + " failover.");
+          "The producers' delivery.timeout.ms. If you raise it or LEAD, SQS hides a crashed"
+              + " replica's messages for longer.");
 
   static final ConfigKey<List<String>> TARGETS_ALLOWED =
       RULES.define(
@@ -127,8 +127,8 @@ final class ConfigKeys {
           "BURST_WRITES",
           "on",
           ConfigValueType.onOrOff(),
-          "Whether new bursts go to BURST_QUEUE. 'off' only drains it: deploy that until the queue"
-              + " is empty before you remove BURST_QUEUE.");
+          "Whether new bursts go to BURST_QUEUE. Before you remove BURST_QUEUE, deploy 'off' and"
+              + " wait until that queue is empty.");
 
   static final ConfigKey<Duration> LEAD =
       SHORT_DELAY.define(
@@ -168,7 +168,7 @@ final class ConfigKeys {
           "TICK_PERIOD",
           "1m",
           ConfigValueType.wholeSeconds(ofSeconds(1), DEDUPLICATION),
-          "How often a tick is published. SQS deduplicates ticks for 5 minutes.");
+          "How often a tick is published. At most 5m, the deduplication interval of SQS.");
   static final ConfigKey<Duration> TICK_VISIBILITY =
       PARKING.define(
           "TICK_VISIBILITY",
@@ -187,9 +187,9 @@ final class ConfigKeys {
           "CLEANUP",
           "delete",
           ConfigValueType.oneOf(Config.CleanupMode.class),
-          "With delete, a replica deletes payloads at delivery, and rows 16 * SHORT_DELAY_MAX (4"
-              + " hours) after their promotion. If it stops earlier, or with ttl, DynamoDB deletes"
-              + " them free of charge after TTL_GRACE.");
+          "With delete, a replica deletes large records at delivery, and rows 16 * SHORT_DELAY_MAX"
+              + " (4 hours) after their promotion. With ttl, or if the replica stops first,"
+              + " DynamoDB deletes them free of charge after TTL_GRACE.");
 
   static final ConfigKey<String> S3_BUCKET =
       PARKING.define(
@@ -203,8 +203,8 @@ final class ConfigKeys {
           "S3_WRITES",
           "on",
           ConfigValueType.onOrOff(),
-          "Whether new records may go to S3_BUCKET. Deploy 'off' to all replicas before 'on': it"
-              + " only reads the bucket.");
+          "Whether new records may go to S3_BUCKET. With 'off', a replica only reads the bucket."
+              + " Deploy 'off' to all replicas before 'on'.");
 
   static final ConfigKey<Integer> MAX_IN_FLIGHT_RECORDS =
       IN_FLIGHT.define(
@@ -224,8 +224,9 @@ final class ConfigKeys {
           "MAX_UNCOMMITTED",
           "10000",
           ConfigValueType.number("records per partition", 100, 1_000_000),
-          "The number of uncommitted records at which a partition is paused. It bounds the"
-              + " duplicates of a crash.");
+          "The number of uncommitted records at which a partition is paused. A crash can duplicate"
+              + " them. While records wait for an unavailable table, the limit is 500,000 per"
+              + " replica.");
 
   static final ConfigKey<Integer> HTTP_PORT =
       PROCESS.define(
@@ -251,15 +252,15 @@ final class ConfigKeys {
           "MAX_CLOCK_SKEW",
           "2s",
           ConfigValueType.duration(ofSeconds(1), ofMinutes(5)),
-          "The largest tolerated difference between the local clock and AWS. Processing pauses"
-              + " above it, and no record is earlier than this.");
+          "The largest tolerated difference between the local clock and AWS time. A replica pauses"
+              + " above it, so no record is early by more.");
   static final ConfigKey<Config.SharingPolicy> SHARED_RESOURCES =
       PROCESS.define(
           "SHARED_RESOURCES",
           "refuse",
           ConfigValueType.oneOf(Config.SharingPolicy.class),
-          "What a starting replica does if another running installation uses its table, queues,"
-              + " consumer group or delay topics.");
+          "Whether a replica refuses to start or only warns if another running installation uses"
+              + " its table, queues, consumer group or delay topics.");
   static final ConfigKey<Duration> SHUTDOWN_BUDGET =
       PROCESS.define(
           "SHUTDOWN_BUDGET",
@@ -271,9 +272,9 @@ final class ConfigKeys {
           "PRICES",
           AwsPrices.US_EAST_1.toString(),
           ConfigValueType.prices(),
-          "AWS prices for the cost estimate in /api/status. The default is us-east-1, on demand."
-              + " With S3_BUCKET they also choose between the table and S3;"
-              + " append ,s3put=5,s3get=0.4 with your own S3 prices.");
+          "AWS prices in USD per million, for cost estimates and for the choice between the table"
+              + " and S3. The default is us-east-1, on demand. For S3, append your prices as"
+              + " ,s3put=5,s3get=0.4.");
   static final ConfigKey<String> CLOUDWATCH_NAMESPACE =
       PROCESS.define(
           "CLOUDWATCH_NAMESPACE",
@@ -311,9 +312,9 @@ final class ConfigKeys {
           "CANCEL",
           "off",
           ConfigValueType.oneOf(Config.CancelMode.class),
-          "Whether records may cancel and replace messages. Deploy 'obey' to all replicas before"
-              + " 'on': it honours existing cancellations but rejects new ones. 'packed' is 'on'"
-              + " with cheaper markers, which releases before 0.5.0 cannot read.");
+          "Whether records may cancel and replace messages. 'obey' honours existing cancels but"
+              + " rejects new ones; deploy it to all replicas before 'on'. 'packed' is 'on' with"
+              + " cheaper storage, which releases before 0.5.0 cannot read.");
   static final ConfigKey<Duration> CANCEL_WINDOW =
       CANCELLATION.define(
           "CANCEL_WINDOW",
@@ -326,9 +327,8 @@ final class ConfigKeys {
           "CANCEL_MAX_WAIT",
           "6h",
           ConfigValueType.duration(Duration.ZERO, Duration.ofDays(1)),
-          "The longest that a due message waits for the replicas to read the cancels that were"
-              + " written in time. After that, or with 0s, a cancel that is read late is too"
-              + " late.");
+          "How long a due message may wait for the replicas to read timely cancels. After that, it"
+              + " is delivered. 0s disables the wait.");
   static final ConfigKey<TopicPatterns> ID_INDEX =
       CANCELLATION.define(
           "ID_INDEX",
@@ -341,7 +341,7 @@ final class ConfigKeys {
           "EVENTS_TOPIC",
           "none; no events are published",
           ConfigValueType.topic(),
-          "The topic that receives the results of cancel records.");
+          "The topic that receives the results of cancels and the ends of series.");
   static final ConfigKey<Boolean> HISTORY =
       CANCELLATION.define(
           "HISTORY",

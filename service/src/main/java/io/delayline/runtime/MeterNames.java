@@ -18,8 +18,8 @@ public final class MeterNames {
   public static final String DELIVERED =
       define(
           "delayline.records.delivered",
-          "Records acknowledged by their target topic, by way (held, queue, table). Table means"
-              + " produced more than SHORT_DELAY_MAX + LEAD before the due time.");
+          "Records acknowledged by their target topic, by way (held, queue, table). The way table"
+              + " means a delay over SHORT_DELAY_MAX + LEAD.");
 
   public static final String REDELIVERED =
       define(
@@ -78,8 +78,8 @@ public final class MeterNames {
   public static final String KAFKA_LAG =
       define(
           "delayline.kafka.lag",
-          "End offset minus committed offset, summed over the owned partitions. A replica without"
-              + " partitions reports those that no replica owns.");
+          "Consumer lag, summed over this replica's partitions. A replica without partitions"
+              + " reports the lag of the unassigned ones.");
 
   public static final String SKIPPED =
       define(
@@ -167,7 +167,7 @@ public final class MeterNames {
   public static final String ROWS_ASIDE =
       define(
           "delayline.rows.aside",
-          "Rows dead-lettered because they are unreadable or SQS rejects them, by reason.");
+          "Rows dead-lettered because they are unreadable or SQS rejects them.");
 
   public static final String FRONTIER =
       define(
@@ -183,9 +183,8 @@ public final class MeterNames {
       define(
           "delayline.cursor.age",
           "Promotion lag: seconds from the lowest cursor to the actual or expected frontier,"
-              + " whichever is later. Normally below two tick periods. Grows while ticks or"
-              + " promotion stall, or a cursor is missing or unreadable. Above SHORT_DELAY_MAX,"
-              + " messages are late. Equals the uptime until the first successful read.");
+              + " whichever is later. It is normally below two tick periods. Above SHORT_DELAY_MAX,"
+              + " messages are late. It equals the uptime until the cursors are first read.");
 
   public static final String TICKS_POSTED =
       define(
@@ -221,7 +220,7 @@ public final class MeterNames {
   public static final String SLICES_LOST =
       define(
           "delayline.tier.slices.lost",
-          "Reads that found a slice missing or corrupt. The slice is dead-lettered without its"
+          "Reads that found a slice of an S3 object missing or corrupt. Its dead letter lacks the"
               + " records.");
   public static final String S3_CALLS =
       define("delayline.s3.calls", "S3 calls including failures, by action and purpose.");
@@ -235,7 +234,8 @@ public final class MeterNames {
   public static final String BACKLOG_RECORDS =
       define(
           "delayline.backlog.records",
-          "Waiting records of all replicas, by due (cumulative 1m, 15m, 1h, 1d, 7d; and later).");
+          "Waiting records of all replicas, by due: within 1m, 15m, 1h, 1d or 7d (cumulative), or"
+              + " later.");
 
   public static final String BACKLOG_CANCELLED =
       define("delayline.backlog.cancelled", "Waiting records that are cancelled or moved, by due.");
@@ -257,8 +257,8 @@ public final class MeterNames {
   public static final String REPLICAS_NEEDED =
       define(
           "delayline.replicas.needed",
-          "The replicas that the bursts of the next 20 minutes need, at most MAX_REPLICAS. It stays"
-              + " up until a burst is delivered. 0 without a burst, or if the counts are stale.");
+          "The replicas needed for undelivered bursts that are due within 20 minutes, at most"
+              + " MAX_REPLICAS. It is 0 without a burst, or if the backlog counts are stale.");
 
   // Cancellation and events
 
@@ -271,14 +271,14 @@ public final class MeterNames {
   public static final String CANCELS_MISSED =
       define(
           "delayline.cancels.missed",
-          "Messages that were delivered because their cancel named another millisecond of their due"
-              + " second.");
+          "Messages delivered because their cancel named the right second but the wrong"
+              + " millisecond.");
 
   public static final String CANCEL_WAIT =
       define(
           "delayline.cancels.wait",
-          "Seconds for which messages that can be cancelled have been waiting for intake to read"
-              + " their cancels, in the target that has waited longest.");
+          "How long due messages have waited for the replicas to read cancels, in the target that"
+              + " has waited longest.");
 
   public static final String SERIES_CLAIMS =
       define(
@@ -332,7 +332,7 @@ public final class MeterNames {
       define(
           "delayline.retries",
           "Retries scheduled, by policy and step. The step exhausted counts records with no retries"
-              + " left. The ratio of consecutive steps is the share that failed again.");
+              + " left.");
 
   public static final String OVERDUE =
       define(
@@ -348,8 +348,8 @@ public final class MeterNames {
   public static final String SQS_UNITS =
       define(
           "delayline.sqs.billed.units",
-          "Billed SQS requests (one per 64 KiB, rounded up), by action and purpose (intake: short"
-              + " path; parking, promotion: parked path; drain: both; ticks, idle: neither).");
+          "Billed SQS requests (one per 64 KiB, rounded up), by action and purpose (intake,"
+              + " parking, promotion, drain, ticks, idle).");
 
   public static final String SQS_FAILURES =
       define(
