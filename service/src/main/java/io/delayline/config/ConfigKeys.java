@@ -253,7 +253,7 @@ final class ConfigKeys {
           "2s",
           ConfigValueType.duration(ofSeconds(1), ofMinutes(5)),
           "The largest tolerated difference between the local clock and AWS time. A replica pauses"
-              + " above it, so no record is early by more.");
+              + " above it, which limits how early records arrive.");
   static final ConfigKey<Config.SharingPolicy> SHARED_RESOURCES =
       PROCESS.define(
           "SHARED_RESOURCES",
@@ -272,9 +272,9 @@ final class ConfigKeys {
           "PRICES",
           AwsPrices.US_EAST_1.toString(),
           ConfigValueType.prices(),
-          "AWS prices in USD per million, for cost estimates and for the choice between the table"
-              + " and S3. The default is us-east-1, on demand. For S3, append your prices as"
-              + " ,s3put=5,s3get=0.4.");
+          "AWS prices in USD per million requests, for cost estimates and for the choice between"
+              + " the table and S3. The default is us-east-1, on demand. For S3, append your prices"
+              + " as ,s3put=5,s3get=0.4.");
   static final ConfigKey<String> CLOUDWATCH_NAMESPACE =
       PROCESS.define(
           "CLOUDWATCH_NAMESPACE",

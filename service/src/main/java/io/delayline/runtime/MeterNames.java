@@ -9,7 +9,9 @@ public final class MeterNames {
   private static final Map<String, String> DESCRIPTIONS = new ConcurrentHashMap<>();
 
   public static final String ACCEPTED =
-      define("delayline.records.accepted", "Records accepted at intake.");
+      define(
+          "delayline.records.accepted",
+          "Valid messages read from the delay topics, excluding cancels.");
 
   public static final String REJECTED =
       define(
@@ -18,8 +20,8 @@ public final class MeterNames {
   public static final String DELIVERED =
       define(
           "delayline.records.delivered",
-          "Records acknowledged by their target topic, by way (held, queue, table). The way table"
-              + " means a delay over SHORT_DELAY_MAX + LEAD.");
+          "Records acknowledged by their target topic, by way (held, queue, table). Delays over"
+              + " SHORT_DELAY_MAX + LEAD count as table.");
 
   public static final String REDELIVERED =
       define(
@@ -38,7 +40,7 @@ public final class MeterNames {
   public static final String EARLY =
       define(
           "delayline.records.early",
-          "Records handed to the target's producer before they were due: always 0.");
+          "Records handed to the target's producer before they were due; normally 0.");
 
   public static final String TARGET_DELIVERED =
       define(
@@ -118,7 +120,8 @@ public final class MeterNames {
 
   public static final String OVERFLOW =
       define(
-          "delayline.overflow", "Bundles that went to the delay queue because parking was behind.");
+          "delayline.overflow",
+          "Bundles sent to the delay queue because the table was slow or failing.");
 
   public static final String LANDED =
       define(
@@ -220,8 +223,7 @@ public final class MeterNames {
   public static final String SLICES_LOST =
       define(
           "delayline.tier.slices.lost",
-          "Reads that found a slice of an S3 object missing or corrupt. Its dead letter lacks the"
-              + " records.");
+          "Reads that found an S3 slice missing or corrupt. The dead letter lacks its records.");
   public static final String S3_CALLS =
       define("delayline.s3.calls", "S3 calls including failures, by action and purpose.");
   public static final String S3_FAILURES =
@@ -235,7 +237,7 @@ public final class MeterNames {
       define(
           "delayline.backlog.records",
           "Waiting records of all replicas, by due: within 1m, 15m, 1h, 1d or 7d (cumulative), or"
-              + " later.");
+              + " later. It omits overdue records and delays under a minute.");
 
   public static final String BACKLOG_CANCELLED =
       define("delayline.backlog.cancelled", "Waiting records that are cancelled or moved, by due.");
@@ -258,7 +260,8 @@ public final class MeterNames {
       define(
           "delayline.replicas.needed",
           "The replicas needed for undelivered bursts that are due within 20 minutes, at most"
-              + " MAX_REPLICAS. It is 0 without a burst, or if the backlog counts are stale.");
+              + " MAX_REPLICAS. It is 0 if one replica suffices, or if the backlog counts are"
+              + " stale.");
 
   // Cancellation and events
 
@@ -323,8 +326,7 @@ public final class MeterNames {
 
   public static final String EVENTS_LOST =
       define(
-          "delayline.events.lost",
-          "Events dropped because the events topic did not acknowledge them in time.");
+          "delayline.events.lost", "Events dropped because the events topic was slow or failing.");
 
   // Retries
 
