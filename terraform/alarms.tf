@@ -221,7 +221,7 @@ locals {
     }
 
     cost = {
-      description = "SQS and DynamoDB requests cost more than ${var.cost_alarm_usd} USD in one day."
+      description = "SQS, DynamoDB and S3 requests cost more than ${var.cost_alarm_usd} USD in one day."
       low_urgency = true
       threshold   = var.cost_alarm_usd
       period      = 86400

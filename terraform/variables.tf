@@ -344,8 +344,9 @@ variable "s3_tier" {
   description = <<-END
     Stores parked and large records in S3, which costs less under load. off: no bucket. read: the relay reads the bucket but writes to
     the table. on: it also writes to the bucket. Change a running installation one step at a time.
-    Return to off only after every record in the bucket is delivered: `delayline backlog`, run an hour after the change to read, shows
-    the latest due time. off deletes the bucket, which must be empty unless `deletion_protection = false` was applied first.
+    Return to off only after every record in the bucket is delivered. Run `delayline backlog` an hour after the change to read, and
+    wait until a minute after its `last due`, which is rounded down to the minute. off deletes the bucket, which must be empty unless
+    `deletion_protection = false` was applied first.
   END
   type        = string
   default     = "off"
@@ -461,7 +462,7 @@ variable "morning_topic_arns" {
 }
 
 variable "cost_alarm_usd" {
-  description = "Daily cost of SQS and DynamoDB requests, in USD, above which the cost alarm fires."
+  description = "Daily cost of SQS, DynamoDB and S3 requests, in USD, above which the cost alarm fires."
   type        = number
   default     = 50
 
