@@ -58,8 +58,13 @@
 
     <!-- Transitive dependencies, raised because the versions that Kafka and S3Proxy ask for have security advisories -->
     <guava.version>33.8.0-jre</guava.version>
+    <jackson3.version>3.2.4</jackson3.version>
     <lz4-java.version>1.16.0</lz4-java.version>
     <snappy-java.version>1.1.10.12</snappy-java.version>
+
+    <!-- Transitive dependencies of the AWS SDK, raised to their latest patch releases -->
+    <httpclient5.version>5.6.6</httpclient5.version>
+    <httpcore5.version>5.4.4</httpcore5.version>
 
     <!-- Test dependencies -->
     <archunit.version>1.5.1</archunit.version>
@@ -137,6 +142,13 @@
         <groupId>software.amazon.awssdk</groupId>
         <artifactId>bom</artifactId>
         <version>${awssdk.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>tools.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson3.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -223,6 +235,21 @@
         <groupId>me.tongfei</groupId>
         <artifactId>progressbar</artifactId>
         <version>${progressbar.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.client5</groupId>
+        <artifactId>httpclient5</artifactId>
+        <version>${httpclient5.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.core5</groupId>
+        <artifactId>httpcore5</artifactId>
+        <version>${httpcore5.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.core5</groupId>
+        <artifactId>httpcore5-h2</artifactId>
+        <version>${httpcore5.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.kafka</groupId>
