@@ -73,6 +73,7 @@
               junit.jupiter.execution.parallel.config.strategy = custom
               junit.jupiter.execution.parallel.config.custom.class = io.delayline.local.TestParallelismStrategy
               junit.jupiter.execution.parallel.config.fixed.parallelism = ${it.parallelism}
+              junit.jupiter.execution.parallel.config.dynamic.factor = 1
               junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
             </configurationParameters>
           </properties>
@@ -95,6 +96,7 @@
                   junit.jupiter.execution.parallel.config.strategy = custom
                   junit.jupiter.execution.parallel.config.custom.class = io.delayline.local.TestParallelismStrategy
                   junit.jupiter.execution.parallel.config.fixed.parallelism = 7
+                  junit.jupiter.execution.parallel.config.dynamic.factor = 2
                   junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
                 </configurationParameters>
               </properties>
