@@ -97,6 +97,13 @@
     <!-- Unit tests are too short to benefit from the optimizing compiler. -->
     <argLine>${jvm.memory} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
 
+    <!-- Tests write their output to Maven's report files. BuildReporter shows their progress and their failures. -->
+    <reporter.sources>${maven.multiModuleProjectDirectory}/testkit/src/reporter</reporter.sources>
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <maven.test.additionalClasspath>${reporter.sources}/resources</maven.test.additionalClasspath>
+    <!-- Whether Maven omits its two lines for each test class, and that class's report in plain text. -->
+    <tests.quiet>true</tests.quiet>
+
     <!-- Integration tests by tag. "slow" tests take minutes. "drill" and "timing" tests limit real time.
          "ground" trains the AOT cache, which only pays for the many replicas that those tests start. -->
     <it.groups/>
@@ -339,6 +346,15 @@
     </dependencies>
   </dependencyManagement>
 
+  <dependencies>
+    <dependency>
+      <!-- For BuildReporter, which every module compiles with its tests. -->
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
   <build>
     <pluginManagement>
       <plugins>
@@ -403,9 +419,12 @@
             <systemPropertyVariables>
               <timing.enforced>${timing.enforced}</timing.enforced>
               <awaitility.defaultTimeout>${await.timeout}</awaitility.defaultTimeout>
+              <tests.reports>${project.build.directory}/${it.reports}</tests.reports>
             </systemPropertyVariables>
             <trimStackTrace>true</trimStackTrace>
-            <printSummary>true</printSummary>
+            <statelessTestsetInfoReporter>
+              <disable>${tests.quiet}</disable>
+            </statelessTestsetInfoReporter>
           </configuration>
         </plugin>
         <plugin>
@@ -466,6 +485,10 @@
             <execution>
               <id>default-testCompile</id>
               <configuration>
+                <compileSourceRoots>
+                  <root>${project.build.testSourceDirectory}</root>
+                  <root>${reporter.sources}/java</root>
+                </compileSourceRoots>
                 <compilerArgs combine.children="append">
                   <arg>${lint.tests}</arg>
                 </compilerArgs>
@@ -480,9 +503,12 @@
           <configuration>
             <systemPropertyVariables>
               <awaitility.defaultTimeout>${await.timeout}</awaitility.defaultTimeout>
+              <tests.reports>${project.build.directory}/surefire-reports</tests.reports>
             </systemPropertyVariables>
             <trimStackTrace>true</trimStackTrace>
-            <printSummary>true</printSummary>
+            <statelessTestsetInfoReporter>
+              <disable>${tests.quiet}</disable>
+            </statelessTestsetInfoReporter>
           </configuration>
         </plugin>
         <plugin>
@@ -540,7 +566,7 @@
     </pluginManagement>
     <plugins>
       <plugin>
-        <!-- The examples are not modules, so this project checks their sources. -->
+        <!-- The examples and the tests' reporter belong to no module, so this project checks their sources. -->
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
         <inherited>false</inherited>
@@ -548,6 +574,7 @@
           <java>
             <includes>
               <include>examples/*/src/**/*.java</include>
+              <include>testkit/src/reporter/**/*.java</include>
             </includes>
           </java>
         </configuration>
@@ -560,6 +587,7 @@
           <sourceDirectories>
             <sourceDirectory>examples/application-test/src</sourceDirectory>
             <sourceDirectory>examples/spring-boot/src</sourceDirectory>
+            <sourceDirectory>testkit/src/reporter</sourceDirectory>
           </sourceDirectories>
         </configuration>
       </plugin>
@@ -784,6 +812,9 @@
         <it.groups>slow | drill | timing | ground</it.groups>
         <it.excluded-groups/>
         <timing.enforced>true</timing.enforced>
+        <!-- A drill prints its figures. -->
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+        <tests.quiet>false</tests.quiet>
       </properties>
       <build>
         <plugins>
@@ -864,7 +895,6 @@
               </excludes>
               <forkCount>2</forkCount>
               <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-              <redirectTestOutputToFile>true</redirectTestOutputToFile>
             </configuration>
           </plugin>
         </plugins>

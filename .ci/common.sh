@@ -94,7 +94,7 @@ integration_tests() {
   build
   rm -rf ./*/target/"$check-reports" # Failsafe would add the results of the previous run
   mvn test-compile failsafe:integration-test failsafe:verify -B --no-transfer-progress --fail-at-end \
-    -Pprebuilt -Dit.reports="$check-reports" -DtempDir="$check-temp" "$@"
+    -Pprebuilt -Dtests.quiet=false -Dit.reports="$check-reports" -DtempDir="$check-temp" "$@"
   # AotCacheIT only prepares the other tests.
   grep -qs --exclude='*AotCacheIT.xml' '<testcase' ./*/target/"$check-reports"/TEST-*.xml ||
     { echo "No test matches $*. Check the tags of the tests." >&2; return 1; }

@@ -241,8 +241,7 @@
             <!-- Also compiles the in-memory table, io.delayline.testkit.table. The testkit depends on this module. -->
             <id>default-testCompile</id>
             <configuration>
-              <compileSourceRoots>
-                <root>${project.build.testSourceDirectory}</root>
+              <compileSourceRoots combine.children="append">
                 <root>${project.basedir}/../testkit/src/main/java</root>
               </compileSourceRoots>
               <testExcludes>

@@ -1,6 +1,7 @@
 package io.delayline.local;
 
 import io.delayline.local.drill.AwsProxy;
+import io.delayline.testkit.reporter.BuildReporter;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -59,7 +60,7 @@ public final class Emulators {
                 System.getProperty(PROPERTY, ""),
                 LocalStackBackend::start,
                 EmbeddedBackend::new,
-                System.out::println);
+                BuildReporter.CONSOLE::println);
       } catch (RuntimeException e) {
         failure = String.valueOf(e.getMessage());
         throw e;
