@@ -6,7 +6,10 @@ readonly LOCALSTACK_IMAGE=localstack/localstack:4.14.0
 
 # `.ci/run` runs these for every submission. None of them may limit real time, and together they must take under 45 minutes.
 # shellcheck disable=SC2034 # .ci/run uses it
-readonly SUBMISSION_CHECKS=(verify lint shellcheck tutorial archive essential-drills essential-terraform)
+readonly SUBMISSION_CHECKS=(verify lint shellcheck actionlint tutorial archive essential-drills essential-terraform)
+# With CI=true, these fail instead of being skipped, because nobody reads the summary of a run that has passed.
+# shellcheck disable=SC2034 # .ci/run uses it
+readonly REQUIRED_IN_CI=(lint shellcheck actionlint terraform essential-terraform)
 # These are parts of other checks, so `.ci/run release` leaves them out. It runs all the others.
 readonly PARTS=(browser simulation essential-drills essential-terraform)
 
@@ -15,7 +18,7 @@ readonly PARTS=(browser simulation essential-drills essential-terraform)
 readonly LANES=(
   "lint tutorial archive clients console"
   "essential-drills kubernetes example reproducible explore kafka"
-  "essential-terraform terraform shellcheck"
+  "essential-terraform terraform shellcheck actionlint"
 )
 # These run one at a time after the lanes. They assert lateness, or they fill the machine by themselves.
 readonly SERIAL_CHECKS=(browser simulation localstack image arm64 slow timing drills upgrade every-test)

@@ -60,6 +60,7 @@ class CiRunTest {
     }
     for (String tool :
         List.of(
+            "actionlint",
             "apt-get",
             "chromium",
             "curl",
@@ -86,6 +87,7 @@ class CiRunTest {
     fake("dist/check-archive", "");
     fake("dist/check-reproducible", "");
     fake("client/check", "");
+    fake("client/check-deploy", "");
     fake("simulation/explore", "");
     fake("bin/micromamba", "");
     fake("kubernetes/check", "");
@@ -107,6 +109,7 @@ class CiRunTest {
             "verify",
             "lint",
             "shellcheck",
+            "actionlint",
             "tutorial",
             "archive",
             "essential-drills",
@@ -205,6 +208,8 @@ class CiRunTest {
     "browser, bin/mvn",
     "console, bin/npm",
     "shellcheck, bin/shellcheck",
+    "actionlint, bin/actionlint",
+    "example, client/check-deploy",
     "terraform, terraform/check-providers",
     "kubernetes, kubernetes/check",
     "simulation, bin/mvn",
@@ -294,6 +299,26 @@ class CiRunTest {
         .contains("verify: passed", "terraform: SKIPPED", "localstack: SKIPPED", "image: SKIPPED")
         .contains("every-test: SKIPPED");
     assertThat(result.exitCode()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "lint, FAILED, 1",
+    "shellcheck, FAILED, 1",
+    "actionlint, FAILED, 1",
+    "terraform, FAILED, 1",
+    "essential-terraform, FAILED, 1",
+    "image, SKIPPED, 0"
+  })
+  void failsInCiWhenALinterOrTerraformIsSkipped(String check, String inCi, int exitCode)
+      throws Exception {
+    fake(".ci/checks/" + check, "echo a tool cannot be installed; exit 77");
+    assertThat(run(check).output()).contains(check + ": SKIPPED");
+
+    environment.put("CI", "true");
+    CiResult result = run(check);
+    assertThat(result.output()).contains(check + ": " + inCi, "a tool cannot be installed");
+    assertThat(result.exitCode()).isEqualTo(exitCode);
   }
 
   @Test
