@@ -39,6 +39,15 @@ record ManualPage(String name, String text) {
         .flatMap(block -> block.group(1).replace("\\\n", " ").lines());
   }
 
+  /** Returns the lines that can be wrapped, unlike those of code blocks, tables and headings. */
+  Stream<String> proseLines() {
+    return CODE_BLOCK
+        .matcher(text)
+        .replaceAll("")
+        .lines()
+        .filter(line -> !line.matches(" *[|#].*"));
+  }
+
   /** Returns the code within sentences and tables. */
   Stream<String> codeSpans() {
     String prose = CODE_BLOCK.matcher(text).replaceAll("");
