@@ -94,8 +94,11 @@
     <jvm.pages>-XX:-UseLargePages</jvm.pages>
     <jvm.memory>${jvm.metaspace} ${jvm.pages} -Xlog:pagesize=off</jvm.memory>
 
+    <!-- The compression libraries and the SQS emulator would make every test JVM print warnings. -->
+    <jvm.access>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.access>
+
     <!-- Unit tests are too short to benefit from the optimizing compiler. -->
-    <argLine>${jvm.memory} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+    <argLine>${jvm.memory} ${jvm.access} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
 
     <!-- Tests write their output to Maven's report files. BuildReporter shows their progress and their failures. -->
     <reporter.sources>${maven.multiModuleProjectDirectory}/testkit/src/reporter</reporter.sources>
@@ -559,7 +562,7 @@
           <configuration>
             <executable>java</executable>
             <workingDirectory>${maven.multiModuleProjectDirectory}</workingDirectory>
-            <commandlineArgs>${jvm.memory} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -cp "${maven.home}/boot/*" "-Dclassworlds.conf=${maven.home}/bin/m2.conf" "-Dmaven.home=${maven.home}" "-Dmaven.multiModuleProjectDirectory=${maven.multiModuleProjectDirectory}" org.codehaus.plexus.classworlds.launcher.Launcher -B -q -T 1C "-Dmaven.repo.local=${settings.localRepository}" ${gate.goals}</commandlineArgs>
+            <commandlineArgs>${jvm.memory} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${jvm.access} -cp "${maven.home}/boot/*" "-Dclassworlds.conf=${maven.home}/bin/m2.conf" "-Dmaven.home=${maven.home}" "-Dmaven.multiModuleProjectDirectory=${maven.multiModuleProjectDirectory}" org.codehaus.plexus.classworlds.launcher.Launcher -B -q -T 1C "-Dmaven.repo.local=${settings.localRepository}" ${gate.goals}</commandlineArgs>
           </configuration>
         </plugin>
       </plugins>
@@ -703,6 +706,8 @@
                 <dependency>org.junit.jupiter:junit-jupiter</dependency>
                 <!-- javac needs these classes for the Kafka signatures that localstack calls. -->
                 <dependency>org.apache.kafka:kafka-server-common</dependency>
+                <!-- dist declares it to order the build. -->
+                <dependency>io.delayline:delayline-loadtest:pom</dependency>
               </ignoredUnusedDeclaredDependencies>
             </configuration>
           </execution>

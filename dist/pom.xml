@@ -134,6 +134,20 @@
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <!-- Only orders the build. The simulation also waits for loadtest, and takes far longer, so it must get the first free core. -->
+          <groupId>io.delayline</groupId>
+          <artifactId>delayline-loadtest</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
       </dependencies>
     </profile>
   </profiles>

@@ -59,7 +59,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <!-- These tests are too short to benefit from the optimizing compiler. -->
-          <argLine>${jvm.memory} -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED</argLine>
+          <argLine>${jvm.memory} -XX:TieredStopAtLevel=1 ${jvm.access}</argLine>
           <systemPropertyVariables>
             <delayline.local.directory>${maven.multiModuleProjectDirectory}/localstack/target</delayline.local.directory>
           </systemPropertyVariables>

@@ -144,7 +144,7 @@
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
               <!-- The brokers and the SQS emulator run in this JVM, as they do in loadtest/drill. -->
-              <argLine>${jvm.memory} -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED</argLine>
+              <argLine>${jvm.memory} -XX:TieredStopAtLevel=1 ${jvm.access}</argLine>
               <!-- Side by side, because drills mostly wait. -->
               <properties>
                 <configurationParameters>

@@ -181,7 +181,7 @@
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
               <!-- These tests are too short to benefit from the optimizing compiler. -->
-              <argLine>${jvm.memory} -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED</argLine>
+              <argLine>${jvm.memory} -XX:TieredStopAtLevel=1 ${jvm.access}</argLine>
               <!-- Classes side by side in one local environment, because they mostly wait. The longest have an @Order. -->
               <properties>
                 <configurationParameters>

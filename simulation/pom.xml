@@ -23,7 +23,7 @@
     <!-- The threads of a replica that the simulation killed are never run again: without this the JVM would keep them.
          Only one simulated thread runs at a time, so a second carrier thread would only add wake-ups.
          The script `explore` reads this line too. -->
-    <argLine>${jvm.memory} -Xms1g -Djdk.trackAllThreads=false -Djdk.virtualThreadScheduler.parallelism=1 -XX:+UseSerialGC</argLine>
+    <argLine>${jvm.memory} ${jvm.access} -Xms1g -Djdk.trackAllThreads=false -Djdk.virtualThreadScheduler.parallelism=1 -XX:+UseSerialGC</argLine>
   </properties>
 
   <dependencies>

@@ -93,7 +93,7 @@ public final class BuildReporter implements TestExecutionListener {
       finishedTests++;
       if (!clock.instant().isBefore(nextProgress)) {
         nextProgress = clock.instant().plus(PROGRESS_INTERVAL);
-        console.println(prefix + "A JVM has run " + finishedTests + " tests, now in " + simpleName);
+        console.println(prefix + "Running " + simpleName + ", " + finishedTests + " tests so far");
       }
     }
   }

@@ -89,8 +89,8 @@ class BuildReporterTest {
   void showsProgressEveryThirtySeconds() {
     assertThat(run(Slow.class).lines())
         .containsExactly(
-            "[testkit] A JVM has run 3 tests, now in BuildReporterTest$Slow",
-            "[testkit] A JVM has run 6 tests, now in BuildReporterTest$Slow");
+            "[testkit] Running BuildReporterTest$Slow, 3 tests so far",
+            "[testkit] Running BuildReporterTest$Slow, 6 tests so far");
   }
 
   @Test
