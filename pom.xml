@@ -17,6 +17,9 @@
     </license>
   </licenses>
 
+  <!-- .mvn/maven.config builds one module on each core. It turns off resumable downloads, whose locks can hang parallel
+       builds before Maven 3.9, and repeats a stalled download after two minutes instead of 30.
+       .mvn/jvm.config hides the routine messages of the plugins. -->
   <modules>
     <module>client</module>
     <module>service</module>

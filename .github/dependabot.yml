@@ -6,6 +6,9 @@ updates:
       interval: monthly
     ignore:
       - dependency-name: io.delayline:*
+      # The console's paths contain the versions of these two libraries, so update them by hand.
+      - dependency-name: org.mvnpm:htm
+      - dependency-name: org.webjars.npm:uplot
     groups:
       # The relay replaces private fields of kafka-clients. Before you merge this group, follow the checklist in
       # service/src/main/java/io/delayline/adapter/kafka/internals/package-info.java. The tests' broker has the same version.
