@@ -97,7 +97,11 @@ public final class CombinedRun {
       to = Math.max(to, team.lagEnd());
     }
     boolean sweeps = faults.kinds().contains(RandomFaultInjector.FaultKind.LOST_SUCCESSORS);
-    return Duration.ofSeconds((long) (1.1 * (to - from) + 90 + (sweeps ? Guarantees.SWEEP : 0)));
+    double wait = to - from;
+    // After a crash, SQS can hide a waiting message for as long again.
+    double abandoned = wait + Math.min(wait, Guarantees.ABANDONED_WAIT) + Guarantees.AFTER_OUTAGE;
+    return Duration.ofSeconds(
+        (long) (Math.max(1.1 * wait + 90, abandoned) + (sweeps ? Guarantees.SWEEP : 0)));
   }
 
   /** Leaves out t0, whose records the consumer and the id index oracle expect to arrive. */
