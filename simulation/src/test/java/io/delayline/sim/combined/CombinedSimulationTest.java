@@ -57,6 +57,12 @@ class CombinedSimulationTest {
   /** A new owner reads as many records of a target as of a bulk, which then keeps growing. */
   private static final long NEW_BYSTANDER = 204_635_799;
 
+  /** A crash hides a waiting message for five more minutes, which its marker must outlast. */
+  private static final long ABANDONED_WAIT = 230_827_090;
+
+  /** The clock jumps while an occurrence waits for a Kafka quota. */
+  private static final long JUMP_DURING_A_SLOW_SEND = 65_743_094;
+
   static LongStream seeds() {
     return Seeds.exploredOr(
         LongStream.concat(
@@ -76,7 +82,9 @@ class CombinedSimulationTest {
                 CHECK_AFTER_A_FREEZE,
                 EXPIRING_ASSIGNMENTS,
                 LEASE_EXPIRES_IN_A_SHUTDOWN,
-                NEW_BYSTANDER)));
+                NEW_BYSTANDER,
+                ABANDONED_WAIT,
+                JUMP_DURING_A_SLOW_SEND)));
   }
 
   @ParameterizedTest(name = "seed {0}")

@@ -19,6 +19,7 @@ import io.delayline.runtime.InFlightBudget;
 import io.delayline.runtime.Tuning;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.SequencedSet;
@@ -160,6 +161,7 @@ public final class OccurrenceHandler {
   private void claim(
       DelayedMessage message, MessageHandler.Delivery delivery, Consumer<SendOutcome> callback) {
     Instant now = host.wall().instant();
+    long nowNanos = host.nanos().getAsLong();
     if (!clock.isTrusted()) { // It may be months away, and a claim cannot be taken back.
       callback.accept(SendOutcome.notApplied("the clock is skewed"));
       return;
@@ -187,7 +189,8 @@ public final class OccurrenceHandler {
       // but the time stored with its first claim could cause its successor's claim to be refused.
       store.claim(occurrence.definition(), message.due(), occurrence.token());
     }
-    var claimed = new ClaimedOccurrence(occurrence, step, callback);
+    InstantSource steadyTime = () -> now.plusNanos(host.nanos().getAsLong() - nowNanos);
+    var claimed = new ClaimedOccurrence(occurrence, step, steadyTime, callback);
     if (step.delivers() && !wasDelivered(message)) {
       delivery.start(occurrence.asSingleMessage(), claimed::onDelivery);
     } else {
@@ -304,9 +307,18 @@ public final class OccurrenceHandler {
     private final Occurrence occurrence;
     private final OccurrenceStep step;
     private final Consumer<SendOutcome> callback;
+    private final InstantSource steadyTime;
     private long retryUntilNanos;
 
-    ClaimedOccurrence(Occurrence occurrence, OccurrenceStep step, Consumer<SendOutcome> callback) {
+    /**
+     * @param steadyTime counts on from the claim with the monotonic clock
+     */
+    ClaimedOccurrence(
+        Occurrence occurrence,
+        OccurrenceStep step,
+        InstantSource steadyTime,
+        Consumer<SendOutcome> callback) {
+      this.steadyTime = steadyTime;
       this.occurrence = occurrence;
       this.step = step;
       this.callback = callback;
@@ -324,7 +336,7 @@ public final class OccurrenceHandler {
     private void advance() {
       // A clock that has jumped ahead would suspend the series for as long.
       Instant wall = host.wall().instant();
-      Instant now = clock.isTrusted() ? wall : step.state().continuation().claimedAt();
+      Instant now = clock.isTrusted() ? wall : steadyTime.instant();
       Consumer<SendOutcome> settle = outcome -> settleOrRetry(outcome, now);
       switch (step.next(now)) {
         // A failed send may have taken effect, so each attempt gets a new token.

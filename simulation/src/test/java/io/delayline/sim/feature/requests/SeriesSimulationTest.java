@@ -609,6 +609,22 @@ public class SeriesSimulationTest {
         });
   }
 
+  /** The producer needs 25 s for the first occurrence, during which the clock jumps. */
+  @Test
+  void aSlowSendSkipsOccurrencesAlthoughTheClockIsSkewed() {
+    Scenario s = exactScenario(SETUP.replicas(1));
+    s.env().targetFaults().limitSendRate(1);
+    IntStream.range(0, 25)
+        .forEach(i -> s.env().series().define("b" + i, "t1", on(0, 5), every(600, 9.9)));
+    Request series = s.env().series().define("a", "t0", on(0, 5), every(10, 10));
+    s.at(34, () -> s.env().fleet().skew("a", 7_200));
+    s.at(38, () -> s.env().fleet().skew("a", 0));
+
+    SimulationRunner.withoutLogs(() -> s.run(58));
+
+    assertThat(series.delivered()).containsExactly(10.0, 40.0, 50.0);
+  }
+
   /** With a skewed clock, the drain takes a successor on its way to the table for a due one. */
   @Test
   void aSkewedClockClaimsNoDistantOccurrence() {
