@@ -345,8 +345,8 @@ variable "s3_tier" {
     Stores parked and large records in S3, which costs less under load. off: no bucket. read: the relay reads the bucket but writes to
     the table. on: it also writes to the bucket. Change a running installation one step at a time.
     Return to off only after every record in the bucket is delivered. Run `delayline backlog` an hour after the change to read, and
-    wait until a minute after its `last due`, which is rounded down to the minute. off deletes the bucket, which must be empty unless
-    `deletion_protection = false` was applied first.
+    wait until a minute after its `last due`, which is rounded down to the minute. A crash can lose those counts, so if a replica has
+    crashed, wait for your longest delay. off deletes the bucket, which must be empty unless `deletion_protection = false` was applied first.
   END
   type        = string
   default     = "off"
