@@ -70,6 +70,16 @@ require_packages() {
   done
 }
 
+# require_conda DIRECTORY PROGRAM PACKAGE...: installs conda-forge's packages into the directory unless it has the program,
+# or skips the check.
+require_conda() {
+  local directory=$1 program=$2
+  shift 2
+  [[ -x $directory/bin/$program ]] ||
+    micromamba create --quiet --yes --prefix "$directory" --override-channels --channel conda-forge "$@" ||
+    skip "micromamba is missing or could not install $*"
+}
+
 # Fails instead of skipping: a run that cannot build anything must not pass.
 install_build_tools() {
   command -v mvn >/dev/null || install_package maven
