@@ -147,9 +147,19 @@ final class RowWriter {
             .entrySet()
             .stream()
             .flatMap(group -> group.getKey().of(group.getValue()).stream())
-            .map(ParkedRowFactory.PackedRow::row)
+            .map(packed -> withOwnSortKey(packed.row()))
             .toList();
     batches(bursts.spread(rows, frontier.shards()), row -> row.bundle().size()).forEach(this::put);
+  }
+
+  /**
+   * Gives a row a sort key that no replica writes. The delay queue can still hold a row of the same
+   * messages whose chunks or object are lost, and a replica would park it over the restored row.
+   */
+  private static ParkedRow withOwnSortKey(ParkedRow row) {
+    String sortKey = row.sortKey() + " restored";
+    return new ParkedRow(
+        row.key(), sortKey, row.due(), row.count(), row.bundle(), row.expiresAt(), row.stamp());
   }
 
   private void put(List<ParkedRow> batch) {

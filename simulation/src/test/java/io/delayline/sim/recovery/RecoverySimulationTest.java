@@ -68,6 +68,12 @@ class RecoverySimulationTest {
     run(142_398_185, true);
   }
 
+  /** Large records overflow to the queue, lose their chunks, and are parked after the recovery. */
+  @Test
+  void restoresLargeRecordsThatHaveOverflowed() {
+    run(254_118_467, true);
+  }
+
   static LongStream queueSeeds() {
     return Seeds.exploredOrFirst(5);
   }
