@@ -25,7 +25,8 @@ record SecurityPage(String text) {
   }
 
   List<Grant> grants() {
-    return find("(?m)^\\| ([^|]+) \\| ([^|]+) \\| (`[^|]+`) \\|$")
+    return section("Kafka ACLs")
+        .find("(?m)^\\| ([^|]+) \\| ([^|]+) \\| (`[^|]+`) \\|$")
         .flatMap(row ->
             Stream.of(row.group(3).replace("`", "").split(", "))
                 .map(name ->
@@ -62,6 +63,11 @@ record SecurityPage(String text) {
         .group(1)
         .replaceFirst("[A-Z]+_KEY", user)
         .replaceFirst("[A-Z]+_SECRET", password);
+  }
+
+  private SecurityPage section(String heading) {
+    return new SecurityPage(
+        find("(?ms)^## " + heading + "$(.*?)^## ").findFirst().orElseThrow().group(1));
   }
 
   private Stream<MatchResult> find(String regex) {
