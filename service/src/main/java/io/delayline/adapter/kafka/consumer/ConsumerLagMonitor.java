@@ -1,6 +1,7 @@
 package io.delayline.adapter.kafka.consumer;
 
 import io.delayline.adapter.kafka.KafkaErrorClassifier;
+import io.delayline.runtime.Sleeper;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
@@ -63,9 +65,9 @@ final class ConsumerLagMonitor implements AutoCloseable {
   }
 
   /** Starts measuring, and closes the client at the end. */
-  void start(Admin admin, boolean packs) {
+  void start(Admin admin, boolean packs, Sleeper sleeper, LongSupplier nanos) {
     memberCheckAdmin = packs ? admin : null;
-    thread = Thread.ofPlatform().name("kafka-lag").daemon().start(() -> run(admin));
+    thread = Thread.ofPlatform().name("kafka-lag").daemon().start(() -> run(admin, sleeper, nanos));
   }
 
   /**
@@ -109,25 +111,40 @@ final class ConsumerLagMonitor implements AutoCloseable {
     return allMembersPack;
   }
 
-  private void run(Admin admin) {
+  /**
+   * The client asks any broker for the group's coordinator, so a silent follower can make a call
+   * for the group time out. Only the end offsets reveal that follower. They are therefore read
+   * first, and the time that a round takes counts towards the interval.
+   */
+  private void run(Admin admin, Sleeper sleeper, LongSupplier nanos) {
     try {
+      sleeper.sleep(INTERVAL);
       while (true) {
-        Thread.sleep(INTERVAL);
+        long nextRound = nanos.getAsLong() + INTERVAL.toNanos();
         errors.clear();
-        try {
-          if (memberCheckAdmin != null) {
-            checkMembers(admin);
-          }
-          measure(admin);
-        } catch (RuntimeException e) {
-          errors.add(KafkaErrorClassifier.describe(e));
+        recordingErrors(() -> measure(admin));
+        if (memberCheckAdmin != null) {
+          recordingErrors(() -> checkMembers(admin));
         }
         failure = errors.stream().findFirst();
+        sleeper.sleep(Duration.ofNanos(Math.max(0, nextRound - nanos.getAsLong())));
       }
     } catch (InterruptedException _) {
       // close() was called.
     } finally {
       admin.close(Duration.ZERO);
+    }
+  }
+
+  private interface AdminCalls {
+    void run() throws InterruptedException;
+  }
+
+  private void recordingErrors(AdminCalls calls) throws InterruptedException {
+    try {
+      calls.run();
+    } catch (RuntimeException e) {
+      errors.add(KafkaErrorClassifier.describe(e));
     }
   }
 

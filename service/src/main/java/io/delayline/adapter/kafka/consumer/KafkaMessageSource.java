@@ -15,6 +15,7 @@ import io.delayline.relay.intake.MessageSource.RebalanceListener;
 import io.delayline.relay.intake.PartitionOffsets;
 import io.delayline.relay.intake.SourcePartition;
 import io.delayline.runtime.ConfigurationException;
+import io.delayline.runtime.Sleeper;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -134,7 +135,7 @@ public final class KafkaMessageSource implements MessageSource {
     ConsumerLagMonitor lag = new ConsumerLagMonitor(groupId, topics);
     // The consumer's credentials have all the permissions that these readings need.
     Admin admin = new KafkaClientFactory(settings).consumerAdmin(ADMIN_TIMEOUT);
-    lag.start(admin, PackingMembers.isAdvertised(settings));
+    lag.start(admin, PackingMembers.isAdvertised(settings), Sleeper.real(), System::nanoTime);
     var group = new GroupProgressReader(admin, groupId, topics, System::nanoTime);
     var lanes = new LaneMembers(settings.consumerClientId());
     return new KafkaMessageSource(

@@ -5,6 +5,7 @@ import static org.apache.kafka.common.GroupState.STABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.kafka.KafkaSettings;
+import io.delayline.runtime.Sleeper;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +75,7 @@ class ConsumerLagMonitorTest {
   @Test
   void packsTheFirstCancelsOfANewReplica() {
     try (monitor) {
-      monitor.start(admin(group(STABLE, PACKING)), true);
+      monitor.start(admin(group(STABLE, PACKING)), true, Sleeper.real(), System::nanoTime);
       monitor.assigned(Set.of(new TopicPartition("delay", 0)));
 
       assertThat(monitor.allMembersPack()).isTrue();
