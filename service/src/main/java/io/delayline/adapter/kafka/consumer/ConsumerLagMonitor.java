@@ -106,6 +106,10 @@ final class ConsumerLagMonitor implements AutoCloseable {
     return stableEnds.getOrDefault(partition, 0L);
   }
 
+  boolean hasStableOffset(TopicPartition partition) {
+    return stableEnds.containsKey(partition);
+  }
+
   /** Whether this replica and all other members have packs of cancel markers, as last seen. */
   boolean allMembersPack() {
     return allMembersPack;

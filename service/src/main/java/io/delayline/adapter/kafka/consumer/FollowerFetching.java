@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
@@ -38,16 +39,27 @@ final class FollowerFetching {
 
   private final String rack;
   private final ConsumerInternals internals;
+  private final Predicate<TopicPartition> hasEndOffset;
   private final LongSupplier nanos;
   private final Consumer<String> warnings;
   private Source source = Source.LEADERS;
   private boolean hasCheckedRack;
   private long recoveredAtNanos;
 
+  /**
+   * @param hasEndOffset whether the admin client has read a partition's end offset, which reveals a
+   *     silent follower. Until then it may ask that follower for the leader, and wait for a long
+   *     time.
+   */
   FollowerFetching(
-      String rack, ConsumerInternals internals, LongSupplier nanos, Consumer<String> warnings) {
+      String rack,
+      ConsumerInternals internals,
+      Predicate<TopicPartition> hasEndOffset,
+      LongSupplier nanos,
+      Consumer<String> warnings) {
     this.rack = rack;
     this.internals = internals;
+    this.hasEndOffset = hasEndOffset;
     this.nanos = nanos;
     this.warnings = warnings;
     this.recoveredAtNanos = nanos.getAsLong();
@@ -68,7 +80,9 @@ final class FollowerFetching {
       useLeaders(isStalled ? "fetches return no records" : "a broker is offline or out of sync");
     } else if (source == Source.LEADERS) {
       checkRackOnce(partitions);
-      if (now - recoveredAtNanos >= 0 && connect(brokersInRack(partitions))) {
+      if (now - recoveredAtNanos >= 0
+          && assigned.stream().allMatch(hasEndOffset)
+          && connect(brokersInRack(partitions))) {
         source = Source.RACK_REQUESTED;
         internals.fetchFromRack(rack);
       } else {

@@ -110,7 +110,9 @@ public final class KafkaMessageSource implements MessageSource {
     this.groupSize = groupSize;
     this.membersSupportLanes = membersSupportLanes;
     this.pacer = new PollPacer(nanos);
-    this.followers = rack.map(name -> new FollowerFetching(name, internals, nanos, LOG::warn));
+    this.followers =
+        rack.map(
+            name -> new FollowerFetching(name, internals, lag::hasStableOffset, nanos, LOG::warn));
     this.topics = List.copyOf(topics);
     this.session = session;
     this.nanos = nanos;

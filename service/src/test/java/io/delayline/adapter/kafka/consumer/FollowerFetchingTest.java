@@ -18,9 +18,10 @@ class FollowerFetchingTest {
       Set.of(DELAY, new TopicPartition("deleted", 0));
 
   private long nanos;
+  private boolean hasEndOffset = true;
   private final FakeConsumerInternals kafka = new FakeConsumerInternals(_ -> 0);
   private final FollowerFetching fetching =
-      new FollowerFetching("near", kafka, () -> nanos, _ -> {});
+      new FollowerFetching("near", kafka, _ -> hasEndOffset, () -> nanos, _ -> {});
 
   @Test
   void usesTheLeadersUntilAllFollowersHaveBeenInSyncForAWhile() {
@@ -47,6 +48,14 @@ class FollowerFetchingTest {
     fetching.update(Set.of(), false); // before the first assignment
     assertThat(sourceAfter(Duration.ofHours(1), false)).isEqualTo(LEADERS);
     kafka.toFollower = Connection.READY;
+    assertThat(sourceAfter(Duration.ZERO, false)).isEqualTo("near");
+  }
+
+  @Test
+  void asksForTheRackOnlyOnceAStallCanBeDetected() {
+    hasEndOffset = false;
+    assertThat(sourceAfter(Duration.ofHours(1), false)).isEqualTo(LEADERS);
+    hasEndOffset = true;
     assertThat(sourceAfter(Duration.ZERO, false)).isEqualTo("near");
   }
 
@@ -86,7 +95,7 @@ class FollowerFetchingTest {
 
   private List<String> warningsFor(String rack) {
     List<String> warnings = new ArrayList<>();
-    var consumer = new FollowerFetching(rack, kafka, () -> nanos, warnings::add);
+    var consumer = new FollowerFetching(rack, kafka, _ -> true, () -> nanos, warnings::add);
     consumer.update(Set.of(), false);
     assertThat(warnings).as("before the consumer has metadata").isEmpty();
     consumer.update(ASSIGNED, false);
