@@ -106,7 +106,7 @@ final class ConsumerLagMonitor implements AutoCloseable {
     return stableEnds.getOrDefault(partition, 0L);
   }
 
-  boolean hasStableOffset(TopicPartition partition) {
+  boolean hasEndOffset(TopicPartition partition) {
     return stableEnds.containsKey(partition);
   }
 

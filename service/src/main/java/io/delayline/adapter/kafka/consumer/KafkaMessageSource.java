@@ -112,7 +112,7 @@ public final class KafkaMessageSource implements MessageSource {
     this.pacer = new PollPacer(nanos);
     this.followers =
         rack.map(
-            name -> new FollowerFetching(name, internals, lag::hasStableOffset, nanos, LOG::warn));
+            name -> new FollowerFetching(name, internals, lag::hasEndOffset, nanos, LOG::warn));
     this.topics = List.copyOf(topics);
     this.session = session;
     this.nanos = nanos;
