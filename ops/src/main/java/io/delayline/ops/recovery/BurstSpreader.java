@@ -42,7 +42,6 @@ record BurstSpreader(Config config, InstantSource wall) {
     var key =
         new RowPartitionKey(
             firstOfTick + Math.floorMod(hash / shards, period), Math.floorMod(hash, shards));
-    return new ParkedRow(
-        key, row.sortKey(), row.due(), row.count(), row.bundle(), row.expiresAt(), row.stamp());
+    return row.withKey(key, row.sortKey());
   }
 }

@@ -157,9 +157,7 @@ final class RowWriter {
    * messages whose chunks or object are lost, and a replica would park it over the restored row.
    */
   private static ParkedRow withOwnSortKey(ParkedRow row) {
-    String sortKey = row.sortKey() + " restored";
-    return new ParkedRow(
-        row.key(), sortKey, row.due(), row.count(), row.bundle(), row.expiresAt(), row.stamp());
+    return row.withKey(row.key(), row.sortKey() + " restored");
   }
 
   private void put(List<ParkedRow> batch) {

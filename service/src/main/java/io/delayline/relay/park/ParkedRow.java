@@ -44,4 +44,9 @@ public record ParkedRow(
   public RowKey rowKey() {
     return new RowKey(key, sortKey);
   }
+
+  /** Returns the same row under another primary key. */
+  public ParkedRow withKey(RowPartitionKey newKey, String newSortKey) {
+    return new ParkedRow(newKey, newSortKey, due, count, bundle, expiresAt, stamp, counts);
+  }
 }
