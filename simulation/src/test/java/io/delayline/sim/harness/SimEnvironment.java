@@ -30,6 +30,7 @@ import io.delayline.sim.harness.fault.Disruption;
 import io.delayline.sim.harness.fault.ServiceBehavior;
 import io.delayline.sim.harness.fault.StallSchedule;
 import io.delayline.sim.harness.fault.TargetFaultSchedule;
+import io.delayline.sim.harness.oracle.AbandonedWriteTracker;
 import io.delayline.sim.harness.oracle.CancelResultChecker;
 import io.delayline.sim.harness.oracle.DeadLetterOracle;
 import io.delayline.sim.harness.oracle.ForwardedSliceTracker;
@@ -78,6 +79,7 @@ public final class SimEnvironment {
   private final RecordCatalog catalog = new RecordCatalog();
   private final CallHooks hooks = new CallHooks();
   private final LateWriteTracker lateWrites = new LateWriteTracker(this);
+  private final AbandonedWriteTracker abandonedWrites = new AbandonedWriteTracker(this);
   private final ForwardedSliceTracker forwardedSlices = new ForwardedSliceTracker(this);
   private final SimLedger ledger;
   private final CancelResultChecker cancelResults = new CancelResultChecker(this);
@@ -276,6 +278,10 @@ public final class SimEnvironment {
 
   public LateWriteTracker lateWrites() {
     return lateWrites;
+  }
+
+  public AbandonedWriteTracker abandonedWrites() {
+    return abandonedWrites;
   }
 
   public SimFleet fleet() {

@@ -119,6 +119,26 @@ class HandoverSimulationTest {
     run.assertNoViolations(s.allowedLateness(Guarantees.SLOW_HANDOVER).run(100).violations());
   }
 
+  /**
+   * The one exception: a write that times out and the send after it can together outlast the
+   * handover. The next owner then repeats the records of that send, which a promoter may also read.
+   */
+  @ScenarioTest
+  void aJoinRepeatsOnlyTheSendsThatFollowAFailedWrite(ScenarioRun run) {
+    Scenario s = run.scenario(ScenarioConfig.SCALED.replicas(1));
+    s.stream(200, 3, 0, () -> s.between(25, 30));
+    s.failCalls(3, 10, RemoteOperation.PUT_ROWS, CallFault.LOST_RESPONSE, 1);
+    s.failCalls(3, 20, RemoteOperation.SEND, CallFault.SLOW, 1);
+    s.at(
+        4.5,
+        () -> {
+          s.env().fleet().add("b", SimTimeScale.SCALED.config(Map.of()), 0);
+          s.env().fleet().start("b");
+        });
+
+    run.assertNoViolations(s.outageEndsAt(30).run(100).violations());
+  }
+
   /** The writes take effect but time out, so the rows are also sent to the queue. */
   @Test
   void aStopDeletesTheRowsThatWentToTheQueueInstead() {

@@ -80,6 +80,8 @@ public final class SimDelayQueue implements DelayQueue {
                   env.series().delivered(env.catalog().messages(entry.bundle())),
                   "requeued without an end"));
     }
+    env.abandonedWrites()
+        .sending(entries.stream().map(OutgoingBundle::bundle).toList(), calls.process());
     double start = env.now();
     calls
         .slowCalls()

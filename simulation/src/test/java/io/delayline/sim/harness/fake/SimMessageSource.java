@@ -329,6 +329,7 @@ public final class SimMessageSource implements MessageSource {
     @Override
     public void revoked(Collection<SourcePartition> partitions) {
       partitions.forEach(SimMessageSource.this::allowLostResults);
+      double start = env.now();
       ownership.revoked(partitions);
       for (SourcePartition partition : partitions) {
         owned.remove(partition.toString());
@@ -337,6 +338,7 @@ public final class SimMessageSource implements MessageSource {
         if (lastCommitFailed) {
           env.ledger().allowDuplicate(uncommitted, "the last commit failed");
         } else {
+          env.abandonedWrites().handedOver(uncommitted, env.now() - start, process);
           env.ledger()
               .allowDuplicate(
                   uncommitted.stream()
