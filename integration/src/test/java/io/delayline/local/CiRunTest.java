@@ -350,6 +350,12 @@ class CiRunTest {
   }
 
   @Test
+  void namesEachStandInOnce() throws Exception {
+    fake(".ci/checks/image", "printf 'with %s\\n' b a b >>\"$CI_CAVEATS\"");
+    assertThat(run("image").output()).contains("image: passed with b; with a (");
+  }
+
+  @Test
   void rejectsAnUnknownCheckBeforeRunningAny() throws Exception {
     CiResult result = run("verify", "drils");
     assertThat(result.output()).startsWith("Unknown check or option: drils");
