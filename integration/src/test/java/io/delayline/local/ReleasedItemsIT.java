@@ -97,13 +97,8 @@ class ReleasedItemsIT {
     List<DelayedMessage> messages = new ArrayList<>(FixtureMessages.compressible());
     messages.addAll(FixtureMessages.edgeCases());
     BundleCodec codec = new BundleCodec();
-    ShardCountCache shards = new ShardCountCache();
-    shards.update(FRONTIER);
-    var factory =
-        new ParkedRowFactory(
-            new BundlePacker(codec, 65_536), 65_536, shards, Duration.ofDays(14), new Random(1));
     List<ParkedRow> rows = new ArrayList<>();
-    for (ParkedRowFactory.PackedRow packed : factory.of(messages)) {
+    for (ParkedRowFactory.PackedRow packed : rowFactory().of(messages)) {
       rows.add(
           Released.isRecording(fixture(kind))
               ? packed.row()
@@ -130,6 +125,33 @@ class ReleasedItemsIT {
     released.parkedStore().rollBack(rows.getFirst());
     released.parkedStore().delete(rows.stream().skip(1).map(ParkedRow::rowKey).toList());
     assertThat(TABLE.lines()).isEmpty();
+  }
+
+  /** {@code delayline recover} appends a word to the sort keys, so that replicas use others. */
+  @Test
+  void restoredRowsAreReadAndNotOverwritten() throws Exception {
+    List<DelayedMessage> messages = List.of(FixtureMessages.incompressible(20));
+    ParkedRow row = rowFactory().of(messages).getFirst().row();
+    TABLE.stores().parkedStore().put(List.of(row.withKey(row.key(), row.sortKey() + " restored")));
+    Released.recordIfRequested(fixture("0.8.0/restored-rows"), TABLE.lines());
+
+    ParkedStore released = load("0.8.0/restored-rows").parkedStore();
+    released.put(List.of(row));
+
+    var read = released.read(row.key(), Optional.empty()).rows();
+    assertThat(read).hasSize(2).filteredOn(each -> each.sortKey().endsWith(" restored")).hasSize(1);
+    for (var each : read) {
+      assertThat(new BundleCodec().decode(((ParkedStore.StoredRow) each).bundle()))
+          .usingRecursiveFieldByFieldElementComparator()
+          .containsExactlyElementsOf(messages);
+    }
+  }
+
+  private static ParkedRowFactory rowFactory() {
+    ShardCountCache shards = new ShardCountCache();
+    shards.update(FRONTIER);
+    var packer = new BundlePacker(new BundleCodec(), 65_536);
+    return new ParkedRowFactory(packer, 65_536, shards, Duration.ofDays(14), new Random(1));
   }
 
   /**
@@ -211,6 +233,28 @@ class ReleasedItemsIT {
       assertThat(released.createIfAbsent(marker, EXPIRES_AT)).isEqualTo(state);
     });
     assertThat(released.decide(undecided, MarkerState.CANCELLED)).isEqualTo(MarkerState.CANCELLED);
+  }
+
+  @Test
+  void lanesAreCompatible() throws IOException {
+    Lane wide = Lane.except(List.of("orders"));
+    Lane narrow = Lane.except(List.of("orders", "billing.*"));
+
+    assertWrites(
+        "0.8.0/lanes",
+        table -> {
+          table.markerStore().raiseWatermark(Lane.ALL, SECOND - 60);
+          table.markerStore().raiseWatermark(wide, SECOND - 30);
+          table.markerStore().raiseWatermark(narrow, SECOND);
+        });
+
+    var released = load("0.8.0/lanes").markerStore();
+    List<String> targets = List.of("orders", "billing.eu", "emails");
+    assertThat(targets)
+        .map(released.readWatermarks()::of)
+        .containsExactly(SECOND - 60, SECOND - 30, SECOND);
+    released.removeLane(narrow, SECOND);
+    assertThat(released.readWatermarks().lanes()).containsOnlyKeys(wide);
   }
 
   @Test
@@ -601,6 +645,21 @@ class ReleasedItemsIT {
     var released = load("0.3.0/purges").purges();
     assertThat(released.read()).isEqualTo(rules);
     assertThat(released.replace(new PurgeRules(2, List.of()))).isTrue();
+  }
+
+  @Test
+  void endedPurgesAreCompatible() throws IOException {
+    var rules =
+        new PurgeRules(
+            1,
+            List.of(new PurgeRule("5f3a9c1e", "orders", CREATED, DUE, DUE, EXPIRES_AT)),
+            List.of(new PurgeRule("00c0ffee", "orders.eu", CREATED, CREATED, CREATED, DUE)));
+    assertWrites("0.8.0/ended-purges", table -> table.purges().replace(rules));
+
+    var released = load("0.8.0/ended-purges").purges();
+    assertThat(released.read()).isEqualTo(rules);
+    assertThat(released.replace(new PurgeRules(2, List.of()))).isTrue();
+    assertThat(released.read().ended()).isEmpty();
   }
 
   private static IndexEntry indexEntry(

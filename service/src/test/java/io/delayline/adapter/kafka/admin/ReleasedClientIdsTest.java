@@ -3,8 +3,10 @@ package io.delayline.adapter.kafka.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.kafka.KafkaSettings;
+import io.delayline.adapter.kafka.consumer.LaneMembers;
 import io.delayline.adapter.kafka.consumer.PackingMembers;
 import io.delayline.compat.Released;
+import io.delayline.model.TopicPatterns;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +25,22 @@ class ReleasedClientIdsTest {
   @Test
   void writesAndReadsTheClientIdsOfReplicasWithPacks() {
     assertCompatible("0.5.0/kafka/client-ids.txt", replicas().map(PackingMembers::advertise));
+  }
+
+  /** Replicas use lanes only while all client ids of their group have the same hash. */
+  @Test
+  void writesAndReadsTheClientIdsOfReplicasWithLanes() {
+    var targets =
+        Map.of(
+            "delay.eu", new TopicPatterns(List.of("orders", "billing.*")),
+            "delay", new TopicPatterns(List.of("emails")));
+
+    assertCompatible(
+        "0.8.0/kafka/client-ids.txt",
+        replicas().map(each -> LaneMembers.advertise(each, Map.of())));
+    assertCompatible(
+        "0.8.0/kafka/client-ids-with-targets.txt",
+        replicas().map(each -> PackingMembers.advertise(LaneMembers.advertise(each, targets))));
   }
 
   private static void assertCompatible(String fixture, Stream<KafkaSettings> replicas) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.compat.Released;
 import io.delayline.relay.intake.RequestProgress;
+import io.delayline.relay.intake.RequestProgress.Applied;
 import io.delayline.relay.intake.SettledRanges;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.InflaterInputStream;
@@ -22,6 +24,12 @@ import org.junit.jupiter.api.Test;
 class ReleasedCommitMetadataTest {
   private static final String FIXTURE = "0.3.0/kafka/commit-metadata.txt";
   private static final long COMMITTED = 700;
+  private static final Map<String, Applied> TARGETS =
+      Map.of(
+          "orders.eu_1-a",
+          new Applied(800, 1_800_000_000),
+          RequestProgress.OTHER_TARGETS,
+          new Applied(9_000, RequestProgress.NEVER));
 
   @Test
   void readsAndWritesVersion2() throws IOException {
@@ -71,6 +79,34 @@ class ReleasedCommitMetadataTest {
     String fixture = "0.7.0/kafka/request-progress-handover.txt";
     var ranges = new SettledRanges(List.of(701L, 900L), List.of(9_001L, 9_200L));
     var handover = withProgress(ranges, new RequestProgress(8_000, 1_800_000_000, 0));
+
+    Released.recordIfRequested(fixture, List.of(handover.format(COMMITTED)));
+
+    assertThat(read(fixture)).containsExactly(handover);
+  }
+
+  @Test
+  void readsAndWritesTheProgressOfEachTargetAndTheLastReadOfTheTable() {
+    String fixture = "0.8.0/kafka/request-progress.txt";
+    List<ReadAheadMetadata> forms =
+        Stream.of(
+                new RequestProgress(800, 1_800_000_000, 0, TARGETS, 0),
+                new RequestProgress(800, 1_800_000_000, 0, Map.of(), 1_800_000_002),
+                new RequestProgress(800, 1_800_000_000, 1_800_000_001, TARGETS, 1_800_000_002))
+            .map(progress -> withProgress(SettledRanges.NONE, progress))
+            .toList();
+
+    Released.assertIdentical(fixture, forms.stream().map(form -> form.format(COMMITTED)).toList());
+
+    assertThat(read(fixture)).isEqualTo(forms);
+  }
+
+  @Test
+  void readsTheProgressOfEachTargetInAHandover() {
+    String fixture = "0.8.0/kafka/request-progress-handover.txt";
+    var ranges = new SettledRanges(List.of(701L, 900L), List.of(9_001L, 9_200L));
+    var handover =
+        withProgress(ranges, new RequestProgress(800, 1_800_000_000, 0, TARGETS, 1_800_000_002));
 
     Released.recordIfRequested(fixture, List.of(handover.format(COMMITTED)));
 
