@@ -48,7 +48,6 @@ spec:
             {{- if .aws }}
             - --aws
             {{- end }}
-            - --log-append-time
             - --partitions={{ int .partitions }}
             - --dead-letter-partitions={{ min .partitions 8 }}
             - --replication={{ int .replication }}
