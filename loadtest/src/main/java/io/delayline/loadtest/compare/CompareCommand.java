@@ -50,8 +50,7 @@ public final class CompareCommand implements Callable<Integer> {
       split = ",",
       paramLabel = "SYSTEM",
       description =
-          "producer (a bare Kafka producer), released (0.1.0), previous (0.2.0), latest (0.3.0),"
-              + " 0.4.0, 0.5.0, 0.6.0, 0.7.0, or artemis (build with -Partemis first).")
+          "producer (a bare Kafka producer), " + ReleasedJar.VERSION + ", or artemis (build with -Partemis first).")
   private List<SystemName> others = new ArrayList<>();
 
   @Option(names = "--repeat", paramLabel = "N", description = "Runs per system. Default: 5.")
@@ -171,14 +170,12 @@ public final class CompareCommand implements Callable<Integer> {
    * This variable overrides the options on the command line of a local relay. Only this build may
    * have an AOT cache, so none is used.
    */
-  private Map<String, String> relayJvmOptions(SystemName name) {
+  private Map<String, String> relayJvmOptions() {
     boolean isTask = taskMemoryMib > 0;
     String heap = isTask ? ImageJvmOptions.forTask(taskMemoryMib) : RelayProcessBuilder.LARGE_HEAP;
     String compiler = isTask || optimizingCompiler ? " -XX:TieredStopAtLevel=4" : "";
-    if (isTask && name == SystemName.DELAYLINE) {
+    if (isTask) {
       compiler += " " + ImageJvmOptions.forCompilers();
-    } else if (isTask && (name == SystemName.V0_6_0 || name == SystemName.V0_7_0)) {
-      compiler += " " + ImageJvmOptions.forCompilersOf(name.toString());
     }
     return Map.of("_JAVA_OPTIONS", "-XX:AOTMode=off " + heap + compiler);
   }
@@ -194,24 +191,14 @@ public final class CompareCommand implements Callable<Integer> {
           testbed.world().topics().create(List.of(name + "-" + suffix), 4, Map.of());
           return name + "-" + suffix;
         });
-    Map<String, String> jvm = relayJvmOptions(name);
+    Map<String, String> jvm = relayJvmOptions();
     BiFunction<String, Path, ComparedSystem> relay =
         (site, jar) ->
             new ComparedRelay(new TestDeployment(testbed, site, withBurstQueue, targets), jar, jvm);
 
     return switch (name) {
       case DELAYLINE -> relay.apply("current", RelayJar.find());
-      case RELEASED ->
-          new ComparedRelay(
-              new TestDeployment(testbed, "released", settings, targets),
-              ReleasedJar.V0_1_0.find(),
-              jvm);
-      case PREVIOUS -> relay.apply("previous", ReleasedJar.V0_2_0.find());
-      case LATEST -> relay.apply("latest", ReleasedJar.V0_3_0.find());
-      case V0_4_0 -> relay.apply("v040", ReleasedJar.V0_4_0.find());
-      case V0_5_0 -> relay.apply("v050", ReleasedJar.V0_5_0.find());
-      case V0_6_0 -> relay.apply("v060", ReleasedJar.V0_6_0.find());
-      case V0_7_0 -> relay.apply("v070", ReleasedJar.V0_7_0.find());
+      case RELEASED -> relay.apply("released", ReleasedJar.find());
       case PRODUCER -> new KafkaProducerBaseline(testbed.world(), "bare");
       case ARTEMIS -> new ArtemisBroker(testbed.directory().resolve("artemis"));
     };

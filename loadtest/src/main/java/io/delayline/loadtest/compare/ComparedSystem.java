@@ -1,5 +1,6 @@
 package io.delayline.loadtest.compare;
 
+import io.delayline.loadtest.drill.ReleasedJar;
 import io.delayline.loadtest.result.RunResult;
 import java.util.List;
 import java.util.Locale;
@@ -11,24 +12,12 @@ interface ComparedSystem extends AutoCloseable {
   enum SystemName {
     DELAYLINE,
     RELEASED,
-    PREVIOUS,
-    LATEST,
-    V0_4_0,
-    V0_5_0,
-    V0_6_0,
-    V0_7_0,
     PRODUCER,
     ARTEMIS;
 
     @Override
     public String toString() {
-      return switch (this) {
-        case V0_4_0 -> "0.4.0";
-        case V0_5_0 -> "0.5.0";
-        case V0_6_0 -> "0.6.0";
-        case V0_7_0 -> "0.7.0";
-        default -> name().toLowerCase(Locale.ROOT);
-      };
+      return this == RELEASED ? ReleasedJar.VERSION : name().toLowerCase(Locale.ROOT);
     }
   }
 

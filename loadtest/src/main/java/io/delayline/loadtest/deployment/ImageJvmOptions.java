@@ -34,21 +34,9 @@ public final class ImageJvmOptions {
     return "-XX:MaxRAM=" + memoryMib + "m " + initialHeap + " " + String.join(" ", options);
   }
 
-  /**
-   * Returns the options of the JIT compilers for {@code _JAVA_OPTIONS}. Images before 0.6.0 had
-   * none.
-   */
+  /** Returns the options of the JIT compilers for {@code _JAVA_OPTIONS}. */
   public static String forCompilers() {
-    return forCompilers(directory());
-  }
-
-  /** Returns those of a release from 0.6.0 on, whose directives name that release's packages. */
-  public static String forCompilersOf(String version) {
-    return forCompilers(
-        directory().resolve("../../loadtest/src/main/image-" + version).normalize());
-  }
-
-  private static String forCompilers(Path image) {
+    Path image = directory();
     return read(image.resolve("compiler.options"))
         .map(option -> "'" + option.replace("/opt/delayline", image.toString()) + "'")
         .collect(Collectors.joining(" "));

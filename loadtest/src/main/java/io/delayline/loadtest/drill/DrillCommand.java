@@ -28,7 +28,7 @@ public final class DrillCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "NAME",
-      description = "One of the drills below, 'upgrade' for those from every release, or 'all'.")
+      description = "One of the drills below, or 'all'.")
   private DrillSelection selection = new DrillSelection(Drills.ALL);
 
   @Option(names = "--short", description = "Runs for seconds instead of minutes, as the tests do.")
@@ -88,9 +88,6 @@ public final class DrillCommand implements Callable<Integer> {
 
   private record DrillSelection(List<Drill> drills) {
     static DrillSelection of(String name) {
-      if (name.equals(UpgradeDrill.FROM_ALL_RELEASES)) {
-        return new DrillSelection(Drills.upgrades());
-      }
       return name.equals(ALL)
           ? new DrillSelection(Drills.ALL)
           : new DrillSelection(

@@ -64,7 +64,7 @@ final class DrillContext implements AutoCloseable {
     this.scale = scale;
     this.deployment =
         new TestDeployment(
-            testbed, name.replace('.', '-'), Map.of(), List.of("target"), TARGET_PARTITIONS);
+            testbed, name, Map.of(), List.of("target"), TARGET_PARTITIONS);
     this.site = deployment.site();
     this.target = deployment.targets().getFirst();
     this.sender = new Sender(site.kafka(), site.delayTopic(), ledger);
@@ -136,7 +136,7 @@ final class DrillContext implements AutoCloseable {
     return List.copyOf(replicas);
   }
 
-  /** Gives a bucket to the replicas of the current version that start from now on. */
+  /** Gives a bucket to the replicas that start from now on. */
   void enableTier() {
     tierSettings = testbed.world().s3().createBucket("drills");
   }
@@ -189,9 +189,7 @@ final class DrillContext implements AutoCloseable {
     AwsProxy dynamo = site.dynamoProxy();
     Map<String, String> environment = new HashMap<>(sqs.environment());
     environment.putAll(dynamo.environment());
-    if (jar.equals(RelayJar.find())) {
-      environment.putAll(tierSettings);
-    }
+    environment.putAll(tierSettings);
     environment.putAll(settings);
     ProxiedReplica replica = new ProxiedReplica(deployment.start(jar, environment), sqs, dynamo);
     replicas.add(replica);

@@ -64,13 +64,7 @@ final class Drills {
               "failover", "kill -9 of one of two replicas; at most 15 s late and 150 duplicates."),
           new ScaleOutAndInDrill(
               "scale", "Scales from 2 to 6 replicas and back; on time and without duplicates."),
-          new UpgradeDrill(ReleasedJar.V0_1_0),
-          new UpgradeDrill(ReleasedJar.V0_2_0),
-          new UpgradeDrill(ReleasedJar.V0_3_0),
-          new UpgradeDrill(ReleasedJar.V0_4_0),
-          new UpgradeDrill(ReleasedJar.V0_5_0),
-          new UpgradeDrill(ReleasedJar.V0_6_0),
-          new UpgradeDrill(ReleasedJar.V0_7_0),
+          new UpgradeDrill(),
           new SigstopDrill("sigstop", "A replica is frozen for longer than its leases."),
           new KafkaOutageDrill(
               "kafka-down", "Kafka is unavailable for 4 minutes while 5,000 records are due."),
@@ -90,13 +84,6 @@ final class Drills {
           new RecoverDrill(Map.of()));
 
   private Drills() {}
-
-  /** The upgrade drills whose released jars are supplied, or all of them if none is. */
-  static List<Drill> upgrades() {
-    return ALL.stream()
-        .filter(drill -> drill instanceof UpgradeDrill(var release) && release.isSelected())
-        .toList();
-  }
 
   static Optional<Drill> named(String name) {
     return ALL.stream().filter(drill -> drill.name().equals(name)).findFirst();

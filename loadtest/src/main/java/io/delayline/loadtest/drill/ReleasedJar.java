@@ -16,53 +16,29 @@ import java.util.jar.Manifest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The relay jars of the released versions. Each is built from git history once, and kept in {@code
+ * The relay jar of the latest release. It is built from git history once, and kept in {@code
  * ~/.cache/delayline/released/<commit>}.
  */
-public enum ReleasedJar {
-  V0_1_0("0.1.0", "0d86eefef1f52284cd53a1fa989fdf1bf1fefb1d"),
-  V0_2_0("0.2.0", "d2b7ce30a02af1511231719d70dc653232b3e914"),
-  V0_3_0("0.3.0", "fad90013722fe4abcadad0a33190badc84ff6e8f"),
-  V0_4_0("0.4.0", "0eb18cc4fe2bde358246f387b9a0aed769be5ad1"),
-  V0_5_0("0.5.0", "a36af6e574d6611079570c9cbc8e2229e04bd74a"),
-  V0_6_0("0.6.0", "42731c3eb0335d0279addd37c71284e84ef42ef1"),
-  V0_7_0("0.7.0", "dced86cc9b81aca4090d85d3e5b01e892435c55f");
+public final class ReleasedJar {
+  public static final String VERSION = "0.8.0";
 
+  private static final String COMMIT = "b541277c9d409e976edb03a0f1d1eda2d4458b5d";
   private static final String OVERRIDE = "DELAYLINE_RELEASED_JAR";
-  private static final String ERROR_PRONE = "-Xplugin:ErrorProne ${null-away}";
   private static final int COMMAND_TIMEOUT_MINUTES = 15;
 
-  private final String version;
-  private final String commit;
-
-  ReleasedJar(String version, String commit) {
-    this.version = version;
-    this.commit = commit;
-  }
-
-  String version() {
-    return version;
-  }
-
-  boolean isNewest() {
-    return EnumSet.allOf(ReleasedJar.class).stream().noneMatch(other -> other.compareTo(this) > 0);
-  }
-
-  /** Whether the upgrade drill starts from this release: not if only other jars are supplied. */
-  boolean isSelected() {
-    Map<ReleasedJar, Path> supplied = supplied(System.getenv(OVERRIDE));
-    return supplied.isEmpty() || supplied.containsKey(this);
-  }
+  private ReleasedJar() {}
 
   /**
-   * Returns this release's jar from {@code DELAYLINE_RELEASED_JAR}, or else the cached build.
+   * Returns the jar that {@code DELAYLINE_RELEASED_JAR} names, or else the cached build.
    *
-   * @throws IllegalStateException if the jar is missing and cannot be built
+   * @throws IllegalStateException if the named file is not the release, or the build fails
    */
-  public Path find() {
-    Path jar = supplied(System.getenv(OVERRIDE)).get(this);
+  public static Path find() {
+    String supplied = System.getenv().getOrDefault(OVERRIDE, "");
     Path repository = Directories.local().resolve("../..").normalize(); // from localstack/target
-    return jar != null ? jar : cachedOrBuilt(repository, cache(System.getenv()), commit);
+    return supplied.isEmpty()
+        ? cachedOrBuilt(repository, cache(System.getenv()), COMMIT)
+        : requireRelease(Path.of(supplied));
   }
 
   /** Chooses the directory as the launchers do. */
@@ -73,54 +49,24 @@ public enum ReleasedJar {
     return caches.resolve("delayline", "released").toAbsolutePath();
   }
 
-  /** Identifies the jars of a list that is separated like PATH. */
-  static Map<ReleasedJar, Path> supplied(@Nullable String paths) {
-    Map<ReleasedJar, Path> jars = new EnumMap<>(ReleasedJar.class);
-    if (paths == null || paths.isEmpty()) {
-      return jars;
-    }
-    for (String path : paths.split(File.pathSeparator, -1)) {
-      try (JarFile jar = new JarFile(path)) {
-        jars.put(releaseOf(jar), Path.of(path));
-      } catch (IOException e) {
-        throw new IllegalStateException(
-            "%s names %s, which is not a jar. Correct it, or unset it to build the jars."
-                .formatted(OVERRIDE, path),
-            e);
-      }
-    }
-    return jars;
-  }
-
-  /**
-   * Identifies a jar's release by its manifest from 0.7.0 on. An earlier release is identified by a
-   * class that it added, because the manifests of the first two have the same version.
-   */
-  private static ReleasedJar releaseOf(JarFile jar) throws IOException {
-    if (jar.stream().anyMatch(entry -> entry.getName().startsWith("io/delayline/relay/"))) {
+  /** Returns the jar if its manifest has the version of the release. */
+  static Path requireRelease(Path file) {
+    try (JarFile jar = new JarFile(file.toFile())) {
       Manifest manifest = jar.getManifest();
-      if (manifest != null
-          && V0_7_0.version.equals(
+      if (manifest == null
+          || !VERSION.equals(
               manifest.getMainAttributes().getValue(Attributes.Name.IMPLEMENTATION_VERSION))) {
-        return V0_7_0;
+        throw new IllegalStateException(
+            "%s names %s, which is not Delayline %s. Correct it, or unset it to build the jar."
+                .formatted(OVERRIDE, file, VERSION));
       }
+      return file;
+    } catch (IOException e) {
       throw new IllegalStateException(
-          "%s names %s, which is newer than %s. Name the jar of a release, or unset it to build the jars."
-              .formatted(OVERRIDE, jar.getName(), V0_7_0.version));
+          "%s names %s, which is not a jar. Correct it, or unset it to build the jar."
+              .formatted(OVERRIDE, file),
+          e);
     }
-    if (jar.getEntry("io/delayline/installation/SharingCheck.class") != null) {
-      return V0_6_0;
-    }
-    if (jar.getEntry("io/delayline/journal/JournalStore.class") != null) {
-      return V0_5_0;
-    }
-    if (jar.getEntry("io/delayline/adapter/aws/dynamodb/DefinitionItem.class") != null) {
-      return V0_4_0;
-    }
-    if (jar.getEntry("io/delayline/purge/PurgeStore.class") != null) {
-      return V0_3_0;
-    }
-    return jar.getEntry("io/delayline/tier/ObjectStore.class") != null ? V0_2_0 : V0_1_0;
   }
 
   static Path cachedOrBuilt(Path repository, Path cache, String commit) {
@@ -158,19 +104,17 @@ public enum ReleasedJar {
           "commit %s is not available in %s (%s). In a shallow clone, run 'git fetch --unshallow'"
               .formatted(commit, repository, Files.readString(log).strip()));
     }
-    System.err.println("Building a released version once. The output is in " + log);
+    System.err.println("Building the released version once. The output is in " + log);
     if (!succeeds(sources, log, "tar", "-xf", archive.toString())) {
       throw new IOException("the sources cannot be unpacked, see " + log);
     }
-    // Error Prone takes most of the compiler's time, and the first releases have no switch for it.
-    Path pom = sources.resolve("pom.xml");
-    Files.writeString(pom, Files.readString(pom).replace(ERROR_PRONE, "-proc:none"));
     if (!succeeds(
         sources,
         log,
         "mvn",
         "-B",
         "-Dmaven.test.skip=true",
+        "-Dlint.main=-proc:none", // Error Prone takes most of the compiler's time
         "-Denforcer.skip",
         "-Dmdep.skip",
         "-pl",

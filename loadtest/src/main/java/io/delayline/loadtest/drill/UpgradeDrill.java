@@ -14,34 +14,18 @@ import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Replaces two released replicas with current ones, one at a time and under load. The drill then
- * rolls back in the same way; a short one does so only to the newest release. No cancelled record
- * may be delivered. Except from 0.2.0, no record may be duplicated. That release repeats the
- * records behind an unfinished index call at a handover, so replacing one of its replicas counts as
- * a fault, and the duplicates must be among the records that were in flight.
- *
- * <p>The current replicas start with {@code DELAYLINE_CANCEL=packed}. From 0.5.0 on, both versions
- * write packs throughout. Replicas of an earlier release must have left before the first pack.
- * Before a rollback to one, the replicas return to {@code on}, and the drill waits until the packed
- * cancels are due.
- *
- * <p>From 0.1.0, the drill follows the S3 tier's documented rollout and way back: replicas write to
- * S3 only while no released replica runs. From 0.2.0, both versions use the tier and the id index.
- * From 0.3.0 on, series and a purge are also in effect throughout.
+ * Replaces two released replicas with current ones, one at a time and under load, and then rolls
+ * back in the same way. Packed cancels, the id index, series and a purge are in effect throughout.
+ * No record may be duplicated, and no cancelled record may be delivered.
  */
-record UpgradeDrill(ReleasedJar release) implements Drill {
-  /** Selects the drills of all releases on the command line. */
-  static final String FROM_ALL_RELEASES = "upgrade";
-
+final class UpgradeDrill implements Drill {
   private static final String CHUNKED = "deliver a chunked record";
-  private static final int REPLICAS = 2;
   private static final long ON_TIME_MILLIS = 2_000;
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   /**
    * The delay of the records that the outgoing version stores for the incoming one. It must outlast
-   * the deployment on a slow machine too. A short drill waits out the delay while another drill
-   * runs.
+   * the deployment on a slow machine too.
    */
   private static final Duration STORED_DELAY = Duration.ofSeconds(150);
 
@@ -61,19 +45,23 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
           "accept a cancel",
           counters -> counters.count("delayline.cancels", "answer", "cancelled"),
           "drop a cancelled record",
-          counters -> counters.sum("delayline_records_cancelled_total"));
+          counters -> counters.sum("delayline_records_cancelled_total"),
+          "claim an occurrence",
+          counters -> counters.count("delayline.series.claims", "result", "granted"),
+          "drop a purged record",
+          counters -> counters.sum("delayline_records_purged_total"));
 
-  /** A jar with its values of {@code DELAYLINE_CANCEL} and {@code DELAYLINE_S3_WRITES}. */
-  private record Version(Path jar, String cancel, String tierWrites) {}
+  private static final Map<String, String> CANCELLATION =
+      Map.of("DELAYLINE_CANCEL", "packed", "DELAYLINE_ID_INDEX", "on");
 
   @Override
   public String name() {
-    return "upgrade-" + release.version();
+    return "upgrade";
   }
 
   @Override
   public String description() {
-    return "Upgrades from " + release.version() + " under load.";
+    return "Upgrades from " + ReleasedJar.VERSION + " under load, and rolls back.";
   }
 
   @Override
@@ -83,40 +71,18 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
 
   @Override
   public int run(DrillContext context) {
-    return run(context, LoadTurn.alone());
-  }
-
-  /**
-   * Runs the drill, which starts with the given turn and releases the turn whenever it only waits.
-   */
-  int run(DrillContext context, LoadTurn turn) {
-    Version released = new Version(release.find(), hasPacks() ? "packed" : "on", tierWrites());
-    boolean rollsOutTier = context.hasTier() && isFirstRelease();
+    Path released = ReleasedJar.find();
     start(context, released);
     start(context, released);
-    Optional<SeriesAndPurge> features =
-        hasSeries() ? Optional.of(new SeriesAndPurge(context)) : Optional.empty();
+    var features = new SeriesAndPurge(context);
     context.awaitServing();
-    boolean rollsBack = rollsBack(context.scale());
     Instant began = Instant.now();
-    Instant stored = upgrade(context, features, rollsBack);
+    Instant stored = deploy(context, features, RelayJar.find(), STORED_DELAY);
     Duration upgradeTime = Duration.between(began, Instant.now());
-    if (rollsOutTier) {
-      setTierWrites(context, "on");
-    }
-    if (rollsBack) {
-      turn.release();
-      Sleep.until(stored);
-      turn.take();
-      if (rollsOutTier) {
-        setTierWrites(context, "off");
-        DrillContext.await("the S3 tier is drained", TIMEOUT, context::isDrained);
-      }
-      rollBack(context, features, released, rollbackDelay(context.scale(), upgradeTime));
-    }
-    turn.release();
-    features.ifPresent(SeriesAndPurge::stopAndCheck);
-    return release == ReleasedJar.V0_2_0 ? REPLICAS : 0;
+    Sleep.until(stored);
+    deploy(context, features, released, rollbackDelay(context.scale(), upgradeTime));
+    features.stopAndCheck();
+    return 0;
   }
 
   /**
@@ -128,133 +94,37 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
     return scale == DrillScale.FULL ? STORED_DELAY : Duration.ofSeconds(seconds);
   }
 
-  boolean rollsBack(DrillScale scale) {
-    return scale == DrillScale.FULL || release.isNewest();
-  }
-
-  /** That release has neither the S3 tier nor the id index. */
-  private boolean isFirstRelease() {
-    return release == ReleasedJar.V0_1_0;
-  }
-
-  private boolean hasSeries() {
-    return release.compareTo(ReleasedJar.V0_3_0) >= 0;
-  }
-
-  private boolean hasPacks() {
-    return release.compareTo(ReleasedJar.V0_5_0) >= 0;
-  }
-
-  /** The value of {@code DELAYLINE_S3_WRITES} while a released replica runs. */
-  private String tierWrites() {
-    return isFirstRelease() ? "off" : "on";
-  }
-
   /**
-   * If the release lacks packs, turns them on in the same step as the upgrade, and off before a
-   * rollback.
+   * Replaces both replicas under load, and runs both versions side by side in between.
    *
-   * @return the due time of the records that only the release stored
-   */
-  private Instant upgrade(
-      DrillContext context, Optional<SeriesAndPurge> features, boolean rollsBack) {
-    PackWrites packs = new PackWrites();
-    Version packed = new Version(RelayJar.find(), "packed", tierWrites());
-    try (UpgradeTraffic traffic = startTraffic(context, features)) {
-      traffic.cancelTogether(true);
-      Instant stored =
-          deploy(
-              context,
-              traffic,
-              features,
-              STORED_DELAY,
-              () -> {
-                start(context, packed).dynamo().fault(packs);
-                context.awaitServing();
-                if (!hasPacks() && packs.last().isPresent()) {
-                  context.reportProblem(
-                      "a pack was written while a released replica was in the group");
-                }
-              });
-      DrillContext.await("a pack is written", TIMEOUT, () -> packs.last().isPresent());
-      traffic.cancelTogether(false);
-      if (rollsBack && !hasPacks()) {
-        replaceBoth(context, new Version(RelayJar.find(), "on", tierWrites()));
-        Instant written = packs.last().orElseThrow();
-        Sleep.until(written.plusMillis(UpgradeTraffic.CANCELLED_DELAY_MILLIS));
-      }
-      if (context.scale() == DrillScale.FULL) {
-        Sleep.until(stored);
-      }
-      return stored;
-    }
-  }
-
-  private void rollBack(
-      DrillContext context,
-      Optional<SeriesAndPurge> features,
-      Version released,
-      Duration storedDelay) {
-    try (UpgradeTraffic traffic = startTraffic(context, features)) {
-      traffic.cancelTogether(hasPacks());
-      Instant stored =
-          deploy(
-              context,
-              traffic,
-              features,
-              storedDelay,
-              () -> {
-                start(context, released);
-                context.awaitServing();
-              });
-      Sleep.forDuration(Duration.ofSeconds(5));
-      if (context.scale() == DrillScale.FULL) {
-        Sleep.until(stored);
-      }
-    }
-  }
-
-  private UpgradeTraffic startTraffic(DrillContext context, Optional<SeriesAndPurge> features) {
-    features.ifPresent(SeriesAndPurge::defineSeries);
-    return new UpgradeTraffic(
-        context, !isFirstRelease(), () -> features.ifPresent(SeriesAndPurge::sendPurged));
-  }
-
-  /**
-   * Replaces both replicas, and runs both versions side by side in between.
-   *
-   * @param addReplica starts a replica of the incoming version, and waits until it serves
    * @return the due time of the records that only the outgoing version stored
    */
-  private Instant deploy(
-      DrillContext context,
-      UpgradeTraffic traffic,
-      Optional<SeriesAndPurge> features,
-      Duration storedDelay,
-      Runnable addReplica) {
-    if (hasPacks()) {
+  private static Instant deploy(
+      DrillContext context, SeriesAndPurge features, Path incoming, Duration storedDelay) {
+    features.defineSeries();
+    try (var traffic = new UpgradeTraffic(context, features::sendPurged)) {
       awaitPacks(context);
-    }
-    // The outgoing version stores these records, and only the incoming one can deliver them.
-    Instant afterDeployment = Instant.now().plus(storedDelay);
-    traffic.sendOneOfEachKind(afterDeployment);
-    Sleep.forDuration(context.scale().seconds(5, 20));
+      // The outgoing version stores these records, and only the incoming one can deliver them.
+      Instant afterDeployment = Instant.now().plus(storedDelay);
+      traffic.sendOneOfEachKind(afterDeployment);
+      Sleep.forDuration(context.scale().seconds(5, 20));
 
-    addReplica.run();
-    context.stopOldest();
-    if (!isFirstRelease()) {
+      replaceOldest(context, incoming);
       context.fillTier();
+      features.defineSeries();
+      runSideBySide(context);
+      features.stopEveryOtherSeries();
+      replaceOldest(context, incoming);
+      if (Instant.now().isAfter(afterDeployment)) {
+        context.reportTimingProblem(
+            "the deployment outlasted the records stored before it; rerun on a less busy machine");
+      }
+      awaitPacks(context);
+      if (context.scale() == DrillScale.FULL) {
+        Sleep.until(afterDeployment);
+      }
+      return afterDeployment;
     }
-    features.ifPresent(SeriesAndPurge::defineSeries);
-    runSideBySide(context);
-    features.ifPresent(SeriesAndPurge::stopEveryOtherSeries);
-    addReplica.run();
-    context.stopOldest();
-    if (Instant.now().isAfter(afterDeployment)) {
-      context.reportTimingProblem(
-          "the deployment outlasted the records stored before it; rerun on a less busy machine");
-    }
-    return afterDeployment;
   }
 
   /** Waits until each replica has written a pack. Replaces the faults of their table proxies. */
@@ -267,58 +137,28 @@ record UpgradeDrill(ReleasedJar release) implements Drill {
             replica.name() + " should write a pack", TIMEOUT, () -> packs.last().isPresent()));
   }
 
-  /** Replaces both replicas under load, and fills the tier while only one of them writes to it. */
-  private void setTierWrites(DrillContext context, String mode) {
-    try (var _ = new UpgradeTraffic(context, !isFirstRelease(), () -> {})) {
-      Version version = new Version(RelayJar.find(), "on", mode);
-      replaceOldest(context, version);
-      context.fillTier();
-      replaceOldest(context, version);
-    }
-  }
-
-  private void replaceBoth(DrillContext context, Version version) {
-    replaceOldest(context, version);
-    replaceOldest(context, version);
-  }
-
-  private void replaceOldest(DrillContext context, Version version) {
-    start(context, version);
+  private static void replaceOldest(DrillContext context, Path jar) {
+    start(context, jar);
     context.awaitServing();
     context.stopOldest();
   }
 
-  private ProxiedReplica start(DrillContext context, Version version) {
+  private static void start(DrillContext context, Path jar) {
     Map<String, String> settings = new HashMap<>(ScaledTimes.THIRTEEN_SECONDS);
     settings.putAll(context.enableCancellation());
-    settings.put("DELAYLINE_CANCEL", version.cancel());
-    if (!isFirstRelease()) {
-      settings.put("DELAYLINE_ID_INDEX", "on");
-    }
-    if (context.hasTier() && (version.jar().equals(RelayJar.find()) || !isFirstRelease())) {
-      settings.putAll(context.tierSettings());
-      settings.put("DELAYLINE_S3_WRITES", version.tierWrites());
-    }
-    return context.start(version.jar(), settings);
+    settings.putAll(CANCELLATION);
+    context.start(jar, settings);
   }
 
-  private void runSideBySide(DrillContext context) {
+  private static void runSideBySide(DrillContext context) {
     Map<ProxiedReplica, Counters> before = new HashMap<>();
     context.replicas().forEach(replica -> before.put(replica, replica.counters()));
     Instant end = Instant.now().plus(context.scale().seconds(15, 40));
-    if (hasPacks()) {
-      awaitPacks(context);
-    }
+    awaitPacks(context);
     DrillContext.await("both versions have run", TIMEOUT, () -> Instant.now().isAfter(end));
     var paths = new HashMap<>(PATHS);
-    if (context.hasTier() && !isFirstRelease()) {
+    if (context.hasTier()) {
       paths.remove(CHUNKED); // large records are in S3
-    }
-    if (hasSeries()) {
-      paths.put(
-          "claim an occurrence",
-          counters -> counters.count("delayline.series.claims", "result", "granted"));
-      paths.put("drop a purged record", counters -> counters.sum("delayline_records_purged_total"));
     }
     before.forEach((replica, baseline) ->
         paths.forEach((action, counter) ->

@@ -24,7 +24,7 @@ final class UpgradeTraffic implements AutoCloseable {
   private static final int MAX_DELAY_MILLIS = 22_000;
 
   /** Leaves a replica 15 s to read a cancel before the default cancel window begins. */
-  static final int CANCELLED_DELAY_MILLIS = 25_000;
+  private static final int CANCELLED_DELAY_MILLIS = 25_000;
 
   /** A pack needs four cancels that reach one replica within 200 ms. */
   private static final int CANCELS_PER_PACK = 5;
@@ -32,19 +32,16 @@ final class UpgradeTraffic implements AutoCloseable {
   private static final int PERIODS_PER_PACK = 4;
 
   private final DrillContext context;
-  private final boolean cancelsById;
   private final Runnable further;
   private final CancelResultReader results;
   private final Random random = new Random(23);
   private final AtomicLong ids = new AtomicLong();
   private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor();
   private final Future<?> sending;
-  private volatile boolean cancelsTogether;
   private int periods;
 
   /** Calls {@code further} in each period, to send more kinds of record. */
-  UpgradeTraffic(DrillContext context, boolean cancelsById, Runnable further) {
-    this.cancelsById = cancelsById;
+  UpgradeTraffic(DrillContext context, Runnable further) {
     this.context = context;
     this.further = further;
     this.results = new CancelResultReader(context);
@@ -56,20 +53,15 @@ final class UpgradeTraffic implements AutoCloseable {
     context
         .sender()
         .sendSpread(context.target(), SMALL_PER_PERIOD, SMALL_BYTES, 0, MAX_DELAY_MILLIS, random);
-    // Large records are expensive for the DynamoDB emulator, and two short drills run at once.
+    // Large records are expensive for the DynamoDB emulator.
     if (periods++ % context.scale().choose(2, 1) == 0) {
       context.sender().sendSpread(context.target(), 1, CHUNKED_BYTES, 0, MAX_DELAY_MILLIS, random);
     }
     sendCancelledAndReplaced(System.currentTimeMillis() + CANCELLED_DELAY_MILLIS);
-    if (cancelsTogether && periods % PERIODS_PER_PACK == 0) {
+    if (periods % PERIODS_PER_PACK == 0) {
       sendCancelledTogether(System.currentTimeMillis() + CANCELLED_DELAY_MILLIS);
     }
     further.run();
-  }
-
-  /** Sets whether the load includes cancels that are close enough together for a pack. */
-  void cancelTogether(boolean enabled) {
-    cancelsTogether = enabled;
   }
 
   /** The records share their id, and so their partition. Their due times differ. */
@@ -90,9 +82,7 @@ final class UpgradeTraffic implements AutoCloseable {
     context.sender().sendRandom(context.target(), due, CHUNKED_BYTES, random);
     context.sender().flush();
     sendCancelledAndReplaced(due.toEpochMilli());
-    if (cancelsTogether) {
-      sendCancelledTogether(due.toEpochMilli());
-    }
+    sendCancelledTogether(due.toEpochMilli());
   }
 
   private void sendCancelledAndReplaced(long due) {
@@ -101,12 +91,10 @@ final class UpgradeTraffic implements AutoCloseable {
     send(cancelled, due, Map.of());
     send(cancelled, due, Map.of(HeaderNames.CANCEL, "true"));
 
-    if (cancelsById) {
       String indexed = "indexed-" + ids.incrementAndGet();
       results.expect(indexed, due);
       send(indexed, due, Map.of());
       send(indexed, Map.of(HeaderNames.CANCEL, "true"));
-    }
 
     String replaced = "replaced-" + ids.incrementAndGet();
     long newDue = due + 1_000;

@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
             + " to three minutes for each run.%n",
     footer = {
       "",
-      "Example: loadtest/new-replica ids --with 0.7.0",
+      "Example: loadtest/new-replica ids --with " + ReleasedJar.VERSION,
       "Exit codes: 0 measured, 1 with this build, a message was missing, early or delivered"
           + " although cancelled, or a cancel failed, 2 invalid usage."
     })
@@ -60,13 +60,9 @@ public final class NewReplicaCommand implements Callable<Integer> {
 
   @Option(
       names = "--with",
-      split = ",",
       paramLabel = "RELEASE",
-      description = "Alternates this build with any of 0.5.0, 0.6.0 and 0.7.0.")
-  private List<String> releases = new ArrayList<>();
-
-  @Option(names = "--with-release", description = "The same as --with 0.5.0.")
-  private boolean withRelease;
+      description = "Alternates this build with the release " + ReleasedJar.VERSION + ".")
+  private @Nullable String release;
 
   @Option(
       names = "--with-jar",
@@ -90,8 +86,8 @@ public final class NewReplicaCommand implements Callable<Integer> {
     if (perSecond < 1 || repetitions < 1) {
       throw new IllegalArgumentException("--rate and --repeat must be positive.");
     }
-    if (!List.of("0.5.0", "0.6.0", "0.7.0").containsAll(releases)) {
-      throw new IllegalArgumentException("--with accepts only 0.5.0, 0.6.0 and 0.7.0.");
+    if (release != null && !release.equals(ReleasedJar.VERSION)) {
+      throw new IllegalArgumentException("--with accepts only " + ReleasedJar.VERSION + ".");
     }
     for (Path jar : variants) {
       if (!Files.isRegularFile(jar)) {
@@ -100,23 +96,12 @@ public final class NewReplicaCommand implements Callable<Integer> {
       }
     }
     SequencedMap<String, NewReplicaRun.Build> builds = new LinkedHashMap<>();
-    builds.put("this build", withImageOptions(RelayJar.find(), ImageJvmOptions.forCompilers()));
-    if (releases.contains("0.7.0")) {
-      builds.put(
-          "0.7.0",
-          withImageOptions(ReleasedJar.V0_7_0.find(), ImageJvmOptions.forCompilersOf("0.7.0")));
-    }
-    if (releases.contains("0.6.0")) {
-      builds.put(
-          "0.6.0",
-          withImageOptions(ReleasedJar.V0_6_0.find(), ImageJvmOptions.forCompilersOf("0.6.0")));
-    }
-    if (withRelease || releases.contains("0.5.0")) {
-      builds.put("0.5.0", withImageOptions(ReleasedJar.V0_5_0.find(), ""));
+    builds.put("this build", withImageOptions(RelayJar.find()));
+    if (release != null) {
+      builds.put(release, withImageOptions(ReleasedJar.find()));
     }
     for (Path jar : variants) {
-      builds.put(
-          jar.toString(), withImageOptions(jar.toAbsolutePath(), ImageJvmOptions.forCompilers()));
+      builds.put(jar.toString(), withImageOptions(jar.toAbsolutePath()));
     }
     try (LocalTestbed testbed = LocalTestbed.forLoadTests(Duration.ZERO)) {
       System.out.printf("%,d messages a second. Logs: %s%n", perSecond, testbed.directory());
@@ -153,7 +138,7 @@ public final class NewReplicaCommand implements Callable<Integer> {
   }
 
   /** Trains a cache as the image's build does, unless the jar has a current one. */
-  private NewReplicaRun.Build withImageOptions(Path jar, String compilerOptions) {
+  private NewReplicaRun.Build withImageOptions(Path jar) {
     String options = "-XX:TieredStopAtLevel=4 " + ImageJvmOptions.forTask(TASK_MEMORY_MIB);
     Path cache = jar.resolveSibling("image.aot").toAbsolutePath();
     if (cache.toFile().lastModified() <= jar.toFile().lastModified()) {
@@ -166,7 +151,7 @@ public final class NewReplicaCommand implements Callable<Integer> {
     return new NewReplicaRun.Build(
         jar,
         "%s -XX:ActiveProcessorCount=1 -XX:AOTMode=on '-XX:AOTCache=%s' %s %s"
-            .formatted(options, cache, compilerOptions, moreOptions));
+            .formatted(options, cache, ImageJvmOptions.forCompilers(), moreOptions));
   }
 
   private static void printMedians(String build, List<NewReplicaRun.Result> runs) {

@@ -12,8 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * The suite's benchmarks. The goals assume two cores shared with all services. The report compares
- * result files by benchmark description and goal label, so add any rewording to {@code
- * RENAMED_LABELS} in the report's {@code words.js}.
+ * result files by benchmark description and goal label.
  */
 public final class Benchmarks {
   private static final int KB = RecordGenerator.KB;

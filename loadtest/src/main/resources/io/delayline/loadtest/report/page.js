@@ -2,11 +2,6 @@
 
 const sides = JSON.parse(document.getElementById('measurements').textContent);
 const measurements = sides.map(side => side.measurement);
-// Goals are matched across files by their labels.
-for (const figure of measurements.flatMap(measurement => measurement.figures)) {
-  figure.workload = RENAMED_LABELS.get(figure.workload) ?? figure.workload;
-  figure.what = RENAMED_LABELS.get(figure.what) ?? figure.what;
-}
 const isPair = sides.length > 1;
 
 const sum = (list, value) => list.reduce((total, item) => total + value(item), 0);

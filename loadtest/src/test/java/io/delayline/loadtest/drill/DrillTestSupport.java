@@ -39,11 +39,4 @@ final class DrillTestSupport {
         .withFailMessage(result::toString)
         .isTrue();
   }
-
-  /** The newest selected release, or all with {@code -Dupgrade.all}. */
-  static List<ReleasedJar> releases() {
-    List<ReleasedJar> all =
-        Stream.of(ReleasedJar.values()).filter(ReleasedJar::isSelected).toList();
-    return Boolean.getBoolean("upgrade.all") ? all : List.of(all.getLast());
-  }
 }

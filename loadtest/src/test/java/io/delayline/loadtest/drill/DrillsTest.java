@@ -19,16 +19,6 @@ class DrillsTest {
   }
 
   @Test
-  void aShortUpgradeRollsBackOnlyToTheNewestRelease() {
-    List<UpgradeDrill> upgrades = Stream.of(ReleasedJar.values()).map(UpgradeDrill::new).toList();
-
-    assertThat(upgrades).allMatch(drill -> drill.rollsBack(DrillScale.FULL));
-    assertThat(upgrades)
-        .filteredOn(drill -> drill.rollsBack(DrillScale.SHORT))
-        .containsExactly(upgrades.getLast());
-  }
-
-  @Test
   void helpListsAllDrills() {
     String help =
         DrillCommand.commandLine()

@@ -9,28 +9,22 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Builds and checks the released jars. They stay in the cache for {@link UpgradeDrillIT}. */
+/** Builds and checks the released jar. It stays in the cache for {@link UpgradeDrillIT}. */
 @Tag("drill")
 @Tag("upgrade")
-@Execution(ExecutionMode.SAME_THREAD)
 @Isolated("A build would delay the replicas of the drills")
 class ReleasedJarIT {
-  static Stream<ReleasedJar> releases() {
-    return DrillTestSupport.releases().stream();
-  }
+  @Test
+  void isTheReleaseAndStarts() throws IOException, InterruptedException {
+    Path jar = ReleasedJar.requireRelease(ReleasedJar.find());
 
-  @ParameterizedTest
-  @MethodSource("releases")
-  void isThatReleaseAndStarts(ReleasedJar release) throws IOException, InterruptedException {
-    Path jar = release.find();
-
-    assertThat(ReleasedJar.supplied(jar.toString())).containsOnlyKeys(release);
     Process help =
         RelayProcessBuilder.of(jar, Map.of(), "--help").redirectErrorStream(true).start();
     assertThat(new String(help.getInputStream().readAllBytes(), UTF_8)).contains("DELAYLINE_TOPIC");

@@ -38,7 +38,7 @@ class ReleasedJarTest {
   }
 
   @Test
-  void keepsTheJarsInTheUsersCache() {
+  void keepsTheJarInTheUsersCache() {
     assertThat(ReleasedJar.cache(Map.of("HOME", "/home/a", "XDG_CACHE_HOME", "/cache")))
         .isEqualTo(Path.of("/cache/delayline/released"));
     assertThat(ReleasedJar.cache(Map.of("HOME", "/home/a", "XDG_CACHE_HOME", "")))
@@ -46,43 +46,22 @@ class ReleasedJarTest {
   }
 
   @Test
-  void identifiesSuppliedJarsByTheirContent(@TempDir Path directory) throws IOException {
-    Path first = jar(directory.resolve("a.jar"), "io/delayline/Main.class");
-    Path second = jar(directory.resolve("b.jar"), "io/delayline/tier/ObjectStore.class");
-    Path third = jar(directory.resolve("c.jar"), "io/delayline/purge/PurgeStore.class");
-    Path fourth =
-        jar(directory.resolve("d.jar"), "io/delayline/adapter/aws/dynamodb/DefinitionItem.class");
-    Path fifth = jar(directory.resolve("e.jar"), "io/delayline/journal/JournalStore.class");
-    Path sixth = jar(directory.resolve("f.jar"), "io/delayline/installation/SharingCheck.class");
-    Path seventh = directory.resolve("g.jar");
-    var manifest = new Manifest();
-    manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
-    manifest.getMainAttributes().put(Attributes.Name.IMPLEMENTATION_VERSION, "0.7.0");
-    try (var jar = new JarOutputStream(Files.newOutputStream(seventh), manifest)) {
-      jar.putNextEntry(new ZipEntry("io/delayline/relay/park/ParkedStore.class"));
-    }
-    String paths =
-        Stream.of(second, sixth, seventh, fourth, fifth, third, first)
-            .map(Path::toString)
-            .collect(Collectors.joining(File.pathSeparator));
+  void acceptsOnlyAJarOfTheRelease(@TempDir Path directory) throws IOException {
+    Path released = jar(directory.resolve("a.jar"), ReleasedJar.VERSION);
+    Path other = jar(directory.resolve("b.jar"), "0.7.0");
 
-    assertThat(ReleasedJar.supplied(paths))
-        .containsOnly(
-            Map.entry(ReleasedJar.V0_1_0, first),
-            Map.entry(ReleasedJar.V0_2_0, second),
-            Map.entry(ReleasedJar.V0_3_0, third),
-            Map.entry(ReleasedJar.V0_4_0, fourth),
-            Map.entry(ReleasedJar.V0_5_0, fifth),
-            Map.entry(ReleasedJar.V0_6_0, sixth),
-            Map.entry(ReleasedJar.V0_7_0, seventh));
-    assertThatThrownBy(() -> ReleasedJar.supplied(directory.toString()))
+    assertThat(ReleasedJar.requireRelease(released)).isEqualTo(released);
+    assertThatThrownBy(() -> ReleasedJar.requireRelease(other))
+        .hasMessageContainingAll("DELAYLINE_RELEASED_JAR", "not Delayline " + ReleasedJar.VERSION);
+    assertThatThrownBy(() -> ReleasedJar.requireRelease(directory))
         .hasMessageContainingAll("DELAYLINE_RELEASED_JAR", "not a jar");
   }
 
-  private static Path jar(Path file, String entry) throws IOException {
-    try (ZipOutputStream jar = new ZipOutputStream(Files.newOutputStream(file))) {
-      jar.putNextEntry(new ZipEntry(entry));
-    }
+  private static Path jar(Path file, String version) throws IOException {
+    var manifest = new Manifest();
+    manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+    manifest.getMainAttributes().put(Attributes.Name.IMPLEMENTATION_VERSION, version);
+    new JarOutputStream(Files.newOutputStream(file), manifest).close();
     return file;
   }
 }

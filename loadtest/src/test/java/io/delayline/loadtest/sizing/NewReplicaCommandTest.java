@@ -8,11 +8,11 @@ import picocli.CommandLine;
 class NewReplicaCommandTest {
   @Test
   void refusesAReleaseThatItCannotRun() {
-    var command = CommandLine.populateCommand(new NewReplicaCommand(), "IDS", "--with=0.6.0,0.4.0");
+    var command = CommandLine.populateCommand(new NewReplicaCommand(), "IDS", "--with=0.7.0");
 
     assertThatIllegalArgumentException()
         .isThrownBy(command::call)
-        .withMessage("--with accepts only 0.5.0, 0.6.0 and 0.7.0.");
+        .withMessage("--with accepts only 0.8.0.");
   }
 
   @Test
