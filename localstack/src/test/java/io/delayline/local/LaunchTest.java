@@ -58,14 +58,14 @@ class LaunchTest {
 
   @Test
   void concurrentCommandsBuildOnce() throws IOException, InterruptedException {
-    assertStarted(launch("up"), launch("up"), launch("up"));
+    assertStarted(launch("dev"), launch("dev"), launch("dev"));
     assertThat(root.resolve("builds")).hasContent("build");
   }
 
   @Test
   void doesNotWaitForAKilledBuild() throws IOException, InterruptedException {
     program("bin/mvn", "mkdir under-way; exec sleep 300");
-    Process killed = launch("up");
+    Process killed = launch("dev");
     Awaitility.await().atMost(TIMEOUT).until(() -> Files.exists(root.resolve("under-way")));
     List<ProcessHandle> all =
         Stream.concat(Stream.of(killed.toHandle()), killed.descendants()).toList();
@@ -73,7 +73,7 @@ class LaunchTest {
     killed.waitFor();
     Files.delete(root.resolve("under-way"));
     program("bin/mvn", MAVEN);
-    assertStarted(launch("up"));
+    assertStarted(launch("dev"));
   }
 
   @Test
@@ -105,7 +105,7 @@ class LaunchTest {
   void javaGetsAUtf8LocaleInsteadOfNone() throws IOException {
     program("bin/java", "locale charmap");
 
-    assertThat(launch("up").getInputStream()).asString(UTF_8).endsWith("\nUTF-8\n");
+    assertThat(launch("dev").getInputStream()).asString(UTF_8).endsWith("\nUTF-8\n");
   }
 
   @ParameterizedTest
@@ -114,7 +114,7 @@ class LaunchTest {
     Files.writeString(root.resolve("release"), "JAVA_VERSION=\"" + version + "\"");
     program("bin/java", "echo \"$@\"");
 
-    String arguments = new String(launch("up").getInputStream().readAllBytes(), UTF_8);
+    String arguments = new String(launch("dev").getInputStream().readAllBytes(), UTF_8);
 
     assertThat(arguments.contains("--enable-final-field-mutation=ALL-UNNAMED"))
         .isEqualTo(isAllowed);
@@ -133,7 +133,7 @@ class LaunchTest {
             "DELAYLINE_HEAP",
             "2g");
 
-    assertThat(launch("up", variables).getInputStream())
+    assertThat(launch("dev", variables).getInputStream())
         .asString(UTF_8)
         .containsSubsequence("-XX:+UseG1GC -Da=b", "-Xmx2g -Dc=d")
         .doesNotContain("UseSerialGC");

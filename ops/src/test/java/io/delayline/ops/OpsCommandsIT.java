@@ -104,11 +104,11 @@ class OpsCommandsIT {
     String now = " --due " + Instant.now();
     assertThat(await("find ordres --id lost" + now, "REJECTED")).contains("TARGET_UNKNOWN");
     BashRunner.ScriptResult nobody =
-        OpsTestDeployment.shell(settings).run("ops/find orders --id nobody" + due);
+        OpsTestDeployment.shell(settings).run("localstack/launch find orders --id nobody" + due);
     assertThat(nobody.exitCode()).isEqualTo(1);
     assertThat(nobody.withoutProgress()).startsWith("NOT FOUND");
     await("pending --from 1h --to 2h", "1 shown");
-    String sent = script("ops/pending --from 1h --to 2h --payload");
+    String sent = script("localstack/launch pending --from 1h --to 2h --payload");
     assertThat(sent).contains(later + "  orders  later", "value: secret", "1 shown");
   }
 
@@ -122,7 +122,7 @@ class OpsCommandsIT {
   @Test
   void resendsDeadLettersOnceWithCorrectedHeaders() {
     await("dead-letters list", "2 dead letters");
-    String list = script("ops/dead-letters list");
+    String list = script("localstack/launch dead-letters list");
     assertThat(list).contains("TARGET_UNKNOWN for ordres", "BAD_TIME for orders");
     assertThat(run("dead-letters show --code BAD_TIME"))
         .contains("tomorrow", "delay-id: wrong")
@@ -152,7 +152,7 @@ class OpsCommandsIT {
     await("find orders --id later --due " + later, "PARKED");
     site.running().forEach(RelayProcess::stop); // flushes the counts
     site.awaitServing(List.of(site.start(settings)));
-    assertThat(script("ops/backlog"))
+    assertThat(script("localstack/launch backlog"))
         .containsPattern("1h +0 +0 +0 +0\\n1d +1 +\\d+ +0 +1\\n")
         .containsPattern("consumer lag: [0-2]\\n"); // two were sent again
   }
@@ -165,6 +165,6 @@ class OpsCommandsIT {
             .mapToObj(shard -> run("inspect --row " + later.getEpochSecond() + "#" + shard))
             .collect(Collectors.joining());
     assertThat(rows).contains("a bundle of version 1", "later@" + later.toEpochMilli());
-    assertThat(script("ops/inspect --control")).contains("4 shards", "shard 3  promoted up to");
+    assertThat(script("localstack/launch inspect --control")).contains("4 shards", "shard 3  promoted up to");
   }
 }

@@ -82,7 +82,7 @@ public final class RelayCli implements Callable<Integer> {
       names = "--setup",
       description =
           "Create missing delay, dead-letter and events topics, then exit. Takes --partitions,"
-              + " --dead-letter-partitions, --replication, --topic-config and --log-append-time.")
+              + " --dead-letter-partitions, --replication and --topic-config.")
   private boolean setup;
 
   @Mixin private TopicSetupArguments topics = new TopicSetupArguments();

@@ -32,15 +32,8 @@ public final class TopicSetupArguments {
   @Option(
       names = "--topic-config",
       paramLabel = "NAME=VALUE",
-      description = "A Kafka topic setting, such as min.insync.replicas=2. Repeatable.")
+      description = "A Kafka topic setting, such as min.insync.replicas=2. Repeatable. Delay topics get LogAppendTime; for a mirror, set message.timestamp.type=CreateTime.")
   private Map<String, String> topicConfig = Map.of();
-
-  @Option(
-      names = "--log-append-time",
-      description =
-          "Create delay topics with message.timestamp.type=LogAppendTime, which is the default."
-              + " For a mirror, use --topic-config message.timestamp.type=CreateTime.")
-  private boolean logAppendTime;
 
   /** Throws {@link ConfigurationException} if a number is out of range. */
   public TopicSetupOptions toOptions() {
@@ -67,9 +60,6 @@ public final class TopicSetupArguments {
     }
     if (deadLetters != null) {
       throw new ConfigurationException("--dead-letter-partitions is allowed with --setup only.");
-    }
-    if (logAppendTime) {
-      throw new ConfigurationException("--log-append-time is allowed with --setup only.");
     }
   }
 }

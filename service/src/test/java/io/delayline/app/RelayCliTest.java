@@ -92,10 +92,6 @@ class RelayCliTest {
     assertThat(commands.sizes)
         .map(TopicSetupOptions::configs)
         .contains(Map.of("a", "1", "b", "2=3"));
-
-    assertThat(execute("--setup", "--log-append-time")).isZero();
-    assertThat(commands.sizes).map(TopicSetupOptions::logAppendTime).contains(true);
-    assertThat(execute("--log-append-time")).isEqualTo(RelayCli.EXIT_INVALID);
   }
 
   @Test

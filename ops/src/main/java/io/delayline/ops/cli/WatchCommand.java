@@ -45,7 +45,7 @@ final class WatchCommand implements Callable<Integer> {
   private @Nullable Integer count;
 
   @Option(
-      names = {"--for", "--timeout"},
+      names = "--for",
       paramLabel = "DURATION",
       description = "Exit after this duration, such as 10s or 5m.")
   private Duration limit = Deadline.UNLIMITED;

@@ -20,9 +20,6 @@ public final class EnvironmentDiscoveryFile implements AutoCloseable {
 
   private static final String PID = "pid";
 
-  /** Repeats the broker's address under its released name, for scripts that read the file. */
-  private static final String BROKER = "kafka.bootstrap.servers";
-
   /** Far more than one machine can run. */
   private static final int MAX_ENVIRONMENTS = 32;
 
@@ -43,7 +40,6 @@ public final class EnvironmentDiscoveryFile implements AutoCloseable {
     Properties properties = new Properties();
     properties.putAll(settings);
     properties.setProperty(PID, ownPid());
-    properties.setProperty(BROKER, properties.getProperty(BOOTSTRAP_SERVERS));
     try {
       Path incomplete = Files.createTempFile(directory, "discovery", ".tmp");
       try (Writer writer = Files.newBufferedWriter(incomplete)) {
@@ -107,7 +103,7 @@ public final class EnvironmentDiscoveryFile implements AutoCloseable {
 
   private static Map<String, String> settings(Properties properties) {
     return properties.stringPropertyNames().stream()
-        .filter(name -> !name.equals(PID) && !name.equals(BROKER))
+        .filter(name -> !name.equals(PID))
         .collect(Collectors.toMap(name -> name, properties::getProperty));
   }
 
