@@ -22,17 +22,4 @@ class ManualLinksTest {
 
     assertThat(MarkdownLinks.dead(root)).containsExactly("a.md: ](b.md)", "a.md: ](#second-step)");
   }
-
-  /**
-   * The runbooks and READMEs of earlier releases link to these sections, which now point onwards.
-   */
-  @Test
-  void keepsTheHeadingsOfMovedSections() {
-    Path docs = BashRunner.root().resolve("docs");
-
-    assertThat(docs.resolve("architecture.md")).content().contains("# The S3 tier\n");
-    assertThat(docs.resolve("guarantees.md"))
-        .content()
-        .contains("# Clocks\n", "# What no test covers\n");
-  }
 }

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 /**
  * A replica's problem that messages wait for unread cancels, as {@code WaitProblems} words it.
  *
- * @param targets the waiting targets; all, if the replica is older than 0.8.0
+ * @param targets the waiting targets; a problem names none if all of them wait
  * @param omitsTargets whether more targets wait than the problem names
  */
 public record CancelWaitReport(long seconds, TopicPatterns targets, boolean omitsTargets) {

@@ -16,10 +16,7 @@ import java.util.stream.Collectors;
 
 /**
  * The {@link RequestProgress} in the metadata of an offset commit. It follows the ranges of {@link
- * ReadAheadMetadata} in the same field, and uses only characters of base64url. Earlier releases
- * decode the whole field, and ignore what follows the zlib stream of the ranges. With a field of
- * its own, they would discard the read-ahead offset and repeat records. 0.7.0 reads only the last
- * part, {@code -requests-v1-}.
+ * ReadAheadMetadata} in the same field, and uses only characters of base64url. The reader of the ranges decodes the whole field, and ignores what follows their zlib stream.
  */
 final class RequestProgressMetadata {
   private static final Pattern VERSION_1 =

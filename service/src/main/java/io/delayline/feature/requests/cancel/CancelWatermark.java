@@ -96,7 +96,7 @@ public final class CancelWatermark {
 
   /**
    * Removes the lanes from the table that a wider one has passed. After the lag, it first closes
-   * their seconds for all targets, because 0.7.0 would otherwise take them for open. Blocks.
+   * their seconds for all targets, because a lane can only be removed once it is passed. Blocks.
    */
   public void removePassedLanes() {
     known

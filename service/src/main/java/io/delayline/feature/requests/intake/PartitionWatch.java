@@ -58,7 +58,7 @@ final class PartitionWatch {
 
   void update(MessageSource.PartitionProgress reading, Instant time, long nanos) {
     long committed = reading.committed().next();
-    // Replicas before 0.7.0 report only their read-ahead offset.
+    // A commit usually has no progress, because its owner adds that only while the offset lags.
     RequestProgress requests =
         reading
             .committed()

@@ -343,21 +343,6 @@ class KafkaMessageSourceTest {
     assertThat(poll("delay-cancel", "true", 4, 7, 8, 9)).containsExactly(7L, 8L, 9L);
   }
 
-  /**
-   * The expressions are those of 0.2.0, which repeats what was read ahead if it finds no offset.
-   */
-  @Test
-  void writesMetadataInWhichOlderReplicasFindOnlyTheLogId() {
-    resumeAt7(READ_AHEAD_TO_9);
-    pollShortDelays(4, 7);
-    source.commit(Map.of(new SourcePartition("delay", 0), new PartitionOffsets(8, 9)), true);
-    String metadata =
-        List.copyOf(consumer.committed(Set.of(PARTITION)).values()).getFirst().metadata();
-
-    assertThat(metadata).doesNotMatch("ahead-v1:(\\d{1,18}):(\\d{1,9}) (\\S+)");
-    assertThat(metadata.substring(metadata.lastIndexOf(' ') + 1)).isEqualTo(LOG_ID);
-  }
-
   @ParameterizedTest
   @CsvSource({
     "'regular-v1:1000 ', 2000",

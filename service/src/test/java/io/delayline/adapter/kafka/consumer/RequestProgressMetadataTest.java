@@ -22,14 +22,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RequestProgressMetadataTest {
-  /** What the releases from 0.3.0 to 0.6.0 accept. Group 6 has the ranges. */
-  private static final Pattern RELEASED =
-      Pattern.compile(
-          "ahead-v2:(\\d{1,18}):(\\d{1,18}):(\\d{1,9}):(\\d{1,18}):(\\w+)(?::([\\w-]+))? (\\S+)");
-
-  private static final Pattern REQUESTS_OF_0_7_0 =
-      Pattern.compile("-requests-v1-(\\d{1,18})-(\\d{1,18})-(\\d{1,18})_?$");
-
   @ParameterizedTest
   @CsvSource({
     "8000, 1800000000, 0, ahead-v2:700:9000:4:0:2025b:-requests-v1-8000-1800000000-0 c/t",
@@ -44,7 +36,7 @@ class RequestProgressMetadataTest {
   }
 
   @Test
-  void earlierReleasesStillReadTheRanges() {
+  void readsTheRangesBesideTheProgress() {
     var random = new Random(1);
     for (int i = 0; i < 200; i++) {
       var ranges =
@@ -55,9 +47,6 @@ class RequestProgressMetadataTest {
           metadata(ranges, new RequestProgress(1L << random.nextInt(40), RequestProgress.NEVER, i));
       String stored = metadata.format(700);
 
-      Matcher released = RELEASED.matcher(stored);
-      assertThat(released.matches()).isTrue();
-      assertThat(SettledRanges.decode(released.group(6))).isEqualTo(ranges);
       assertThat(ReadAheadMetadata.of(new OffsetAndMetadata(700, stored))).contains(metadata);
     }
   }
@@ -108,7 +97,7 @@ class RequestProgressMetadataTest {
   }
 
   @Test
-  void theTargetsFitBesideAHandoverAndRelease070IgnoresThem() {
+  void theTargetsFitBesideAHandover() {
     var random = new Random(1);
     for (int i = 1; i < 40; i++) {
       var ranges =
@@ -121,14 +110,10 @@ class RequestProgressMetadataTest {
       var progress = new RequestProgress(0, 7, 0, targets, i % 2);
       String stored = metadata(ranges, progress).format(700);
 
-      Matcher released = RELEASED.matcher(stored);
-      assertThat(released.matches()).isTrue();
+      var read = ReadAheadMetadata.of(new OffsetAndMetadata(700, stored)).orElseThrow();
       assertThat(stored).hasSizeLessThan(4_000);
-      assertThat(released.group(6)).containsPattern(REQUESTS_OF_0_7_0);
-      assertThat(ranges.polled())
-          .startsWith(SettledRanges.decode(released.group(6)).polled().toArray(Long[]::new));
-      assertThat(ReadAheadMetadata.of(new OffsetAndMetadata(700, stored)).orElseThrow().requests())
-          .contains(progress);
+      assertThat(ranges.polled()).startsWith(read.settled().polled().toArray(Long[]::new));
+      assertThat(read.requests()).contains(progress);
     }
   }
 
