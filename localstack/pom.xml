@@ -175,22 +175,5 @@
         </plugins>
       </build>
     </profile>
-    <profile>
-      <!-- `-Dmaven.test.skip` builds no test-jar, so nobody may ask for it: localstack/launch builds that way, in half the time. -->
-      <id>tests</id>
-      <activation>
-        <property>
-          <name>!maven.test.skip</name>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>io.delayline</groupId>
-          <artifactId>delayline-service</artifactId>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
   </profiles>
 </project>

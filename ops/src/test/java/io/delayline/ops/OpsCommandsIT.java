@@ -28,8 +28,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Runs the commands that have a script in {@code ops} against a replica with a one-second grace for
- * missing topics. Each script is started once.
+ * Runs the commands that read an installation against a replica with a one-second grace for missing
+ * topics. Each is also started once through the launcher of a checkout.
  */
 @Order(4)
 @Tag("slow")
@@ -165,6 +165,7 @@ class OpsCommandsIT {
             .mapToObj(shard -> run("inspect --row " + later.getEpochSecond() + "#" + shard))
             .collect(Collectors.joining());
     assertThat(rows).contains("a bundle of version 1", "later@" + later.toEpochMilli());
-    assertThat(script("localstack/launch inspect --control")).contains("4 shards", "shard 3  promoted up to");
+    assertThat(script("localstack/launch inspect --control"))
+        .contains("4 shards", "shard 3  promoted up to");
   }
 }

@@ -50,7 +50,9 @@ public final class CompareCommand implements Callable<Integer> {
       split = ",",
       paramLabel = "SYSTEM",
       description =
-          "producer (a bare Kafka producer), " + ReleasedJar.VERSION + ", or artemis (build with -Partemis first).")
+          "producer (a bare Kafka producer), "
+              + ReleasedJar.VERSION
+              + ", or artemis (build with -Partemis first).")
   private List<SystemName> others = new ArrayList<>();
 
   @Option(names = "--repeat", paramLabel = "N", description = "Runs per system. Default: 5.")

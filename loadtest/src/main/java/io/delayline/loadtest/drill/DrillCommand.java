@@ -26,9 +26,7 @@ import picocli.CommandLine.TypeConversionException;
 public final class DrillCommand implements Callable<Integer> {
   private static final String ALL = "all";
 
-  @Parameters(
-      paramLabel = "NAME",
-      description = "One of the drills below, or 'all'.")
+  @Parameters(paramLabel = "NAME", description = "One of the drills below, or 'all'.")
   private DrillSelection selection = new DrillSelection(Drills.ALL);
 
   @Option(names = "--short", description = "Runs for seconds instead of minutes, as the tests do.")

@@ -63,8 +63,7 @@ final class DrillContext implements AutoCloseable {
     this.testbed = testbed;
     this.scale = scale;
     this.deployment =
-        new TestDeployment(
-            testbed, name, Map.of(), List.of("target"), TARGET_PARTITIONS);
+        new TestDeployment(testbed, name, Map.of(), List.of("target"), TARGET_PARTITIONS);
     this.site = deployment.site();
     this.target = deployment.targets().getFirst();
     this.sender = new Sender(site.kafka(), site.delayTopic(), ledger);

@@ -65,6 +65,7 @@ final class Drills {
           new ScaleOutAndInDrill(
               "scale", "Scales from 2 to 6 replicas and back; on time and without duplicates."),
           new UpgradeDrill(),
+          new DefaultsUpgradeDrill(),
           new SigstopDrill("sigstop", "A replica is frozen for longer than its leases."),
           new KafkaOutageDrill(
               "kafka-down", "Kafka is unavailable for 4 minutes while 5,000 records are due."),

@@ -91,10 +91,10 @@ final class UpgradeTraffic implements AutoCloseable {
     send(cancelled, due, Map.of());
     send(cancelled, due, Map.of(HeaderNames.CANCEL, "true"));
 
-      String indexed = "indexed-" + ids.incrementAndGet();
-      results.expect(indexed, due);
-      send(indexed, due, Map.of());
-      send(indexed, Map.of(HeaderNames.CANCEL, "true"));
+    String indexed = "indexed-" + ids.incrementAndGet();
+    results.expect(indexed, due);
+    send(indexed, due, Map.of());
+    send(indexed, Map.of(HeaderNames.CANCEL, "true"));
 
     String replaced = "replaced-" + ids.incrementAndGet();
     long newDue = due + 1_000;

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.loadtest.deployment.LocalTestbed;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.stream.Stream;
 
 /** Runs short drills as tests. */
 final class DrillTestSupport {

@@ -51,6 +51,18 @@ class ReleasedHeadersTest {
             .toList());
   }
 
+  @Test
+  void headersKeepTheirNames() throws IllegalAccessException {
+    List<String> constants = new ArrayList<>();
+    for (Field field : HeaderNames.class.getFields()) {
+      if (field.get(null) instanceof String name) {
+        constants.add(field.toGenericString().replace("final ", "") + " = " + name);
+      }
+    }
+
+    Released.assertStillOffered("interface/java-HeaderNames.txt", constants);
+  }
+
   /** The releases reserved only names that start with exactly {@code delay-}. */
   @Test
   void newHeadersTakeNoNameThatWasTheUsers() throws IllegalAccessException {

@@ -16,7 +16,8 @@ import java.util.stream.Collectors;
 
 /**
  * The {@link RequestProgress} in the metadata of an offset commit. It follows the ranges of {@link
- * ReadAheadMetadata} in the same field, and uses only characters of base64url. The reader of the ranges decodes the whole field, and ignores what follows their zlib stream.
+ * ReadAheadMetadata} in the same field, and uses only characters of base64url. The reader of the
+ * ranges decodes the whole field, and ignores what follows their zlib stream.
  */
 final class RequestProgressMetadata {
   private static final Pattern VERSION_1 =
