@@ -100,8 +100,7 @@ variable "replication" {
 variable "partitions" {
   description = <<-END
     Partitions of each delay topic that the setup task creates, which limit the tasks that read it. Dead-letter and events topics get
-    as many, up to 8. Existing topics do not change. Kafka can add partitions later, but cannot remove them. A value below 8 needs
-    image 0.3.0 or later.
+    as many, up to 8. Existing topics do not change. Kafka can add partitions later, but cannot remove them.
   END
   type        = number
   default     = 64
@@ -159,7 +158,7 @@ variable "fetch_from_own_zone" {
   description = <<-END
     Lets a task read the delay topics from a broker in its own Availability Zone, which saves 0.02 USD per GB. The brokers need
     `replica.selector.class=org.apache.kafka.common.replica.RackAwareReplicaSelector`, and their zone's ID as `broker.rack`, which MSK
-    sets. With other brokers, or with an image before 0.7.0, tasks read from the leaders.
+    sets. With other brokers, tasks read from the leaders.
   END
   type        = bool
   default     = false
@@ -264,7 +263,7 @@ variable "spot" {
 variable "burst_forecast" {
   description = <<-END
     Tells the relay `tasks.max` and the delivery rate of a task with this `cpu`, so that it reports a burst that needs more tasks.
-    Needs image 0.3.0 or later. To use a rate that you have measured, put DELAYLINE_REPLICA_RATE in `settings`.
+    To use a rate that you have measured, put DELAYLINE_REPLICA_RATE in `settings`.
   END
   type        = bool
   default     = false
@@ -430,9 +429,8 @@ variable "deletion_protection" {
 
 variable "monitoring" {
   description = <<-END
-    full: all metrics, Container Insights and a dashboard. alarms: only the metrics that alarms use, which saves about 23 USD a month
-    and needs image 0.3.0 or later. Both have every alarm, and all metrics in /metrics and the console; task-alarms.tf describes the
-    two alarms that differ.
+    full: all metrics, Container Insights and a dashboard. alarms: only the metrics that alarms use, which saves about 23 USD a month.
+    Both have every alarm, and all metrics in /metrics and the console; task-alarms.tf describes the two alarms that differ.
   END
   type        = string
   default     = "full"

@@ -1,7 +1,7 @@
 # This chart has been installed only into a control plane without nodes, so no pod has run.
 # Its tests start the commands of the pods as local processes.
 
-# Required. The image that you have built from service/Dockerfile, with its tag or digest. It must be 0.4.0 or later.
+# Required. The image that you have built from service/Dockerfile, with its tag or digest.
 image: ""
 
 # Environment variables; see docs/configuration.md. A change replaces the replicas one by one.

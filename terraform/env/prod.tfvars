@@ -23,7 +23,7 @@ log_retention_days = 90
 
 settings = {
   # Cancel and reschedule: up to 1.50 USD per million cancelled messages, and about 4 USD per task and month while messages have ids.
-  # "packed" costs less than "on" at high rates. Before you roll back to 0.4.0 or earlier, see docs/upgrading.md.
+  # "packed" costs less than "on" at high rates.
   DELAYLINE_CANCEL = "packed"
 
   # Find and cancel by id alone: 0.75 USD per million messages with a delay-id, and more CPU. A list of targets limits the index to them.

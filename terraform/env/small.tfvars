@@ -33,7 +33,7 @@ burst_forecast     = true
 s3_tier = "on"
 
 settings = {
-  DELAYLINE_CANCEL       = "packed" # before you roll back to 0.4.0 or earlier, see docs/upgrading.md
+  DELAYLINE_CANCEL       = "packed"
   DELAYLINE_ID_INDEX     = "on"
   DELAYLINE_EVENTS_TOPIC = "delay.events"
 }
