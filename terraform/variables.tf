@@ -73,12 +73,14 @@ variable "delay_topics" {
 
 variable "targets_allowed" {
   description = <<-END
-    Allowed target topics, as globs with '*' and '?'. With `msk_cluster`, IAM's size limits allow up to 160 entries. Narrow
-    the default: a producer can write to every allowed target, and both operator policies can read them. `delayline smoke` needs
-    delayline-smoke.
+    The topics that delayed records may be delivered to, as globs with '*' and '?', such as ["orders", "billing.*", "delayline-smoke"].
+    A producer can write to all of them through the relay, and both operator policies can read them. `delayline smoke` needs
+    delayline-smoke. With `msk_cluster`, IAM's size limits allow up to 160 entries.
+    ["*"] allows every topic. Use it to upgrade an installation that had no list, and narrow it later, because the waiting messages
+    of a target that is not listed become dead letters.
   END
   type        = list(string)
-  default     = ["*"]
+  nullable    = false
 
   validation {
     condition     = length(var.targets_allowed) > 0 && alltrue([for glob in var.targets_allowed : can(regex("^[A-Za-z0-9._*?-]{1,249}$", glob))])

@@ -26,7 +26,7 @@ RESOURCES = {
     "local.dead_letter_topics": [f"{TOPIC}/delay.dlt"],
     "local.own_topics": [f"{TOPIC}/delay", f"{TOPIC}/delay.dlt"],
     "local.events_topics": [f"{TOPIC}/delay.events"],
-    "local.inline_targets": [f"{TOPIC}/*"],
+    "local.inline_targets": [f"{TOPIC}/TARGET_TOPIC"],
 }
 
 

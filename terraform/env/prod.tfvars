@@ -8,6 +8,10 @@ msk_cluster             = { arn = "arn:aws:kafka:eu-central-1:123456789012:clust
 # subnet_ids              = ["subnet-…", "subnet-…", "subnet-…"]
 # kafka_security_group_ids = ["sg-…"]
 
+# Required: the topics that the relay may write to, and that operators may read. To upgrade an installation that had no list,
+# start with ["*"], because the waiting messages of a target that is not listed become dead letters.
+# targets_allowed = ["orders", "billing.*", "delayline-smoke"]
+
 # Required for alarm notifications
 # alarm_topic_arns = ["arn:aws:sns:…"]
 

@@ -8,6 +8,7 @@ mock_provider "aws" {
 
 variables {
   kafka_bootstrap_servers = "kafka:9098"
+  targets_allowed         = ["orders"]
   alarm_topic_arns        = ["arn:aws:sns:eu-central-1:123456789012:night"]
 }
 

@@ -8,6 +8,7 @@ mock_provider "aws" {
 
 variables {
   kafka_bootstrap_servers = "kafka:9098"
+  targets_allowed         = ["orders"]
 }
 
 run "absent_by_default" {

@@ -68,6 +68,7 @@ variables {
   kafka_bootstrap_servers = "kafka:9098"
   msk_cluster             = { arn = "arn:aws:kafka:eu-central-1:123456789012:cluster/production/3f2b8c1e-7a4d-4e9b-b6c5-0d1e2f3a4b5c-14" }
   kms_key_arn             = "arn:aws:kms:eu-central-1:123456789012:key/9c8b7a6d-5e4f-4a3b-8c2d-1e0f9a8b7c6d"
+  targets_allowed         = ["orders"]
   s3_tier                 = "on"
   settings                = { DELAYLINE_EVENTS_TOPIC = "delay.events" }
 }

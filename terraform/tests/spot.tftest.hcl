@@ -11,6 +11,7 @@ run "spot" {
 
   variables {
     kafka_bootstrap_servers = "kafka:9098"
+    targets_allowed         = ["orders"]
     spot                    = true
   }
 

@@ -45,7 +45,7 @@ module "delayline" {
   kafka_security_group_ids = tolist(data.aws_msk_cluster.events.broker_node_group_info[0].security_groups)
   vpc_id                   = data.aws_vpc.platform.id
   subnet_ids               = data.aws_subnets.private.ids
-  targets_allowed          = ["orders", "billing-*"]
+  targets_allowed          = ["orders", "billing-*", "delayline-smoke"]
   image_tag                = var.image_tag
 }
 
