@@ -117,14 +117,13 @@ locals {
       }
     }
 
-    # The relay publishes this metric only during a wait.
+    # The relay publishes this metric only during a wait. Any setting can wait, because `off` honours the table's earlier cancels.
     cancel-wait = {
       description = "Messages that can be cancelled have waited over ten minutes for the replicas to read their cancels."
       threshold   = 600 # seconds; twice a commit interval of five minutes, and well before a transaction is given up at 960
       datapoints  = 2
       periods     = 2
       metrics     = { wait = { name = "delayline.cancels.wait", stat = "Maximum" } }
-      enabled     = lower(lookup(var.settings, "DELAYLINE_CANCEL", "off")) != "off"
     }
 
     rejected = {

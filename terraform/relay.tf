@@ -48,7 +48,6 @@ locals {
     DELAYLINE_TABLE                   = aws_dynamodb_table.parked.name
     DELAYLINE_CLOUDWATCH_NAMESPACE    = var.name
   })
-  # Omitted when off, because earlier images do not know these settings.
   burst_settings = var.burst_queue == "off" ? {} : {
     DELAYLINE_BURST_QUEUE  = aws_sqs_queue.burst.name
     DELAYLINE_BURST_WRITES = var.burst_queue == "on" ? "on" : "off"

@@ -268,7 +268,7 @@ variable "burst_forecast" {
     To use a rate that you have measured, put DELAYLINE_REPLICA_RATE in `settings`.
   END
   type        = bool
-  default     = false
+  default     = true
   nullable    = false
 }
 
@@ -285,9 +285,8 @@ variable "scale_out_lag" {
 
 variable "settings" {
   description = <<-END
-    Additional environment variables of the relay; see docs/configuration.md. Cancellation, the id index and events are off unless you
-    set them here, as env/prod.tfvars does. An image does not start with a setting of a later release, so add one after the upgrade,
-    and remove it before a rollback.
+    Additional environment variables of the relay; see docs/configuration.md. An image does not start with a setting of a later release,
+    so add one after the upgrade, and remove it before a rollback.
   END
   type        = map(string)
   default     = {}
@@ -361,13 +360,14 @@ variable "s3_tier" {
 
 variable "burst_queue" {
   description = <<-END
-    Sends large bursts to a second queue, so that they delay no other records. Turn it on if a burst can take more than 2 s to
-    deliver. off: tasks ignore the queue. drain: they only receive from it. on: they also send to it.
-    Change a running installation one step at a time. Before the step from drain to off, wait at least 15 minutes, and until the queue
-    has no visible, delayed or in-flight messages.
+    Sends large bursts to a second queue, so that they delay no other records, for 1 USD per task and month. on: tasks send to the
+    queue and receive from it. drain: they only receive from it. off: they ignore it.
+    To turn it off, apply drain, and apply off once the queue is empty, which normally takes 15 minutes. Until then, tasks with off
+    refuse to start, and ECS rolls back.
   END
   type        = string
-  default     = "off"
+  default     = "on"
+  nullable    = false
 
   validation {
     condition     = contains(["off", "drain", "on"], var.burst_queue)

@@ -9,7 +9,6 @@ image: ""
 settings: {}
 #  AWS_REGION: eu-central-1
 #  DELAYLINE_KAFKA_BOOTSTRAP_SERVERS: kafka-1:9092,kafka-2:9092
-#  DELAYLINE_CANCEL: packed
 
 # Environment variables from Secrets, which must exist before you install.
 # After you change a Secret, run `kubectl rollout restart`.

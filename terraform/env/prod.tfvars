@@ -1,5 +1,4 @@
 # A new production installation with the features of `delayline dev`, except history. Prices are those of us-east-1.
-# On a running installation, turn features on step by step instead: see docs/deployment.md.
 
 # Replace with your Kafka cluster and network
 kafka_bootstrap_servers = "b-1.prod.abcdef.c2.kafka.eu-central-1.amazonaws.com:9098,b-2.prod.abcdef.c2.kafka.eu-central-1.amazonaws.com:9098,b-3.prod.abcdef.c2.kafka.eu-central-1.amazonaws.com:9098"
@@ -27,7 +26,7 @@ log_retention_days = 90
 
 settings = {
   # Cancel and reschedule: up to 1.50 USD per million cancelled messages, and about 4 USD per task and month while messages have ids.
-  # "packed" costs less than "on" at high rates.
+  # This line and DELAYLINE_ID_INDEX repeat a new table's defaults. Keep them while you may roll back to 0.8.0, where both default to off.
   DELAYLINE_CANCEL = "packed"
 
   # Find and cancel by id alone: 0.75 USD per million messages with a delay-id, and more CPU. A list of targets limits the index to them.
@@ -41,11 +40,8 @@ settings = {
   DELAYLINE_EVENTS_TOPIC = "delay.events"
 }
 
-# Keeps other records on time during a burst: 1 USD per task and month
+# Keeps other records on time during a burst: 1 USD per task and month. This is the default, except in 0.8.0.
 burst_queue = "on"
-
-# Reports a burst that needs more than tasks.max as soon as it is written: free
-burst_forecast = true
 
 # Stores long delays and large records in S3: 0.023 USD per GB and month. Under load, requests cost 0.05 instead of 2.57 USD per million records.
 s3_tier = "on"

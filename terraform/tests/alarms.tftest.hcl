@@ -63,20 +63,20 @@ run "last_call_threshold_follows_ttl_grace" {
   }
 }
 
-run "no_cancel_wait_alarm_without_cancels" {
+run "cancel_wait_alarm_by_default" {
   command = plan
 
   assert {
-    condition     = !contains(keys(aws_cloudwatch_metric_alarm.this), "cancel-wait")
-    error_message = "An installation without cancels must not pay for the cancel-wait alarm."
+    condition     = contains(keys(aws_cloudwatch_metric_alarm.this), "cancel-wait")
+    error_message = "Without a setting, the table decides whether cancels are on, so the cancel-wait alarm must exist."
   }
 }
 
-run "cancel_wait_alarm_with_cancels" {
+run "cancel_wait_alarm_for_earlier_cancels" {
   command = plan
 
   variables {
-    settings = { DELAYLINE_CANCEL = "obey" }
+    settings = { DELAYLINE_CANCEL = "off" }
   }
 
   assert {

@@ -49,8 +49,8 @@ run "defaults" {
     error_message = "The queues are encrypted."
   }
   assert {
-    condition     = !anytrue([for name in keys(local.environment) : startswith(name, "DELAYLINE_BURST")])
-    error_message = "By default, the tasks get no burst settings, which earlier images do not know."
+    condition     = local.environment.DELAYLINE_BURST_QUEUE == aws_sqs_queue.burst.name && local.environment.DELAYLINE_BURST_WRITES == "on"
+    error_message = "The burst queue must be on by default."
   }
   assert {
     condition     = aws_dynamodb_table.parked.ttl[0].enabled && aws_dynamodb_table.parked.ttl[0].attribute_name == "expiresAt"
@@ -143,8 +143,12 @@ run "defaults" {
     error_message = "Scale-in must stop at half of the lag that triggers scale-out, and before a burst."
   }
   assert {
-    condition     = length(setintersection(keys(local.environment), ["DELAYLINE_MAX_REPLICAS", "DELAYLINE_REPLICA_RATE", "DELAYLINE_CLOUDWATCH_METRICS", "DELAYLINE_CONSUMER_CLIENT_RACK"])) == 0
-    error_message = "By default, the tasks get no setting that stops a 0.2.0 image."
+    condition     = local.environment.DELAYLINE_MAX_REPLICAS == "20" && local.environment.DELAYLINE_REPLICA_RATE == "10000"
+    error_message = "The burst forecast must be on by default."
+  }
+  assert {
+    condition     = length(setintersection(keys(local.environment), ["DELAYLINE_CANCEL", "DELAYLINE_ID_INDEX", "DELAYLINE_CLOUDWATCH_METRICS", "DELAYLINE_CONSUMER_CLIENT_RACK"])) == 0
+    error_message = "By default, the module must leave these settings to the relay, so that a table keeps the features it ran with."
   }
 }
 
@@ -333,9 +337,8 @@ run "burst_forecast_with_a_large_fleet" {
   command = plan
 
   variables {
-    burst_forecast = true
-    tasks          = { min = 2, max = 45 }
-    settings       = { DELAYLINE_REPLICA_RATE = "1234" }
+    tasks    = { min = 2, max = 45 }
+    settings = { DELAYLINE_REPLICA_RATE = "1234" }
   }
 
   assert {
@@ -355,9 +358,8 @@ run "burst_forecast_with_a_task_size_that_was_not_measured" {
   command = plan
 
   variables {
-    burst_forecast = true
-    cpu            = 4096
-    memory         = 8192
+    cpu    = 4096
+    memory = 8192
   }
 
   assert {
@@ -387,5 +389,23 @@ run "draining_the_burst_queue" {
   assert {
     condition     = local.environment.DELAYLINE_BURST_QUEUE == "${var.name}-burst" && local.environment.DELAYLINE_BURST_WRITES == "off"
     error_message = "The tasks must receive from the burst queue without sending to it."
+  }
+}
+
+run "without_the_burst_queue_and_its_forecast" {
+  command = plan
+
+  variables {
+    burst_queue    = "off"
+    burst_forecast = false
+  }
+
+  assert {
+    condition     = !anytrue([for name in keys(local.environment) : can(regex("BURST|REPLICA", name))])
+    error_message = "The tasks must get no setting for bursts."
+  }
+  assert {
+    condition     = aws_sqs_queue.burst.name == "${var.name}-burst"
+    error_message = "The queue must stay, because it may hold records."
   }
 }
