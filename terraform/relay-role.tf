@@ -71,10 +71,8 @@ locals {
   }]
 }
 
-# With s3_tier = "read", `check` and the tasks of the previous deployment still write.
+# Whatever `s3_tier` is, the tasks of the previous deployment may still read and write.
 resource "aws_iam_role_policy" "relay_bucket" {
-  count = local.bucket_count
-
   name = "bucket"
   role = aws_iam_role.relay.name
   policy = jsonencode({
@@ -83,19 +81,20 @@ resource "aws_iam_role_policy" "relay_bucket" {
       {
         Sid      = "Objects"
         Effect   = "Allow"
-        Resource = ["${aws_s3_bucket.tier[0].arn}/*"]
+        Resource = ["${aws_s3_bucket.tier.arn}/*"]
         Action   = ["s3:GetObject", "s3:PutObject"]
       },
       {
         Sid      = "Bucket"
         Effect   = "Allow"
-        Resource = [aws_s3_bucket.tier[0].arn]
+        Resource = [aws_s3_bucket.tier.arn]
         Action   = ["s3:GetLifecycleConfiguration", "s3:ListBucket"] # without ListBucket, a missing object is reported as 403
       },
     ]
   })
 
-  depends_on = [aws_s3_bucket_server_side_encryption_configuration.tier] # no object may be written with another key
+  # No object may be written with another key, or before a rule expires it.
+  depends_on = [aws_s3_bucket_server_side_encryption_configuration.tier, aws_s3_bucket_lifecycle_configuration.tier]
 }
 
 locals {
@@ -144,7 +143,7 @@ locals {
   # The role's other policies are unknown in the first plan. tests/policy-sizes.tftest.hcl compares this upper bound with them.
   relay_other_policies_size = sum([
     1350 + 9 * length("${var.name}${local.partition}${local.region}"),
-    local.bucket_count * (320 + 2 * length("${var.name}${local.partition}${local.region}")),
+    320 + 2 * length("${var.name}${local.partition}${local.region}"),
     length(jsonencode(local.key_statements)),
   ])
 }

@@ -136,6 +136,8 @@ resource "aws_ecs_task_definition" "relay" {
     }
   })])
 
+  depends_on = [data.aws_s3_objects.left_over]
+
   lifecycle {
     precondition {
       condition     = length(setintersection(keys(var.settings), keys(local.given))) == 0

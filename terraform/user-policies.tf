@@ -5,6 +5,7 @@ locals {
   queue_arns   = [aws_sqs_queue.delay.arn, aws_sqs_queue.burst.arn, aws_sqs_queue.ticks.arn]
   tasks_arn    = "${replace(aws_ecs_cluster.this.arn, ":cluster/", ":task/")}/*"
   copies_arn   = "${aws_dynamodb_table.parked.arn}-restored*" # the tables that `recover` reads
+  bucket_arns  = [aws_s3_bucket.tier.arn, "${aws_s3_bucket.tier.arn}/*"]
   smoke_topic  = "delayline-smoke"
   setup_topics = concat(local.own_topics, local.events_topics, [local.smoke_topic])
 
@@ -24,6 +25,7 @@ locals {
             "dynamodb:GetItem", "dynamodb:Query", "dynamodb:Scan",
           ]
         },
+        { Resource = local.bucket_arns, Action = ["s3:GetObject", "s3:ListBucket"] },
         { Resource = [aws_ecs_service.relay.id, local.tasks_arn], Action = ["ecs:DescribeServices", "ecs:DescribeTasks"] },
         { Resource = ["*"], Action = ["ecs:ListTasks"], Condition = { ArnEquals = { "ecs:cluster" = aws_ecs_cluster.this.arn } } },
         { Resource = ["${aws_cloudwatch_log_group.relay.arn}:*"], Action = ["logs:FilterLogEvents"] },
@@ -37,7 +39,6 @@ locals {
           ]
         },
       ],
-      [for arn in aws_s3_bucket.tier[*].arn : { Resource = [arn, "${arn}/*"], Action = ["s3:GetObject", "s3:ListBucket"] }],
       [for key in var.kms_key_arn[*] : { Resource = [key], Action = ["kms:Decrypt"] }],
       flatten([for msk in local.msk[*] : [
         { Resource = [msk.cluster], Action = ["kafka-cluster:Connect", "kafka-cluster:DescribeCluster"] },
@@ -68,12 +69,12 @@ locals {
       local.recovery_statements,
       [
         { Resource = [aws_dynamodb_table.parked.arn], Action = ["dynamodb:UpdateTable", "dynamodb:UpdateTimeToLive"] },
+        { Resource = local.bucket_arns, Action = ["s3:GetLifecycleConfiguration", "s3:PutObject"] },
         { Resource = [aws_ecs_service.relay.id, local.tasks_arn], Action = ["ecs:StopTask", "ecs:UpdateService"] },
         { Resource = [aws_appautoscaling_target.relay.arn], Action = ["application-autoscaling:RegisterScalableTarget"] },
         # RegisterScalableTarget validates these without an alarm name, which no alarm ARN matches.
         { Resource = ["*"], Action = ["cloudwatch:DeleteAlarms", "cloudwatch:DescribeAlarms", "cloudwatch:PutMetricAlarm"] },
       ],
-      [for arn in aws_s3_bucket.tier[*].arn : { Resource = [arn, "${arn}/*"], Action = ["s3:GetLifecycleConfiguration", "s3:PutObject"] }],
       flatten([for msk in local.msk[*] : [
         { Resource = [msk.cluster], Action = ["kafka-cluster:WriteDataIdempotently"] },
         # `dead-letters resend` writes its markers to the dead-letter topics, and `smoke` creates its target.
@@ -104,8 +105,8 @@ locals {
         Resource = [local.copies_arn]
         Action   = ["dynamodb:BatchWriteItem", "dynamodb:DeleteItem", "dynamodb:DeleteTable", "dynamodb:PutItem", "dynamodb:UpdateItem"]
       },
+      { Resource = local.bucket_arns, Action = ["s3:CreateBucket", "s3:PutBucketPolicy", "s3:PutLifecycleConfiguration"] },
     ],
-    [for arn in aws_s3_bucket.tier[*].arn : { Resource = [arn, "${arn}/*"], Action = ["s3:CreateBucket", "s3:PutBucketPolicy", "s3:PutLifecycleConfiguration"] }],
     [for msk in local.msk[*] : {
       # The operator raises retention.ms, so that no record expires during the recovery.
       Resource = [for topic in distinct(var.delay_topics) : "${msk.topic}/${topic}"]

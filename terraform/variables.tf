@@ -342,11 +342,9 @@ variable "kms_key_arn" {
 
 variable "s3_tier" {
   description = <<-END
-    Stores parked and large records in S3, which costs less under load. off: no bucket. read: the relay reads the bucket but writes to
-    the table. on: it also writes to the bucket. Change a running installation one step at a time.
-    Return to off only after every record in the bucket is delivered. Run `delayline backlog` an hour after the change to read, and
-    wait until a minute after its `last due`, which is rounded down to the minute. A crash can lose those counts, so if a replica has
-    crashed, wait for your longest delay. off deletes the bucket, which must be empty unless `deletion_protection = false` was applied first.
+    Stores parked and large records in S3, which costs less under load. on: tasks write to the bucket and read it. read: they
+    only read it. off: they ignore it. The bucket always exists, and is free while it is empty.
+    To stop using it, apply read. The bucket's lifecycle rules then delete the objects, and off is refused until they have.
   END
   type        = string
   default     = "off"

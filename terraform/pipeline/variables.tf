@@ -64,7 +64,7 @@ variable "approval_topic_arn" {
 }
 
 variable "manage_s3_tier" {
-  description = "Lets the pipeline create, change and delete the bucket of `s3_tier`. Without it, a plan that would do so fails with the cause."
+  description = "Lets the pipeline create, change and delete the bucket of the S3 tier. Without it, a plan that would do so fails with the cause."
   type        = bool
   default     = false
 }

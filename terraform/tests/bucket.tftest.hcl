@@ -11,12 +11,12 @@ variables {
   targets_allowed         = ["orders"]
 }
 
-run "absent_by_default" {
+run "off_by_default" {
   command = plan
 
   assert {
-    condition     = length(aws_s3_bucket.tier) + length(aws_iam_role_policy.relay_bucket) + length(aws_vpc_endpoint.gateway) == 0
-    error_message = "There must be no bucket, S3 permission or endpoint by default."
+    condition     = output.bucket_name == null && length(aws_vpc_endpoint.gateway) == 0
+    error_message = "There must be no S3 tier or endpoint by default."
   }
   assert {
     condition     = !contains(keys(aws_cloudwatch_metric_alarm.this), "lost-slice") && !anytrue([for name in keys(local.environment) : strcontains(name, "S3")])
@@ -34,18 +34,18 @@ run "read_only_with_a_customer_key" {
   }
 
   assert {
-    condition     = local.environment.DELAYLINE_S3_BUCKET == aws_s3_bucket.tier[0].bucket && local.environment.DELAYLINE_S3_WRITES == "off"
+    condition     = local.environment.DELAYLINE_S3_BUCKET == aws_s3_bucket.tier.bucket && local.environment.DELAYLINE_S3_WRITES == "off"
     error_message = "The relay must know the bucket without writing to it."
   }
   assert {
     condition = alltrue([
-      for rule in aws_s3_bucket_server_side_encryption_configuration.tier[0].rule :
+      for rule in aws_s3_bucket_server_side_encryption_configuration.tier.rule :
       rule.bucket_key_enabled && rule.apply_server_side_encryption_by_default[0].kms_master_key_id == var.kms_key_arn
     ])
     error_message = "The bucket must use the customer managed key through a bucket key."
   }
   assert {
-    condition     = !aws_s3_bucket.tier[0].force_destroy
+    condition     = !aws_s3_bucket.tier.force_destroy
     error_message = "Deletion protection must cover a bucket that has objects."
   }
   assert {

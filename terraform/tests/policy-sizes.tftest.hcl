@@ -152,8 +152,8 @@ run "four_targets" {
     error_message = "The single policy and the parts must allow exactly what the statements allow."
   }
   assert {
-    condition     = contains(range(200), local.relay_other_policies_size - (length(aws_iam_role_policy.relay.policy) + length(aws_iam_role_policy.relay_bucket[0].policy)))
-    error_message = "relay_other_policies_size is ${local.relay_other_policies_size}, but must be just above ${length(aws_iam_role_policy.relay.policy) + length(aws_iam_role_policy.relay_bucket[0].policy)}."
+    condition     = contains(range(200), local.relay_other_policies_size - (length(aws_iam_role_policy.relay.policy) + length(aws_iam_role_policy.relay_bucket.policy)))
+    error_message = "relay_other_policies_size is ${local.relay_other_policies_size}, but must be just above ${length(aws_iam_role_policy.relay.policy) + length(aws_iam_role_policy.relay_bucket.policy)}."
   }
 }
 
@@ -164,7 +164,7 @@ run "the_most_inline_targets" {
   }
 
   assert {
-    condition     = length(aws_iam_role_policy.relay.policy) + length(aws_iam_role_policy.relay_bucket[0].policy) + length(aws_iam_role_policy.relay_kafka[0].policy) <= 10240
+    condition     = length(aws_iam_role_policy.relay.policy) + length(aws_iam_role_policy.relay_bucket.policy) + length(aws_iam_role_policy.relay_kafka[0].policy) <= 10240
     error_message = "The relay's inline policies are too large."
   }
   assert {
@@ -182,7 +182,7 @@ run "the_most_targets" {
   }
 
   assert {
-    condition     = length(aws_iam_role_policy.relay.policy) + length(aws_iam_role_policy.relay_bucket[0].policy) + length(aws_iam_role_policy.relay_kafka[0].policy) <= 10240
+    condition     = length(aws_iam_role_policy.relay.policy) + length(aws_iam_role_policy.relay_bucket.policy) + length(aws_iam_role_policy.relay_kafka[0].policy) <= 10240
     error_message = "The relay's inline policies are too large."
   }
   assert {
