@@ -41,6 +41,9 @@ resource "aws_dynamodb_table" "parked" {
     }
   }
 
+  # Terraform deletes the table before these queues, so its protection saves them even if the module is no longer in the configuration.
+  depends_on = [aws_sqs_queue.delay, aws_sqs_queue.burst]
+
   lifecycle {
     ignore_changes = [read_capacity, write_capacity] # auto scaling sets them
   }

@@ -3,7 +3,7 @@
 variable "name" {
   description = <<-END
     Name prefix of all resources, and the Kafka consumer group. Must be unique in the account, across all regions, because IAM role
-    names are global. Changing it creates another installation, without the waiting messages.
+    names are global. Another name is another installation, without the waiting messages.
   END
   type        = string
   default     = "delayline"
@@ -418,8 +418,9 @@ variable "table_provisioned" {
 
 variable "deletion_protection" {
   description = <<-END
-    Protects the table, a non-empty bucket and a non-empty image repository from deletion. `terraform destroy` needs false applied
-    first, and deletes all waiting messages.
+    Refuses `terraform destroy`, another `name`, and any other change that would delete or replace a queue with waiting messages, the
+    table or the bucket. To allow these, apply false first. A refused destroy clears only Terraform's outputs, which the next apply
+    restores.
   END
   type        = bool
   default     = true

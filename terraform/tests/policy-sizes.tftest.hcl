@@ -206,3 +206,10 @@ run "the_most_targets" {
     error_message = "The relay and both operators need every target."
   }
 }
+
+# Terraform destroys the state after the last run.
+run "allow_the_cleanup" {
+  variables {
+    deletion_protection = false
+  }
+}

@@ -409,3 +409,10 @@ run "without_the_burst_queue_and_its_forecast" {
     error_message = "The queue must stay, because it may hold records."
   }
 }
+
+# Terraform destroys the state after the last run.
+run "allow_the_cleanup" {
+  variables {
+    deletion_protection = false
+  }
+}
