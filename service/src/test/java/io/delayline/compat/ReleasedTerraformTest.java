@@ -27,6 +27,13 @@ class ReleasedTerraformTest {
 
   private static final Pattern ATTRIBUTE = Pattern.compile("(\\w+) += ");
 
+  /** Released defaults that were given up on purpose. The changelog has their upgrade steps. */
+  private static final List<String> FORMER_DEFAULTS =
+      List.of(
+          "variable burst_forecast default false",
+          "variable burst_queue default \"off\"",
+          "variable targets_allowed default [\"*\"]");
+
   @ParameterizedTest
   @ValueSource(strings = {"terraform", "terraform/pipeline"})
   void keepsVariablesAndOutputsAndRequiresNoNewVariable(String module) throws IOException {
@@ -46,6 +53,10 @@ class ReleasedTerraformTest {
       }
     }
 
+    assertThat(entries).doesNotContainAnyElementsOf(FORMER_DEFAULTS);
+    if (module.equals("terraform")) {
+      entries.addAll(FORMER_DEFAULTS);
+    }
     Released.assertStillOffered(fixture, entries);
     assertThat(required).as("variables without a default").isSubsetOf(Released.lines(fixture));
   }

@@ -18,8 +18,8 @@ final class TerraformVariables {
 
   private static final int ALARM_ONLY_METRICS = 15;
 
-  /** CloudWatch bills each metric that an alarm reads. The S3 tier and cancels each add one. */
-  private static final int ALARM_METRICS = 40;
+  /** CloudWatch bills each metric that an alarm reads. The S3 tier adds one. */
+  private static final int ALARM_METRICS = 41;
 
   private static final double MIB_PER_GB = 1024;
   private static final double UNITS_PER_VCPU = 1024;
@@ -56,13 +56,13 @@ final class TerraformVariables {
     options.put(
         "--min-tasks", find("^\\s*tasks\\s*=\\s*\\{[^}]*\\bmin\"?\\s*[=:]\\s*(\\d+)").orElse("2"));
     options.put("--s3", s3);
-    options.put("--burst-queue", choice("burst_queue", "off", "drain", "on").equals("on"));
+    options.put("--burst-queue", choice("burst_queue", "on", "drain", "off").equals("on"));
     options.put("--provisioned", isObject("table_provisioned"));
     options.put("--cancel-mode", cancelMode.equals("packed") ? cancelMode : "on");
     options.put("--route", route());
     options.put("--own-zone", isTrue("fetch_from_own_zone"));
     options.put("--metrics", alarmsOnly ? ALARM_ONLY_METRICS : ALL_METRICS);
-    options.put("--alarms", ALARM_METRICS + (s3 ? 1 : 0) + (cancelMode.equals("off") ? 0 : 1));
+    options.put("--alarms", ALARM_METRICS + (s3 ? 1 : 0));
     options.put("--dashboards", alarmsOnly ? 0 : 1);
     value("queue_message_bytes").ifPresent(bytes -> options.put("--queue-message-bytes", bytes));
     value("DELAYLINE_BUNDLE_BYTES").ifPresent(bytes -> options.put("--bundle-bytes", bytes));

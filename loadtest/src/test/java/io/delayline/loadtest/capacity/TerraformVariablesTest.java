@@ -71,12 +71,11 @@ class TerraformVariablesTest {
               max = 9
               min = 3
             }
-            burst_queue = "on"
             """);
 
     double tasks = 3 * 730 * (1.25 * (0.25 * 0.03238 + 0.5 * 0.00356) + 0.005);
     double sqs = 3 * 2 * 2.628 * 0.40 + (3 + 45 + 14) * 0.0438 * 0.50;
-    double monitoring = 81 * 0.30 + 40 * 0.10 + 3 + 3 * 0.438;
+    double monitoring = 81 * 0.30 + 41 * 0.10 + 3 + 3 * 0.438;
     JsonNode services = estimate(file, IDLE).at("/designs/0/services");
     assertThat(services.get("Fargate").asDouble() + services.get("VPC").asDouble())
         .isCloseTo(tasks, within(0.01));
@@ -129,11 +128,11 @@ class TerraformVariablesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"off, 40", "obey, 41", "packed, 41"})
-  void billsTheAlarmOnTheWaitUnlessCancelsAreOff(String mode, String alarms) throws IOException {
+  @ValueSource(strings = {"off", "obey", "packed"})
+  void billsTheAlarmOnTheWaitInEveryCancelMode(String mode) throws IOException {
     Path file = write("settings = {\n  DELAYLINE_CANCEL = \"" + mode + "\"\n}");
 
-    assertThat(TerraformVariables.optionsOf(file)).containsEntry("--alarms", alarms);
+    assertThat(TerraformVariables.optionsOf(file)).containsEntry("--alarms", "41");
   }
 
   @Test
@@ -157,7 +156,7 @@ class TerraformVariablesTest {
   @ParameterizedTest
   @CsvSource({
     "s3_tier, onn, off or read or on",
-    "burst_queue, true, off or drain or on",
+    "burst_queue, true, on or drain or off",
     "monitoring, alarm, full or alarms",
     "architecture, x86_64, ARM64 or X86_64",
     "fetch_from_own_zone, on, false or true",
