@@ -1,3 +1,4 @@
+# In a fork, this file has no effect until you enable Dependabot version updates in the repository's settings.
 version: 2
 updates:
   - package-ecosystem: maven

@@ -1,3 +1,4 @@
+# In a fork, enable workflows on the Actions tab first.
 name: CI
 
 on:
@@ -33,11 +34,11 @@ jobs:
         with:
           fetch-depth: 0 # the upgrade checks build earlier releases
           persist-credentials: false
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
           generate-run-shell: false
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: /root/.m2/repository
           key: maven-${{ hashFiles('pom.xml', '*/pom.xml') }}
@@ -45,7 +46,7 @@ jobs:
       # GitHub sets CI=true, with which a skipped linter or Terraform check fails.
       - run: .ci/run
       - if: failure()
-        uses: actions/upload-artifact@v5
+        uses: actions/upload-artifact@v7
         with:
           name: test-reports
           path: |
