@@ -16,8 +16,17 @@ import java.util.function.Predicate;
  * The limit of each target only rises. Thread-safe.
  */
 public final class WatermarkLimit {
-  /** Bounds the item of the watermarks, which every cancel reads. It usually has under 1 KB. */
-  private static final int MAX_NAME_CHARS = 16_000;
+  /**
+   * Keeps the item of the watermarks, which every cancel reads, within one read unit of 4 KB. The
+   * rest is for its key, and for lanes that are about to be removed.
+   */
+  private static final int MAX_LANE_BYTES = 3_700;
+
+  /** Beyond this, new lanes get shorter names, so that room remains for later ones. */
+  private static final int MAX_EXACT_LANE_BYTES = 2_800;
+
+  /** The attribute's prefix and value. */
+  private static final int BYTES_BESIDE_NAME = 16;
 
   private final InstantSource wall;
   private final Duration window;
@@ -43,17 +52,32 @@ public final class WatermarkLimit {
     raiseTo(Lane.ALL, second);
   }
 
-  /** Allows all earlier epoch seconds to be closed in a lane, unless there are too many lanes. */
+  /**
+   * Allows all earlier epoch seconds to be closed in a lane. If the lane does not fit into the
+   * item, this raises one with a shorter name and fewer targets, or none.
+   */
   public void raiseTo(Lane lane, long second) {
     limits.updateAndGet(before -> {
+      int used = bytesOf(before);
       Watermarks raised = before.raise(lane, second).withoutPassedLanes();
-      boolean addsLane = raised.lanes().size() > before.lanes().size();
-      return addsLane && nameChars(raised) > MAX_NAME_CHARS ? before : raised;
+      if (bytesOf(raised) <= Math.max(used, MAX_EXACT_LANE_BYTES)) {
+        return raised;
+      }
+      return lane.shorterForms()
+          .filter(each ->
+              before.lanes().containsKey(each) || bytesOf(each) <= (MAX_LANE_BYTES - used) / 2)
+          .findFirst()
+          .map(each -> before.raise(each, second).withoutPassedLanes())
+          .orElse(before);
     });
   }
 
-  private static int nameChars(Watermarks watermarks) {
-    return watermarks.lanes().keySet().stream().mapToInt(lane -> lane.name().length()).sum();
+  private static int bytesOf(Watermarks watermarks) {
+    return watermarks.lanes().keySet().stream().mapToInt(WatermarkLimit::bytesOf).sum();
+  }
+
+  private static int bytesOf(Lane lane) {
+    return lane.name().length() + BYTES_BESIDE_NAME;
   }
 
   /** Waiting for a second that another replica has closed is useless. */
@@ -100,6 +124,11 @@ public final class WatermarkLimit {
         .filter(lane -> lane.getValue() > now)
         .map(Map.Entry::getKey)
         .findFirst();
+  }
+
+  /** Returns the earliest epoch second that must stay open for any target. */
+  public long firstOpenSecond() {
+    return current().ofAll();
   }
 
   /** Returns how long the earliest open second has been overdue while this replica has run. */

@@ -4,6 +4,8 @@ import io.delayline.model.TopicPatterns;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The targets that share a cancel watermark: all but the excepted ones. While intake lags for some
@@ -32,6 +34,21 @@ public record Lane(TopicPatterns excepted) implements Comparable<Lane> {
   /** Returns true only if this lane includes every target of the other. Compares globs as text. */
   boolean covers(Lane other) {
     return isAll() || Set.copyOf(other.excepted.globs()).containsAll(excepted.globs());
+  }
+
+  /**
+   * Returns this lane, and then lanes whose globs are cut to ever shorter prefixes, such as {@code
+   * billing.tenant-0*}. None of them includes a target that this one excepts.
+   */
+  public Stream<Lane> shorterForms() {
+    int longest = excepted.globs().stream().mapToInt(String::length).max().orElse(0);
+    return IntStream.iterate(longest, length -> length > 0, length -> length - 1)
+        .mapToObj(
+            length -> except(excepted.globs().stream().map(glob -> cut(glob, length)).toList()));
+  }
+
+  private static String cut(String glob, int length) {
+    return glob.length() <= length ? glob : glob.substring(0, length) + "*";
   }
 
   /** Returns the excepted globs, separated by commas. */

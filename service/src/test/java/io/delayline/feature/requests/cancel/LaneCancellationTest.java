@@ -17,6 +17,7 @@ import io.delayline.relay.DeliveryGate.Verdict;
 import io.delayline.runtime.ManualClock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -128,15 +129,58 @@ class LaneCancellationTest {
     assertThat(reader.watermark().hasPassedLanes()).isFalse();
   }
 
+  /** A consistent read costs a unit for each 4 KB. */
   @Test
-  void theNamesOfTheLanesAreBounded() {
-    long second = NOON.getEpochSecond();
-    List<Lane> lanes =
-        IntStream.range(100, 200).mapToObj(i -> Lane.except(List.of("t".repeat(197) + i))).toList();
+  void theItemStaysUnder4KbHoweverManyLanesThereAre() {
+    clock.advance(Duration.ofSeconds(30));
+    long second = clock.instant().getEpochSecond();
+    for (int i = 100; i < 500; i++) {
+      readerLimit.raiseTo(Lane.except(List.of(i + "t".repeat(i % 40), "orders")), ++second);
+      closeLaneOf("other", second - 1);
+    }
 
-    lanes.forEach(lane -> readerLimit.raiseTo(lane, second));
+    assertThat(watermarkBytes()).isBetween(3_000L, 4_096L);
+  }
 
-    assertThat(lanes).filteredOn(lane -> readerLimit.of(lane) == second).hasSize(79);
+  @Test
+  void otherTargetsStayOnTimeWhileMoreAndMoreTargetsLag() {
+    List<String> lagging = new ArrayList<>(List.of("invoices"));
+    long second = NOON.plusSeconds(30).getEpochSecond();
+    for (int i = 0; i < 200; i++) {
+      lagging.add("billing.tenant-%03d.invoices".formatted(i));
+      readerLimit.raiseTo(Lane.except(lagging), ++second);
+
+      assertThat(readerLimit.keepsOpen("orders", second - 1)).isFalse();
+      long open = second - 1;
+      assertThat(lagging).allMatch(target -> readerLimit.keepsOpen(target, open));
+    }
+  }
+
+  @Test
+  void aLargerLaneThatIsAlreadyStoredKeepsRising() {
+    Lane large = Lane.except(IntStream.range(0, 70).mapToObj(i -> i + "t".repeat(200)).toList());
+    long second = NOON.plusSeconds(40).getEpochSecond();
+    fixture.table.markers().raiseWatermark(large, second);
+    reader.watermark().read();
+
+    readerLimit.raiseTo(large, second + 10);
+
+    assertThat(readerLimit.of(large)).isEqualTo(second + 10);
+  }
+
+  private void closeLaneOf(String target, long second) {
+    clock.advance(Duration.ofSeconds(1));
+    if (!readerLimit.keepsOpen(target, second)) {
+      reader.watermark().close(readerLimit.laneFor(target, second), second);
+    }
+  }
+
+  /** Counts 50 bytes for the key and the watermark of all targets, and 7 for a number. */
+  private long watermarkBytes() {
+    return 50
+        + fixture.table.markers().readWatermarks().lanes().keySet().stream()
+            .mapToLong(lane -> ("except1:" + lane.name()).length() + 7)
+            .sum();
   }
 
   private CancellationService replica(boolean hasLane) {
