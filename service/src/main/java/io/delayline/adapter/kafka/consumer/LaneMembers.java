@@ -43,7 +43,10 @@ public final class LaneMembers {
                     list.getKey() + list.getValue().globs().stream().sorted().distinct().toList())
                 .collect(Collectors.joining());
     String hash = HexFormat.of().formatHex(Sha256.newDigest().digest(lists.getBytes(UTF_8)), 0, 4);
-    return settings.withConsumerClientId(settings.consumerClientId() + "-lanes1-" + hash);
+    String id = settings.consumerClientId();
+    // Some brokers read comma-separated key=value options from the id. The last must stay intact.
+    String separator = id.contains("=") ? "," : "";
+    return settings.withConsumerClientId(id + separator + "-lanes1-" + hash);
   }
 
   /** The last result stands during a rebalance, when members may be missing. */

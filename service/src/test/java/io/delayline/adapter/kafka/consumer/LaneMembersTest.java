@@ -23,6 +23,19 @@ class LaneMembersTest {
     assertThat(OWN).isEqualTo("delayline-http-8080-lanes1-fa956649");
   }
 
+  /** 0.8.0 finds the hash with the same pattern, whatever precedes it. */
+  @Test
+  void keepsTheOptionsInAClientIdIntact() {
+    var options =
+        new KafkaSettings(Map.of("client.id", "relay,zone=a"), Map.of(), Map.of(), Map.of());
+    var lists = Map.of("delay", new TopicPatterns(List.of("orders", "carts.*")));
+
+    String marked = LaneMembers.advertise(options, lists).consumerClientId();
+
+    assertThat(marked).isEqualTo("relay,zone=a,-lanes1-fa956649");
+    assertThat(agree(STABLE, marked, "relay,zone=a-lanes1-fa956649")).isTrue();
+  }
+
   @Test
   void requiresThatEveryMemberObeysLanesAndHasTheSameLists() {
     assertThat(agree(STABLE, OWN, clientId("carts.*", "orders") + PackingMembers.SUFFIX)).isTrue();
