@@ -48,7 +48,7 @@ record ExistingCluster(String bootstrap) {
           Stream.concat(
                   Stream.of("delayline", client.config().topics().groupId())
                       .filter(group -> hasMembers(kafka, group)),
-                  ConsumerGroupLag.groupsOf(kafka, World.DELAY_TOPIC, TIMEOUT).stream())
+                  ConsumerGroupLag.groupsOf(kafka, World.DELAY_TOPIC).stream())
               .filter(group -> !group.equals(GROUP))
               .findFirst();
       if (other.isPresent()) {

@@ -18,9 +18,14 @@ class IntakeBarrierTest {
     return new IntakeBarrier(
         () ->
             List.of(
-                new PartitionLag("delay", 0, OptionalLong.empty(), 7, 7),
+                new PartitionLag("delay", 0, OptionalLong.empty(), 7, 7, 7),
                 new PartitionLag(
-                    "delay", 1, OptionalLong.of(committed.getAsLong()), 0, 100 + seconds)),
+                    "delay",
+                    1,
+                    OptionalLong.of(committed.getAsLong()),
+                    0,
+                    100 + seconds,
+                    100 + seconds)),
         new Sleeper() {
           @Override
           public void sleep(Duration duration) {

@@ -39,6 +39,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
@@ -265,8 +266,18 @@ public final class ClusterAdmin implements AutoCloseable {
 
   public Map<TopicPartition, Long> listOffsets(
       Collection<TopicPartition> partitions, OffsetSpec spec) {
+    return listOffsets(partitions, spec, IsolationLevel.READ_UNCOMMITTED);
+  }
+
+  /** Returns the offsets up to which a {@code read_committed} consumer can read. */
+  public Map<TopicPartition, Long> lastStableOffsets(Collection<TopicPartition> partitions) {
+    return listOffsets(partitions, OffsetSpec.latest(), IsolationLevel.READ_COMMITTED);
+  }
+
+  private Map<TopicPartition, Long> listOffsets(
+      Collection<TopicPartition> partitions, OffsetSpec spec, IsolationLevel isolation) {
     var specs = partitions.stream().collect(Collectors.toMap(each -> each, each -> spec));
-    var options = new ListOffsetsOptions().timeoutMs(timeoutMs);
+    var options = new ListOffsetsOptions(isolation).timeoutMs(timeoutMs);
     return await(() -> admin.listOffsets(specs, options).all()).entrySet().stream()
         .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().offset()));
   }

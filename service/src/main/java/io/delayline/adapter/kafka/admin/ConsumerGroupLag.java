@@ -31,10 +31,21 @@ public final class ConsumerGroupLag {
    * @param committed empty if the group never committed or the offset expired; the group then reads
    *     from {@code begin}
    * @param begin the log start offset
-   * @param end the log end offset
+   * @param stableEnd the last stable offset, at which the oldest open transaction begins
+   * @param end the high watermark
    */
   public record PartitionLag(
-      String topic, int partition, OptionalLong committed, long begin, long end) {
+      String topic, int partition, OptionalLong committed, long begin, long stableEnd, long end) {
+    /** The part of {@link #lag} that no replica can read until a transaction ends. */
+    public long behindTransactions() {
+      return Math.min(lag(), end - stableEnd);
+    }
+
+    /** The part of {@link #lag} that the replicas can read. Only this shows that they are slow. */
+    public long readableLag() {
+      return lag() - behindTransactions();
+    }
+
     /** An upper bound on the number of unsettled records. */
     public long lag() {
       return Math.max(0, end - Math.max(begin, committed.orElse(begin)));
@@ -69,8 +80,9 @@ public final class ConsumerGroupLag {
    *
    * @throws ServiceUnavailableException if Kafka is unavailable
    */
-  public static List<String> groupsOf(KafkaSettings settings, String topic, Duration timeout) {
-    try (ClusterAdmin admin = new KafkaClientFactory(settings).admin(timeout)) {
+  public static List<String> groupsOf(KafkaSettings settings, String topic) {
+    try (ClusterAdmin admin =
+        new KafkaClientFactory(settings).admin(KafkaConsumerGroups.SEARCH_TIMEOUT)) {
       return admin.consumerGroups().stream()
           .filter(group -> hasOffsets(admin, group, List.of(topic)))
           .toList();
@@ -133,6 +145,7 @@ public final class ConsumerGroupLag {
       ClusterAdmin admin,
       Map<TopicPartition, OffsetAndMetadata> committed) {
     Map<TopicPartition, Long> begins = admin.listOffsets(partitions, OffsetSpec.earliest());
+    Map<TopicPartition, Long> stableEnds = admin.lastStableOffsets(partitions);
     Map<TopicPartition, Long> ends = admin.listOffsets(partitions, OffsetSpec.latest());
     return partitions.stream()
         .map(each -> {
@@ -142,6 +155,7 @@ public final class ConsumerGroupLag {
               each.partition(),
               offset == null ? OptionalLong.empty() : OptionalLong.of(offset.offset()),
               begins.getOrDefault(each, 0L),
+              stableEnds.getOrDefault(each, 0L),
               ends.getOrDefault(each, 0L));
         })
         .toList();

@@ -5,6 +5,7 @@ import io.delayline.adapter.kafka.KafkaProblems;
 import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.feature.installation.ConsumerGroups;
 import io.delayline.model.CallRefusedException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,12 @@ public record KafkaConsumerGroups(ClusterAdmin admin, KafkaSettings settings)
 
   /** Only an ACL for all groups allows a client to describe this one. */
   private static final String ABSENT_GROUP = "absent-group-for-a-permission-check";
+
+  /**
+   * A search of all groups connects to every broker, which can take long on a serverless cluster.
+   * Kafka's own tool allows this much.
+   */
+  static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(30);
 
   @Override
   public String clusterId() {
@@ -125,14 +132,15 @@ public record KafkaConsumerGroups(ClusterAdmin admin, KafkaSettings settings)
    * Replicas are known by the log id in their commits or, until they commit, by their client id.
    */
   private List<TopicReader> listReaders(Set<String> topics) {
-    List<String> groups = admin.consumerGroups();
+    ClusterAdmin search = admin.withTimeout(SEARCH_TIMEOUT);
+    List<String> groups = search.consumerGroups();
     if (groups.isEmpty()) {
       return List.of();
     }
-    var offsets = admin.committedOffsets(groups, partitions(topics));
+    var offsets = search.committedOffsets(groups, partitions(topics));
     Pattern logId = Pattern.compile("(?:.* )?" + Pattern.quote(admin.clusterId()) + "/\\S+");
     List<TopicReader> readers = new ArrayList<>();
-    Map<String, ConsumerGroupDescription> described = admin.describeGroups(groups);
+    Map<String, ConsumerGroupDescription> described = search.describeGroups(groups);
     for (String group : groups) {
       Optional<ConsumerGroupDescription> description = Optional.ofNullable(described.get(group));
       Stream<String> committed =
