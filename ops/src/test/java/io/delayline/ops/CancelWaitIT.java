@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.delayline.local.RelayProcess;
 import io.delayline.local.drill.Site;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.QueryJson;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.awaitility.Awaitility;
@@ -93,6 +95,70 @@ class CancelWaitIT {
     }
   }
 
+  /** The setup that docs/cancellation.md recommends for a Flink job. */
+  @Test
+  void aTransactionInADelayTopicWithAListRaisesNoAlarm(OpsTestDeployment deployment)
+      throws Exception {
+    try (Site site = PromotedSite.in(deployment.world(), "own-topic");
+        var producer = site.kafka().producer(Map.of());
+        var job = transactional(site, "job")) {
+      String orders = site.target("orders", 1);
+      String invoices = site.target("invoices", 1);
+      String billing = site.delayTopic() + "-billing";
+      site.createDelayTopic(billing, 1);
+      var settings =
+          Map.of(
+              "DELAYLINE_TOPIC",
+              site.delayTopic() + "," + billing,
+              "DELAYLINE_TOPIC_TARGETS",
+              site.delayTopic() + "=" + orders + ";" + billing + "=" + invoices,
+              "DELAYLINE_CANCEL",
+              "on",
+              "DELAYLINE_ID_INDEX",
+              "on");
+      RelayProcess relay = site.start(settings);
+      site.awaitServing(List.of(relay));
+      InProcessCli cli = new InProcessCli(site.environment()).with(settings);
+
+      Instant due = Instant.now().plusSeconds(45).truncatedTo(ChronoUnit.SECONDS);
+      producer.send(record(site.delayTopic(), orders, "order", due)).get();
+      job.beginTransaction();
+      job.send(record(billing, invoices, "kept", due)).get();
+      job.send(record(billing, invoices, "paid", due)).get();
+      job.commitTransaction();
+      job.beginTransaction();
+      job.send(with(record(billing, invoices, "paid", due), "delay-cancel", "true")).get();
+
+      await(cli, "find --id kept " + invoices, "WAITING until");
+      await(cli, "find --id order " + orders, "DELIVERED");
+      Awaitility.await().atMost(TIMEOUT).until(() -> Instant.now().isAfter(due.plusSeconds(15)));
+      assertThat(relay.metrics()).contains("delayline_problems 0.0", "delayline_kafka_lag 0.0");
+      assertThat(relay.log()).doesNotContain("open transaction");
+      assertThat(cli.run(0, "backlog"))
+          .contains("consumer lag: 0", "unread behind open transactions: 1");
+      assertThat(cli.run(0, "check")).doesNotContain("transaction");
+      awaitOverview(
+          cli,
+          overview ->
+              assertThat(overview.findPath("consumerLag").path("value").asText()).isEqualTo("0"));
+      String late = lateCounter(relay);
+
+      job.commitTransaction();
+      await(cli, "find --id kept " + invoices, "DELIVERED");
+      await(cli, "find --id paid " + invoices, "CANCELLED");
+      assertThat(lateCounter(relay)).isEqualTo(late);
+    }
+  }
+
+  private static String lateCounter(RelayProcess relay) {
+    return relay
+        .metrics()
+        .lines()
+        .filter(line -> line.startsWith("delayline_records_late_total"))
+        .findAny()
+        .orElseThrow();
+  }
+
   private static void assertTimeoutExplainsTheWait(String output) {
     assertThat(output)
         .contains("TIMED OUT", "open transaction", "at least 30s after the request waits up to 6h");
@@ -117,20 +183,24 @@ class CancelWaitIT {
   }
 
   private static void awaitWaitInOverview(InProcessCli cli) {
+    String problem = "Messages that can be cancelled have been waiting";
+    awaitOverview(
+        cli,
+        overview ->
+            assertThat(overview.findPath("reasons"))
+                .anySatisfy(reason -> {
+                  assertThat(reason.path("text").asText()).contains(problem);
+                  String runbook = "ops/runbooks/" + reason.path("runbook").asText() + ".md";
+                  assertThat(BashRunner.root().resolve(runbook)).content().contains(problem);
+                }));
+  }
+
+  private static void awaitOverview(InProcessCli cli, Consumer<JsonNode> assertion) {
     try (var client = DeploymentClient.create(null, cli.environment());
         var monitor = InstallationMonitor.start(client, List.of())) {
       Awaitility.await()
           .atMost(TIMEOUT)
-          .untilAsserted(() -> {
-            JsonNode overview = QueryJson.MAPPER.valueToTree(monitor.overview());
-            assertThat(overview.findPath("reasons"))
-                .anySatisfy(reason -> {
-                  String problem = "Messages that can be cancelled have been waiting";
-                  assertThat(reason.path("text").asText()).contains(problem);
-                  String runbook = "ops/runbooks/" + reason.path("runbook").asText() + ".md";
-                  assertThat(BashRunner.root().resolve(runbook)).content().contains(problem);
-                });
-          });
+          .untilAsserted(() -> assertion.accept(QueryJson.MAPPER.valueToTree(monitor.overview())));
     }
   }
 

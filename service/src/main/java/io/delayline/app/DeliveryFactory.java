@@ -1,6 +1,7 @@
 package io.delayline.app;
 
 import io.delayline.relay.DeliveryGate;
+import io.delayline.relay.DeliveryHold;
 import io.delayline.relay.delivery.ClusterHealthProbe;
 import io.delayline.relay.delivery.DeadLetterPublisher;
 import io.delayline.relay.delivery.DeliveryMetrics;
@@ -54,7 +55,8 @@ final class DeliveryFactory {
             context.registry(),
             lateness,
             context.config().metrics().targets(),
-            features.listener());
+            features.listener(),
+            features.hold().orElse(DeliveryHold.NONE));
     List<WorkerLoop> workers = new ArrayList<>();
     workers.add(new WorkerLoop("hold", timer, timerSleeper, host));
     workers.addAll(features.gateLoops());

@@ -54,7 +54,8 @@ public record KafkaAdapters(
         KafkaMessageSource.open(
             packs ? PackingMembers.advertise(member) : member,
             groupId,
-            config.topics().delayTopics());
+            config.topics().delayTopics(),
+            config.rules().topicTargets().keySet());
     RecordSender targets = RecordSender.forTargets(settings, timeout, buffer);
     return new KafkaAdapters(
         source,

@@ -69,6 +69,7 @@ record ReplicaTelemetry(
             () -> lifecycle.state().name(),
             whyNotReady,
             problems,
+            () -> sanitize(lifecycle.notices()),
             config.service().prices());
     var endpoints =
         new StatusHttpServer.EndpointSources(

@@ -12,6 +12,7 @@ import io.delayline.feature.requests.intake.IntakeProgressMonitor;
 import io.delayline.feature.requests.intake.RequestIntake;
 import io.delayline.feature.requests.intake.RequestSteps;
 import io.delayline.feature.requests.intake.TableAccess;
+import io.delayline.feature.requests.intake.TransactionWaits;
 import io.delayline.feature.requests.intake.UnreadRequestHold;
 import io.delayline.feature.requests.series.DefinitionWriter;
 import io.delayline.relay.DeliveryHold;
@@ -37,6 +38,7 @@ final class RequestsFactory {
   private final ReplicaContext context;
   private final boolean isOn;
   private final WatermarkLimit limit;
+  private final TransactionWaits transactionWaits = new TransactionWaits();
   private final TableAccess table;
   private final CancellationService service;
   private final RequestSteps steps;
@@ -100,7 +102,7 @@ final class RequestsFactory {
 
   Optional<DeliveryHold> hold() {
     return context.config().cancellation().waitsForIntake()
-        ? Optional.of(new UnreadRequestHold(limit))
+        ? Optional.of(new UnreadRequestHold(limit, transactionWaits))
         : Optional.empty();
   }
 
@@ -151,6 +153,7 @@ final class RequestsFactory {
             table,
             intake::hasJustCommitted,
             limit,
+            transactionWaits,
             config.cancelPolicy(),
             config.cancellation().maxWait(),
             config.rules().topicTargets(),
@@ -158,6 +161,7 @@ final class RequestsFactory {
             context.host(),
             sleeper);
     context.lifecycle().addProblemSource(monitor::problems);
+    context.lifecycle().setNotices(monitor::notices);
     // A deployment stops an old replica as soon as the new one is ready.
     context
         .lifecycle()

@@ -4,7 +4,6 @@ package io.delayline.model;
  * What a consumer knows about the log of a delay topic.
  *
  * @param id {@code <cluster id>/<topic id>}
- * @param hasCommits whether the consumer group had read the topic before
  * @param hasCreateTime whether a record had a timestamp from its producer
  */
-public record SourceLog(String topic, String id, boolean hasCommits, boolean hasCreateTime) {}
+public record SourceLog(String topic, String id, boolean hasCreateTime) {}

@@ -33,6 +33,11 @@ public interface DeliveryHold {
   /** Returns whether the message waits while its second is held back. */
   boolean appliesTo(DelayedMessage message);
 
+  /** Returns whether a message has just been held back for a reason that needs no operator. */
+  default boolean isLateByDesign(DelayedMessage message) {
+    return false;
+  }
+
   /** Returns how long the earliest second that is held back for a target has been overdue. */
   Duration waited(String target);
 }

@@ -35,7 +35,10 @@ public final class MeterNames {
           "Time from a message's due time to the acknowledgement of its delivery.");
 
   public static final String LATE =
-      define("delayline.records.late", "Deliveries more than 2 s after they were due.");
+      define(
+          "delayline.records.late",
+          "Deliveries more than 2 s after they were due, except after a wait of under ten minutes"
+              + " for a transaction in a delay topic with a list of targets.");
 
   public static final String EARLY =
       define(
@@ -80,7 +83,8 @@ public final class MeterNames {
   public static final String KAFKA_LAG =
       define(
           "delayline.kafka.lag",
-          "Consumer lag, summed over this replica's partitions. A replica without partitions"
+          "Consumer lag up to the last stable offset, summed over this replica's partitions."
+              + " A replica without partitions"
               + " reports the lag of the unassigned ones.");
 
   public static final String SKIPPED =

@@ -29,6 +29,7 @@ public final class ReplicaLifecycle {
   private final CountDownLatch stopRequested = new CountDownLatch(1);
   private volatile LifecycleState state = LifecycleState.STARTING;
   private volatile boolean failed;
+  private volatile Supplier<List<String>> notices = List::of;
 
   /** Adds a check for a problem that needs an operator but does not affect readiness. */
   public void addProblemCheck(Supplier<Optional<String>> problem) {
@@ -37,6 +38,15 @@ public final class ReplicaLifecycle {
 
   public void addProblemSource(Supplier<List<String>> problems) {
     problemSources.add(problems);
+  }
+
+  /** Sets the source of the conditions that the status lists, although they need no operator. */
+  public void setNotices(Supplier<List<String>> source) {
+    notices = source;
+  }
+
+  public List<String> notices() {
+    return notices.get();
   }
 
   /** Adds a check that returns a reason while the replica is unready. */

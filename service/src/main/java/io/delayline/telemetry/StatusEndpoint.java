@@ -29,6 +29,7 @@ public final class StatusEndpoint {
   private final Supplier<String> state;
   private final Supplier<List<String>> whyNotReady;
   private final Supplier<List<String>> problems;
+  private final Supplier<List<String>> notices;
   private final CostCalculator.CounterSource counts;
   private final CostCalculator costCalculator;
   private final long start;
@@ -38,11 +39,13 @@ public final class StatusEndpoint {
       Supplier<String> state,
       Supplier<List<String>> whyNotReady,
       Supplier<List<String>> problems,
+      Supplier<List<String>> notices,
       AwsPrices prices) {
     this.registry = registry;
     this.state = state;
     this.whyNotReady = whyNotReady;
     this.problems = problems;
+    this.notices = notices;
     this.counts = CostCalculator.CounterSource.in(registry);
     this.costCalculator = new CostCalculator(counts, prices);
     this.start = registry.config().clock().monotonicTime();
@@ -64,6 +67,7 @@ public final class StatusEndpoint {
     ObjectNode json = JSON.createObjectNode().put("state", state.get());
     whyNotReady.get().forEach(json.putArray("whyNotReady")::add);
     problems.get().forEach(json.putArray("problems")::add);
+    notices.get().forEach(json.putArray("notices")::add);
     ObjectNode inFlight = json.putObject("inFlight");
     for (String side : List.of("intake", "drain")) {
       inFlight

@@ -33,7 +33,12 @@ class PrometheusMetricsTest {
       LatenessMetric.register(metrics.registry()).record(Duration.ofMillis(20));
       var report =
           new StatusEndpoint(
-              metrics.registry(), () -> "RUNNING", List::of, List::of, new AwsPrices(1, 1, 1, 1));
+              metrics.registry(),
+              () -> "RUNNING",
+              List::of,
+              List::of,
+              List::of,
+              new AwsPrices(1, 1, 1, 1));
       var lateness = new ObjectMapper().readTree(report.json()).get("latenessMillis");
       assertThat(lateness.get("max").asDouble()).isBetween(19.95, 20.05);
       assertThat(lateness.get("p99").asDouble()).isBetween(19.95, 20.05);

@@ -25,6 +25,7 @@ class StatusEndpointTest {
         "state": "RUNNING",
         "whyNotReady": ["Kafka does not \\"answer\\""],
         "problems": ["a cursor is gone"],
+        "notices": ["invoices wait"],
         "inFlight": {
           "intake": {"records": 0, "bytes": 0},
           "drain": {"records": 0, "bytes": 5000000000}
@@ -103,6 +104,7 @@ class StatusEndpointTest {
           () -> "RUNNING",
           () -> List.of("Kafka does not \"answer\""),
           () -> List.of("a cursor is gone"),
+          () -> List.of("invoices wait"),
           new AwsPrices(0.5, 0.6, 1, 0.2));
 
   @Test

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -66,7 +67,8 @@ class KafkaMessageSourceIT extends MessageSourceContract {
         KafkaMessageSource.open(
             KAFKA.settings(),
             group,
-            List.of(topic(0), SharedKafkaExtension.uniqueName("deleted")))) {
+            List.of(topic(0), SharedKafkaExtension.uniqueName("deleted")),
+            Set.of())) {
       assertThatThrownBy(source::readGroupProgress).isInstanceOf(ServiceUnavailableException.class);
 
       await()
@@ -77,7 +79,7 @@ class KafkaMessageSourceIT extends MessageSourceContract {
 
   @Override
   protected MessageSource open() {
-    return KafkaMessageSource.open(KAFKA.settings(), group, topics);
+    return KafkaMessageSource.open(KAFKA.settings(), group, topics, Set.of());
   }
 
   @Override

@@ -39,7 +39,9 @@ class ConsumerLagIT {
       producer.beginTransaction();
       producer.send(test.record(1, "aborted".getBytes(UTF_8))).get();
       test.send(1, "behind");
-      awaitMetric(relay, LAG, 2); // the open transaction blocks the partition
+      DelayTopicFixture.eventually(
+          () -> assertThat(relay.log()).contains("an open transaction blocks"));
+      awaitMetric(relay, LAG, 0); // More replicas could not read those records either.
       producer.abortTransaction();
       test.awaitCommitted(1, 3);
       awaitMetric(relay, LAG, 0);

@@ -50,13 +50,13 @@ public record BacklogQuery(DeploymentClient client) {
     return summary(time).last().isPresent();
   }
 
-  /** Returns the delay topic partitions that have lag, largest lag first. */
+  /** Returns the delay topic partitions that have unsettled records, largest lag first. */
   public List<ConsumerGroupLag.PartitionLag> laggingPartitions() {
     var topics = client.config().topics();
     return ConsumerGroupLag.of(client.kafka(), client.groupId(), topics.delayTopics(), TIMEOUT)
         .stream()
         .filter(partition -> partition.lag() > 0)
-        .sorted(Comparator.comparingLong(ConsumerGroupLag.PartitionLag::lag).reversed())
+        .sorted(Comparator.comparingLong(ConsumerGroupLag.PartitionLag::readableLag).reversed())
         .toList();
   }
 

@@ -38,14 +38,24 @@ public record BacklogReport(
     }
   }
 
-  /** A partition's unsettled offsets, and its committed offset if it has one. */
+  /**
+   * A partition's unsettled offsets, and its committed offset if it has one.
+   *
+   * @param offsets those that the replicas can read
+   * @param behindTransactions those that they cannot read until a transaction ends
+   */
   public record LaggingPartition(
-      String topic, int partition, long offsets, @Nullable Long committed) {
+      String topic,
+      int partition,
+      long offsets,
+      long behindTransactions,
+      @Nullable Long committed) {
     static LaggingPartition of(ConsumerGroupLag.PartitionLag lag) {
       return new LaggingPartition(
           lag.topic(),
           lag.partition(),
-          lag.lag(),
+          lag.readableLag(),
+          lag.behindTransactions(),
           lag.committed().isPresent() ? lag.committed().getAsLong() : null);
     }
   }

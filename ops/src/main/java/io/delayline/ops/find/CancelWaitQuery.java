@@ -10,8 +10,8 @@ import java.net.URI;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Asks the replicas whether the messages of a target wait for unread cancels. */
 final class CancelWaitQuery {
@@ -21,7 +21,7 @@ final class CancelWaitQuery {
     WAITS,
     DOES_NOT_WAIT,
 
-    /** A wait is too new to be reported as a problem, which alone names the targets. */
+    /** A wait is too new for the report that names its targets. */
     NEW_WAIT,
 
     /** The target may be among those that the problem omits. */
@@ -77,18 +77,16 @@ final class CancelWaitQuery {
     }
   }
 
-  /** Replicas up to 0.6.0 never wait, and their status has no field for it. */
   private static Reply replyOf(JsonNode status, String target) {
     if (status.path("cancelWaitSeconds").asDouble() <= 0) {
       return Reply.DOES_NOT_WAIT;
     }
-    for (JsonNode problem : status.path("problems")) {
-      Optional<CancelWaitReport> report = CancelWaitReport.parse(problem.asText());
-      if (report.isPresent()) {
-        return replyOf(report.get(), target);
-      }
-    }
-    return Reply.NEW_WAIT;
+    return Stream.of("problems", "notices")
+        .flatMap(field -> status.path(field).valueStream())
+        .flatMap(text -> CancelWaitReport.parse(text.asText()).stream())
+        .findFirst()
+        .map(report -> replyOf(report, target))
+        .orElse(Reply.NEW_WAIT);
   }
 
   private static Reply replyOf(CancelWaitReport report, String target) {

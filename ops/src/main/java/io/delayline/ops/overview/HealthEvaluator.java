@@ -41,7 +41,7 @@ final class HealthEvaluator {
       CounterValues lastMinute,
       Duration shortDelayMax) {
     var health = new HealthEvaluator();
-    health.require(replicas, "not-ready").ifPresent(health::checkReplicas);
+    health.require(replicas, "not-ready").ifPresent(all -> health.checkReplicas(all, lastMinute));
     health.require(services.consumerLag(), "problems").ifPresent(health::checkConsumerLag);
     health
         .require(services.promotion(), "problems")
@@ -66,12 +66,13 @@ final class HealthEvaluator {
     return reading.optional();
   }
 
-  private void checkReplicas(List<ReplicaSample> replicas) {
+  private void checkReplicas(List<ReplicaSample> replicas, CounterValues lastMinute) {
     if (replicas.isEmpty()) {
       add(CRITICAL, "not-ready", "No replica is running: the consumer group has no members.");
     }
     Double p99 = ReplicaSample.Lateness.worstOf(replicas).p99();
-    if (p99 != null && p99 > MAX_LATENESS_MILLIS) {
+    // Unlike the percentile, the counter omits the messages that wait for a healthy transaction.
+    if (p99 != null && p99 > MAX_LATENESS_MILLIS && lastMinute.of(MeterNames.LATE) > 0) {
       add(
           CRITICAL,
           "late",

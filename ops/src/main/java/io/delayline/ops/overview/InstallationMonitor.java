@@ -134,7 +134,7 @@ public final class InstallationMonitor implements AutoCloseable {
 
   private long readConsumerLag() {
     return new BacklogQuery(client)
-        .laggingPartitions().stream().mapToLong(ConsumerGroupLag.PartitionLag::lag).sum();
+        .laggingPartitions().stream().mapToLong(ConsumerGroupLag.PartitionLag::readableLag).sum();
   }
 
   private InstallationOverview.Promotion readPromotion() {

@@ -21,6 +21,7 @@ import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceLog;
 import io.delayline.model.SourceRecord;
 import io.delayline.relay.DeliveryGate;
+import io.delayline.relay.DeliveryHold;
 import io.delayline.relay.delivery.ClusterHealthProbe;
 import io.delayline.relay.delivery.DeadLetterPublisher;
 import io.delayline.relay.delivery.DeliveryMetrics;
@@ -98,7 +99,7 @@ final class ReplicaComponents {
             : LifecycleEventRecorder.NONE;
     acceptor =
         new RecordAcceptor(config.recordDecoder(), packer, history, clock, registry, warnings);
-    metrics = new DeliveryMetrics(registry, _ -> {}, List.of(), history);
+    metrics = new DeliveryMetrics(registry, _ -> {}, List.of(), history, DeliveryHold.NONE);
     purges = new InMemoryPurgeStore(history);
     var reporter = new CancelReporter(registry, events, warnings, clock, _ -> {});
     var wiring =
@@ -132,7 +133,7 @@ final class ReplicaComponents {
     if (last == null || recreated) {
       int number = logNumbers.merge(origin.topic(), recreated ? 1 : 0, Integer::sum);
       TopicLogTracker tracker = cancellation.handler().topicLogs();
-      tracker.observe(new SourceLog(origin.topic(), Integer.toString(number), false, true));
+      tracker.observe(new SourceLog(origin.topic(), Integer.toString(number), true));
       tracker.storeOrRetry(CALLING_THREAD);
     }
   }

@@ -35,6 +35,11 @@ public final class BacklogText {
       if (listPartitions) {
         report.lag().forEach(lag -> lines.add(partitionLag(lag)));
       }
+      long blocked =
+          report.lag().stream().mapToLong(BacklogReport.LaggingPartition::behindTransactions).sum();
+      if (blocked > 0) {
+        lines.add("unread behind open transactions: %,d".formatted(blocked));
+      }
     }
     lines.addAll(notes(report));
     return lines;

@@ -51,8 +51,15 @@ class HealthEvaluatorTest {
   @Test
   void listsCriticalReasonsFirst() {
     replicas = List.of(unreachable("a"), running("b", 2_001), running("c", 5));
+    lastMinute = counter(MeterNames.LATE, 1);
     promotionLag = 901;
     assertVerdict(Level.CRITICAL, "late", "promotion-behind", "not-ready");
+  }
+
+  @Test
+  void isHealthyIfNoDeliveryCountsAsLate() {
+    replicas = List.of(running("a", 270_000));
+    assertVerdict(Level.HEALTHY);
   }
 
   @Test

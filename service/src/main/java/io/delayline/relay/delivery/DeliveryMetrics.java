@@ -4,6 +4,7 @@ import io.delayline.model.DeadLetter;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryPath;
 import io.delayline.model.RejectReason;
+import io.delayline.relay.DeliveryHold;
 import io.delayline.relay.RelayListener;
 import io.delayline.runtime.MeterNames;
 import io.micrometer.core.instrument.Counter;
@@ -36,6 +37,7 @@ public final class DeliveryMetrics {
   private final PerTargetMetrics perTarget;
   private final Consumer<Duration> lateness;
   private final RelayListener listener;
+  private final DeliveryHold hold;
 
   /**
    * @param lateness receives each delivery's lateness, clamped to the non-negative range of a timer
@@ -45,7 +47,8 @@ public final class DeliveryMetrics {
       MeterRegistry registry,
       Consumer<Duration> lateness,
       Collection<String> targets,
-      RelayListener listener) {
+      RelayListener listener,
+      DeliveryHold hold) {
     for (DeliveryPath path : DeliveryPath.values()) {
       delivered.put(path, registry.counter(MeterNames.DELIVERED, "way", path.label()));
     }
@@ -58,13 +61,14 @@ public final class DeliveryMetrics {
     this.perTarget = new PerTargetMetrics(registry, targets);
     this.lateness = lateness;
     this.listener = listener;
+    this.hold = hold;
   }
 
   void delivered(
       DelayedMessage message, DeliveryPath path, boolean possibleDuplicate, Duration sinceDue) {
     boolean isLate = sinceDue.compareTo(LATE_THRESHOLD) > 0;
     perTarget.delivered(message.target().topic(), isLate);
-    if (isLate) {
+    if (isLate && !hold.isLateByDesign(message)) {
       late.increment();
     }
     Objects.requireNonNull(delivered.get(path)).increment();

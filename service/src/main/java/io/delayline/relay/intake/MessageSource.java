@@ -114,6 +114,12 @@ public interface MessageSource extends AutoCloseable {
   Map<SourcePartition, PartitionOffsets> changedPositions();
 
   /**
+   * How long a transaction may stay open in a delay topic with a list of targets before it is
+   * reported: twice the commit interval of a job that commits every five minutes.
+   */
+  Duration LONG_TRANSACTION = Duration.ofMinutes(10);
+
+  /**
    * How far the group has come in one partition, whichever member owns it.
    *
    * @param end the high watermark, which unlike the last stable offset includes the records behind

@@ -64,6 +64,11 @@ public record RequestProgress(
     return new Applied(appliedBelow, earliestDue);
   }
 
+  /** Returns a shorter report, by which all targets are as slow as the slowest. */
+  public RequestProgress withoutTargets() {
+    return new RequestProgress(appliedBelow, earliestDue, busyAt, Map.of(), tableReadAt);
+  }
+
   /** Like {@link #targets}, but always with an entry for {@link #OTHER_TARGETS}. */
   public Map<String, Applied> byTarget() {
     return targets.containsKey(OTHER_TARGETS) ? targets : Map.of(OTHER_TARGETS, ofAll());

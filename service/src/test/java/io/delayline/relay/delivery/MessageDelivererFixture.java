@@ -9,6 +9,7 @@ import io.delayline.model.RecordOrigin;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.SourceRecord;
 import io.delayline.model.TargetRules;
+import io.delayline.relay.DeliveryHold;
 import io.delayline.relay.RelayListener;
 import io.delayline.runtime.FakeSleeper;
 import io.delayline.runtime.ManualClock;
@@ -63,7 +64,8 @@ public final class MessageDelivererFixture {
             registry,
             registry.timer(MeterNames.LATENESS)::record,
             List.of("orders"),
-            RelayListener.NONE);
+            RelayListener.NONE,
+            DeliveryHold.NONE);
     return new MessageDeliverer(
         rules,
         new TargetStatusCache(

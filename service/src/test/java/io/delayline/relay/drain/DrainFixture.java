@@ -186,7 +186,11 @@ public final class DrainFixture {
     var publisher = new DeadLetterPublisher(deadLetters, Runnable::run, warnings, clock::nanos);
     var metrics =
         new DeliveryMetrics(
-            registry, registry.timer(MeterNames.LATENESS)::record, List.of(), RelayListener.NONE);
+            registry,
+            registry.timer(MeterNames.LATENESS)::record,
+            List.of(),
+            RelayListener.NONE,
+            DeliveryHold.NONE);
     return new MessageDeliverer(
         rules,
         targets,

@@ -7,6 +7,7 @@ import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
 import io.delayline.codec.SampleMessages;
 import io.delayline.feature.requests.cancel.WatermarkLimit;
+import io.delayline.feature.requests.intake.TransactionWaits;
 import io.delayline.feature.requests.intake.UnreadRequestHold;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
@@ -49,7 +50,7 @@ class LeaseFinalizerTest {
   private final PostponedBundles postponed =
       new PostponedBundles(
           queue,
-          new UnreadRequestHold(limit),
+          new UnreadRequestHold(limit, new TransactionWaits()),
           share,
           skewMonitor,
           new FakeHost(clock),

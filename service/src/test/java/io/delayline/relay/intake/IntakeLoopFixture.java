@@ -17,6 +17,7 @@ import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
 import io.delayline.model.Route;
 import io.delayline.model.TargetRules;
+import io.delayline.relay.DeliveryHold;
 import io.delayline.relay.RecoveryLog;
 import io.delayline.relay.RelayListener;
 import io.delayline.relay.checkpoint.Frontier;
@@ -136,7 +137,11 @@ public final class IntakeLoopFixture {
     var deadLetterPublisher = new DeadLetterPublisher(deadLetters, calls, warnings, clock::nanos);
     var metrics =
         new DeliveryMetrics(
-            registry, registry.timer(MeterNames.LATENESS)::record, List.of(), RelayListener.NONE);
+            registry,
+            registry.timer(MeterNames.LATENESS)::record,
+            List.of(),
+            RelayListener.NONE,
+            DeliveryHold.NONE);
     var delivery =
         new MessageDeliverer(
             rules,

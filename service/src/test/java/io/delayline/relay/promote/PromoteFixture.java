@@ -11,6 +11,7 @@ import io.delayline.model.DelayedMessage;
 import io.delayline.model.Route;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.model.TargetRules;
+import io.delayline.relay.DeliveryHold;
 import io.delayline.relay.RelayListener;
 import io.delayline.relay.checkpoint.Cursor;
 import io.delayline.relay.checkpoint.Frontier;
@@ -130,7 +131,11 @@ final class PromoteFixture {
     var rejecting = new DeadLetterPublisher(deadLetters, Runnable::run, warnings, clock::nanos);
     var delivered =
         new DeliveryMetrics(
-            registry, registry.timer(MeterNames.LATENESS)::record, List.of(), RelayListener.NONE);
+            registry,
+            registry.timer(MeterNames.LATENESS)::record,
+            List.of(),
+            RelayListener.NONE,
+            DeliveryHold.NONE);
     return new MessageDeliverer(
         new TargetRules(Set.of("delay"), Set.of("delay.dlt"), List.of("*")),
         new TargetStatusCache(

@@ -76,6 +76,9 @@ public final class CombinedRun {
     if (random.nextInt(8) == 0) {
       faults.injectOpenTransaction(start);
     }
+    if (settings.has(Feature.PRODUCER_CLOCKS) && seeds.nextInt(4) == 0) {
+      faults.holdBackTheLog();
+    }
     workload.addLaggingTeams();
     workload.continueBeyond(faults.end());
     workload.writeTimeouts(start, faults.end());

@@ -115,7 +115,7 @@ final class CombinedWorkload {
       env.topics()
           .reportLog(
               new SourceLog(
-                  SimEnvironment.DELAY_TOPIC, "log", false, settings.has(Feature.PRODUCER_CLOCKS)));
+                  SimEnvironment.DELAY_TOPIC, "log", settings.has(Feature.PRODUCER_CLOCKS)));
     }
     this.kinds =
         Arrays.stream(RecordKind.values())

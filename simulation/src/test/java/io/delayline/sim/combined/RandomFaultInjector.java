@@ -96,6 +96,13 @@ public final class RandomFaultInjector {
     end = Math.max(end, to);
   }
 
+  /** Fails the writes of the delay topic's log, from the first start of the replicas on. */
+  void holdBackTheLog() {
+    double to = scenario.between(5, 70);
+    descriptions.add("FAILING_CALL until %.1f".formatted(to));
+    failCalls(EnumSet.of(RemoteOperation.PUT_TOPIC_LOG), 0, to);
+  }
+
   /** Like {@link #injectFrom}, with a given end of the first fault. */
   public void injectDuring(double start, double firstEnd) {
     end = start;

@@ -231,7 +231,7 @@ class LostQueueTest extends IncidentTestBase {
   void restoresAMessageThatLagHadMadeOverdueBeforeAnOutage() {
     purge(NEW_TABLE, 750, 830);
     // The replica then reads the topic logs when it starts, and not during the outage.
-    s.env().topics().reportLog(new SourceLog(SimEnvironment.DELAY_TOPIC, "log", false, true));
+    s.env().topics().reportLog(new SourceLog(SimEnvironment.DELAY_TOPIC, "log", true));
     var lagging = new SourcePartition(SimEnvironment.DELAY_TOPIC, 0);
     s.at(100, () -> s.env().topics().withhold(lagging));
     s.at(570, () -> s.env().topics().offer(lagging));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.delayline.adapter.aws.dynamodb.ItemKind;
 import io.delayline.model.SourceLog;
 import io.delayline.ops.recovery.RecoveryPlan;
+import io.delayline.order.DelayTopicLog;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.fault.CallFaultSchedule.CallFault;
 import io.delayline.sim.harness.fault.HangingService;
@@ -196,11 +197,16 @@ class RecoveryGapTest extends IncidentTestBase {
     if (replicasRun) {
       incident.whileRunning(260);
     }
-    // The group has commits, as after an upgrade, so even the first log has a start.
-    s.env().topics().reportLog(new SourceLog(SimEnvironment.DELAY_TOPIC, "old", true, false));
+    // 0.8.0 gave even the first log a start if the group already had commits.
+    s.env()
+        .table()
+        .markers()
+        .putTopicLog(
+            new DelayTopicLog(SimEnvironment.DELAY_TOPIC, "old", SimEnvironment.instant(0)));
+    s.env().topics().reportLog(new SourceLog(SimEnvironment.DELAY_TOPIC, "old", false));
     workload.messageWithoutId(130, 800);
     if (isRecreated) {
-      var log = new SourceLog(SimEnvironment.DELAY_TOPIC, "new", false, false);
+      var log = new SourceLog(SimEnvironment.DELAY_TOPIC, "new", false);
       s.at(150, incident.kafka::recreateDelayTopic);
       s.at(150, () -> s.env().topics().reportLog(log));
     }

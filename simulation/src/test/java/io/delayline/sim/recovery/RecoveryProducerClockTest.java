@@ -18,7 +18,7 @@ class RecoveryProducerClockTest extends IncidentTestBase {
   @EnumSource(names = {"QUEUES_PURGED", "TABLE_DELETED", "OFFSETS_EXPIRED"})
   void cancelledMessagesStayCancelledAfterTheirTimestamp(Damage damage) {
     prepare(SETUP, 200, damage);
-    s.env().topics().reportLog(new SourceLog(SimEnvironment.DELAY_TOPIC, "log", false, true));
+    s.env().topics().reportLog(new SourceLog(SimEnvironment.DELAY_TOPIC, "log", true));
     var ids = new IdIndexWorkload(s.env());
     for (int due : List.of(80, 300)) {
       var writtenAt50 = new Placement(0, due + 20, 30 - due);

@@ -160,7 +160,7 @@ class DeniedDelayTopicIT {
     AclBinding onlyDescribe = billingAcl(AclOperation.DESCRIBE, AclPermissionType.ALLOW);
     superuser.createAcls(List.of(onlyDescribe)).all().get();
     var settings = new KafkaSettings(relaySettings(), Map.of(), Map.of(), Map.of());
-    try (var source = KafkaMessageSource.open(settings, group, List.of(shop, billing))) {
+    try (var source = KafkaMessageSource.open(settings, group, List.of(shop, billing), Set.of())) {
       source.join(new IgnoredRebalances());
 
       pollUntil(

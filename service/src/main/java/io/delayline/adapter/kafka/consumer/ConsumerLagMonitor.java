@@ -30,7 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Measures a replica's lag: end offset minus committed offset, summed over its partitions.
+ * Measures a replica's lag: last stable offset minus committed offset, summed over its partitions.
+ * The records behind an open transaction do not count, because no replica can read them yet.
  *
  * <p>A separate thread queries the brokers, so the value also changes while the consumer does not
  * fetch. A replica without partitions reports those that no member owns, so the lag is visible when
@@ -44,10 +45,9 @@ final class ConsumerLagMonitor implements AutoCloseable {
   private final String group;
   private final List<String> topics;
   private final Map<TopicPartition, Long> starts = new HashMap<>();
-  private final Map<TopicPartition, Long> ends = new HashMap<>();
   private final Map<TopicPartition, Long> stableEnds = new ConcurrentHashMap<>();
   private final List<String> errors = new CopyOnWriteArrayList<>();
-  private final OpenTransactionDetector transactions = new OpenTransactionDetector();
+  private final OpenTransactionDetector transactions;
   private Map<TopicPartition, OffsetAndMetadata> committed = Map.of();
   private volatile Set<TopicPartition> assignment = Set.of();
   private volatile Optional<String> failure = Optional.empty();
@@ -59,7 +59,8 @@ final class ConsumerLagMonitor implements AutoCloseable {
   /** Null unless this replica has {@code DELAYLINE_CANCEL=packed}, and so checks the members. */
   private volatile @Nullable Admin memberCheckAdmin;
 
-  ConsumerLagMonitor(String group, Collection<String> topics) {
+  ConsumerLagMonitor(String group, Collection<String> topics, Set<String> withTargetLists) {
+    this.transactions = new OpenTransactionDetector(withTargetLists);
     this.group = group;
     this.topics = List.copyOf(topics);
   }
@@ -201,7 +202,6 @@ final class ConsumerLagMonitor implements AutoCloseable {
     starts.putAll(offsets(partitions, start));
     Map<TopicPartition, Long> newEnds = offsets(partitions, end);
     Map<TopicPartition, Long> newStableEnds = offsets(partitions, stable);
-    ends.putAll(newEnds);
     stableEnds.putAll(newStableEnds);
     openTransactions = transactions.update(newEnds, newStableEnds, System.nanoTime());
   }
@@ -220,7 +220,7 @@ final class ConsumerLagMonitor implements AutoCloseable {
   private long lag(TopicPartition partition) {
     OffsetAndMetadata offset = committed.get(partition);
     long from = Math.max(starts.getOrDefault(partition, 0L), offset == null ? 0 : offset.offset());
-    return Math.max(0, ends.getOrDefault(partition, 0L) - from);
+    return Math.max(0, lastStableOffset(partition) - from);
   }
 
   private Set<TopicPartition> unowned(Admin admin) throws InterruptedException {

@@ -13,6 +13,7 @@ import io.delayline.relay.intake.MessageSource.BackgroundCall;
 import io.delayline.relay.intake.MessageSource.PartitionProgress;
 import io.delayline.relay.intake.MessageSource.RebalanceListener;
 import io.delayline.relay.intake.PartitionOffsets;
+import io.delayline.relay.intake.RequestProgress;
 import io.delayline.relay.intake.SourcePartition;
 import io.delayline.runtime.ConfigurationException;
 import io.delayline.runtime.Sleeper;
@@ -56,6 +57,9 @@ public final class KafkaMessageSource implements MessageSource {
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
   private static final Duration COMMIT_RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
+  /** After a broker has rejected the size of a commit, the full form is tried again this late. */
+  private static final Duration SHORT_METADATA_TIME = Duration.ofMinutes(10);
+
   /**
    * How soon added partitions are noticed. A low {@code metadata.max.age.ms} would do the same, but
    * would also expire the preferred read replica each time.
@@ -83,6 +87,7 @@ public final class KafkaMessageSource implements MessageSource {
   private long metadataRequestedAt;
   private @Nullable String commitError;
   private OptionalLong commitPendingSince = OptionalLong.empty();
+  private OptionalLong metadataRejectedAt = OptionalLong.empty();
   private long commitCompletedAt;
   private boolean commitHasFailed;
   private Map<SourcePartition, PartitionOffsets> acknowledged = new HashMap<>();
@@ -123,9 +128,16 @@ public final class KafkaMessageSource implements MessageSource {
     });
   }
 
-  /** Opens a consumer. It does not join the group until {@link #join} is called. */
+  /**
+   * Opens a consumer. It does not join the group until {@link #join} is called.
+   *
+   * @param withTargetLists the delay topics that have a list of targets
+   */
   public static KafkaMessageSource open(
-      KafkaSettings settings, String groupId, Collection<String> topics) {
+      KafkaSettings settings,
+      String groupId,
+      Collection<String> topics,
+      Set<String> withTargetLists) {
     Optional<String> rack = settings.rack().resolve();
     if (rack.isEmpty() && !settings.rack().value().isBlank()) {
       LOG.warn(
@@ -134,7 +146,7 @@ public final class KafkaMessageSource implements MessageSource {
     }
     Consumer<byte[], byte[]> consumer = new KafkaClientFactory(settings).consumer(groupId);
     var internals = ClassicConsumerInternals.install(consumer, settings.maxRecordBytes());
-    ConsumerLagMonitor lag = new ConsumerLagMonitor(groupId, topics);
+    ConsumerLagMonitor lag = new ConsumerLagMonitor(groupId, topics, withTargetLists);
     // The consumer's credentials have all the permissions that these readings need.
     Admin admin = new KafkaClientFactory(settings).consumerAdmin(ADMIN_TIMEOUT);
     lag.start(admin, PackingMembers.isAdvertised(settings), Sleeper.real(), System::nanoTime);
@@ -154,7 +166,7 @@ public final class KafkaMessageSource implements MessageSource {
         System::nanoTime);
   }
 
-  /** End offset minus committed offset, summed over this member's partitions. Thread-safe. */
+  /** The readable records above the committed offsets of this member's partitions. Thread-safe. */
   public double lag() {
     return (double) lag.records();
   }
@@ -345,7 +357,8 @@ public final class KafkaMessageSource implements MessageSource {
 
   @Override
   public void commit(Map<SourcePartition, PartitionOffsets> next, boolean wait) {
-    Map<TopicPartition, OffsetAndMetadata> offsets = committable(next);
+    Map<TopicPartition, OffsetAndMetadata> offsets =
+        committable(!wait && wasMetadataJustRejected() ? shortened(next) : next);
     try {
       if (!wait) {
         commitHasFailed |= offsets.size() < next.size();
@@ -387,16 +400,32 @@ public final class KafkaMessageSource implements MessageSource {
     try {
       consumer.commitSync(offsets, COMMIT_TIMEOUT);
     } catch (OffsetMetadataTooLarge e) {
-      LOG.warn(
-          "The broker rejected the list of settled records in an offset commit as too large. The"
-              + " next owner of {} repeats them, so consumers may see duplicates. Raise the broker"
-              + " setting offset.metadata.max.bytes to its default of 4096.",
-          offsets.keySet());
-      Map<SourcePartition, PartitionOffsets> plain = new HashMap<>(next);
-      plain.replaceAll(
-          (_, full) -> new PartitionOffsets(full.next(), full.readAhead()).with(full.requests()));
-      consumer.commitSync(committable(plain), COMMIT_TIMEOUT);
+      onMetadataRejected();
+      consumer.commitSync(committable(shortened(next)), COMMIT_TIMEOUT);
     }
+  }
+
+  private void onMetadataRejected() {
+    metadataRejectedAt = OptionalLong.of(nanos.getAsLong());
+    LOG.warn(
+        "The broker rejected the metadata of an offset commit as too large, so commits omit the"
+            + " settled records and the lagging targets. A rebalance then causes duplicates, and a"
+            + " lagging target delays the others. Raise the broker setting"
+            + " offset.metadata.max.bytes to its default of 4096.");
+  }
+
+  private static Map<SourcePartition, PartitionOffsets> shortened(
+      Map<SourcePartition, PartitionOffsets> next) {
+    Map<SourcePartition, PartitionOffsets> shortened = new HashMap<>(next);
+    shortened.replaceAll((_, full) ->
+        new PartitionOffsets(full.next(), full.readAhead())
+            .with(full.requests().map(RequestProgress::withoutTargets)));
+    return shortened;
+  }
+
+  private boolean wasMetadataJustRejected() {
+    return metadataRejectedAt.isPresent()
+        && nanos.getAsLong() - metadataRejectedAt.getAsLong() < SHORT_METADATA_TIME.toNanos();
   }
 
   private void commitAsync(
@@ -407,6 +436,9 @@ public final class KafkaMessageSource implements MessageSource {
       consumer.commitAsync(
           offsets,
           (committed, error) -> {
+            if (error instanceof OffsetMetadataTooLarge && !wasMetadataJustRejected()) {
+              onMetadataRejected();
+            }
             // The commit of partitions that are gone is not retried, so its error is not reported.
             onCommitCompleted(
                 offsets.keySet().stream().anyMatch(positions::isValid) ? error : null);

@@ -1,11 +1,13 @@
 package io.delayline.adapter.kafka.consumer;
 
+import io.delayline.relay.intake.MessageSource;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
@@ -23,7 +25,15 @@ final class OpenTransactionDetector {
 
   private record OpenTransaction(TopicPartition partition, long offset, long sinceNanos) {}
 
+  private final Set<String> withTargetLists;
   private Map<TopicPartition, OpenTransaction> open = Map.of();
+
+  /**
+   * @param withTargetLists the delay topics in which a transaction delays only the listed targets
+   */
+  OpenTransactionDetector(Set<String> withTargetLists) {
+    this.withTargetLists = Set.copyOf(withTargetLists);
+  }
 
   /**
    * Takes one measurement, and describes the blocked partitions, the oldest first.
@@ -46,12 +56,19 @@ final class OpenTransactionDetector {
     open = stillOpen;
     List<OpenTransaction> blocking =
         open.values().stream()
-            .filter(each -> nowNanos - each.sinceNanos() >= BLOCKED_AFTER.toNanos())
+            .filter(
+                each -> nowNanos - each.sinceNanos() >= blockedAfter(each.partition()).toNanos())
             .sorted(
                 Comparator.comparingLong((OpenTransaction each) -> each.sinceNanos() - nowNanos)
                     .thenComparingInt(each -> each.partition().partition()))
             .toList();
     return blocking.isEmpty() ? Optional.empty() : Optional.of(describe(blocking));
+  }
+
+  private Duration blockedAfter(TopicPartition partition) {
+    return withTargetLists.contains(partition.topic())
+        ? MessageSource.LONG_TRANSACTION
+        : BLOCKED_AFTER;
   }
 
   private static String describe(List<OpenTransaction> blocking) {

@@ -224,10 +224,8 @@ final class PartitionPositions {
       TopicPartition partition, @Nullable OffsetAndMetadata committed, Cluster cluster) {
     PositionState state = state(partition);
     state.topicId = cluster.topicId(partition.topic());
-    logs.merge(
-        partition.topic(),
-        new SourceLog(partition.topic(), logId(cluster, state.topicId), committed != null, false),
-        (old, now) -> old.id().equals(now.id()) && old.hasCommits() ? old : now);
+    logs.put(
+        partition.topic(), new SourceLog(partition.topic(), logId(cluster, state.topicId), false));
     state.reported = PartitionOffsets.at(committed == null ? 0 : committed.offset());
     state.regularSince =
         committed == null

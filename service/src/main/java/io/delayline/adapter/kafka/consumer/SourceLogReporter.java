@@ -29,7 +29,7 @@ final class SourceLogReporter {
     }
     for (SourceLog log : positioned) {
       String topic = log.topic();
-      var now = new SourceLog(topic, log.id(), log.hasCommits(), withCreateTime.contains(topic));
+      var now = new SourceLog(topic, log.id(), withCreateTime.contains(topic));
       if (!log.id().isEmpty() && !now.equals(reported.put(topic, now))) {
         listener.accept(now);
       }

@@ -64,6 +64,10 @@ public final class CancelHandler {
       BooleanSupplier mayStart,
       Consumer<SendOutcome> onResult,
       Runnable onEventDone) {
+    if (!topicLogs.isStored()) {
+      handleAlone(cancel, mayStart, onResult, onEventDone);
+      return;
+    }
     decider.startCancel(
         cancel,
         mayStart,
@@ -106,6 +110,7 @@ public final class CancelHandler {
     Optional<LifecycleEvent> result = Optional.empty();
     SendOutcome failure = ABORTED;
     try {
+      topicLogs.storeObserved();
       result = Optional.of(event(cancel, decider.cancel(cancel.subject(), cancel.position())));
     } catch (RuntimeException e) {
       failure = SendOutcome.notApplied(e);

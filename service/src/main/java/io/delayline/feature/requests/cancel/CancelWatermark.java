@@ -22,7 +22,6 @@ public final class CancelWatermark {
   private final ClockSkewMonitor clock;
   private final CancelPolicy policy;
   private final WatermarkLimit limit;
-  private final TopicLogTracker topicLogs;
   private final AtomicReference<Watermarks> known = new AtomicReference<>(Watermarks.NONE);
 
   CancelWatermark(
@@ -30,9 +29,7 @@ public final class CancelWatermark {
       InstantSource wall,
       ClockSkewMonitor clock,
       CancelPolicy policy,
-      WatermarkLimit limit,
-      TopicLogTracker topicLogs) {
-    this.topicLogs = topicLogs;
+      WatermarkLimit limit) {
     this.limit = limit;
     this.store = store;
     this.wall = wall;
@@ -52,7 +49,6 @@ public final class CancelWatermark {
       if (reason.isPresent()) {
         throw new ServiceUnavailableException(reason.get());
       }
-      topicLogs.storeObserved();
       long lookahead = wall.instant().getEpochSecond() + policy.watermarkLookahead().toSeconds();
       long watermark = Math.max(second + 1, Math.min(lookahead, limit.of(lane)));
       store.raiseWatermark(lane, watermark);

@@ -34,7 +34,7 @@ public final class CancellationService {
       CancelReporter reporter) {
     this.log = new CancelLog(store, wall, executors.sleepers(), executors.moves(), policy);
     var topicLogs = new TopicLogTracker(store, wall);
-    this.watermark = new CancelWatermark(store, wall, clock, policy, limit, topicLogs);
+    this.watermark = new CancelWatermark(store, wall, clock, policy, limit);
     var resolver = new CancelMarkerResolver(store);
     var source =
         new MarkerSource(

@@ -83,12 +83,21 @@ public final class TopicLogTracker {
     return snapshot.order();
   }
 
+  /** Returns whether the table has every log that this replica has observed. Does not block. */
+  boolean isStored() {
+    List<Sighting> seen = sightings;
+    Snapshot snapshot = stored;
+    return seen.isEmpty() || (snapshot != null && snapshot.sightings().equals(seen));
+  }
+
   /**
-   * Stores the observed logs before this replica raises a watermark. A watermark without any log
-   * would pass for that of an earlier release.
+   * Call this before writing a marker. A reader that finds no log orders the marker and its
+   * messages by their timestamps, and can then drop a message that followed the cancel.
+   *
+   * @throws ServiceUnavailableException if the table is unavailable
    */
   void storeObserved() {
-    if (!sightings.isEmpty()) {
+    if (!isStored()) {
       var _ = current();
     }
   }
@@ -99,15 +108,7 @@ public final class TopicLogTracker {
         logs.stream().filter(each -> each.topic().equals(log.topic())).findAny();
     Instant since;
     if (last.isEmpty()) {
-      // An earlier release may have stored records of another log.
-      boolean wasUsed =
-          log.hasCommits() || (logs.isEmpty() && store.readWatermarks().highest() > 0);
-      List<DelayTopicLog> latest = wasUsed ? store.readTopicLogs() : logs;
-      if (!latest.equals(logs)) {
-        storeIfNew(sighting, latest); // Another replica has started since the first read.
-        return;
-      }
-      since = wasUsed ? sighting.at() : Instant.EPOCH;
+      since = Instant.EPOCH; // Replicas that start together thus write the same item.
     } else if (last.get().id().equals(log.id())) {
       return;
     } else {

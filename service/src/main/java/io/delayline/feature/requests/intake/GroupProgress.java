@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
  */
 final class GroupProgress {
   /** A lane leaves out a target this long before its messages wait, so that no other does. */
-  private static final Duration ABOUT_TO_WAIT = Duration.ofSeconds(10);
+  static final Duration ABOUT_TO_WAIT = Duration.ofSeconds(10);
 
   /** The partition that messages wait for. */
   record Laggard(SourcePartition partition, PartitionWatch.Cause cause) {}
@@ -154,6 +155,23 @@ final class GroupProgress {
 
   private Stream<Map.Entry<SourcePartition, PartitionWatch>> awaited() {
     return partitions.entrySet().stream().filter(each -> !each.getValue().isStuck());
+  }
+
+  /**
+   * Returns the lists of the delay topics that lag because of a long transaction. Returns none if
+   * any other partition holds back this epoch second.
+   */
+  List<TopicPatterns> listsBehindTransactions(long second) {
+    Set<TopicPatterns> lists = new LinkedHashSet<>();
+    for (Map.Entry<SourcePartition, PartitionWatch> partition : awaited().toList()) {
+      TopicPatterns list = topicTargets.get(partition.getKey().topic());
+      if (list != null && partition.getValue().followsLongTransaction(updatedAtNanos)) {
+        lists.add(list);
+      } else if (partition.getValue().closableBefore() <= second) {
+        return List.of();
+      }
+    }
+    return List.copyOf(lists);
   }
 
   List<SourcePartition> stuck() {

@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -55,6 +56,7 @@ public final class IntakeProgressMonitor implements LoopStep {
   private final TableAccess table;
   private final BooleanSupplier hasJustCommitted;
   private final WatermarkLimit limit;
+  private final TransactionWaits transactionWaits;
   private final Duration maxClockSkew;
   private final Duration maxWait;
   private final ClockSkewMonitor clock;
@@ -71,6 +73,7 @@ public final class IntakeProgressMonitor implements LoopStep {
   private boolean membersSupportLanes;
   private volatile boolean hasStarted;
   private volatile List<String> problems = List.of();
+  private volatile List<String> notices = List.of();
 
   /**
    * @param maxWait counts only while this replica runs, so that no outage of the replicas uses it
@@ -82,6 +85,7 @@ public final class IntakeProgressMonitor implements LoopStep {
       TableAccess table,
       BooleanSupplier hasJustCommitted,
       WatermarkLimit limit,
+      TransactionWaits transactionWaits,
       CancelPolicy policy,
       Duration maxWait,
       Map<String, TopicPatterns> topicTargets,
@@ -93,6 +97,7 @@ public final class IntakeProgressMonitor implements LoopStep {
     this.table = table;
     this.hasJustCommitted = hasJustCommitted;
     this.limit = limit;
+    this.transactionWaits = transactionWaits;
     this.maxClockSkew = policy.maxClockSkew();
     this.maxWait = maxWait;
     this.clock = clock;
@@ -124,7 +129,11 @@ public final class IntakeProgressMonitor implements LoopStep {
       if (table.isCutOff() && source.groupSize() == 0) {
         table.rejoin(); // Messages without ids need no table.
       }
-      problems = findProblems(cause, hasWaitedTooLong);
+      List<TopicPatterns> normallyWaiting = hasWaitedTooLong ? List.of() : normallyWaiting(now);
+      transactionWaits.update(normallyWaiting, limit.firstOpenSecond(), nanos);
+      Optional<String> wait = describeWait(cause, hasWaitedTooLong);
+      notices = wait.filter(_ -> !normallyWaiting.isEmpty()).stream().toList();
+      problems = findProblems(wait.filter(_ -> normallyWaiting.isEmpty()));
     }
     boolean isBriefWait = limit.holdsBackAnySecond() && limit.waited().compareTo(BRIEF_WAIT) < 0;
     sleeper.sleep(isBriefWait ? INTERVAL_WHILE_WAITING : INTERVAL);
@@ -207,13 +216,27 @@ public final class IntakeProgressMonitor implements LoopStep {
     }
   }
 
-  private List<String> findProblems(String cause, boolean hasWaitedTooLong) {
-    Map<String, String> byKind = new LinkedHashMap<>();
+  /**
+   * Returns the targets that wait for the next commit of a transactional producer with its own
+   * delay topic. Returns none if that commit is overdue, or if anything else makes messages wait.
+   */
+  private List<TopicPatterns> normallyWaiting(Instant now) {
+    return limit.waited().compareTo(MessageSource.LONG_TRANSACTION) < 0
+            && limit.shortestWait().compareTo(REPORTED_WAIT) < 0
+        ? group.listsBehindTransactions(now.minus(REPORTED_WAIT).getEpochSecond())
+        : List.of();
+  }
+
+  private Optional<String> describeWait(String cause, boolean hasWaitedTooLong) {
     Duration waited = limit.waited();
-    if (waited.compareTo(REPORTED_WAIT) >= 0 || hasWaitedTooLong) {
-      byKind.put(
-          "wait", WaitProblems.waiting(waited, limit.punctualLane(), cause, hasWaitedTooLong));
-    }
+    return waited.compareTo(REPORTED_WAIT) >= 0 || hasWaitedTooLong
+        ? Optional.of(WaitProblems.waiting(waited, limit.punctualLane(), cause, hasWaitedTooLong))
+        : Optional.empty();
+  }
+
+  private List<String> findProblems(Optional<String> wait) {
+    Map<String, String> byKind = new LinkedHashMap<>();
+    wait.ifPresent(text -> byKind.put("wait", text));
     List<SourcePartition> stuck = group.stuck();
     if (!stuck.isEmpty()) {
       byKind.put("stuck", WaitProblems.stuck(stuck));
@@ -228,5 +251,10 @@ public final class IntakeProgressMonitor implements LoopStep {
   /** Thread-safe. */
   public List<String> problems() {
     return problems;
+  }
+
+  /** Describes a wait that needs no operator. Thread-safe. */
+  public List<String> notices() {
+    return notices;
   }
 }

@@ -22,6 +22,9 @@ final class PartitionWatch {
   /** Brokers abort a transaction after 15 minutes, unless transaction.max.timeout.ms is raised. */
   private static final Duration HANGING_AFTER = Duration.ofMinutes(16);
 
+  /** After a long transaction, the owner gets this long to read its records. */
+  private static final Duration CATCH_UP_TIME = Duration.ofMinutes(2);
+
   /** Why intake is behind in a partition. */
   enum Cause {
     OFFLINE,
@@ -47,6 +50,9 @@ final class PartitionWatch {
 
   /** When a transaction last kept the owner from reading on, if it has not done so since. */
   private OptionalLong transactionAtNanos = OptionalLong.empty();
+
+  /** When a transaction last kept messages waiting, or was about to. */
+  private OptionalLong longTransactionAtNanos = OptionalLong.empty();
 
   /** Since when it is known that the cause of the stall is not a failure of the whole group. */
   private OptionalLong aloneSinceNanos = OptionalLong.empty();
@@ -77,6 +83,9 @@ final class PartitionWatch {
     isBlocked = reading.isBlockedAt(awaitedOffset);
     if (isBehindTransaction()) {
       transactionAtNanos = OptionalLong.of(nanos);
+      if (closableBefore <= time.plus(GroupProgress.ABOUT_TO_WAIT).getEpochSecond()) {
+        longTransactionAtNanos = transactionAtNanos;
+      }
     }
   }
 
@@ -147,6 +156,12 @@ final class PartitionWatch {
 
   boolean isBehindTransaction() {
     return isBlocked && !isOffline;
+  }
+
+  /** Returns whether the owner waits for a long transaction, or is reading one that has ended. */
+  boolean followsLongTransaction(long nanos) {
+    return longTransactionAtNanos.isPresent()
+        && nanos - longTransactionAtNanos.getAsLong() < CATCH_UP_TIME.toNanos();
   }
 
   boolean isBusy() {

@@ -8,7 +8,8 @@ import io.delayline.relay.DeliveryHold;
 import java.time.Duration;
 
 /** Holds messages back while a timely request for them may still be unread. */
-public record UnreadRequestHold(WatermarkLimit limit) implements DeliveryHold {
+public record UnreadRequestHold(WatermarkLimit limit, TransactionWaits transactionWaits)
+    implements DeliveryHold {
   /** Returns whether a request can prevent the delivery of a message. */
   public static boolean canBeAffected(DelayedMessage message) {
     return CancellationCheck.canBeCancelled(message) || Occurrence.is(message);
@@ -22,6 +23,11 @@ public record UnreadRequestHold(WatermarkLimit limit) implements DeliveryHold {
   @Override
   public boolean appliesTo(DelayedMessage message) {
     return canBeAffected(message);
+  }
+
+  @Override
+  public boolean isLateByDesign(DelayedMessage message) {
+    return transactionWaits.includes(message) && canBeAffected(message);
   }
 
   @Override

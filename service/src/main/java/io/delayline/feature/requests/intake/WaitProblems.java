@@ -17,7 +17,7 @@ public final class WaitProblems {
           + " succeeds. Check its credentials and its route to DynamoDB, or replace it.";
 
   static final String MIXED_GROUP =
-      "Other targets need not wait once every replica runs 0.8.0 or later with the same"
+      "Other targets need not wait once every replica runs with the same cancellation settings and"
           + " DELAYLINE_TOPIC_TARGETS.";
 
   private static final int MAX_NAMED = 5;

@@ -35,7 +35,7 @@ class ConsumerLagIntervalTest {
 
   @Test
   void readsTheOffsetsBeforeASlowCallForTheGroupAndRightAfterIt() throws Exception {
-    try (var monitor = new ConsumerLagMonitor(GROUP, List.of(PARTITION.topic()))) {
+    try (var monitor = new ConsumerLagMonitor(GROUP, List.of(PARTITION.topic()), Set.of())) {
       monitor.assigned(Set.of(PARTITION));
 
       monitor.start(admin(), true, sleeperUntil(10), () -> TimeUnit.SECONDS.toNanos(seconds.get()));

@@ -33,7 +33,8 @@ class ConsumerLagMonitorTest {
   /** Replicas of later releases must recognize this client id. */
   private static final String PACKING = "delayline-http-8080-cancellog1";
 
-  private final ConsumerLagMonitor monitor = new ConsumerLagMonitor(GROUP, List.of("delay"));
+  private final ConsumerLagMonitor monitor =
+      new ConsumerLagMonitor(GROUP, List.of("delay"), Set.of());
 
   @Test
   void marksTheClientIdOfAReplicaWithPacks() {

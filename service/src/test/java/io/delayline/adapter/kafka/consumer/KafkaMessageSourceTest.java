@@ -7,6 +7,7 @@ import io.delayline.model.ServiceUnavailableException;
 import io.delayline.relay.intake.MessageSource.BackgroundCall;
 import io.delayline.relay.intake.MessageSource.RebalanceListener;
 import io.delayline.relay.intake.PartitionOffsets;
+import io.delayline.relay.intake.RequestProgress;
 import io.delayline.relay.intake.SettledRanges;
 import io.delayline.relay.intake.SourcePartition;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +19,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -73,7 +75,7 @@ class KafkaMessageSourceTest {
           consumer,
           internals,
           () -> new ReadAheadConsumer(ahead, internals, () -> nanos),
-          new ConsumerLagMonitor("group", List.of("delay")),
+          new ConsumerLagMonitor("group", List.of("delay"), Set.of()),
           Map::of,
           () -> 0,
           () -> false,
@@ -427,6 +429,38 @@ class KafkaMessageSourceTest {
         .containsEntry(PARTITION, new OffsetAndMetadata(7, READ_AHEAD_TO_9));
   }
 
+  @Test
+  void commitsWithoutRangesAndTargetsForAWhileAfterTheBrokerHasRejectedTheirSize() {
+    resumeAt7(withRanges(RANGES));
+    var slowest = new RequestProgress.Applied(7, 1_000);
+    var targets = Map.of("t".repeat(200), slowest, "*", new RequestProgress.Applied(9, 2_000));
+    var full =
+        new PartitionOffsets(
+            7, 9, RANGES, Optional.of(new RequestProgress(7, 1_000, 5, targets, 6)));
+    var next = Map.of(new SourcePartition("delay", 0), full);
+    consumer.maxMetadata = 200;
+
+    source.commit(next, false);
+    assertThat(source.commitHasFailed()).isTrue();
+    source.commit(next, false);
+
+    assertThat(source.commitHasFailed()).isFalse();
+    assertThat(committedOffsets())
+        .isEqualTo(
+            new PartitionOffsets(7, 9)
+                .with(Optional.of(new RequestProgress(7, 1_000, 5, Map.of(), 6))));
+
+    consumer.maxMetadata = 4_096;
+    nanos += Duration.ofMinutes(10).toNanos();
+    source.commit(next, false);
+    assertThat(committedOffsets()).isEqualTo(full);
+  }
+
+  private PartitionOffsets committedOffsets() {
+    return ReadAheadMetadata.offsetsOf(
+        Objects.requireNonNull(consumer.committed(Set.of(PARTITION)).get(PARTITION)));
+  }
+
   private static String withRanges(SettledRanges ranges) {
     return READ_AHEAD_TO_9.replace(" ", ":" + ranges.encode() + " ");
   }
@@ -562,7 +596,7 @@ class KafkaMessageSourceTest {
       if (commitError != null) {
         throw commitError;
       }
-      if (offsets.values().stream().anyMatch(offset -> offset.metadata().length() > maxMetadata)) {
+      if (isTooLarge(offsets)) {
         throw new OffsetMetadataTooLarge();
       }
       super.commitSync(offsets, timeout);
@@ -574,13 +608,19 @@ class KafkaMessageSourceTest {
       if (unresponsive) {
         return;
       }
-      if (commitError == null || callback == null) {
+      if (callback != null && isTooLarge(offsets)) {
+        callback.onComplete(offsets, new OffsetMetadataTooLarge());
+      } else if (commitError == null || callback == null) {
         super.commitAsync(offsets, callback);
       } else if (throwsAtOnce) {
         throw commitError;
       } else {
         callback.onComplete(offsets, commitError);
       }
+    }
+
+    private boolean isTooLarge(Map<TopicPartition, OffsetAndMetadata> offsets) {
+      return offsets.values().stream().anyMatch(offset -> offset.metadata().length() > maxMetadata);
     }
 
     @Override

@@ -6,13 +6,14 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
 class OpenTransactionDetectorTest {
   private static final TopicPartition PARTITION = new TopicPartition("delay", 3);
 
-  private final OpenTransactionDetector detector = new OpenTransactionDetector();
+  private final OpenTransactionDetector detector = new OpenTransactionDetector(Set.of("billing"));
 
   @Test
   void reportsATransactionUntilItEnds() {
@@ -24,6 +25,19 @@ class OpenTransactionDetectorTest {
                 + " kafka-transactions.sh --bootstrap-server BROKER describe-producers --topic"
                 + " delay --partition 3");
     assertThat(measure(10, 141, 141)).isEmpty();
+  }
+
+  @Test
+  void reportsATransactionInATopicWithAListOfTargetsAfterTenMinutes() {
+    var billing = new TopicPartition("billing", 0);
+    Map<TopicPartition, Long> ends = Map.of(billing, 60_000L);
+
+    assertThat(detector.update(ends, Map.of(billing, 0L), nanos(0))).isEmpty();
+    assertThat(detector.update(ends, Map.of(billing, 0L), nanos(299))).isEmpty();
+    assertThat(detector.update(ends, Map.of(billing, 500L), nanos(300))).isEmpty();
+    assertThat(detector.update(ends, Map.of(billing, 500L), nanos(899))).isEmpty();
+    assertThat(detector.update(ends, Map.of(billing, 500L), nanos(900)).orElseThrow())
+        .startsWith("an open transaction blocks billing-0 at offset 500.");
   }
 
   @Test

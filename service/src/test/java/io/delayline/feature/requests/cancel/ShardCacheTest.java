@@ -39,13 +39,7 @@ class ShardCacheTest {
     var cache =
         new ShardCache(
             source,
-            new CancelWatermark(
-                table.markers(),
-                clock,
-                skew,
-                policy,
-                WatermarkLimit.none(),
-                new TopicLogTracker(table.markers(), clock)));
+            new CancelWatermark(table.markers(), clock, skew, policy, WatermarkLimit.none()));
     var first = cache.get(Lane.ALL, new MarkerShard(0, 0));
     assertThat(cache.get(Lane.ALL, new MarkerShard(0, 0))).isSameAs(first);
 

@@ -166,7 +166,7 @@ class CancelLagSimulationTest {
   @Test
   void aRepeatedCancelDoesNotOvertakeItsOriginal() {
     Scenario s = scenario(ShopLoad.CONFIG.shards(1).replicas(1), 30);
-    s.env().topics().reportLog(new SourceLog(SimEnvironment.DELAY_TOPIC, "log", false, true));
+    s.env().topics().reportLog(new SourceLog(SimEnvironment.DELAY_TOPIC, "log", true));
     var shop = new ShopLoad(s);
     TrackedRecord earlier = shop.ids.message("repeated", on(0, 10), 200);
     IntStream.range(0, 4_000).forEach(_ -> shop.ids.cancel(shop.newId(), on(0, START)));

@@ -134,7 +134,7 @@ class CancelLoadSimulationTest {
   @CsvSource({"1200, 1800", "3600, 604800"})
   void aPackedCancelTakesAFractionOfACall(double from, double to) {
     Scenario s = scenario("packed", 3);
-    s.env().topics().reportLog(new SourceLog(SimEnvironment.DELAY_TOPIC, "log", false, true));
+    s.env().topics().reportLog(new SourceLog(SimEnvironment.DELAY_TOPIC, "log", true));
     AtomicInteger calls = countMarkerCalls(s);
     int messages = MESSAGES_PER_SECOND * TRAFFIC_SECONDS;
     for (int i = 0; i < messages; i++) {

@@ -11,6 +11,8 @@ import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.engine.Seeds;
+import io.delayline.sim.harness.fault.CallFaultSchedule.CallFault;
+import io.delayline.sim.harness.fault.RemoteOperation;
 import io.delayline.sim.harness.oracle.Guarantees;
 import io.delayline.sim.harness.oracle.InvariantChecker;
 import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
@@ -25,6 +27,8 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The life of a lane in which the shop's messages pass billing's: its start, its handover and its
@@ -59,21 +63,70 @@ class LaneSimulationTest {
     s.run(120);
     assertThat(beside.delivered()).isFalse();
     assertThat(storedLanes()).isEmpty();
-    assertThat(problem()).contains("All targets wait.", "once every replica runs 0.8.0");
+    assertThat(problem()).contains("All targets wait.", "once every replica runs with");
 
     s.env().topics().setMemberWithoutLanes(false);
     s.run(190);
     assertThat(maxLateness(List.of(beside))).isLessThan(20 + Guarantees.AFTER_OUTAGE);
     assertThat(maxLateness(List.of(after))).isLessThan(Guarantees.ON_TIME);
     assertThat(storedLanes()).containsExactly(Lane.except(List.of("invoices")));
-    assertThat(problem())
-        .contains("Only these targets wait: invoices.", "billing-", "open transaction")
-        .doesNotContain("More replicas");
+    assertThat(problem()).isEmpty();
 
     s.run(260);
     assertThat(s.env().table().markers().readWatermarks().ofAll())
         .isGreaterThan(SimEnvironment.instant(160).getEpochSecond());
     assertThat(storedLanes()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {60, 300})
+  void aJobThatCommitsRegularlyRaisesNoAlarmUntilItHangs(int interval) {
+    blockBillingUntil(START + interval);
+    double hang = START + 600;
+    for (double at = START + interval; at < hang; at += interval) {
+      s.env().stalls().transaction(billing.allPartitions(), at + 0.1, at + interval);
+    }
+    s.env().stalls().transaction(billing.allPartitions(), hang + 0.1, hang + 700);
+    shop.timeouts(5, hang, 10, 60, 20);
+    billing.timeouts(5, hang, 2, 60, 20);
+
+    for (double at = START; at < hang + 590; at += 5) {
+      s.run(at);
+      assertThat(s.env().fleet().all())
+          .as("at %s", at)
+          .allMatch(each -> each.replica().problems().isEmpty());
+    }
+    assertThat(maxLateness(billing.kept().stream().filter(TrackedRecord::delivered).toList()))
+        .isGreaterThan(interval - 45);
+    assertThat(s.counterSum(MeterNames.LATE)).isZero();
+
+    s.run(hang + 660);
+    assertThat(problem())
+        .contains("Only these targets wait: invoices.", "billing-", "open transaction")
+        .doesNotContain("More replicas");
+
+    s.run(hang + 760);
+    assertThat(problem()).isEmpty();
+    assertShopIsIsolated();
+  }
+
+  @Test
+  void anOpenTransactionHidesNoWaitThatHasAnotherCause() {
+    blockBillingUntil(300);
+    s.failCalls(100, 160, RemoteOperation.READ_GROUP_PROGRESS, CallFault.THROTTLE, 1);
+    s.failCalls(290, 480, RemoteOperation.PUT_MARKER, CallFault.THROTTLE, 1);
+    s.failCalls(290, 480, RemoteOperation.PUT_INDEX_ENTRY, CallFault.THROTTLE, 1);
+    billing.timeouts(40, 100, 2, 60, 20);
+
+    s.run(155);
+    assertThat(problem()).contains("All targets wait.");
+    s.run(280);
+    assertThat(problem()).doesNotContain("have been waiting");
+    s.run(440);
+    assertThat(problem()).contains("Only these targets wait: invoices.");
+
+    s.run(560);
+    assertThat(s.counterSum(MeterNames.LATE)).isPositive();
   }
 
   /** A frozen owner writes its markers after the other replica has delivered their messages. */

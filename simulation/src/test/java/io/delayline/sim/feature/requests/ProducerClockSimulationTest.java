@@ -35,7 +35,7 @@ class ProducerClockSimulationTest {
 
   private static Scenario withFaults(long seed) {
     Scenario s = new Scenario(seed, SETUP);
-    s.env().topics().reportLog(new SourceLog(SimEnvironment.DELAY_TOPIC, "log", false, true));
+    s.env().topics().reportLog(new SourceLog(SimEnvironment.DELAY_TOPIC, "log", true));
     for (RemoteOperation call :
         List.of(
             RemoteOperation.PUT_INDEX_ENTRY,
@@ -95,6 +95,29 @@ class ProducerClockSimulationTest {
               .violations();
       violations.addAll(s.violationsOfTheManual());
       return violations;
+    });
+  }
+
+  /** Two replicas have no partition, so they deliver without having seen the log. */
+  @Test
+  void offsetsDecideAlthoughTheFirstWritesOfTheLogFail() {
+    ScenarioAssertions.assertNoViolations((seed, _) -> {
+      Scenario s = new Scenario(seed, SETUP.with("ID_INDEX", "off").partitions(1));
+      s.env().topics().reportLog(new SourceLog(SimEnvironment.DELAY_TOPIC, "log", true));
+      s.failCalls(0, s.between(30, 90), RemoteOperation.PUT_TOPIC_LOG, CallFault.THROTTLE, 1);
+      s.at(s.between(10, 120), () -> s.env().fleet().stop("a", 5));
+      var load = new IdIndexWorkload(s.env());
+      List<TrackedRecord> kept = new ArrayList<>();
+      for (int id = 0; id < IDS; id++) {
+        double at = 5 + id;
+        double due = 50 + 10 * id;
+        load.messageUntil("id" + id, new Placement(0, at, 0), due);
+        load.cancelByDueTime("id" + id, new Placement(0, at + 0.2, 0), due);
+        kept.add(load.messageUntil("id" + id, new Placement(0, at - 4.6, 5), due));
+      }
+
+      assertDelivered(s.run(200), List.of(kept));
+      return List.of();
     });
   }
 

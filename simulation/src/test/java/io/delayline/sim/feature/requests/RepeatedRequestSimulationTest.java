@@ -20,7 +20,7 @@ class RepeatedRequestSimulationTest {
   void aRepeatSparesALaterMessageAlthoughItsOriginalCouldNotBeStored(ScenarioRun run) {
     Scenario s =
         run.scenario(ScenarioConfig.SCALED.replicas(1).with("CANCEL", "on").with("ID_INDEX", "on"));
-    s.env().topics().reportLog(new SourceLog(SimEnvironment.DELAY_TOPIC, "log", false, true));
+    s.env().topics().reportLog(new SourceLog(SimEnvironment.DELAY_TOPIC, "log", true));
     var load = new IdIndexWorkload(s.env());
     TrackedRecord earlier = load.message("order", Placement.on(0, 3), 60);
     // The cancel waits for its next attempt while the other two records are indexed.

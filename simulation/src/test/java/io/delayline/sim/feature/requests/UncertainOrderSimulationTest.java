@@ -30,8 +30,7 @@ class UncertainOrderSimulationTest {
     Scenario s = new Scenario(Seeds.exploredOr(0), ShopLoad.CONFIG).withSteadyServices();
     s.env()
         .topics()
-        .reportLog(
-            new SourceLog(SimEnvironment.DELAY_TOPIC, "log", false, s.random().nextBoolean()));
+        .reportLog(new SourceLog(SimEnvironment.DELAY_TOPIC, "log", s.random().nextBoolean()));
     var ids = new ShopLoad(s).ids;
     for (int i = 0; i < 32; i++) {
       String id = "order-" + i;

@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -53,6 +54,8 @@ public final class SimMessageSource implements MessageSource {
   private final SimSleeper arrival;
   private final Map<String, SourcePartition> owned = new TreeMap<>();
   private final List<SourceRecord> overtakingRequests = new ArrayList<>();
+  private Consumer<SourceLog> logListener = _ -> {};
+  private Optional<SourceLog> reportedLog = Optional.empty();
   private boolean commitHasFailed;
   private boolean lastCommitFailed;
   private Set<Integer> throttledAtLastCommit = Set.of();
@@ -102,7 +105,7 @@ public final class SimMessageSource implements MessageSource {
 
   @Override
   public void watchLogs(Consumer<SourceLog> listener) {
-    env.topics().reportedLog().ifPresent(listener);
+    logListener = listener;
   }
 
   /** The simulation has no replicas of earlier releases. */
@@ -323,6 +326,11 @@ public final class SimMessageSource implements MessageSource {
     @Override
     public void assigned(Collection<SourcePartition> partitions) {
       partitions.forEach(partition -> owned.put(partition.toString(), partition));
+      // As in Kafka, a member without partitions sees no log.
+      if (!partitions.isEmpty() && reportedLog.isEmpty()) {
+        reportedLog = env.topics().reportedLog();
+        reportedLog.ifPresent(logListener);
+      }
       ownership.assigned(partitions);
     }
 

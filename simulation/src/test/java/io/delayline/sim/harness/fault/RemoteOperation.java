@@ -27,6 +27,7 @@ public enum RemoteOperation {
   CREATE_CURSOR(RemoteService.TABLE, 3),
   MOVE_CURSOR(RemoteService.TABLE, 3),
   PUT_MARKER(RemoteService.TABLE, 3),
+  PUT_TOPIC_LOG(RemoteService.TABLE, 3),
   DECIDE_MARKER(RemoteService.TABLE, 3),
   READ_MARKERS(RemoteService.TABLE, 3),
   READ_WATERMARK(RemoteService.TABLE, 3),
@@ -89,7 +90,7 @@ public enum RemoteOperation {
   public static RemoteOperation of(TableCall call) {
     return switch (call) {
       case READ_CURSORS -> READ_CURSOR;
-      case PUT_PACKS, DELETE_PACKS, PUT_TOPIC_LOG -> PUT_MARKER;
+      case PUT_PACKS, DELETE_PACKS -> PUT_MARKER;
       case DECIDE_PACK -> DECIDE_MARKER;
       case READ_DECISION, READ_LOG, READ_WINDOW, READ_TOPIC_LOGS -> READ_MARKERS;
       case READ_SERIES -> READ_INDEX;

@@ -80,7 +80,7 @@ public record SimulatedIdLoad(double writeUnits, double readUnits, double second
     Scenario s =
         new Scenario(Seeds.exploredOr(0), cancels.indexed() ? setup.with("ID_INDEX", "on") : setup);
     s.env().faults().awsLatency(20);
-    s.env().topics().reportLog(new SourceLog(SimEnvironment.DELAY_TOPIC, "log", false, false));
+    s.env().topics().reportLog(new SourceLog(SimEnvironment.DELAY_TOPIC, "log", false));
     var load = new IdIndexWorkload(s.env());
     Random random = s.random();
     int percent = cancels.percent();
