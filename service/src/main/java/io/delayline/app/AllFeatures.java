@@ -25,6 +25,7 @@ import io.delayline.runtime.WorkerLoop;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The only list of the features of a running replica. Each has one factory, and the settings decide
@@ -36,6 +37,7 @@ final class AllFeatures implements Features {
   private final LifecycleEventRecorder history;
   private final BacklogCounter backlog;
   private final JournalFactory journal;
+  private final RolloutFactory rollout;
   private final RequestsFactory requests;
   private final PurgeFactory.Purges purges;
   private final Optional<TierFactory> tier;
@@ -44,7 +46,8 @@ final class AllFeatures implements Features {
     this.context = context;
     history = EventsFactory.createHistory(context, timer::isInBurst);
     backlog = BacklogFactory.create(context);
-    journal = new JournalFactory(context, shards);
+    journal = new JournalFactory(context);
+    rollout = new RolloutFactory(context);
     requests = new RequestsFactory(context, backlog);
     purges = PurgeFactory.create(context, history);
     tier = context.config().tier().bucket().map(_ -> TierFactory.of(context, shards, history));
@@ -95,12 +98,13 @@ final class AllFeatures implements Features {
 
   @Override
   public RecoveryLog recoveryLog() {
-    return journal.recoveryLog();
+    return journal.recoveryLog(() -> rollout.current().recordedValues());
   }
 
   @Override
   public List<WorkerLoop> loops() {
-    return List.of(BacklogFactory.createLoop(context, backlog, journal.createStep()));
+    WorkerLoop counts = BacklogFactory.createLoop(context, backlog, journal.createStep());
+    return Stream.concat(Stream.of(counts), rollout.createLoop().stream()).toList();
   }
 
   @Override
@@ -139,7 +143,7 @@ final class AllFeatures implements Features {
 
   @Override
   public RecordDecoder decoder(Config config) {
-    return config.recordDecoder();
+    return rollout.decoder().orElseGet(config::recordDecoder);
   }
 
   @Override

@@ -15,19 +15,11 @@ final class BacklogFactory {
     var scaling = context.config().scaling();
     var forecast =
         new ScalingForecast(
-            scaling.maxReplicas(),
-            scaling.replicaRate(),
-            context.config().cancelForecast(),
-            context.wall(),
-            context.lifecycle());
+            scaling.maxReplicas(), scaling.replicaRate(), context.wall(), context.lifecycle());
+
     context.lifecycle().addProblemCheck(forecast::problem);
     context.lifecycle().addProblemCheck(forecast::cancelProblem);
-    return new BacklogCounter(
-            context.ports().backlog(),
-            context.config().cancellation().mode().honoursMarkers(),
-            forecast,
-            context.wall(),
-            context.nanos())
+    return new BacklogCounter(context.ports().backlog(), forecast, context.wall(), context.nanos())
         .withGauges(context.registry());
   }
 

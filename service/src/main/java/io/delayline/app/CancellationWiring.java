@@ -18,7 +18,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -53,34 +52,11 @@ public record CancellationWiring(
         config, markers, index, wall, executors, calls, direct, registry, reporter);
   }
 
-  /**
-   * Builds the classes that decide cancels by the clock, and check messages.
-   *
-   * @param allReplicasPack whether every replica reads packs at the moment
-   */
+  /** Builds the classes that decide cancels by the clock, and check messages. */
   public CancellationService newService(
-      ClockSkewMonitor clock, RandomGenerator random, BooleanSupplier allReplicasPack) {
-    return newService(clock, random, allReplicasPack, WatermarkLimit.none());
-  }
-
-  /** Like the other {@code newService}, for a replica whose intake can lag. */
-  CancellationService newService(
-      ClockSkewMonitor clock,
-      RandomGenerator random,
-      BooleanSupplier allReplicasPack,
-      WatermarkLimit limit) {
-    boolean packs = config.cancellation().mode() == Config.CancelMode.PACKED;
+      ClockSkewMonitor clock, RandomGenerator random, WatermarkLimit limit) {
     return new CancellationService(
-        markers,
-        wall,
-        clock,
-        executors,
-        random,
-        registry,
-        config.cancelPolicy(),
-        limit,
-        () -> packs && allReplicasPack.getAsBoolean(),
-        reporter);
+        markers, wall, clock, executors, random, registry, config.cancelPolicy(), limit, reporter);
   }
 
   /** Builds a handler that leaves the decisions to a writer, for cancels of the past. */

@@ -13,7 +13,7 @@ public record DisabledFeature(String feature, String setting, String consequence
   public static List<DisabledFeature> of(Config config) {
     var cancel = config.cancellation();
     List<DisabledFeature> off = new ArrayList<>();
-    if (!cancel.mode().acceptsCancels()) {
+    if (cancel.mode() == Config.CancelMode.OFF || cancel.mode() == Config.CancelMode.OBEY) {
       off.add(
           new DisabledFeature(
               "cancellation",

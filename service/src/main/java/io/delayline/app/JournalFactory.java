@@ -7,10 +7,11 @@ import io.delayline.feature.journal.JournalWriter;
 import io.delayline.feature.journal.QueueSettingsRecorder;
 import io.delayline.relay.RecoveryLog;
 import io.delayline.relay.RelayListener;
-import io.delayline.relay.checkpoint.ShardCountCache;
 import io.delayline.runtime.LoopStep;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 
 /** Builds the journal, which notes what a recovery needs to know. */
 final class JournalFactory {
@@ -18,14 +19,9 @@ final class JournalFactory {
   private final JournalWriter writer;
   private final IrregularRecords irregular;
 
-  JournalFactory(ReplicaContext context, ShardCountCache shards) {
+  JournalFactory(ReplicaContext context) {
     this.context = context;
-    writer =
-        new JournalWriter(
-            context.ports().journal(),
-            context.config().recordedValues(),
-            shards::isKnown,
-            context.host());
+    writer = new JournalWriter(context.ports().journal(), context.host());
     irregular = new IrregularRecords(writer, context.wall());
   }
 
@@ -37,8 +33,8 @@ final class JournalFactory {
     return irregular;
   }
 
-  RecoveryLog recoveryLog() {
-    return new JournalRecoveryLog(context.ports().journal(), writer, context.wall());
+  RecoveryLog recoveryLog(Supplier<Map<String, String>> settings) {
+    return new JournalRecoveryLog(context.ports().journal(), settings, context.wall());
   }
 
   /** Makes intake's offset commits state the time of the last irregular record. */

@@ -6,7 +6,6 @@ import io.delayline.adapter.kafka.admin.ConsumerGroupMembers;
 import io.delayline.adapter.kafka.consumer.KafkaMessageSource;
 import io.delayline.adapter.kafka.consumer.KafkaRecordReader;
 import io.delayline.adapter.kafka.consumer.LaneMembers;
-import io.delayline.adapter.kafka.consumer.PackingMembers;
 import io.delayline.adapter.kafka.producer.KafkaEventSink;
 import io.delayline.adapter.kafka.producer.KafkaTopicMetadata;
 import io.delayline.adapter.kafka.producer.RecordSender;
@@ -44,18 +43,7 @@ public record KafkaAdapters(
     KafkaSettings settings = settings(config);
     Duration timeout = config.kafka().deliveryTimeout();
     long buffer = config.inFlight().bytesPerSide();
-    KafkaSettings member =
-        ConsumerGroupMembers.advertise(settings, AdvertisedAddress.of(config), httpPort);
-    if (config.cancellation().mode() != Config.CancelMode.OFF) {
-      member = LaneMembers.advertise(member, config.rules().topicTargets());
-    }
-    boolean packs = config.cancellation().mode() == Config.CancelMode.PACKED;
-    KafkaMessageSource source =
-        KafkaMessageSource.open(
-            packs ? PackingMembers.advertise(member) : member,
-            groupId,
-            config.topics().delayTopics(),
-            config.rules().topicTargets().keySet());
+    KafkaMessageSource source = openSource(config, groupId, httpPort);
     RecordSender targets = RecordSender.forTargets(settings, timeout, buffer);
     return new KafkaAdapters(
         source,
@@ -67,6 +55,22 @@ public record KafkaAdapters(
             .eventsTopic()
             .map(topic -> RecordSender.forEvents(settings, timeout, EVENT_BYTES)),
         KafkaTopicMetadata.open(settings, targets));
+  }
+
+  private static KafkaMessageSource openSource(Config config, String groupId, int httpPort) {
+    KafkaSettings member =
+        ConsumerGroupMembers.advertise(settings(config), AdvertisedAddress.of(config), httpPort);
+    if (config.cancellation().mode().honoursMarkers()) {
+      member = LaneMembers.advertise(member, config.rules().topicTargets());
+    }
+    return KafkaMessageSource.open(member, groupId, config.topics().delayTopics(), config.rules().topicTargets().keySet());
+  }
+
+  /** Replaces the unused consumer, because its client id says whether it honours cancels. */
+  KafkaAdapters withSource(Config config, String groupId, int httpPort) {
+    source.close();
+    return new KafkaAdapters(
+        openSource(config, groupId, httpPort), reader, targets, deadLetters, events, topics);
   }
 
   public static KafkaSettings settings(Config config) {

@@ -53,14 +53,15 @@ public final class RelayCommands implements RelayCli.CommandHandler {
       Optional<ServiceAdapters> adapters =
           ServiceAdapters.open(config, telemetry, connector, lifecycle, host);
       if (adapters.isPresent()) {
-        ServicePorts ports = DecoratedPorts.of(adapters.get().ports(config), config, host, calls);
-        var context = new ReplicaContext(config, ports, host, telemetry.registry(), lifecycle);
+        Config effective = adapters.get().config();
+        ServicePorts ports = DecoratedPorts.of(adapters.get().ports(), effective, host, calls);
+        var context = new ReplicaContext(effective, ports, host, telemetry.registry(), lifecycle);
         ReplicaFactory.Result built =
             ReplicaFactory.create(context, telemetry.lateness(), AllFeatures::new);
         Replica replica = built.replica();
         telemetry.attach(replica, built.timer(), adapters.get().clock());
         replica.start();
-        WarmUp.startIfUseful(config, lifecycle, host);
+        WarmUp.startIfUseful(effective, lifecycle, host);
         replica.supervise();
         replica.stop(config.service().shutdownBudget());
       }
@@ -91,21 +92,41 @@ public final class RelayCommands implements RelayCli.CommandHandler {
    */
   @Override
   public int check(Config config, PrintStream out) {
-    KafkaAdapters.validateSettings(config);
     List<CheckFinding> findings = new ArrayList<>();
     Consumer<CheckFinding> print = finding -> out.println(finding.line());
-    int problems = new InstallationCheck(config, print.andThen(findings::add)).run();
-    DisabledFeature.of(config).forEach(feature -> out.println(feature.line()));
+    checkFindings(config, print.andThen(findings::add))
+        .forEach(feature -> out.println(feature.line()));
     out.println(CheckFinding.summary(findings));
-    return problems == 0 ? EXIT_OK : RelayCli.EXIT_INVALID;
+    boolean passed = findings.stream().noneMatch(each -> each.kind() == CheckFinding.Kind.PROBLEM);
+    return passed ? EXIT_OK : RelayCli.EXIT_INVALID;
   }
 
-  /** Like {@link #check}, but returns the findings instead of printing them. */
-  public static List<CheckFinding> checkFindings(Config config) {
+  /** Like {@link #check}, but reports the findings, and returns the features that are off. */
+  public static List<DisabledFeature> checkFindings(
+      Config config, Consumer<CheckFinding> findings) {
     KafkaAdapters.validateSettings(config);
-    List<CheckFinding> findings = new ArrayList<>();
-    new InstallationCheck(config, findings::add).run();
-    return findings;
+    Config effective = resolveForCheck(config, findings);
+    new InstallationCheck(effective, findings).run();
+    return DisabledFeature.of(effective);
+  }
+
+  /** Returns the settings as they are if the table cannot be read, which the check then reports. */
+  private static Config resolveForCheck(Config config, Consumer<CheckFinding> findings) {
+    try (var aws =
+        AwsResources.create(config.newSkewMonitor(), config, new SimpleMeterRegistry())) {
+      SettingsResolver table = SettingsResolver.of(aws.table());
+      try {
+        Config effective = table.resolve(config);
+        findings.accept(
+            new CheckFinding(CheckFinding.Kind.FOUND, SettingsResolver.describe(effective)));
+        return effective;
+      } catch (ConfigurationException e) {
+        findings.accept(new CheckFinding(CheckFinding.Kind.PROBLEM, messageOf(e)));
+        return config;
+      }
+    } catch (ConfigurationException | ServiceUnavailableException _) {
+      return config;
+    }
   }
 
   /**

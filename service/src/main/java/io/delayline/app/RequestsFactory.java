@@ -79,9 +79,7 @@ final class RequestsFactory {
     context
         .registry()
         .gauge(MeterNames.CANCEL_WAIT, limit, each -> (double) each.waited().toSeconds());
-    service =
-        wiring.newService(
-            context.clock(), host.random(), context.ports().source()::allMembersPack, limit);
+    service = wiring.newService(context.clock(), host.random(), limit);
     context.lifecycle().addProblemCheck(reporter::problem);
     context.lifecycle().addProblemCheck(reporter.uncertainOrder()::problem);
     context.lifecycle().addProblemCheck(service.log()::problem);

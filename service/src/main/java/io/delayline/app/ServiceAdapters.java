@@ -21,11 +21,17 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The connected Kafka and AWS adapters of a replica. */
+/**
+ * The connected Kafka and AWS adapters of a replica.
+ *
+ * @param config the effective settings, which the table has recorded
+ */
 record ServiceAdapters(
+    Config config,
     AwsResources aws,
     SqsDelayQueue queue,
     Optional<SqsDelayQueue> burstQueue,
@@ -57,7 +63,7 @@ record ServiceAdapters(
     }
     MeterRegistry registry = telemetry.registry();
     KafkaAdapters kafka = KafkaAdapters.open(config, group.get(), telemetry.server().port());
-    Gauge.builder(MeterNames.KAFKA_LAG, kafka.source()::lag).register(registry);
+
     KafkaAdapters.warnings(config).forEach(warning -> log.warn("{}", warning));
     ClockSkewMonitor clock = config.newSkewMonitor();
     AwsResources aws = AwsResources.create(clock, config, registry);
@@ -70,21 +76,38 @@ record ServiceAdapters(
     Optional<DynamoStores> table = connector.connect("DynamoDB", aws::table);
     // No connection is made after a stop request, so if the last one succeeds, all have.
     ClusterAdmin admin = kafka.topics().admin().withTimeout(ADMIN_TIMEOUT);
-    if (!awaitTopics(config, admin, connector)
-        || !InstallationFactory.admit(
-            InstallationFactory.create(config, group.get(), aws, table.get(), admin),
-            aws.objects(),
-            config,
-            lifecycle,
-            host)) {
+    Supplier<SettingsResolver> resolver = () -> SettingsResolver.of(table.orElseThrow());
+    // The first result is not recorded, because a replica that is refused must leave no trace.
+    boolean isAdmitted =
+        awaitTopics(config, admin, connector)
+            && connector.connect("DynamoDB", () -> resolver.get().resolve(config)).isPresent()
+            && InstallationFactory.admit(
+                InstallationFactory.create(config, group.get(), aws, table.get(), admin),
+                aws.objects(),
+                config,
+                lifecycle,
+                host);
+    Optional<Config> effective =
+        isAdmitted
+            ? connector.connect(
+                "DynamoDB", () -> resolver.get().resolveAndRecord(config, host.wall()))
+            : Optional.empty();
+    if (effective.isEmpty()) {
       kafka.closeUnused();
       aws.close();
       return Optional.empty();
     }
     ConsumerGroupCheck.newGroupWarnings(config, group.get(), table.get().checkpoints())
         .forEach(log::warn);
+    log.info("Running with {}", SettingsResolver.describe(effective.get()));
+    if (effective.get().cancellation().mode().honoursMarkers()
+        != config.cancellation().mode().honoursMarkers()) {
+      kafka = kafka.withSource(effective.get(), group.get(), telemetry.server().port());
+    }
+    Gauge.builder(MeterNames.KAFKA_LAG, kafka.source()::lag).register(registry);
     return Optional.of(
-        new ServiceAdapters(aws, queue.get(), burstQueue, ticks.get(), table.get(), kafka, clock));
+        new ServiceAdapters(
+            effective.get(), aws, queue.get(), burstQueue, ticks.get(), table.get(), kafka, clock));
   }
 
   private static Optional<String> awaitGroupId(Config config, StartupConnector connector)
@@ -110,7 +133,7 @@ record ServiceAdapters(
         .isPresent();
   }
 
-  ServicePorts ports(Config config) {
+  ServicePorts ports() {
     Map<String, String> urls = new HashMap<>();
     urls.put(config.shortDelay().delayQueue(), queue.url());
     urls.put(config.parking().tickQueue(), ticks.url());

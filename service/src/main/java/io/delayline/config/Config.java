@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.toCollection;
 
-import io.delayline.feature.backlog.CancelForecast;
 import io.delayline.feature.installation.InstallationSettings;
 import io.delayline.feature.requests.cancel.CancelPolicy;
 import io.delayline.feature.requests.cancel.MarkerLimits;
@@ -33,13 +32,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
  * The validated configuration. {@link ConfigReader} builds it from {@link ConfigKeys}.
  *
- * @param recordedValues the unparsed values of the {@link RecordedSettings} that are set
+ * @param recordedValues the unparsed values of the {@link RecordedSettings} that are set, or that
+ *     {@link #withCancellation} has supplied
  */
 public record Config(
     TopicSettings topics,
@@ -109,10 +110,45 @@ public record Config(
     return new ValidatingCheckpointStore(store, wall, clock, bounds);
   }
 
-  public CancelForecast cancelForecast() {
-    return cancellation.mode() == CancelMode.ON
-        ? CancelForecast.SINGLE_MARKERS
-        : CancelForecast.PACKED;
+  /** Returns the value of {@code DELAYLINE_CANCEL}, unless it is left to the table. */
+  public Optional<CancelMode> chosenCancelMode() {
+    return Optional.of(cancellation.mode())
+        .filter(_ -> recordedValues.containsKey(ConfigKeys.CANCEL.variable()));
+  }
+
+  /**
+   * Returns these settings with the two values that depend on the table, and records both.
+   *
+   * @param previous the settings that supply the id index if it is not set
+   * @throws io.delayline.runtime.ConfigurationException if the cancel window is too short
+   */
+  public Config withCancellation(CancelMode mode, Config previous) {
+    String index = ConfigKeys.ID_INDEX.variable();
+    String byDefault = previous.cancellation.idIndex().isEmpty() ? "off" : "on";
+    Map<String, String> values = new TreeMap<>(recordedValues);
+    values.put(ConfigKeys.CANCEL.variable(), mode.recordedAs);
+    values.putIfAbsent(index, previous.recordedValues.getOrDefault(index, byDefault));
+    CancellationSettings parsed = RecordedSettings.parse(values).cancellation();
+    return new Config(
+        topics,
+        rules,
+        shortDelay,
+        burst,
+        parking,
+        tier,
+        new CancellationSettings(
+            mode,
+            parsed.window(),
+            parsed.maxWait(),
+            parsed.eventsTopic(),
+            parsed.history(),
+            parsed.idIndex()),
+        inFlight,
+        service,
+        metrics,
+        scaling,
+        kafka,
+        Collections.unmodifiableMap(values));
   }
 
   public CancelPolicy cancelPolicy() {
@@ -283,7 +319,8 @@ public record Config(
   }
 
   /**
-   * Cancellation and event settings.
+   * Cancellation and event settings. Unless they are set, the mode and the id index are those of a
+   * new table until {@link #withCancellation} replaces them.
    *
    * @param window cancellation closes this long before a message is due
    * @param maxWait the longest that a message waits for intake to read its cancel
@@ -305,23 +342,29 @@ public record Config(
   /** Whether records may cancel and replace others. */
   public enum CancelMode {
     /** Cancel records are rejected and cancel markers are not read. */
-    OFF,
+    OFF("off"),
 
     /** Cancel records are rejected, but markers written by other replicas are honoured. */
-    OBEY,
+    OBEY("obey"),
+
+    /** Like {@link #OBEY} until every replica honours markers, and then like {@link #ON}. */
+    TURNING_ON("obey"),
 
     /** Cancel records are accepted and markers are honoured. */
-    ON,
+    ON("on");
 
-    /** Like {@link #ON}, and markers share items while every replica has this mode. */
-    PACKED;
+    private final String recordedAs;
+
+    CancelMode(String recordedAs) {
+      this.recordedAs = recordedAs;
+    }
 
     public boolean honoursMarkers() {
       return this != OFF;
     }
 
     public boolean acceptsCancels() {
-      return this == ON || this == PACKED;
+      return this == ON;
     }
   }
 

@@ -204,7 +204,7 @@ final class ConfigKeys {
           "on",
           ConfigValueType.onOrOff(),
           "Whether new records may go to S3_BUCKET. With 'off', a replica only reads the bucket."
-              + " Deploy 'off' to all replicas before 'on'.");
+              + " Before you remove S3_BUCKET, deploy 'off' until its messages are delivered.");
 
   static final ConfigKey<Integer> MAX_IN_FLIGHT_RECORDS =
       IN_FLIGHT.define(
@@ -310,11 +310,11 @@ final class ConfigKeys {
   static final ConfigKey<Config.CancelMode> CANCEL =
       CANCELLATION.define(
           "CANCEL",
-          "off",
-          ConfigValueType.oneOf(Config.CancelMode.class),
-          "Whether records may cancel and replace messages. 'obey' honours existing cancels but"
-              + " rejects new ones; deploy it to all replicas before 'on'. 'packed' is 'on' with"
-              + " cheaper storage, which releases before 0.5.0 cannot read.");
+          "what the table last ran with; on for a new table",
+          ConfigValueType.cancelMode(),
+          "Whether records may cancel and replace messages. Once a table has had cancellation on,"
+              + " 'off' rejects new requests but honours earlier cancels, as 'obey' always does."
+              + " 'packed' means 'on'.");
   static final ConfigKey<Duration> CANCEL_WINDOW =
       CANCELLATION.define(
           "CANCEL_WINDOW",
@@ -332,7 +332,7 @@ final class ConfigKeys {
   static final ConfigKey<TopicPatterns> ID_INDEX =
       CANCELLATION.define(
           "ID_INDEX",
-          "off",
+          "what the table last ran with; on for a new table with cancellation",
           ConfigValueType.topicSelection(),
           "The targets whose messages can be found, cancelled and replaced by delay-id alone. Each"
               + " of their messages with a delay-id costs one more DynamoDB write and read.");

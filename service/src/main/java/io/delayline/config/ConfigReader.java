@@ -2,6 +2,7 @@ package io.delayline.config;
 
 import io.delayline.feature.requests.cancel.MarkerLimits;
 import io.delayline.model.PrintableText;
+import io.delayline.model.TopicPatterns;
 import io.delayline.runtime.ConfigurationException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -94,13 +95,16 @@ public record ConfigReader(long heapBytes, Function<String, Optional<String>> lo
   }
 
   private static Config.CancellationSettings cancellation(RawSettings settings) {
+    Config.CancelMode mode = settings.optional(ConfigKeys.CANCEL).orElse(Config.CancelMode.ON);
     return new Config.CancellationSettings(
-        settings.get(ConfigKeys.CANCEL),
+        mode,
         settings.get(ConfigKeys.CANCEL_WINDOW),
         settings.get(ConfigKeys.CANCEL_MAX_WAIT),
         settings.optional(ConfigKeys.EVENTS_TOPIC),
         settings.get(ConfigKeys.HISTORY),
-        settings.get(ConfigKeys.ID_INDEX));
+        settings
+            .optional(ConfigKeys.ID_INDEX)
+            .orElse(mode.acceptsCancels() ? TopicPatterns.ALL : TopicPatterns.NONE));
   }
 
   private Config.InFlightLimits inFlight(RawSettings settings) {

@@ -17,7 +17,7 @@ record ConfigValidator(RawSettings settings, Config config, long heapBytes) {
     ifValid(this::checkRetries, ConfigKeys.HORIZON, ConfigKeys.TOPIC);
     ifValid(
         this::checkShortDelay, ConfigKeys.TICK_VISIBILITY, ConfigKeys.TICK_PERIOD, ConfigKeys.LEAD);
-    ifValid(this::checkCancelWindow, ConfigKeys.LEAD, ConfigKeys.MAX_CLOCK_SKEW);
+    ifValid(this::checkCancelWindow, ConfigKeys.CANCEL, ConfigKeys.LEAD, ConfigKeys.MAX_CLOCK_SKEW);
     ifValid(this::checkEventsTopic, ConfigKeys.EVENTS_TOPIC, ConfigKeys.TOPIC);
     ifValid(this::checkBurstQueue, ConfigKeys.DELAY_QUEUE);
     checkHeap();
@@ -132,7 +132,9 @@ record ConfigValidator(RawSettings settings, Config config, long heapBytes) {
             .lead()
             .plus(config.service().maxClockSkew().multipliedBy(2))
             .plusSeconds(3);
-    if (config.cancellation().mode() != Config.CancelMode.OFF && window.compareTo(min) < 0) {
+    // A mode that is left to the table is checked when it is known.
+    if (config.chosenCancelMode().filter(Config.CancelMode::honoursMarkers).isPresent()
+        && window.compareTo(min) < 0) {
       settings.reject(
           ConfigKeys.CANCEL_WINDOW,
           DurationFormat.of(window),

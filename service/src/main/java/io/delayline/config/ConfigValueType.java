@@ -106,6 +106,19 @@ record ConfigValueType<T>(String unit, String limits, Function<String, Optional<
   }
 
   /** No topics, all topics or globs. Synonyms of on and off would otherwise pass as topic names. */
+  static ConfigValueType<Config.CancelMode> cancelMode() {
+    return new ConfigValueType<>(
+        "one word",
+        "off or obey or on or packed",
+        text ->
+            switch (keyword(text)) {
+              case "off" -> Optional.of(Config.CancelMode.OFF);
+              case "obey" -> Optional.of(Config.CancelMode.OBEY);
+              case "on", "packed" -> Optional.of(Config.CancelMode.ON);
+              default -> Optional.empty();
+            });
+  }
+
   static ConfigValueType<TopicPatterns> topicSelection() {
     return new ConfigValueType<>(
         "off, on or " + globs().unit(),

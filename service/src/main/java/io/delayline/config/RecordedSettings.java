@@ -58,9 +58,32 @@ public final class RecordedSettings {
    * @throws io.delayline.runtime.ConfigurationException if a value is invalid in this release
    */
   public static Config parse(Map<String, String> recorded) {
-    Map<String, String> values = new TreeMap<>(select(recorded));
+    Map<String, String> values = new TreeMap<>(ofEntry(recorded));
     values.put("DELAYLINE_KAFKA_BOOTSTRAP_SERVERS", "unknown:9092");
     return new ConfigReader(UNLIMITED_HEAP, _ -> Optional.empty()).read(values);
+  }
+
+  /**
+   * Like {@link #parse}, for the cancel mode and the id index alone, so that no other value of a
+   * later release prevents a rollback.
+   */
+  public static Config parseCancellation(Map<String, String> recorded) {
+    Map<String, String> values = new TreeMap<>(recorded);
+    values
+        .keySet()
+        .retainAll(List.of(ConfigKeys.CANCEL.variable(), ConfigKeys.ID_INDEX.variable()));
+    return parse(values);
+  }
+
+  /**
+   * Returns the values that a journal entry stands for. Releases up to 0.8.0 left out the
+   * cancellation and the id index unless they were set, and ran with both off.
+   */
+  public static Map<String, String> ofEntry(Map<String, String> recorded) {
+    Map<String, String> values = new TreeMap<>(select(recorded));
+    values.putIfAbsent(ConfigKeys.CANCEL.variable(), "off");
+    values.putIfAbsent(ConfigKeys.ID_INDEX.variable(), "off");
+    return values;
   }
 
   /** Returns the recorded values as they were written, but for credentials in a queue's URL. */

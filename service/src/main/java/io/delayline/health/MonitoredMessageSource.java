@@ -42,11 +42,6 @@ public record MonitoredMessageSource(MessageSource delegate, MonitoredResource t
   }
 
   @Override
-  public boolean allMembersPack() {
-    return delegate.allMembersPack();
-  }
-
-  @Override
   public void join(RebalanceListener ownership) {
     delegate.join(ownership);
   }
@@ -149,6 +144,11 @@ public record MonitoredMessageSource(MessageSource delegate, MonitoredResource t
   @Override
   public boolean membersSupportLanes() {
     return delegate.membersSupportLanes();
+  }
+
+  @Override
+  public boolean membersHonourCancels() {
+    return delegate.membersHonourCancels();
   }
 
   @Override

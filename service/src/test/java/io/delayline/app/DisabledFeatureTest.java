@@ -26,8 +26,11 @@ class DisabledFeatureTest {
   }
 
   @Test
-  void theDefaultsLeaveEveryFeatureOff() {
-    assertThat(settingsToChange(Map.of())).containsExactlyInAnyOrderElementsOf(ALL_ON.keySet());
+  void theDefaultsLeaveOnlyCancellationAndTheIdIndexOn() {
+    assertThat(settingsToChange(Map.of()))
+        .containsExactly("EVENTS_TOPIC", "HISTORY", "BURST_QUEUE", "S3_BUCKET");
+    assertThat(settingsToChange(Map.of("CANCEL", "off")))
+        .containsExactlyInAnyOrderElementsOf(ALL_ON.keySet());
   }
 
   @Test
@@ -37,7 +40,7 @@ class DisabledFeatureTest {
 
   @ParameterizedTest
   @CsvSource({"CANCEL,obey", "BURST_WRITES,off", "S3_WRITES,off"})
-  void aFeatureIsOffUntilTheLastStepOfItsRollout(String setting, String value) {
+  void aFeatureIsOffWhileOnlyItsDataIsRead(String setting, String value) {
     Map<String, String> settings = new HashMap<>(ALL_ON);
     settings.put(setting, value);
 

@@ -152,7 +152,7 @@ class ExternalCallsTest {
           // failure
           "source.session",
           "source.join",
-          "source.allMembersPack",
+          "source.membersHonourCancels", // optional: after a failure, CancelRollout asks again
           "source.readGroupProgress", // IntakeProgressMonitor reports its failure
           "source.membersSupportLanes", // optional: after a failure, no lane is raised
           "source.groupSize", // optional: after a failure, the replica joins at once

@@ -4,16 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.app.ReplicaFixture;
+import io.delayline.app.SettingsResolver;
 import io.delayline.config.Config;
 import io.delayline.config.RecordedSettings;
 import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.feature.installation.QueueOwners;
+import io.delayline.feature.journal.JournalEntry;
 import io.delayline.model.RejectReason;
 import io.delayline.telemetry.DeclaredMeters;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -37,9 +41,17 @@ class ReleasedInterfaceTest {
     return Released.rows("tables/scripts.txt");
   }
 
-  /** Leaves out the unparsed values, which differ even if a setting has no effect. */
+  /**
+   * Returns the settings on a table that a release has used with its defaults. Only a new table has
+   * other defaults for the cancellation and the id index. Leaves out the unparsed values, which
+   * differ even if a setting has no effect.
+   */
   private static Config parsed(Map<String, String> settings) {
-    Config all = ReplicaFixture.config(settings);
+    var table = new TestTable();
+    table.journal().put(new JournalEntry.Settings(Instant.EPOCH, Map.of(), true));
+    Config all =
+        new SettingsResolver(table.journal(), table.checkpoints(), table.markers())
+            .resolve(ReplicaFixture.config(settings));
     return new Config(
         all.topics(),
         all.rules(),

@@ -25,16 +25,16 @@ class ConfigCancelTest {
   }
 
   @Test
-  void disablesCancellationAndEventsByDefault() {
+  void enablesCancellationAndTheIdIndexButNoEventsByDefault() {
     assertThat(read().cancellation())
         .isEqualTo(
             new Config.CancellationSettings(
-                Config.CancelMode.OFF,
+                Config.CancelMode.ON,
                 Duration.ofSeconds(10),
                 Duration.ofHours(6),
                 Optional.empty(),
                 false,
-                TopicPatterns.NONE));
+                TopicPatterns.ALL));
   }
 
   @Test
@@ -57,7 +57,8 @@ class ConfigCancelTest {
         .isInstanceOf(ConfigurationException.class)
         .hasMessageStartingWith("DELAYLINE_CANCEL_WINDOW is '8s'")
         .hasMessageContaining("which is 9s");
-    assertThat(read("CANCEL_WINDOW", "8s").cancellation().mode()).isEqualTo(Config.CancelMode.OFF);
+    assertThat(read("CANCEL", "off", "CANCEL_WINDOW", "8s").cancellation().mode())
+        .isEqualTo(Config.CancelMode.OFF);
   }
 
   /** Events on these topics would be mistaken for requests or dead letters. */

@@ -22,6 +22,8 @@ class ConfigKeysTest {
           "HTTP_ADVERTISED_ADDRESS",
           "RETRY_<NAME>",
           "S3_BUCKET",
+          "CANCEL",
+          "ID_INDEX",
           "EVENTS_TOPIC");
 
   private static final String TABLE =
@@ -67,10 +69,10 @@ class ConfigKeysTest {
       DELAYLINE_METRIC_TARGETS | none; all targets are counted together | topic name (comma-separated), 1 to 249 characters from a-z, A-Z, 0-9, '.', '_', '-'; not beginning with '__'; no duplicates; at most 50
       DELAYLINE_MAX_REPLICAS | none; the limit is unknown | replicas, 1 to 1000
       DELAYLINE_REPLICA_RATE | 10000 | records per second, 1 to 10000000
-      DELAYLINE_CANCEL | off | one word, off or obey or on or packed
+      DELAYLINE_CANCEL | what the table last ran with; on for a new table | one word, off or obey or on or packed
       DELAYLINE_CANCEL_WINDOW | 10s | duration, 5s to 15m
       DELAYLINE_CANCEL_MAX_WAIT | 6h | duration, 0ms to 1d
-      DELAYLINE_ID_INDEX | off | off, on or glob of topic names (comma-separated), characters of topic names, '*' for any of them, '?' for one
+      DELAYLINE_ID_INDEX | what the table last ran with; on for a new table with cancellation | off, on or glob of topic names (comma-separated), characters of topic names, '*' for any of them, '?' for one
       DELAYLINE_EVENTS_TOPIC | none; no events are published | topic name, 1 to 249 characters from a-z, A-Z, 0-9, '.', '_', '-'; not beginning with '__'
       DELAYLINE_HISTORY | off | one word, off or on
       """;

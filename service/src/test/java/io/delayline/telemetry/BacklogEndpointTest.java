@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.feature.backlog.BacklogCounter;
 import io.delayline.feature.backlog.BacklogMinute;
-import io.delayline.feature.backlog.CancelForecast;
 import io.delayline.feature.backlog.ScalingForecast;
 import io.delayline.runtime.ManualClock;
 import io.delayline.runtime.ReplicaLifecycle;
@@ -50,9 +49,7 @@ class BacklogEndpointTest {
     BacklogCounter backlog =
         new BacklogCounter(
                 table.backlog(),
-                true,
-                new ScalingForecast(
-                    Optional.empty(), 10_000, CancelForecast.PACKED, clock, new ReplicaLifecycle()),
+                new ScalingForecast(Optional.empty(), 10_000, clock, new ReplicaLifecycle()),
                 clock,
                 clock::nanos)
             .withGauges(registry);

@@ -27,6 +27,8 @@ public final class BrokerSmokeCheck {
       LocalAwsResources.create(new Queues(sqs.endpoint()), new Tables(dynamo.endpoint()));
       Map<String, String> environment =
           Map.of(
+              "DELAYLINE_CANCEL", // GroupMembersCheck turns it on.
+              "off",
               "AWS_REGION",
               SqsEmulator.REGION,
               "AWS_ENDPOINT_URL_SQS",

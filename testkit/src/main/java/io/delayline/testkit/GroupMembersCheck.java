@@ -14,20 +14,18 @@ import org.awaitility.Awaitility;
 
 /**
  * Lets replicas join and leave the consumer group, and verifies what the broker's description of
- * the group tells its two readers. Commands must find the replicas, and a replica must write packs
- * of cancel markers only while all members can read them.
+ * the group tells its two readers. Commands must find the replicas, and a replica must accept
+ * cancels only when all members honour them.
  */
 final class GroupMembersCheck {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final String GROUP = "delayline";
-  private static final String PACKS = "Writing cancel markers in packs";
-  private static final String SINGLE_MARKERS = "Writing single cancel markers";
 
   private final Map<String, String> environment;
   private final KafkaSettings kafka;
   private final Path directory;
 
-  /** The installation must be set up, and its replicas stopped. */
+  /** The installation must be set up, its replicas stopped, and cancellation never on. */
   GroupMembersCheck(Map<String, String> environment, String bootstrap, Path directory) {
     this.environment = new HashMap<>(environment);
     this.environment.put("DELAYLINE_KAFKA_BOOTSTRAP_SERVERS", bootstrap);
@@ -41,17 +39,24 @@ final class GroupMembersCheck {
   void run() {
     awaitMembers("unknown-group");
     awaitMembers(GROUP);
-    try (RelayProcess packing = start("packed")) {
-      awaitMembers(GROUP, packing);
-      awaitMarkers(packing, PACKS);
-      try (RelayProcess other = start("on")) {
-        awaitMembers(GROUP, packing, other);
-        awaitMarkers(packing, SINGLE_MARKERS);
-        other.stop();
+    try (RelayProcess old = start("off")) {
+      awaitMembers(GROUP, old);
+      try (RelayProcess cancelling = start("on")) {
+        awaitMembers(GROUP, old, cancelling);
+        if (acceptsCancels(cancelling)) {
+          throw new AssertionError("Cancellation is on beside a replica that ignores cancels.");
+        }
+        old.stop();
+        awaitMembers(GROUP, cancelling);
+        Awaitility.await("cancellation is on")
+            .atMost(TIMEOUT)
+            .until(() -> acceptsCancels(cancelling));
       }
-      awaitMembers(GROUP, packing);
-      awaitMarkers(packing, PACKS);
     }
+  }
+
+  private static boolean acceptsCancels(RelayProcess relay) {
+    return relay.log().contains("Every replica honours cancels");
   }
 
   private RelayProcess start(String cancelMode) {
@@ -71,16 +76,5 @@ final class GroupMembersCheck {
             found ->
                 found.isStable() && found.addresses().stream().sorted().toList().equals(expected));
     System.out.println("members of " + group + ": " + expected);
-  }
-
-  private static void awaitMarkers(RelayProcess relay, String expected) {
-    Awaitility.await(relay.name() + " logs \"" + expected + "\"")
-        .atMost(TIMEOUT)
-        .until(() -> lastDecision(relay.log()).equals(expected));
-    System.out.println(relay.name() + ": " + expected);
-  }
-
-  private static String lastDecision(String log) {
-    return log.lastIndexOf(PACKS) > log.lastIndexOf(SINGLE_MARKERS) ? PACKS : SINGLE_MARKERS;
   }
 }

@@ -1,7 +1,6 @@
 package io.delayline.ops.backlog;
 
 import io.delayline.adapter.kafka.admin.ConsumerGroupLag;
-import io.delayline.config.Config;
 import io.delayline.feature.backlog.BacklogMinute;
 import io.delayline.feature.backlog.BacklogSummary;
 import io.delayline.feature.backlog.CancelForecast;
@@ -9,7 +8,6 @@ import io.delayline.feature.purge.PurgeRule;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.KnownPurges;
-import io.delayline.ops.client.ReplicaRules;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,18 +29,8 @@ public record BacklogQuery(DeploymentClient client) {
     return minutes(now.getEpochSecond(), Long.MAX_VALUE);
   }
 
-  /** Counts no cancels while the replicas ignore them, because those messages will arrive. */
   private List<BacklogMinute> minutes(long from, long to) {
-    List<BacklogMinute> minutes = client.table().backlog().read(from, to);
-    return minutes.stream().anyMatch(minute -> minute.cancelled() > 0) && replicasIgnoreCancels()
-        ? BacklogMinute.withoutCancels(minutes)
-        : minutes;
-  }
-
-  private boolean replicasIgnoreCancels() {
-    ReplicaRules rules = ReplicaRules.read(client);
-    return rules.warning().isEmpty()
-        && rules.client().config().cancellation().mode() == Config.CancelMode.OFF;
+    return client.table().backlog().read(from, to);
   }
 
   /** Returns whether any record is counted in a minute that ends after this time. */
@@ -88,7 +76,7 @@ public record BacklogQuery(DeploymentClient client) {
         client.progress().map(BacklogReport.PromotionLag::of).orElse(null),
         lag,
         lagError,
-        cancelWarning(minutes, now).orElse(null),
+        CancelForecast.warning(minutes, now).orElse(null),
         summary
             .last()
             .flatMap(_ -> purgeNote(KnownPurges.read(client.table().purges()::read)))
@@ -109,16 +97,5 @@ public record BacklogQuery(DeploymentClient client) {
                 latest.id(),
                 latest.target(),
                 rules.size() == 1 ? "" : " and %d more".formatted(rules.size() - 1)));
-  }
-
-  /**
-   * Reads the replicas' cancel mode only if the lower limit is exceeded. The rules are not closed,
-   * because they hold nothing but this client's table.
-   */
-  private Optional<String> cancelWarning(List<BacklogMinute> minutes, Instant now) {
-    return CancelForecast.SINGLE_MARKERS
-        .warning(minutes, now)
-        .flatMap(_ ->
-            ReplicaRules.read(client).client().config().cancelForecast().warning(minutes, now));
   }
 }

@@ -55,7 +55,8 @@ record ChangeCandidates(
       DeploymentClient client, String topic, String id, @Nullable Instant due) {
     if (!client.config().cancellation().mode().acceptsCancels()) {
       throw new ConfigurationException(
-          "Cancellation is off. Set DELAYLINE_CANCEL=on for the replicas and for this command.");
+          "Cancellation is off. Set DELAYLINE_CANCEL=on for the replicas, and wait until that"
+              + " deployment is complete.");
     }
     IdState state = read(client, IdSelector.meaningsOf(topic, id, due));
     IdSelector selector = state.selector();

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
     footer =
         """
 
-        It needs DELAYLINE_CANCEL=on or packed, and permission to describe the group.
+        It needs cancellation to be on, and permission to describe the group.
         By default, a cancel that is sent 30 s before the due time is in time even if
         the replicas lag and this command times out. Without lag, it is in time until
         DELAYLINE_CANCEL_WINDOW (10 s) before the due time.

@@ -37,14 +37,13 @@ final class CheckCommand implements Callable<Integer> {
     try (var _ = ProgressReporter.start("Checking Kafka and AWS")) {
       Config config = connection.readRelayConfig();
       boolean emulators = connection.usesEmulators();
-      List<CheckFinding> findings =
-          RelayCommands.checkFindings(config).stream()
-              .filter(finding -> !(emulators && isAboutEmulators(finding)))
-              .toList();
+      List<CheckFinding> findings = new ArrayList<>();
+      List<DisabledFeature> off = RelayCommands.checkFindings(config, findings::add);
+      findings.removeIf(finding -> emulators && isAboutEmulators(finding));
       long problems =
           findings.stream().filter(finding -> finding.kind() == CheckFinding.Kind.PROBLEM).count();
       boolean passed = problems == 0;
-      List<DisabledFeature> off = DisabledFeature.of(config);
+
       List<String> lines = new ArrayList<>(findings.stream().map(CheckFinding::line).toList());
       off.forEach(feature -> lines.add(feature.line()));
       lines.add(CheckFinding.summary(findings));

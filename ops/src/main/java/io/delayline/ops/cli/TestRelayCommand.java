@@ -54,8 +54,7 @@ import picocli.CommandLine.Option;
       "",
       "Send records after GET /clock succeeds; earlier ones are ignored unless they are"
           + " replayed. Let the producer set timestamps: delays then count from the test clock."
-          + " Cancels need DELAYLINE_CANCEL=on, and series and cancels by id also"
-          + " DELAYLINE_ID_INDEX=on. A message that is due within DELAYLINE_CANCEL_WINDOW cannot"
+          + " A message that is due within DELAYLINE_CANCEL_WINDOW cannot"
           + " be cancelled.",
       "",
       "An advance passes each due time in order, so nothing expires because of it. It may pass"

@@ -22,17 +22,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * Tells the commands and the console whether a message will arrive. It adds the replicas' cancel
- * mode, the ends of series and the purges to the {@link CancelVerdict}. It reads the cancel log,
- * the settings and the purge rules at most once, so use a new query to see later changes.
- * Thread-safe.
+ * Tells the commands and the console whether a message will arrive. It adds the ends of series and
+ * the purges to the {@link CancelVerdict}. It reads the cancel log and the purge rules at most
+ * once, so use a new query to see later changes. Thread-safe.
  */
 public final class ArrivalQuery {
   private final CancelStatusQuery markers;
   private final Optional<MarkerSnapshot> snapshot;
   private final SeriesStore series;
   private final Supplier<KnownPurges> purges;
-  private final Supplier<SettingsHistory> settings;
 
   /**
    * @param snapshot lets thousands of messages share their reads, as far as their markers fit it
@@ -41,13 +39,11 @@ public final class ArrivalQuery {
       MarkerStore markers,
       Optional<MarkerSnapshot> snapshot,
       SeriesStore series,
-      PurgeStore purges,
-      Supplier<SettingsHistory> settings) {
+      PurgeStore purges) {
     this.markers = new CancelStatusQuery(markers, Sleeper::real);
     this.snapshot = snapshot;
     this.series = series;
     this.purges = once(() -> KnownPurges.read(purges::read));
-    this.settings = once(settings);
   }
 
   static <T> Supplier<T> once(Supplier<T> read) {
@@ -84,8 +80,7 @@ public final class ArrivalQuery {
             && seriesOf(message)
                 .filter(state -> !state.endedBefore(due) && !(isWaiting && hasPassed(state, due)))
                 .isEmpty();
-    return isRefused
-        || (stored.hasProducerId() && hasCancel(message, isWaiting ? Instant.MAX : due));
+    return isRefused || (stored.hasProducerId() && hasCancel(message));
   }
 
   /** Returns whether the previous definition has claimed this time, or this one a later time. */
@@ -102,17 +97,11 @@ public final class ArrivalQuery {
 
   /** Returns whether a marker suppresses the message, whatever the state of its series is. */
   public boolean hasCancel(IndexedMessage message) {
-    return hasCancel(message, message.due());
-  }
-
-  private boolean hasCancel(IndexedMessage message, Instant checkedAt) {
     CancelVerdict verdict =
         snapshot.map(each -> each.verdict(message)).orElse(CancelVerdict.UNKNOWN);
-    boolean hasMarker =
-        verdict == CancelVerdict.UNKNOWN
-            ? message.isCancelled(markers)
-            : verdict == CancelVerdict.CANCELLED;
-    return hasMarker && settings().honoursCancels(checkedAt);
+    return verdict == CancelVerdict.UNKNOWN
+        ? message.isCancelled(markers)
+        : verdict == CancelVerdict.CANCELLED;
   }
 
   private Optional<SeriesState> seriesOf(IndexedMessage occurrence) {
@@ -120,17 +109,13 @@ public final class ArrivalQuery {
         SeriesStore.entryAt(IndexKey.ofOccurrence(occurrence.subject()), occurrence.position()));
   }
 
-  /** Returns the stored markers, which the replicas may {@link #settings ignore}. */
+  /** Returns the stored markers. */
   public CancelStatusQuery markers() {
     return markers;
   }
 
   public KnownPurges purges() {
     return purges.get();
-  }
-
-  public SettingsHistory settings() {
-    return settings.get();
   }
 
   public WriteOrder writeOrder() {

@@ -291,6 +291,10 @@ public final class DeploymentClient implements AutoCloseable {
         : decoded;
   }
 
+  public SettingsHistory settingsHistory() {
+    return history.get();
+  }
+
   /** Returns a query for one page or one poll. */
   public ArrivalQuery arrivals() {
     SharedReads reads = shared;
@@ -299,8 +303,7 @@ public final class DeploymentClient implements AutoCloseable {
 
   private ArrivalQuery newArrivals(Optional<MarkerSnapshot> snapshot) {
     DynamoStores stores = table();
-    return new ArrivalQuery(
-        stores.markerStore(), snapshot, stores.idIndex(), stores.purges(), history);
+    return new ArrivalQuery(stores.markerStore(), snapshot, stores.idIndex(), stores.purges());
   }
 
   /**

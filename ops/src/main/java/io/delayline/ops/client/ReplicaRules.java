@@ -96,7 +96,7 @@ public record ReplicaRules(
     values.keySet().removeIf(RecordedSettings::includes);
     // Only known settings are copied, so that a journal entry cannot change how this command
     // connects.
-    values.putAll(RecordedSettings.select(entry.values()));
+    values.putAll(RecordedSettings.ofEntry(entry.values()));
     return values;
   }
 

@@ -2,6 +2,7 @@ package io.delayline.ops.console;
 
 import io.delayline.config.Config;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.client.ReplicaRules;
 import io.delayline.ops.deadletter.DeadLetterQuery;
 import io.delayline.ops.overview.InstallationMonitor;
 import io.delayline.ops.purge.PurgeEditor;
@@ -13,11 +14,16 @@ import io.javalin.util.JavalinBindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** The running web console. */
 public final class ConsoleServer implements AutoCloseable {
+  private static final Duration RULES_TIMEOUT = Duration.ofSeconds(2);
+
   private static final long MAX_REQUEST_BYTES = 64 * 1024;
 
   private final ConsoleOptions options;
@@ -47,7 +53,7 @@ public final class ConsoleServer implements AutoCloseable {
         new DeadLetterApi(new DeadLetterQuery(client), options.showPayloads(), changes);
     routes =
         List.of(
-            ApiRoute.query("/api/session", _ -> session(client.config())),
+            ApiRoute.query("/api/session", _ -> session(client)),
             ApiRoute.query("/api/topics", _ -> TargetTopics.read(client)),
             ApiRoute.query("/api/overview", _ -> monitor.overview()),
             ApiRoute.query("/api/purges", _ -> PurgeEditor.of(client).list()),
@@ -123,7 +129,8 @@ public final class ConsoleServer implements AutoCloseable {
     config.routes.exception(Exception.class, JsonResponses::sendError);
   }
 
-  private Session session(Config config) {
+  private Session session(DeploymentClient client) {
+    Config config = client.config();
     // The Terraform module gives both the installation's name.
     String table = config.parking().table();
     String group = config.topics().groupId();
@@ -131,11 +138,24 @@ public final class ConsoleServer implements AutoCloseable {
         table.equals(group) ? table : table + " / " + group,
         options.allowChanges(),
         options.showPayloads(),
-        config.cancellation().mode().acceptsCancels(),
+        replicasAcceptCancels(client),
         config.topics().delayTopics(),
         config.parking().table(),
         config.shortDelay().shortDelayMax().toMillis(),
         config.shortDelay().lead().toMillis());
+  }
+
+  /** The page must load without the table. A cancel is then refused only when it is tried. */
+  private static boolean replicasAcceptCancels(DeploymentClient client) {
+    return CompletableFuture.supplyAsync(
+            () -> {
+              try (var rules = ReplicaRules.read(client)) {
+                return rules.client().config().cancellation().mode().acceptsCancels();
+              }
+            },
+            Thread::startVirtualThread)
+        .completeOnTimeout(true, RULES_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        .join();
   }
 
   @Override

@@ -143,7 +143,7 @@ public final class IdState {
     return arrivals
         .markers()
         .latestCancel(selector.topic(), id)
-        .filter(cancel -> cancel.matches(id.due()) && arrivals.settings().honoursCancels(id.due()))
+        .filter(cancel -> cancel.matches(id.due()))
         .map(cancel -> summaryOfCancelled(new MessageId(id.delayId(), cancel.due())));
   }
 
@@ -226,7 +226,6 @@ public final class IdState {
   private boolean hasMarker(CancelKey subject, Optional<RecordPosition> position) {
     return position.isPresent()
         ? isCancelled(new IndexedMessage(subject, position.get()))
-        : !arrivals.markers().markersOf(subject, position).isEmpty()
-            && arrivals.settings().honoursCancels(subject.due());
+        : !arrivals.markers().markersOf(subject, position).isEmpty();
   }
 }

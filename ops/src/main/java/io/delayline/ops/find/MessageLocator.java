@@ -15,14 +15,11 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.apache.kafka.common.KafkaException;
 
 /** Finds the state of one message whose id and due time are known. */
 record MessageLocator(DeploymentClient client, FindOptions options) {
   private static final Duration MIN_SLICE_TIME = Duration.ofSeconds(10);
-  private static final Set<MessageState> SEEN =
-      Set.of(MessageState.PARKED, MessageState.HELD, MessageState.DELIVERED);
 
   /** Finds a message or an occurrence of an id, with its content if the options ask for that. */
   FindResult find(IndexedMessage message, IdState state) {
@@ -78,12 +75,7 @@ record MessageLocator(DeploymentClient client, FindOptions options) {
 
   private FindResult cancelled(IndexedMessage message) {
     CancelKey key = message.subject();
-    if (client.arrivals().settings().hasIgnoredCancels(message.due())) {
-      FindResult result = search(key, Optional.of(message.position()), false);
-      if (SEEN.contains(result.messages().getFirst().state())) {
-        return result;
-      }
-    }
+
     var evidence = MessageSearchEvidence.RecordCancelled.at(message.position());
     return FindResult.of(MessageStatus.of(key.topic(), key.id(), evidence));
   }

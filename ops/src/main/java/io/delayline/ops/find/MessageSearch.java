@@ -68,7 +68,7 @@ final class MessageSearch {
     Instant dueOfFound = state.active().map(row -> row.message().due()).orElse(id.due());
     state
         .cancelled()
-        .flatMap(cancel -> whyWithoutEffect(cancel, dueOfFound, evidence))
+        .flatMap(cancel -> whyWithoutEffect(cancel, dueOfFound))
         .ifPresent(text -> warnings.add(FindWarning.of(text)));
     MessageStatus status =
         MessageStatus.of(target, id, evidence).withSeenDueTimes(state.dueTimes());
@@ -81,13 +81,8 @@ final class MessageSearch {
         warnings);
   }
 
-  private Optional<String> whyWithoutEffect(
-      CancelStatusQuery.Cancel cancel, Instant due, MessageSearchEvidence evidence) {
-    if (evidence.state() != MessageState.CANCELLED
-        && parked.arrivals().settings().hasIgnoredCancels(due)) {
-      return Optional.of(
-          "This id and due time have a cancel, but replicas with DELAYLINE_CANCEL=off ignore it.");
-    }
+  private static Optional<String> whyWithoutEffect(CancelStatusQuery.Cancel cancel, Instant due) {
+
     return cancel.due().equals(due)
         ? Optional.empty()
         : Optional.of(
@@ -158,7 +153,7 @@ final class MessageSearch {
     }
     // The caller has found that no cancel covers the record at a known origin.
     var cancel = state.cancelled().filter(each -> each.matches(due) && parked.origin().isEmpty());
-    if (cancel.isPresent() && parked.arrivals().settings().honoursCancels(due)) {
+    if (cancel.isPresent()) {
       return new MessageSearchEvidence.CancelledUpTo(
           cancel.get().upTo().timestamp(), cancel.get().due());
     }

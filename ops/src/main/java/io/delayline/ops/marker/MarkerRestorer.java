@@ -19,18 +19,17 @@ import java.util.List;
 public final class MarkerRestorer implements MarkerWriter {
   private final ReplayedMarkerWriter singles;
   private final WindowPackWriter packs;
-  private final boolean writesPacks;
+
   private final MarkerSet inTable;
   private final MarkerSet fromCopy;
 
   /**
    * @param inTable the markers that the table has; if the set omits some, they are stored again
-   * @param writesPacks whether the replicas write packs, and so can read them
    */
-  public MarkerRestorer(ReplayedMarkerWriter singles, MarkerSet inTable, boolean writesPacks) {
+  public MarkerRestorer(ReplayedMarkerWriter singles, MarkerSet inTable) {
     this.singles = singles;
     this.packs = new WindowPackWriter(singles.store(), singles.policy().markerRetention());
-    this.writesPacks = writesPacks;
+
     this.inTable = inTable;
     this.fromCopy = inTable.newEmptySet();
   }
@@ -71,7 +70,7 @@ public final class MarkerRestorer implements MarkerWriter {
   }
 
   private void write(CancelMarker marker, MarkerState state) {
-    if (writesPacks && state == MarkerState.CANCELLED) {
+    if (state == MarkerState.CANCELLED) {
       packs.add(marker);
     } else {
       singles.write(marker, state);

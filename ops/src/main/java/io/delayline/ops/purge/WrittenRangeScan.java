@@ -56,7 +56,7 @@ public record WrittenRangeScan(DeploymentClient client, PurgeRange range, Durati
   private ScanCoverage scan(
       String topic, Duration limit, Consumer<DelayedMessage> sink, Predicate<Headers> later) {
     RecordDecoder decoder = client.config().recordDecoder();
-    SettingsHistory history = client.arrivals().settings();
+    SettingsHistory history = client.settingsHistory();
     try (var consumer = OperatorClients.consumer(client.kafka())) {
       boolean complete =
           new TopicScanner(consumer, topic)

@@ -56,9 +56,7 @@ record EndedSeries(RecoveryContext context, RecoveryTable table) {
         ended.stream()
             .filter(delivered::lacksClaimed)
             .filter(state ->
-                !context.settings().history().honoursCancels(state.claimed())
-                    || !cancels.isCancelled(
-                        lastOccurrence(state), state.definition().position(), true))
+                !cancels.isCancelled(lastOccurrence(state), state.definition().position(), true))
             .map(SeriesState::definition),
         "The last occurrence of %d stopped or replaced series may have been in the lost queue, such"
             + " as that of %s. If it does not arrive, stop the replicas and run the command"

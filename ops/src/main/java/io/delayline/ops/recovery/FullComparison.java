@@ -1,6 +1,8 @@
 package io.delayline.ops.recovery;
 
+import io.delayline.config.Config;
 import io.delayline.feature.journal.JournalEntry;
+import io.delayline.feature.journal.SettingsRecorder;
 import io.delayline.relay.checkpoint.CheckpointSnapshot;
 import io.delayline.relay.checkpoint.ShardExpander;
 import io.delayline.runtime.ConfigurationException;
@@ -98,6 +100,10 @@ public final class FullComparison implements Recovery {
         .filter(_ -> context.tableIsCopy())
         .ifPresent(time ->
             table.stores().journal().put(new JournalEntry.CopyAdopted(context.startedAt(), time)));
+    // Replicas take the settings that are not set from the journal, which the table may have lost.
+    Config config = context.config();
+    new SettingsRecorder(table.stores().journal(), context.host().wall())
+        .restore(config.withCancellation(config.cancellation().mode(), config).recordedValues());
     start.storeIfNew(table);
     sources
         .copyCheckpoint()

@@ -8,7 +8,6 @@ import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.MarkerState;
-import io.delayline.ops.client.SettingsHistory;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
 import io.delayline.relay.headers.DecodedRecord;
@@ -43,7 +42,7 @@ final class ReplayedCancelForecast {
   private record Request(RequestedId id, Optional<Instant> due, RecordPosition position) {}
 
   private final Duration window;
-  private final SettingsHistory settings;
+
   private final TableInventory inventory;
   private final ReportedCancelResults reported;
   private final PositionSet tooLate = new PositionSet();
@@ -54,7 +53,7 @@ final class ReplayedCancelForecast {
       RecoveryContext context, TableInventory inventory, ReportedCancelResults reported) {
 
     this.window = context.config().cancellation().window();
-    this.settings = context.settings().history();
+
     this.inventory = inventory;
     this.reported = reported;
   }
@@ -80,7 +79,6 @@ final class ReplayedCancelForecast {
     decoded
         .messageToDeliver()
         .filter(message -> isMissing && CancellationCheck.canBeCancelled(message))
-        .filter(message -> settings.honoursCancels(message.due()))
         .ifPresent(message ->
             messages.offer(
                 new Message(

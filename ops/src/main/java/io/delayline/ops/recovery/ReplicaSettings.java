@@ -5,7 +5,6 @@ import io.delayline.feature.journal.JournalEntry;
 import io.delayline.feature.journal.JournalStore;
 import io.delayline.feature.requests.headers.RequestDecoder;
 import io.delayline.ops.client.ReplicaRules;
-import io.delayline.ops.client.SettingsHistory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -36,7 +34,7 @@ public final class ReplicaSettings {
   private final Map<String, String> values = new HashMap<>();
   private final Period current;
   private final List<Period> periods = new ArrayList<>();
-  private final SettingsHistory recorded;
+
   private final Instant knownFrom;
   private final Instant knownUntil;
 
@@ -55,13 +53,12 @@ public final class ReplicaSettings {
     List<JournalStore> journals = Stream.concat(table.stream(), copy.stream()).toList();
     List<JournalEntry.Settings> history = read(journals, JournalEntry.Settings.class);
     List<JournalEntry.Lag> lags = read(journals, JournalEntry.Lag.class);
-    var byStart = new TreeMap<Instant, Config>();
+
     for (int i = 0; i < history.size(); i++) {
       Config config = reader.apply(ReplicaRules.replace(shell, history.get(i)));
       Instant to = i + 1 < history.size() ? history.get(i + 1).at().plus(ROLLOUT) : Instant.MAX;
       Instant from = i == 0 ? Instant.MIN : oldestRead(history.get(i).at(), to, lags);
       periods.add(new Period(config, config.recordDecoder(), from, to));
-      byStart.put(history.get(i).at(), config);
     }
     if (history.isEmpty()) {
       this.knownFrom = Instant.MAX;
@@ -77,10 +74,17 @@ public final class ReplicaSettings {
       values.putAll(ReplicaRules.replace(shell, history.getLast()));
     }
     values.putAll(shell);
+    // As for a replica, no setting makes a recovery ignore the cancels that the table has had.
+    if (!honoursCancels(reader.apply(values))
+        && periods.stream().map(Period::config).anyMatch(ReplicaSettings::honoursCancels)) {
+      values.put("DELAYLINE_CANCEL", "obey");
+    }
     Config config = reader.apply(values);
     this.current = new Period(config, config.recordDecoder(), Instant.MIN, Instant.MAX);
-    this.recorded =
-        knownUntil.equals(Instant.MAX) ? new SettingsHistory(byStart) : SettingsHistory.of(config);
+  }
+
+  private static boolean honoursCancels(Config config) {
+    return config.cancellation().mode().honoursMarkers();
   }
 
   private static <T extends JournalEntry> List<T> read(List<JournalStore> journals, Class<T> kind) {
@@ -109,11 +113,6 @@ public final class ReplicaSettings {
 
   Config current() {
     return current.config();
-  }
-
-  /** The recorded settings, or the current ones if the table has lost its journal. */
-  SettingsHistory history() {
-    return recorded;
   }
 
   /** Whether the journal has the settings of every replica that ran at this time. */

@@ -88,8 +88,8 @@ final class RequestReplay {
             new CancelStatusQuery(store, context.host()::newSleeper),
             config.cancelPolicy(),
             requests::wasCancelInTime);
-    boolean packs = config.cancellation().mode() == Config.CancelMode.PACKED;
-    this.markers = new MarkerRestorer(singles, requests.tableMarkers(), packs);
+
+    this.markers = new MarkerRestorer(singles, requests.tableMarkers());
     var wiring =
         CancellationWiring.onCallingThread(
             config, store, index.withBreaker(), wall, registry, reporter);

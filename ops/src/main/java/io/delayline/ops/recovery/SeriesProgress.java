@@ -78,7 +78,6 @@ final class SeriesProgress {
     var subject = new CancelKey(key.topic(), new MessageId(key.delayId(), due));
     return due.isBefore(context.startedAt())
         && requestedCancels.contains(subject)
-        && context.settings().history().honoursCancels(due)
         && cancels.isCancelled(subject, definition.position(), true);
   }
 

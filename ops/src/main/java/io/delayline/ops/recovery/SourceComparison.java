@@ -54,14 +54,7 @@ final class SourceComparison {
     this.repeats = new RepeatedDeliveries(context);
 
     this.tally =
-        new MessageTally(
-            context,
-            purges.known(purges.isComplete()),
-            message -> {
-              if (context.settings().history().honoursCancels(message.due())) {
-                scannedMarkers.onMessage(message);
-              }
-            });
+        new MessageTally(context, purges.known(purges.isComplete()), scannedMarkers::onMessage);
     this.messages =
         new MissingMessages(
             context, table, new SearchScope.Stopped(start), results, tally, repeats::onSeen);

@@ -3,7 +3,6 @@ package io.delayline.ops.recovery;
 import io.delayline.feature.requests.marker.MarkerStore;
 import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.model.DelayedMessage;
-import io.delayline.ops.client.SettingsHistory;
 import io.delayline.ops.marker.MarkerSnapshot;
 import io.delayline.runtime.Sleeper;
 import java.util.function.Supplier;
@@ -17,20 +16,14 @@ final class TableMarkerLookup {
   /** The markers get an eighth of the heap, which is about a million of them for each GiB. */
   private static final int HEAP_DIVISOR = 8;
 
-  private final SettingsHistory settings;
   private final MarkerSnapshot markers;
 
   TableMarkerLookup(RecoveryContext context, RecoveryTable table) {
-    this(
-        context.settings().history(),
-        table.stores().markerStore(),
-        context.options().heapBytes(),
-        context.host()::newSleeper);
+    this(table.stores().markerStore(), context.options().heapBytes(), context.host()::newSleeper);
   }
 
-  TableMarkerLookup(
-      SettingsHistory settings, MarkerStore store, long heapBytes, Supplier<Sleeper> sleepers) {
-    this.settings = settings;
+  TableMarkerLookup(MarkerStore store, long heapBytes, Supplier<Sleeper> sleepers) {
+
     this.markers =
         new MarkerSnapshot(store::read, store::readTopicLogs, heapBytes / HEAP_DIVISOR, sleepers);
   }
@@ -40,8 +33,6 @@ final class TableMarkerLookup {
    * cancelled occurrence must be restored to continue its series.
    */
   boolean isCancelled(DelayedMessage message) {
-    return settings.honoursCancels(message.due())
-        && !Occurrence.is(message)
-        && markers.cancels(message);
+    return !Occurrence.is(message) && markers.cancels(message);
   }
 }

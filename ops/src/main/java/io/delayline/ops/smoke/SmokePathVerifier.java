@@ -54,7 +54,7 @@ final class SmokePathVerifier {
         SmokePath.PURGE,
         sent,
         maxLateness,
-        "a purged record was delivered; the purge was stored in the table '%s', so check that the replicas use that table, run 0.3.0 or later, and report no problem"
+        "a purged record was delivered; the purge was stored in the table '%s', so check that the replicas use that table, and report no problem"
             .formatted(table));
   }
 

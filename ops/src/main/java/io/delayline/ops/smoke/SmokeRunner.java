@@ -5,6 +5,7 @@ import io.delayline.model.MessageId;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.RecordWriter;
+import io.delayline.ops.client.ReplicaRules;
 import io.delayline.ops.client.TopicAdmin;
 import io.delayline.ops.client.TopicSpec;
 import io.delayline.ops.terminal.ProgressReporter;
@@ -23,8 +24,8 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.RecordMetadata;
 
 /**
- * Sends test records and waits for them. It uses only Kafka, except that the S3 path also reads the
- * table and the purge path writes to it.
+ * Sends test records and waits for them. It needs only Kafka, except that the S3 path reads the
+ * table and the purge path writes to it. The replicas' rules, if known, decide which paths run.
  *
  * @param maxLateness a later delivery fails its path
  * @param timeout how long after its due time a record counts as missing
@@ -38,10 +39,11 @@ public record SmokeRunner(
 
   /** Returns a result for each of the paths that the installation's settings enable. */
   public List<SmokePathResult> run(Set<SmokePath> paths) throws InterruptedException {
-    SmokeRecordFactory factory = new SmokeRecordFactory(client.config(), target, maxLateness);
     try (var progress = ProgressReporter.start("Smoke test");
+        var rules = ReplicaRules.read(client);
         var purge = new SmokePurge(client, target);
         var producer = OperatorClients.producer(client.kafka())) {
+      var factory = new SmokeRecordFactory(rules.client().config(), target, maxLateness);
       boolean purges = paths.contains(SmokePath.PURGE) && purge.isPossible();
       if (paths.contains(SmokePath.S3)) {
         var _ = client.slices(); // with a bucket, fails now if the table cannot be opened

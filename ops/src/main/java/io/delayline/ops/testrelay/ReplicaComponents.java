@@ -10,6 +10,7 @@ import io.delayline.feature.purge.InMemoryPurgeStore;
 import io.delayline.feature.requests.cancel.CancelReporter;
 import io.delayline.feature.requests.cancel.CancellationService;
 import io.delayline.feature.requests.cancel.TopicLogTracker;
+import io.delayline.feature.requests.cancel.WatermarkLimit;
 import io.delayline.feature.requests.intake.RequestSteps;
 import io.delayline.feature.requests.marker.InMemoryMarkerStore;
 import io.delayline.feature.requests.series.InMemoryIdIndexStore;
@@ -110,7 +111,7 @@ final class ReplicaComponents {
             InstantSource.fixed(Instant.EPOCH), () -> 0, config.cancelPolicy().maxClockSkew());
     cancellation =
         CancellationWiring.onCallingThread(config, markers, index, cancelClock, registry, reporter)
-            .newService(trustedClock, new Random(), () -> false);
+            .newService(trustedClock, new Random(), WatermarkLimit.none());
     requests =
         new RequestSteps(
             cancellation.handler(), wiring.newIndexer(cancellation.handler()), Optional.empty());

@@ -54,7 +54,7 @@ public final class PurgeText {
     List<String> lines = new ArrayList<>(replicas.warnings());
     for (String address : replicas.missing()) {
       lines.add(
-          "Replica %s does not have the purge, so it delivers these messages. Upgrade it if it is older than 0.3.0; otherwise its /api/status says why it cannot read the table."
+          "Replica %s does not have the purge, so it delivers these messages. Its /api/status says why it cannot read the table."
               .formatted(address));
     }
     if (!replicas.missing().isEmpty()) {

@@ -127,10 +127,9 @@ public final class RecoveryText {
     return plan.queueOnly()
         ? List.of()
         : List.of(
-            "Cancels and series are restored. If the plan asks you to repeat purges, do that first."
-                + " Keep replicas that are older than 0.6.0 stopped until this command has ended,"
-                + " because they can delete large records that it is restoring.",
-            "Start the replicas now if they run 0.6.0 or later, and leave this command running: it"
+            "Cancels and series are restored. If the plan asks you to repeat purges, do that"
+                + " first.",
+            "Start the replicas now, and leave this command running: it"
                 + " restores the messages.");
   }
 

@@ -9,7 +9,6 @@ import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
 import io.delayline.feature.backlog.BacklogCounter;
-import io.delayline.feature.backlog.CancelForecast;
 import io.delayline.feature.backlog.ScalingForecast;
 import io.delayline.feature.purge.PurgeRule;
 import io.delayline.model.Bundle;
@@ -55,9 +54,7 @@ class PendingScanTest {
   private final BacklogCounter counter =
       new BacklogCounter(
           table.backlog(),
-          true,
-          new ScalingForecast(
-              Optional.empty(), 10_000, CancelForecast.PACKED, clock, new ReplicaLifecycle()),
+          new ScalingForecast(Optional.empty(), 10_000, clock, new ReplicaLifecycle()),
           clock,
           clock::nanos);
   private final List<String> listed = new ArrayList<>();

@@ -1,7 +1,6 @@
 package io.delayline.ops.client;
 
 import io.delayline.adapter.aws.dynamodb.TestTable;
-import io.delayline.feature.journal.JournalEntry;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.marker.CancelKey;
@@ -13,7 +12,6 @@ import io.delayline.model.Header;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.marker.MarkerSnapshot;
 import io.delayline.order.RecordPosition;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,12 +25,7 @@ public final class ArrivalFixture {
   }
 
   public ArrivalQuery query(Optional<MarkerSnapshot> snapshot) {
-    return new ArrivalQuery(
-        table.markers(), snapshot, table.idIndex(), table.purges(), this::settings);
-  }
-
-  public SettingsHistory settings() {
-    return SettingsHistory.read(table.journal());
+    return new ArrivalQuery(table.markers(), snapshot, table.idIndex(), table.purges());
   }
 
   /** Makes the message the first occurrence of a running series. */
@@ -65,10 +58,5 @@ public final class ArrivalFixture {
         CancelMarker.forSingleMessage(
             CancelKey.of(occurrence), RecordPosition.of(occurrence.source()));
     table.editor().put(marker, state);
-  }
-
-  /** Records that the replicas have started with this value of {@code DELAYLINE_CANCEL}. */
-  public void restart(Instant at, String mode) {
-    table.journal().put(new JournalEntry.Settings(at, Map.of("DELAYLINE_CANCEL", mode), false));
   }
 }

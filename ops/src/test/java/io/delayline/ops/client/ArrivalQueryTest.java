@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class ArrivalQueryTest {
@@ -52,36 +51,14 @@ class ArrivalQueryTest {
     return arrives;
   }
 
-  @ParameterizedTest
-  @CsvSource({"off, true", "obey, false", "on, false", "packed, false"})
-  void followsTheReplicasLatestCancelMode(String mode, boolean arrives) {
+  @Test
+  void aMarkerCancelsAMessageAndAnOccurrence() {
     DelayedMessage occurrence = stores.define(writtenAt(NOON.minusSeconds(1)));
-    stores.restart(NOON.minusSeconds(60), "on");
-    stores.table.editor().cancel(message);
-    stores.restart(NOON.plusSeconds(60), mode);
 
-    assertThat(arrives(message)).isEqualTo(arrives);
-    assertThat(arrives(occurrence)).isEqualTo(arrives);
-  }
-
-  @Test
-  void honoursCancelsIfTheReplicasModeIsUnknown() {
     stores.table.editor().cancel(message);
+
     assertThat(arrives(message)).isFalse();
-
-    stores.restart(NOON, "a-later-mode");
-    assertThat(arrives(message)).isFalse();
-  }
-
-  @Test
-  void aLaterModeAppliesOnlyToAMessageThatStillWaits() {
-    stores.restart(NOON, "on");
-    stores.table.editor().cancel(message);
-    stores.restart(DUE.plusSeconds(60), "off");
-
-    assertThat(stores.query().willArrive(message)).isTrue();
-    assertThat(stores.query().isCancelled(ArrivalQuery.identify(message))).isTrue();
-    assertThat(stores.settings().hasIgnoredCancels(DUE)).isTrue();
+    assertThat(arrives(occurrence)).isFalse();
   }
 
   @ParameterizedTest
@@ -126,9 +103,9 @@ class ArrivalQueryTest {
   }
 
   @Test
-  void aStoppedSeriesStaysStoppedWhileCancellationIsOff() {
+  void aStoppedSeriesStaysStopped() {
     DelayedMessage occurrence = stores.define(message);
-    stores.restart(NOON, "off");
+
     assertThat(arrives(occurrence)).isTrue();
 
     var _ =

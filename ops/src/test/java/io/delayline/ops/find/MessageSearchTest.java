@@ -120,26 +120,8 @@ class MessageSearchTest {
   }
 
   @Test
-  void reportsACancelledMessageAsWaitingWhileCancellationIsOff() {
-    table.stores.restart(EARLY.minusSeconds(9_000), "on");
-    table.stores.restart(EARLY, "off");
-    table.table.editor().cancel(written(80));
-    table.promote("0");
-    String warning =
-        "This id and due time have a cancel, but replicas with DELAYLINE_CANCEL=off ignore it.";
-    assertThat(first(SOON)).as("never parked").startsWith("IN THE DELAY QUEUE");
+  void aMessageThatWasDroppedStaysCancelled() {
 
-    table.park("a", written(90));
-    assertThat(first(EARLY)).startsWith("PARKED");
-    assertThat(at(EARLY)).endsWith(warning);
-    table.stores.restart(SOON, "obey");
-    assertThat(at(SOON)).singleElement().asString().startsWith("CANCELLED");
-  }
-
-  @Test
-  void aMessageThatWasDroppedStaysCancelledWhenCancellationIsTurnedOff() {
-    table.stores.restart(EARLY, "on");
-    table.stores.restart(PAST, "off");
     table.park("a", written(90));
     table.promote("a");
     table.table.editor().cancel(written(80));

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.aws.dynamodb.TableCall;
 import io.delayline.adapter.aws.dynamodb.TestTable;
-import io.delayline.config.Config.CancelMode;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryTarget;
 import io.delayline.model.Header;
@@ -16,8 +15,6 @@ import io.delayline.runtime.Sleeper;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 class TableMarkerLookupTest {
   private static final Instant NOON = Instant.parse("2026-06-01T12:00:00Z");
@@ -26,33 +23,32 @@ class TableMarkerLookupTest {
   private final ArrivalFixture stores = new ArrivalFixture();
   private final TestTable table = stores.table;
 
-  private boolean containsAfterCancel(CancelMode mode, String id, Header... headers) {
+  private boolean containsAfterCancel(String id, Header... headers) {
     var message =
         new DelayedMessage(
             new SourceRecord(ORIGIN, NOON, null, null, List.of(headers)),
             new DeliveryTarget("orders", null),
             new MessageId(id, NOON.plusSeconds(60)));
     table.editor().cancel(message);
-    stores.restart(NOON, mode.name());
-    return new TableMarkerLookup(stores.settings(), table.markers(), Long.MAX_VALUE, Sleeper::real)
+
+    return new TableMarkerLookup(table.markers(), Long.MAX_VALUE, Sleeper::real)
         .isCancelled(message);
   }
 
-  @ParameterizedTest
-  @EnumSource(CancelMode.class)
-  void readsMarkersUnlessCancellationIsOff(CancelMode mode) {
-    assertThat(containsAfterCancel(mode, "a")).isEqualTo(mode != CancelMode.OFF);
-    assertThat(table.calls(TableCall.READ_LOG)).isEqualTo(mode == CancelMode.OFF ? 0 : 4);
+  @Test
+  void readsTheMarkersOfAMessageWithAnId() {
+    assertThat(containsAfterCancel("a")).isTrue();
+    assertThat(table.calls(TableCall.READ_LOG)).isEqualTo(4);
   }
 
   @Test
   void readsNothingForAMessageWithoutAnId() {
-    assertThat(containsAfterCancel(CancelMode.ON, ORIGIN.toString())).isFalse();
+    assertThat(containsAfterCancel(ORIGIN.toString())).isFalse();
     assertThat(table.calls(TableCall.READ_LOG)).isZero();
   }
 
   @Test
   void neverContainsAnOccurrence() {
-    assertThat(containsAfterCancel(CancelMode.ON, "a", Header.of("delay-every", "1m"))).isFalse();
+    assertThat(containsAfterCancel("a", Header.of("delay-every", "1m"))).isFalse();
   }
 }

@@ -49,7 +49,7 @@ public final class BacklogCounter implements RelayListener {
   private static final Duration FAILURE_PAUSE = Duration.ofSeconds(10);
 
   private final BacklogStore store;
-  private final boolean honoursCancels;
+
   private final ScalingForecast forecast;
   private final InstantSource wallClock;
   private final LongSupplier nanos;
@@ -81,13 +81,10 @@ public final class BacklogCounter implements RelayListener {
   }
 
   public BacklogCounter(
-      BacklogStore store,
-      boolean honoursCancels,
-      ScalingForecast forecast,
-      InstantSource wallClock,
-      LongSupplier nanos) {
+      BacklogStore store, ScalingForecast forecast, InstantSource wallClock, LongSupplier nanos) {
+
     this.store = store;
-    this.honoursCancels = honoursCancels;
+
     this.forecast = forecast;
     this.wallClock = wallClock;
     this.nanos = nanos;
@@ -168,9 +165,8 @@ public final class BacklogCounter implements RelayListener {
       flush(hour -> hour.isReady(now), Long.MAX_VALUE, FLUSH_TIMEOUT);
       flushEarly();
       if (summary.isEmpty() || !summary.get().asOf().plus(MIN_DELAY).isAfter(now)) {
-        List<BacklogMinute> stored = store.read(forecast.firstSecond(), Long.MAX_VALUE);
-        List<BacklogMinute> minutes =
-            honoursCancels ? stored : BacklogMinute.withoutCancels(stored);
+        List<BacklogMinute> minutes = store.read(forecast.firstSecond(), Long.MAX_VALUE);
+
         summary = Optional.of(BacklogSummary.of(minutes, now));
         forecast.update(minutes);
       }

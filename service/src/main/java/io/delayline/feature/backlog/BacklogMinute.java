@@ -1,7 +1,6 @@
 package io.delayline.feature.backlog;
 
 import java.time.Instant;
-import java.util.List;
 import java.util.stream.LongStream;
 
 /**
@@ -63,13 +62,6 @@ public record BacklogMinute(long start, long records, long bytes, long secondMas
    */
   public long cancelledRecords() {
     return Math.min(records, cancelled);
-  }
-
-  /** Returns the counts for replicas that ignore cancels, and so deliver every record. */
-  public static List<BacklogMinute> withoutCancels(List<BacklogMinute> minutes) {
-    return minutes.stream()
-        .map(it -> new BacklogMinute(it.start, it.records, it.bytes, it.secondMask))
-        .toList();
   }
 
   /** Truncates an epoch second to the hour. */

@@ -7,34 +7,29 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/**
- * Finds the first due second that probably has more cancels than the replicas can read in time.
- *
- * @param limit the most cancels of one second that are read in time
- */
-public record CancelForecast(long limit) {
-  /** For packs, and up to 20 replicas. */
-  public static final CancelForecast PACKED = new CancelForecast(300_000);
-
-  /** A single marker is ten times as large. */
-  public static final CancelForecast SINGLE_MARKERS = new CancelForecast(30_000);
+/** Finds the first due second that probably has more cancels than the replicas can read in time. */
+public final class CancelForecast {
+  /** The most cancels of one second that up to 20 replicas read in time. */
+  private static final long LIMIT = 300_000;
 
   private static final long MINUTE = 60;
+
+  private CancelForecast() {}
 
   /**
    * Describes that second.
    *
    * @param minutes in ascending order
    */
-  public Optional<String> warning(List<BacklogMinute> minutes, Instant now) {
+  public static Optional<String> warning(List<BacklogMinute> minutes, Instant now) {
     Map<Long, Long> counts =
         minutes.stream()
             .collect(Collectors.toMap(BacklogMinute::start, BacklogMinute::cancelled, Long::sum));
     return minutes.stream()
         .filter(minute -> minute.start() + MINUTE > now.getEpochSecond())
-        .filter(minute -> minute.cancelled() > limit && inBusiestSecond(minute, counts) > limit)
+        .filter(minute -> minute.cancelled() > LIMIT && inBusiestSecond(minute, counts) > LIMIT)
         .findFirst()
-        .map(this::describe);
+        .map(CancelForecast::describe);
   }
 
   /**
@@ -51,7 +46,7 @@ public record CancelForecast(long limit) {
     return Math.max(minute.cancelled() / seconds, excess);
   }
 
-  private String describe(BacklogMinute minute) {
+  private static String describe(BacklogMinute minute) {
     return String.format(
         Locale.ROOT,
         "The minute from %s has %,d cancels, probably more than %,d of them for one second. Every"
@@ -61,6 +56,6 @@ public record CancelForecast(long limit) {
             + " docs/cancellation.md.",
         Instant.ofEpochSecond(minute.start()),
         minute.cancelled(),
-        limit);
+        LIMIT);
   }
 }

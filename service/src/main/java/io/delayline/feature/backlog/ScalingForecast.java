@@ -30,7 +30,7 @@ public final class ScalingForecast {
 
   private final Optional<Integer> maxReplicas;
   private final int rate;
-  private final CancelForecast cancels;
+
   private final InstantSource wall;
   private final ReplicaLifecycle lifecycle;
 
@@ -45,14 +45,11 @@ public final class ScalingForecast {
       long asOf, int replicas, Optional<String> problem, Optional<String> cancelProblem) {}
 
   public ScalingForecast(
-      Optional<Integer> maxReplicas,
-      int rate,
-      CancelForecast cancels,
-      InstantSource wall,
-      ReplicaLifecycle lifecycle) {
+      Optional<Integer> maxReplicas, int rate, InstantSource wall, ReplicaLifecycle lifecycle) {
+
     this.maxReplicas = maxReplicas;
     this.rate = rate;
-    this.cancels = cancels;
+
     this.wall = wall;
     this.lifecycle = lifecycle;
     quietSince = now() - QUIET_TIME;
@@ -101,7 +98,8 @@ public final class ScalingForecast {
     Optional<String> problem = maxReplicas.flatMap(max -> shortage(bursts, max));
     problem.filter(_ -> !problem.equals(result.problem())).ifPresent(log::warn);
     int replicas = needed == 1 ? 0 : Math.min(needed, maxReplicas.orElse(needed));
-    result = new ForecastResult(now, replicas, problem, cancels.warning(minutes, wall.instant()));
+    result =
+        new ForecastResult(now, replicas, problem, CancelForecast.warning(minutes, wall.instant()));
   }
 
   /**

@@ -12,7 +12,8 @@ public sealed interface JournalEntry {
   /**
    * A replica has started with other settings than the previous one.
    *
-   * @param values by variable name; only those that are set, and that describe the installation
+   * @param values by variable name; those that are set and describe the installation, and since
+   *     0.9.0 the effective cancel mode and id index
    * @param isNewTable whether no replica had used the table before
    */
   record Settings(Instant at, Map<String, String> values, boolean isNewTable)

@@ -3,20 +3,16 @@ package io.delayline.feature.journal;
 import io.delayline.feature.journal.JournalEntry.Lag;
 import io.delayline.feature.journal.JournalEntry.Overflow;
 import io.delayline.feature.journal.JournalEntry.Regrouped;
-import io.delayline.feature.journal.JournalEntry.Settings;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.runtime.Host;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BinaryOperator;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,38 +40,22 @@ public final class JournalWriter {
   private static final int MAX_CHECKSUMS = 50_000;
 
   private final JournalStore store;
-  private final Map<String, String> settings;
-  private final BooleanSupplier hasFrontier;
+
   private final Host host;
-  private final Instant startedAt;
+
   private final MergedEntry<Lag> lag;
   private final MergedEntry<Overflow> overflow;
   private final Deque<Regrouped> regrouped = new ArrayDeque<>();
   private int checksums;
-  private volatile boolean foundEmptyTable;
-  private volatile boolean settingsRecorded;
 
-  /**
-   * @param hasFrontier whether this replica has read the frontier; until then, it may still find
-   *     the table empty
-   */
-  public JournalWriter(
-      JournalStore store, Map<String, String> settings, BooleanSupplier hasFrontier, Host host) {
+  public JournalWriter(JournalStore store, Host host) {
     this.store = store;
-    this.settings = settings;
-    this.hasFrontier = hasFrontier;
     this.host = host;
-    startedAt = Instant.ofEpochMilli(host.wall().millis());
     lag =
         new MergedEntry<>((a, b) ->
             new Lag(
                 later(a.at(), b.at()), a.oldest().isBefore(b.oldest()) ? a.oldest() : b.oldest()));
     overflow = new MergedEntry<>((a, b) -> new Overflow(later(a.at(), b.at())));
-  }
-
-  /** Notes that the table has neither a frontier nor cursors. */
-  public void foundEmptyTable() {
-    foundEmptyTable = true;
   }
 
   /**
@@ -125,10 +105,7 @@ public final class JournalWriter {
         remove(next.get());
         next = firstRegrouped();
       }
-      if (!settingsRecorded && hasFrontier.getAsBoolean()) {
-        recordSettings();
-        settingsRecorded = true;
-      }
+
     } catch (ServiceUnavailableException e) { // CallFailureMonitor reports a persistent failure.
       log.debug("Writing the journal failed", e);
     }
@@ -141,24 +118,6 @@ public final class JournalWriter {
   private synchronized void remove(Regrouped written) {
     if (regrouped.remove(written)) {
       checksums -= written.checksums().size();
-    }
-  }
-
-  /**
-   * Stores this replica's settings, unless the journal already has them. The entry for a new table
-   * must sort first, even if a replica that found the frontier wrote its entry earlier. The entry
-   * for a new table therefore has a time before the frontier existed, and the other entry a time
-   * after.
-   */
-  private void recordSettings() {
-    List<Settings> history = store.read(Settings.class, Instant.EPOCH);
-    if (foundEmptyTable && history.stream().noneMatch(entry -> entry.at().isBefore(startedAt))) {
-      store.put(new Settings(startedAt, settings, true));
-    } else if (history.isEmpty()) {
-      store.put(new Settings(nowRoundedUp(), settings, false));
-    } else if (!history.getLast().values().equals(settings)) {
-      Instant at = later(startedAt, history.getLast().at().plusMillis(1));
-      store.put(new Settings(at, settings, false));
     }
   }
 

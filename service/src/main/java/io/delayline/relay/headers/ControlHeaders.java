@@ -82,9 +82,8 @@ public record ControlHeaders(Map<String, String> values) {
       Header header, Set<String> known, Map<String, String> values) {
     if (!known.contains(header.name()) && HeaderNames.CANCELLING.contains(header.name())) {
       return Optional.of(
-          "is not known to replicas without DELAYLINE_CANCEL=on. Enable cancellation on every"
-              + " replica, with DELAYLINE_ID_INDEX to cancel by id alone, then send the record"
-              + " again");
+          "is not known to replicas without DELAYLINE_CANCEL=on. Set it, with DELAYLINE_ID_INDEX to"
+              + " cancel by id alone, and send the record again when the deployment is complete");
     }
     if (!known.contains(header.name())) {
       String names = String.join(", ", new TreeSet<>(known));

@@ -48,14 +48,6 @@ public interface MessageSource extends AutoCloseable {
    */
   default void reportIrregularRecords(Supplier<Instant> last, InstantSource wall) {}
 
-  /**
-   * Returns whether every member of the group is known to have {@code DELAYLINE_CANCEL=packed}, and
-   * so to read packs of cancel markers. Thread-safe.
-   */
-  default boolean allMembersPack() {
-    return false;
-  }
-
   /** Joins the group; a no-op for a member. */
   void join(RebalanceListener listener);
 
@@ -153,6 +145,14 @@ public interface MessageSource extends AutoCloseable {
    * member's {@code DELAYLINE_TOPIC_TARGETS}. Returns false if that is unknown. Thread-safe.
    */
   default boolean membersSupportLanes() {
+    return false;
+  }
+
+  /**
+   * Asks the brokers whether every member honours cancels. Returns false if that is unknown.
+   * Thread-safe.
+   */
+  default boolean membersHonourCancels() {
     return false;
   }
 

@@ -23,13 +23,11 @@ class BacklogCounterTest {
   private final ManualClock clock = new ManualClock(NOON);
   private final TestTable table = new TestTable();
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-  private final BacklogCounter backlog = newCounter(true).withGauges(registry);
+  private final BacklogCounter backlog = newCounter().withGauges(registry);
 
-  private BacklogCounter newCounter(boolean honoursCancels) {
-    var forecast =
-        new ScalingForecast(
-            Optional.empty(), 10_000, CancelForecast.PACKED, clock, new ReplicaLifecycle());
-    return new BacklogCounter(table.backlog(), honoursCancels, forecast, clock, clock::nanos);
+  private BacklogCounter newCounter() {
+    var forecast = new ScalingForecast(Optional.empty(), 10_000, clock, new ReplicaLifecycle());
+    return new BacklogCounter(table.backlog(), forecast, clock, clock::nanos);
   }
 
   private void accept(Duration delay) {
@@ -70,19 +68,6 @@ class BacklogCounterTest {
     backlog.close(MINUTE);
     assertThat(BacklogSummary.of(written(), NOON).amounts())
         .contains(new BacklogSummary.BucketTotal("7d", 1_000, 100_000, 1_000, 0));
-  }
-
-  @Test
-  void publishesNoCancelsWhileTheReplicaIgnoresThem() {
-    table.backlog().add(List.of(new BacklogMinute(at(Duration.ofDays(3)), 20, 2_000, 1, 15)));
-    var meters = new SimpleMeterRegistry();
-    BacklogCounter ignoring = newCounter(false).withGauges(meters);
-
-    ignoring.flushAndRefresh();
-
-    assertThat(meters.get(MeterNames.BACKLOG_RECORDS).tag("due", "7d").gauge().value())
-        .isEqualTo(20);
-    assertThat(meters.get(MeterNames.BACKLOG_CANCELLED).tag("due", "7d").gauge().value()).isZero();
   }
 
   @Test

@@ -20,14 +20,14 @@ class CancelForecastTest {
   }
 
   private static Optional<String> warning(long secondMask, long... cancels) {
-    return CancelForecast.PACKED.warning(minutes(secondMask, cancels), NINE.minusSeconds(86_400));
+    return CancelForecast.warning(minutes(secondMask, cancels), NINE.minusSeconds(86_400));
   }
 
   @Test
   void namesACrowdedSecondUntilItsMinuteHasPassed() {
     assertThat(warning(1, 300_000)).isEmpty();
     assertThat(warning(1, 400_000).orElseThrow()).contains("2026-06-01T09:00:00Z has 400,000");
-    assertThat(CancelForecast.PACKED.warning(minutes(1, 400_000), NINE.plusSeconds(60))).isEmpty();
+    assertThat(CancelForecast.warning(minutes(1, 400_000), NINE.plusSeconds(60))).isEmpty();
   }
 
   @Test

@@ -37,11 +37,11 @@ class ScalingForecastTest {
   private ForecastingReplica start(Optional<Integer> max, int rate) {
     var lifecycle = new ReplicaLifecycle();
     lifecycle.enter(ReplicaLifecycle.LifecycleState.RUNNING);
-    var forecast = new ScalingForecast(max, rate, CancelForecast.PACKED, clock, lifecycle);
+    var forecast = new ScalingForecast(max, rate, clock, lifecycle);
     lifecycle.addProblemCheck(forecast::problem);
     lifecycle.addProblemSource(() -> failures);
     return new ForecastingReplica(
-        forecast, new BacklogCounter(table.backlog(), true, forecast, clock, clock::nanos));
+        forecast, new BacklogCounter(table.backlog(), forecast, clock, clock::nanos));
   }
 
   private void count(long minute, long records, long secondMask) {

@@ -64,6 +64,7 @@ final class FakeAccount implements ConsumerGroups, QueueOwners {
   private static Config config(String... overrides) {
     Map<String, String> values = new HashMap<>();
     values.put("DELAYLINE_KAFKA_BOOTSTRAP_SERVERS", "kafka:9092");
+    values.put("DELAYLINE_CANCEL", "off");
     for (int i = 0; i < overrides.length; i += 2) {
       values.put("DELAYLINE_" + overrides[i], overrides[i + 1]);
     }

@@ -8,39 +8,27 @@ import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.feature.journal.JournalEntry.Lag;
 import io.delayline.feature.journal.JournalEntry.Overflow;
 import io.delayline.feature.journal.JournalEntry.Regrouped;
-import io.delayline.feature.journal.JournalEntry.Settings;
 import io.delayline.runtime.FakeHost;
 import io.delayline.runtime.ManualClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class JournalWriterTest {
-  private static final Map<String, String> ON = Map.of("DELAYLINE_CANCEL", "on");
-  private static final Map<String, String> OFF = Map.of("DELAYLINE_CANCEL", "off");
 
   private final ManualClock clock = new ManualClock(NOON);
   private final TestTable table = new TestTable();
   private final List<JournalEntry> written = table.contents().watchJournal();
-  private boolean hasFrontier;
-  private final JournalWriter writer = start(ON);
 
-  private JournalWriter start(Map<String, String> settings) {
-    return new JournalWriter(table.journal(), settings, () -> hasFrontier, new FakeHost(clock));
-  }
+  private final JournalWriter writer = new JournalWriter(table.journal(), new FakeHost(clock));
 
   private void flushAfter(int seconds) {
     clock.advance(Duration.ofSeconds(seconds));
     writer.flush();
-  }
-
-  private List<Settings> settings() {
-    return table.journal().read(Settings.class, Instant.EPOCH);
   }
 
   private static Instant justAfter(int seconds) {
@@ -153,49 +141,5 @@ class JournalWriterTest {
 
       assertThat(written).hasSize(50 * round);
     }
-  }
-
-  @Test
-  void makesANewTablesEntryTheFirstEvenIfItIsWrittenLast() {
-    clock.advance(Duration.ofSeconds(1));
-    JournalWriter creator = start(ON);
-    creator.flush(); // It cannot know yet whether the table is new.
-    creator.foundEmptyTable();
-    hasFrontier = true;
-    flushAfter(1); // This replica started earlier, but found the frontier.
-    creator.flush();
-
-    assertThat(settings())
-        .containsExactly(
-            new Settings(NOON.plusSeconds(1), ON, true), new Settings(justAfter(2), ON, false));
-  }
-
-  @Test
-  void doesNotCallATableNewThatOnlyLostItsCheckpoint() {
-    table.journal().put(new Settings(NOON.minusSeconds(3_600), OFF, false));
-    writer.foundEmptyTable();
-    hasFrontier = true;
-    flushAfter(1);
-
-    assertThat(settings().getLast()).isEqualTo(new Settings(NOON, ON, false));
-  }
-
-  @Test
-  void putsChangedSettingsAfterThoseOfAFasterClock() {
-    table.journal().put(new Settings(NOON.plusSeconds(2), OFF, false));
-    hasFrontier = true;
-    writer.flush();
-
-    assertThat(settings()).map(Settings::values).containsExactly(OFF, ON);
-  }
-
-  @Test
-  void comparesItsSettingsOnlyOnce() {
-    hasFrontier = true;
-    writer.flush();
-    start(OFF).flush();
-    flushAfter(60);
-
-    assertThat(settings()).map(Settings::values).containsExactly(ON, OFF);
   }
 }

@@ -252,6 +252,10 @@ public final class FakeDelayTopics {
     hasMemberWithoutLanes = present;
   }
 
+  synchronized boolean membersHonourCancels() {
+    return !members.isEmpty() && members.stream().allMatch(FakeMessageSource::honoursCancels);
+  }
+
   boolean membersSupportLanes() {
     return !hasMemberWithoutLanes;
   }

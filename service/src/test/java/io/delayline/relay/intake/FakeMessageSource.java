@@ -29,6 +29,7 @@ public final class FakeMessageSource implements MessageSource {
   public static final int MAX_POLL = 500;
 
   private final FakeDelayTopics topics;
+  private volatile boolean honoursCancels = true;
   private final Map<SourcePartition, PartitionOffsets> positions = new HashMap<>();
   private final Set<SourcePartition> moved = new HashSet<>();
   private final AtomicInteger failingPolls = new AtomicInteger();
@@ -173,6 +174,20 @@ public final class FakeMessageSource implements MessageSource {
   @Override
   public boolean membersSupportLanes() {
     return topics.membersSupportLanes();
+  }
+
+  /** Sets what the member's client id says. */
+  public void honoursCancels(boolean honours) {
+    honoursCancels = honours;
+  }
+
+  boolean honoursCancels() {
+    return honoursCancels;
+  }
+
+  @Override
+  public boolean membersHonourCancels() {
+    return topics.membersHonourCancels();
   }
 
   @Override

@@ -6,7 +6,6 @@ import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.feature.requests.series.SeriesStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.ops.client.ArrivalQuery;
-import io.delayline.ops.client.SettingsHistory;
 import io.delayline.ops.find.IdSelector;
 import io.delayline.ops.find.IdState;
 import io.delayline.ops.find.IdStateReader;
@@ -72,11 +71,7 @@ final class ArrivalOracle {
             message -> answers.putIfAbsent(ArrivalQuery.identify(message), new Answers(message)));
     var arrivals =
         new ArrivalQuery(
-            env.table().markers(),
-            Optional.empty(),
-            env.table().idIndex(),
-            env.table().purges(),
-            () -> SettingsHistory.of(config));
+            env.table().markers(), Optional.empty(), env.table().idIndex(), env.table().purges());
     Instant now = env.scheduler().instant();
     Instant soon = now.plusSeconds(INTERVAL);
     answers.values().stream()

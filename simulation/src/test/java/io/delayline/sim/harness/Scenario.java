@@ -1,5 +1,7 @@
 package io.delayline.sim.harness;
 
+import io.delayline.config.Config;
+import io.delayline.feature.journal.SettingsRecorder;
 import io.delayline.relay.checkpoint.Cursor;
 import io.delayline.relay.checkpoint.Frontier;
 import io.delayline.relay.checkpoint.ShardExpander;
@@ -65,6 +67,9 @@ public final class Scenario {
     }
     if (setup.shards() > 0) {
       env.table().checkpoints().createFrontier(new Frontier(second, setup.shards()));
+      Config config = setup.scale().config(setup.variables());
+      new SettingsRecorder(env.table().journal(), env.scheduler()::instant)
+          .restore(config.withCancellation(config.cancellation().mode(), config).recordedValues());
     }
     env.table().pageRows(setup.pageRows());
     for (int i = 0; i < setup.skews().size(); i++) {

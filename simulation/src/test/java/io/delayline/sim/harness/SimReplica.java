@@ -3,6 +3,7 @@ package io.delayline.sim.harness;
 import io.delayline.adapter.aws.dynamodb.DynamoStores;
 import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.app.ReplicaFixture;
+import io.delayline.app.SettingsResolver;
 import io.delayline.config.Config;
 import io.delayline.feature.backlog.BacklogStore;
 import io.delayline.feature.events.EventSink;
@@ -49,12 +50,21 @@ public final class SimReplica {
   private final Config config;
   private boolean hasStarted;
 
-  SimReplica(SimEnvironment env, SimProcess process, Config config) {
+  SimReplica(SimEnvironment env, SimProcess process, Config configured) {
     this.process = process;
-    this.config = config;
     this.host = new SimHost(env.scheduler(), process, env.fleet()::step);
+    // Like the other calls of a real start, these come before the replica is built.
+    this.config =
+        env.fleet().hasFeatures()
+            ? new SettingsResolver(
+                    env.table().journal(), env.table().checkpoints(), env.table().markers())
+                .resolveAndRecord(configured, host.wall())
+            : configured;
+
     this.inFlight = new CrashExposureTracker(env.catalog());
-    this.source = new SimMessageSource(env, process, inFlight, observed);
+    this.source =
+        new SimMessageSource(
+            env, process, inFlight, observed, config.cancellation().mode().honoursMarkers());
     InstantSource watched =
         env.isDisabled(Safeguard.CLOCK_SKEW_MONITOR) ? env.scheduler()::instant : host.wall();
     ClockSkewMonitor monitor =

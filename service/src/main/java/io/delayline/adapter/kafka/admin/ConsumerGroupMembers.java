@@ -5,7 +5,6 @@ import io.delayline.adapter.kafka.KafkaClientFactory;
 import io.delayline.adapter.kafka.KafkaProblems;
 import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.adapter.kafka.consumer.LaneMembers;
-import io.delayline.adapter.kafka.consumer.PackingMembers;
 import io.delayline.model.ServiceUnavailableException;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -38,7 +37,7 @@ public record ConsumerGroupMembers(List<String> addresses, boolean isStable) {
               + "(?:"
               + LaneMembers.PATTERN
               + ")?(?:"
-              + PackingMembers.SUFFIX
+              + LaneMembers.PACKS_SUFFIX
               + ")?");
 
   /** Whether a member has a client id that only replicas have. The operator can replace it. */
@@ -51,10 +50,7 @@ public record ConsumerGroupMembers(List<String> addresses, boolean isStable) {
     return !settings.common().containsKey(CLIENT_ID) && !settings.consumer().containsKey(CLIENT_ID);
   }
 
-  /**
-   * Adds the client id that advertises the HTTP endpoint, if {@link #canAdvertise} allows it.
-   * Commands before 0.4.0 ignore a client id with an address, and use their own port setting.
-   */
+  /** Adds the client id that advertises the HTTP endpoint, if {@link #canAdvertise} allows it. */
   public static KafkaSettings advertise(
       KafkaSettings settings, Optional<InetAddress> address, int port) {
     if (!canAdvertise(settings)) {

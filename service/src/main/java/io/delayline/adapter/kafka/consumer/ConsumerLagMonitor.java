@@ -53,11 +53,8 @@ final class ConsumerLagMonitor implements AutoCloseable {
   private volatile Optional<String> failure = Optional.empty();
   private volatile Optional<String> openTransactions = Optional.empty();
   private volatile long records;
-  private volatile boolean allMembersPack;
-  private volatile @Nullable Thread thread;
 
-  /** Null unless this replica has {@code DELAYLINE_CANCEL=packed}, and so checks the members. */
-  private volatile @Nullable Admin memberCheckAdmin;
+  private volatile @Nullable Thread thread;
 
   ConsumerLagMonitor(String group, Collection<String> topics, Set<String> withTargetLists) {
     this.transactions = new OpenTransactionDetector(withTargetLists);
@@ -66,26 +63,13 @@ final class ConsumerLagMonitor implements AutoCloseable {
   }
 
   /** Starts measuring, and closes the client at the end. */
-  void start(Admin admin, boolean packs, Sleeper sleeper, LongSupplier nanos) {
-    memberCheckAdmin = packs ? admin : null;
+  void start(Admin admin, Sleeper sleeper, LongSupplier nanos) {
+
     thread = Thread.ofPlatform().name("kafka-lag").daemon().start(() -> run(admin, sleeper, nanos));
   }
 
-  /**
-   * Blocks for a check of the members if the replica gains partitions and writes no packs yet. A
-   * new replica would otherwise make two calls for each of its first cancels, while it is slowest.
-   */
   void assigned(Set<TopicPartition> partitions) {
-    boolean gains = !assignment.containsAll(partitions);
     assignment = partitions;
-    Admin admin = memberCheckAdmin;
-    if (gains && !allMembersPack && admin != null) {
-      try {
-        checkMembers(admin);
-      } catch (InterruptedException _) {
-        Thread.currentThread().interrupt();
-      }
-    }
   }
 
   long records() {
@@ -111,11 +95,6 @@ final class ConsumerLagMonitor implements AutoCloseable {
     return stableEnds.containsKey(partition);
   }
 
-  /** Whether this replica and all other members have packs of cancel markers, as last seen. */
-  boolean allMembersPack() {
-    return allMembersPack;
-  }
-
   /**
    * The client asks any broker for the group's coordinator, so a silent follower can make a call
    * for the group time out. Only the end offsets reveal that follower. They are therefore read
@@ -127,9 +106,10 @@ final class ConsumerLagMonitor implements AutoCloseable {
       while (true) {
         long nextRound = nanos.getAsLong() + INTERVAL.toNanos();
         errors.clear();
-        recordingErrors(() -> measure(admin));
-        if (memberCheckAdmin != null) {
-          recordingErrors(() -> checkMembers(admin));
+        try {
+          measure(admin);
+        } catch (RuntimeException e) {
+          errors.add(KafkaErrorClassifier.describe(e));
         }
         failure = errors.stream().findFirst();
         sleeper.sleep(Duration.ofNanos(Math.max(0, nextRound - nanos.getAsLong())));
@@ -138,33 +118,6 @@ final class ConsumerLagMonitor implements AutoCloseable {
       // close() was called.
     } finally {
       admin.close(Duration.ZERO);
-    }
-  }
-
-  private interface AdminCalls {
-    void run() throws InterruptedException;
-  }
-
-  private void recordingErrors(AdminCalls calls) throws InterruptedException {
-    try {
-      calls.run();
-    } catch (RuntimeException e) {
-      errors.add(KafkaErrorClassifier.describe(e));
-    }
-  }
-
-  void checkMembers(Admin admin) throws InterruptedException {
-    updateMembers(describeGroup(admin));
-  }
-
-  private synchronized void updateMembers(Optional<ConsumerGroupDescription> description) {
-    boolean before = allMembersPack;
-    allMembersPack = description.filter(found -> PackingMembers.allPack(found, before)).isPresent();
-    if (allMembersPack != before) {
-      log.info(
-          allMembersPack
-              ? "Writing cancel markers in packs"
-              : "Writing single cancel markers until all replicas have DELAYLINE_CANCEL=packed");
     }
   }
 

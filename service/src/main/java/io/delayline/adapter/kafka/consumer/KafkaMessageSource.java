@@ -75,6 +75,7 @@ public final class KafkaMessageSource implements MessageSource {
   private final Supplier<Map<SourcePartition, PartitionProgress>> groupProgress;
   private final IntSupplier groupSize;
   private final BooleanSupplier membersSupportLanes;
+  private final BooleanSupplier membersHonourCancels;
   private final PollPacer pacer;
   private final Optional<FollowerFetching> followers;
   private final List<String> topics;
@@ -100,6 +101,7 @@ public final class KafkaMessageSource implements MessageSource {
       Supplier<Map<SourcePartition, PartitionProgress>> groupProgress,
       IntSupplier groupSize,
       BooleanSupplier membersSupportLanes,
+      BooleanSupplier membersHonourCancels,
       Collection<String> topics,
       Duration session,
       Optional<String> rack,
@@ -114,6 +116,7 @@ public final class KafkaMessageSource implements MessageSource {
     this.groupProgress = groupProgress;
     this.groupSize = groupSize;
     this.membersSupportLanes = membersSupportLanes;
+    this.membersHonourCancels = membersHonourCancels;
     this.pacer = new PollPacer(nanos);
     this.followers =
         rack.map(
@@ -149,7 +152,7 @@ public final class KafkaMessageSource implements MessageSource {
     ConsumerLagMonitor lag = new ConsumerLagMonitor(groupId, topics, withTargetLists);
     // The consumer's credentials have all the permissions that these readings need.
     Admin admin = new KafkaClientFactory(settings).consumerAdmin(ADMIN_TIMEOUT);
-    lag.start(admin, PackingMembers.isAdvertised(settings), Sleeper.real(), System::nanoTime);
+    lag.start(admin, Sleeper.real(), System::nanoTime);
     var group = new GroupProgressReader(admin, groupId, topics, System::nanoTime);
     var lanes = new LaneMembers(settings.consumerClientId());
     return new KafkaMessageSource(
@@ -160,6 +163,7 @@ public final class KafkaMessageSource implements MessageSource {
         group::read,
         () -> group.describeGroup().map(found -> found.members().size()).orElse(0),
         () -> group.describeGroup().filter(lanes::allAgree).isPresent(),
+        () -> group.describeGroup().filter(LaneMembers::allHonourCancels).isPresent(),
         topics,
         settings.maxSafeStall(),
         rack,
@@ -169,11 +173,6 @@ public final class KafkaMessageSource implements MessageSource {
   /** The readable records above the committed offsets of this member's partitions. Thread-safe. */
   public double lag() {
     return (double) lag.records();
-  }
-
-  @Override
-  public boolean allMembersPack() {
-    return lag.allMembersPack();
   }
 
   @Override
@@ -189,6 +188,11 @@ public final class KafkaMessageSource implements MessageSource {
   @Override
   public boolean membersSupportLanes() {
     return membersSupportLanes.getAsBoolean();
+  }
+
+  @Override
+  public boolean membersHonourCancels() {
+    return membersHonourCancels.getAsBoolean();
   }
 
   @Override

@@ -23,8 +23,11 @@ public final class LaneMembers {
   /** Matches the part of a client id that advertises lanes and a hash of the lists. */
   public static final String PATTERN = "-lanes1-[0-9a-f]{8}";
 
+  /** Replicas of 0.8.0 write packs of markers only while every client id ends with this. */
+  public static final String PACKS_SUFFIX = "-cancellog1";
+
   private static final Pattern SUFFIX =
-      Pattern.compile("(" + PATTERN + ")(?:" + PackingMembers.SUFFIX + ")?$");
+      Pattern.compile("(" + PATTERN + ")(?:" + PACKS_SUFFIX + ")?$");
 
   private final Optional<String> own;
   private volatile boolean didAgree;
@@ -33,7 +36,7 @@ public final class LaneMembers {
     this.own = suffixOf(ownClientId);
   }
 
-  /** Marks the consumer's client id. Call it before {@link PackingMembers#advertise}. */
+  /** Marks the client id of a consumer whose replica honours cancels. */
   public static KafkaSettings advertise(
       KafkaSettings settings, Map<String, TopicPatterns> topicTargets) {
     String lists =
@@ -46,7 +49,7 @@ public final class LaneMembers {
     String id = settings.consumerClientId();
     // Some brokers read comma-separated key=value options from the id. The last must stay intact.
     String separator = id.contains("=") ? "," : "";
-    return settings.withConsumerClientId(id + separator + "-lanes1-" + hash);
+    return settings.withConsumerClientId(id + separator + "-lanes1-" + hash + PACKS_SUFFIX);
   }
 
   /** The last result stands during a rebalance, when members may be missing. */
@@ -56,6 +59,12 @@ public final class LaneMembers {
             && (didAgree || group.groupState() == GroupState.STABLE)
             && group.members().stream().allMatch(member -> own.equals(suffixOf(member.clientId())));
     return didAgree;
+  }
+
+  /** An empty group proves nothing, because its replicas may be about to rejoin. */
+  static boolean allHonourCancels(ConsumerGroupDescription group) {
+    return !group.members().isEmpty()
+        && group.members().stream().allMatch(member -> suffixOf(member.clientId()).isPresent());
   }
 
   private static Optional<String> suffixOf(String clientId) {

@@ -6,7 +6,6 @@ import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.MeterNames;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
-import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /** The read side and the write side of one replica's cancellation, which share a watermark. */
@@ -16,11 +15,7 @@ public final class CancellationService {
   private final CancelLog log;
   private final CancelWatermark watermark;
 
-  /**
-   * Creates both sides without calling the table.
-   *
-   * @param writesPacks whether markers may share items at the moment
-   */
+  /** Creates both sides without calling the table. */
   public CancellationService(
       MarkerStore store,
       InstantSource wall,
@@ -30,7 +25,6 @@ public final class CancellationService {
       MeterRegistry registry,
       CancelPolicy policy,
       WatermarkLimit limit,
-      BooleanSupplier writesPacks,
       CancelReporter reporter) {
     this.log = new CancelLog(store, wall, executors.sleepers(), executors.moves(), policy);
     var topicLogs = new TopicLogTracker(store, wall);
@@ -59,7 +53,6 @@ public final class CancellationService {
         new WritePathChooser(
             new CancelLogWriter(store, writes, executors.lingerTimer(), random, policy.limits()),
             new MarkerBatcher(store, writes, executors.lingerTimer(), wall, random, policy),
-            writesPacks,
             limit,
             wall,
             policy);

@@ -12,13 +12,10 @@ import java.util.function.Consumer;
 /**
  * Chooses the cheapest write that a marker has time for: a pack, a batch, or a write of its own.
  * Thread-safe.
- *
- * @param writesPacks whether every replica reads packs
  */
 record WritePathChooser(
     CancelLogWriter packs,
     MarkerBatcher batches,
-    BooleanSupplier writesPacks,
     WatermarkLimit limit,
     InstantSource wall,
     CancelPolicy policy)
@@ -51,8 +48,7 @@ record WritePathChooser(
     if (CancelDecider.isPastDeadline(marker)
         || (!isHeldOpen && (cannotLinger || !now.isBefore(windowStart)))) {
       callback.accept(Result.WRITE_ALONE);
-    } else if (writesPacks.getAsBoolean()
-        && hasTimeForPack(marker, windowStart, requestedAt, now)) {
+    } else if (hasTimeForPack(marker, windowStart, requestedAt, now)) {
       packs.write(
           new CancelLogWriter.Write(
               marker,

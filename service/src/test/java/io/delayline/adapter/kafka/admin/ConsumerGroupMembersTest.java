@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.adapter.kafka.consumer.LaneMembers;
-import io.delayline.adapter.kafka.consumer.PackingMembers;
 import io.delayline.model.TopicPatterns;
 import java.net.InetAddress;
 import java.util.List;
@@ -71,9 +70,8 @@ class ConsumerGroupMembersTest {
             Map.of(
                 "delay.shop", new TopicPatterns(List.of("orders", "carts.*")),
                 "delay.billing", new TopicPatterns(List.of("invoices"))));
-    String withPacks = PackingMembers.advertise(member).consumerClientId();
+    String withPacks = member.consumerClientId();
 
-    assertThat(member.consumerClientId()).isEqualTo(clientId);
     assertThat(withPacks).isEqualTo(clientId + "-cancellog1");
     assertThat(List.of(clientId, withPacks))
         .allMatch(ConsumerGroupMembers::isReplica)

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.adapter.kafka.consumer.LaneMembers;
-import io.delayline.adapter.kafka.consumer.PackingMembers;
 import io.delayline.compat.Released;
 import io.delayline.model.TopicPatterns;
 import java.net.InetAddress;
@@ -13,6 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands of one version find the replicas of another by their client ids. */
 class ReleasedClientIdsTest {
@@ -21,10 +22,11 @@ class ReleasedClientIdsTest {
     assertCompatible("0.4.0/kafka/client-ids.txt", replicas());
   }
 
-  /** Replicas write packs only while all client ids of their group have this suffix. */
-  @Test
-  void writesAndReadsTheClientIdsOfReplicasWithPacks() {
-    assertCompatible("0.5.0/kafka/client-ids.txt", replicas().map(PackingMembers::advertise));
+  /** Replicas of 0.8.0 write only one of the two suffixes unless they have {@code packed}. */
+  @ParameterizedTest
+  @ValueSource(strings = {"0.5.0/kafka/client-ids.txt", "0.8.0/kafka/client-ids.txt"})
+  void readsTheClientIdsWithOneSuffix(String fixture) {
+    assertReadable(fixture);
   }
 
   /** Replicas use lanes only while all client ids of their group have the same hash. */
@@ -35,18 +37,24 @@ class ReleasedClientIdsTest {
             "delay.eu", new TopicPatterns(List.of("orders", "billing.*")),
             "delay", new TopicPatterns(List.of("emails")));
 
-    assertCompatible(
-        "0.8.0/kafka/client-ids.txt",
-        replicas().map(each -> LaneMembers.advertise(each, Map.of())));
+    assertThat(replicas().map(each -> LaneMembers.advertise(each, Map.of()).consumerClientId()))
+        .isEqualTo(
+            Released.lines("0.8.0/kafka/client-ids.txt").stream()
+                .map(id -> id + "-cancellog1")
+                .toList());
     assertCompatible(
         "0.8.0/kafka/client-ids-with-targets.txt",
-        replicas().map(each -> PackingMembers.advertise(LaneMembers.advertise(each, targets))));
+        replicas().map(each -> LaneMembers.advertise(each, targets)));
   }
 
   private static void assertCompatible(String fixture, Stream<KafkaSettings> replicas) {
     List<String> written =
         replicas.map(settings -> settings.consumer().getOrDefault("client.id", "")).toList();
     Released.assertIdentical(fixture, written);
+    assertReadable(fixture);
+  }
+
+  private static void assertReadable(String fixture) {
 
     assertThat(Released.lines(fixture))
         .map(clientId -> ConsumerGroupMembers.address("/203.0.113.9", clientId, 8080))

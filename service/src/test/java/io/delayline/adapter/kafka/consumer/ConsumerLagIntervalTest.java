@@ -14,14 +14,13 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.DescribeConsumerGroupsResult;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsResult;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.internals.CoordinatorKey;
-import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.internals.KafkaFutureImpl;
 import org.junit.jupiter.api.Test;
 
 /** The end offsets reveal a silent follower, so a call that waits for it must not hold them up. */
@@ -38,7 +37,7 @@ class ConsumerLagIntervalTest {
     try (var monitor = new ConsumerLagMonitor(GROUP, List.of(PARTITION.topic()), Set.of())) {
       monitor.assigned(Set.of(PARTITION));
 
-      monitor.start(admin(), true, sleeperUntil(10), () -> TimeUnit.SECONDS.toNanos(seconds.get()));
+      monitor.start(admin(), sleeperUntil(10), () -> TimeUnit.SECONDS.toNanos(seconds.get()));
 
       closed.get(1, TimeUnit.MINUTES);
       assertThat(offsetsReadAt).containsExactly(2L, 4L, 7L, 9L);
@@ -72,7 +71,7 @@ class ConsumerLagIntervalTest {
     return switch (method) {
       case "listOffsets" -> offsets();
       case "listConsumerGroupOffsets" -> noCommittedOffsets();
-      case "describeConsumerGroups" -> group();
+
       case "close" -> closed.complete(null);
       default -> throw new UnsupportedOperationException(method);
     };
@@ -84,17 +83,18 @@ class ConsumerLagIntervalTest {
     return new ListOffsetsResult(Map.of(PARTITION, KafkaFuture.completedFuture(offset)));
   }
 
-  /** The call at second 4 takes three seconds. */
-  private DescribeConsumerGroupsResult group() {
-    seconds.compareAndSet(4, 7);
-    var group = ConsumerLagMonitorTest.groupOf(GroupState.STABLE);
-    return new DescribeConsumerGroupsResult(Map.of(GROUP, KafkaFuture.completedFuture(group)));
-  }
-
-  private static Object noCommittedOffsets() throws ReflectiveOperationException {
+  /** The answer to the call at second 4 takes three seconds. */
+  private Object noCommittedOffsets() throws ReflectiveOperationException {
     var constructor = ListConsumerGroupOffsetsResult.class.getDeclaredConstructor(Map.class);
     constructor.setAccessible(true);
-    return constructor.newInstance(
-        Map.of(CoordinatorKey.byGroupId(GROUP), KafkaFuture.completedFuture(Map.of())));
+    var answer =
+        new KafkaFutureImpl<Map<?, ?>>() {
+          @Override
+          public Map<?, ?> get() {
+            seconds.compareAndSet(4, 7);
+            return Map.of();
+          }
+        };
+    return constructor.newInstance(Map.of(CoordinatorKey.byGroupId(GROUP), answer));
   }
 }

@@ -79,6 +79,7 @@ class KafkaMessageSourceTest {
           Map::of,
           () -> 0,
           () -> false,
+          () -> false,
           List.of("delay"),
           Duration.ofSeconds(10),
           Optional.empty(),

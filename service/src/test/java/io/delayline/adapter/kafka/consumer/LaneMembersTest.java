@@ -8,7 +8,15 @@ import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.model.TopicPatterns;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.admin.MemberAssignment;
+import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.GroupType;
+import org.apache.kafka.common.Node;
 import org.junit.jupiter.api.Test;
 
 class LaneMembersTest {
@@ -20,7 +28,7 @@ class LaneMembersTest {
   /** Replicas of later releases must compute the same hash. */
   @Test
   void marksTheClientIdWithAHashOfTheLists() {
-    assertThat(OWN).isEqualTo("delayline-http-8080-lanes1-fa956649");
+    assertThat(OWN).isEqualTo("delayline-http-8080-lanes1-fa956649-cancellog1");
   }
 
   /** 0.8.0 finds the hash with the same pattern, whatever precedes it. */
@@ -38,9 +46,10 @@ class LaneMembersTest {
 
   @Test
   void requiresThatEveryMemberObeysLanesAndHasTheSameLists() {
-    assertThat(agree(STABLE, OWN, clientId("carts.*", "orders") + PackingMembers.SUFFIX)).isTrue();
+    assertThat(agree(STABLE, OWN, clientId("carts.*", "orders").replace("-cancellog1", "")))
+        .isTrue();
     assertThat(agree(STABLE, OWN, RELEASED)).isFalse();
-    assertThat(agree(STABLE, OWN, RELEASED + PackingMembers.SUFFIX)).isFalse();
+    assertThat(agree(STABLE, OWN, RELEASED + "-cancellog1")).isFalse();
     assertThat(agree(STABLE, OWN, clientId("orders"))).isFalse();
   }
 
@@ -52,8 +61,45 @@ class LaneMembersTest {
     assertThat(agree(PREPARING_REBALANCE, OWN, RELEASED)).isFalse();
   }
 
+  @Test
+  void tellsWhetherEveryMemberHonoursCancelsWhateverItsLists() {
+    String withoutPacks = clientId("orders").replace("-cancellog1", "");
+
+    assertThat(LaneMembers.allHonourCancels(groupOf(STABLE, OWN, withoutPacks))).isTrue();
+    assertThat(LaneMembers.allHonourCancels(groupOf(STABLE, OWN, RELEASED))).isFalse();
+    assertThat(LaneMembers.allHonourCancels(groupOf(GroupState.EMPTY))).isFalse();
+  }
+
+  static ConsumerGroupDescription groupOf(GroupState state, String... clientIds) {
+    List<MemberDescription> members = Stream.of(clientIds).map(LaneMembersTest::member).toList();
+    return new ConsumerGroupDescription(
+        "group",
+        false,
+        members,
+        "range",
+        GroupType.CLASSIC,
+        state,
+        Node.noNode(),
+        Set.of(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  private static MemberDescription member(String clientId) {
+    return new MemberDescription(
+        "member",
+        Optional.empty(),
+        Optional.empty(),
+        clientId,
+        "/127.0.0.1",
+        new MemberAssignment(Set.of()),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
   private boolean agree(GroupState state, String... clientIds) {
-    return members.allAgree(ConsumerLagMonitorTest.groupOf(state, clientIds));
+    return members.allAgree(groupOf(state, clientIds));
   }
 
   private static String clientId(String... targets) {

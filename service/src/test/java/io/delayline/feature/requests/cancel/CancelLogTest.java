@@ -32,7 +32,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,11 +49,6 @@ class CancelLogTest {
   private final CancellationFixture fixture = new CancellationFixture(clock);
   private final TestTable table = fixture.table;
   private final List<DelayedMessage> messages = messages(8, DUE);
-
-  @BeforeEach
-  void turnOnPacks() {
-    fixture.writesPacks = true;
-  }
 
   private static List<DelayedMessage> messages(int count, Instant due) {
     return IntStream.range(0, count)
@@ -217,14 +211,12 @@ class CancelLogTest {
   }
 
   @Test
-  void writesSingleMarkersIfPacksAreOffOrTooSmallOrTooLate() {
+  void writesSingleMarkersIfPacksAreTooSmallOrTooLate() {
     cancel(messages.subList(0, 3));
     cancel(messages(8, NOON.plusSeconds(120)));
-    fixture.writesPacks = false;
-    cancel(messages.subList(3, 8));
 
     assertThat(table.contents().packs()).isEmpty();
-    assertThat(table.contents().markers().values()).hasSize(16).containsOnly(MarkerState.CANCELLED);
+    assertThat(table.contents().markers().values()).hasSize(11).containsOnly(MarkerState.CANCELLED);
   }
 
   @Test

@@ -36,7 +36,6 @@ public final class CancellationFixture {
   public final FakeEventSink topic = new FakeEventSink();
   public final CancellationService service;
   public Executor lingerTimer = Runnable::run;
-  public boolean writesPacks;
 
   /** Applies to the replicas that are created later. */
   MarkerLimits limits = MarkerLimits.withCache(48 << 20);
@@ -96,7 +95,6 @@ public final class CancellationFixture {
         new CancelPolicy(
             WINDOW, Duration.ofSeconds(2), Duration.ofDays(22), Duration.ofMinutes(1), limits),
         limit,
-        () -> writesPacks,
         reporters.getLast());
   }
 

@@ -12,8 +12,8 @@ class IndexLingerTest {
 
   @Test
   void recordsLingerUnlessTheyFollowAQuietPeriod() {
-    fixture.message("first", 1_800);
-    fixture.message("second", 1_800);
+    fixture.message("first", 100); // Too soon for a pack, which has its own linger.
+    fixture.message("second", 100);
     assertThat(fixture.completed).containsExactly("message first");
 
     fixture.endLingers();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.delayline.model.MessageId;
 import io.delayline.model.TopicPatterns;
 import io.delayline.ops.client.ArrivalQuery;
-import io.delayline.ops.client.SettingsHistory;
 import io.delayline.ops.find.CancelCause;
 import io.delayline.ops.find.IdSelector;
 import io.delayline.ops.find.IdState;
@@ -167,11 +166,7 @@ class IdStateSimulationTest {
     Instant now = env.scheduler().instant();
     var arrivals =
         new ArrivalQuery(
-            env.table().markers(),
-            Optional.empty(),
-            env.table().idIndex(),
-            env.table().purges(),
-            () -> SettingsHistory.UNKNOWN);
+            env.table().markers(), Optional.empty(), env.table().idIndex(), env.table().purges());
     var series = SeriesQuery.of(env.table().idIndex(), arrivals, () -> now);
     // The index has every replacement, so any request that it lacks is a cancel by due time.
     var reader =

@@ -66,12 +66,14 @@ public final class SimMessageSource implements MessageSource {
       SimEnvironment env,
       SimProcess process,
       CrashExposureTracker inFlight,
-      ObservedCounts observed) {
+      ObservedCounts observed,
+      boolean honoursCancels) {
     this.env = env;
     this.process = process;
     this.inFlight = inFlight;
     this.observed = observed;
     this.group = env.topics().source();
+    group.honoursCancels(honoursCancels);
     this.arrival = new SimSleeper(env.scheduler());
   }
 
@@ -106,12 +108,6 @@ public final class SimMessageSource implements MessageSource {
   @Override
   public void watchLogs(Consumer<SourceLog> listener) {
     logListener = listener;
-  }
-
-  /** The simulation has no replicas of earlier releases. */
-  @Override
-  public boolean allMembersPack() {
-    return true;
   }
 
   @Override
@@ -292,6 +288,11 @@ public final class SimMessageSource implements MessageSource {
   @Override
   public boolean membersSupportLanes() {
     return group.membersSupportLanes();
+  }
+
+  @Override
+  public boolean membersHonourCancels() {
+    return group.membersHonourCancels();
   }
 
   @Override

@@ -1,0 +1,115 @@
+package io.delayline.app;
+
+import io.delayline.adapter.aws.dynamodb.DynamoStores;
+import io.delayline.config.Config;
+import io.delayline.config.Config.CancelMode;
+import io.delayline.config.RecordedSettings;
+import io.delayline.feature.journal.JournalEntry;
+import io.delayline.feature.journal.JournalStore;
+import io.delayline.feature.journal.SettingsRecorder;
+import io.delayline.feature.requests.marker.MarkerStore;
+import io.delayline.relay.checkpoint.CheckpointStore;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Finds the cancel mode and the id index with which a replica runs on a table.
+ *
+ * <ul>
+ *   <li>A setting that is not set keeps what the table last ran with. A new table has both on.
+ *   <li>{@code off} becomes {@code obey} on a table that may hold cancels.
+ *   <li>{@code on} waits for the replicas that ignore cancels, if the table may have any.
+ * </ul>
+ *
+ * <p>Every method throws {@link io.delayline.model.ServiceUnavailableException} if the table cannot
+ * be read, because a guess could deliver cancelled messages.
+ */
+public record SettingsResolver(
+    JournalStore journal, CheckpointStore checkpoints, MarkerStore markers) {
+  static SettingsResolver of(DynamoStores table) {
+    return new SettingsResolver(table.journal(), table.checkpoints(), table.markerStore());
+  }
+
+  /**
+   * Returns the effective settings, and changes nothing.
+   *
+   * @throws io.delayline.runtime.ConfigurationException if the cancel window is too short for them
+   */
+  public Config resolve(Config configured) {
+    // A replica records its settings before it creates the checkpoint. Reading in the opposite
+    // order keeps a replica that starts beside the first one from taking the table for an old one.
+    boolean isUnused = isUnused();
+    List<Config> history = history();
+    if (history.isEmpty() && isUnused) {
+      return configured.withCancellation(configured.cancellation().mode(), configured);
+    }
+    Config last = history.isEmpty() ? RecordedSettings.parse(Map.of()) : history.getLast();
+    CancelMode mode =
+        switch (configured.chosenCancelMode().orElse(modeOf(last))) {
+          case OFF -> mayHoldCancels(history) ? CancelMode.OBEY : CancelMode.OFF;
+          case OBEY -> CancelMode.OBEY;
+          case ON, TURNING_ON -> isTurnedOn(history) ? CancelMode.ON : CancelMode.TURNING_ON;
+        };
+    return configured.withCancellation(mode, last);
+  }
+
+  /** Like {@link #resolve}, for a replica that is about to start. Records the result. */
+  public Config resolveAndRecord(Config configured, InstantSource wall) {
+    Config effective = resolve(configured);
+    new SettingsRecorder(journal, wall).record(effective.recordedValues(), isUnused());
+    return effective;
+  }
+
+  /** Describes the effective settings, for the log and for {@code delayline check}. */
+  static String describe(Config effective) {
+    String mode =
+        switch (modeOf(effective)) {
+          case OFF -> "off";
+          case OBEY -> "off for new requests, while earlier cancels are honoured";
+          case TURNING_ON -> "on as soon as every replica honours cancels";
+          case ON -> "on";
+        };
+    return "cancellation %s, and DELAYLINE_ID_INDEX=%s"
+        .formatted(mode, effective.recordedValues().get("DELAYLINE_ID_INDEX"));
+  }
+
+  /** Returns whether replicas have accepted requests since the last one that ignored cancels. */
+  boolean isTurnedOn() {
+    return isTurnedOn(history());
+  }
+
+  private boolean isTurnedOn(List<Config> history) {
+    return history.isEmpty()
+        ? hasWatermark()
+        : history.reversed().stream()
+            .map(SettingsResolver::modeOf)
+            .filter(mode -> mode != CancelMode.OBEY)
+            .limit(1)
+            .anyMatch(CancelMode::acceptsCancels);
+  }
+
+  private boolean mayHoldCancels(List<Config> history) {
+    return history.stream().anyMatch(entry -> modeOf(entry).honoursMarkers()) || hasWatermark();
+  }
+
+  /** Shows that cancellation was on even if the journal lacks the entry, as it can up to 0.8.0. */
+  private boolean hasWatermark() {
+    return markers.readWatermarks().highest() > 0;
+  }
+
+  private boolean isUnused() {
+    return checkpoints.frontier().isEmpty() && checkpoints.cursors().isEmpty();
+  }
+
+  private List<Config> history() {
+    return journal.read(JournalEntry.Settings.class, Instant.EPOCH).stream()
+        .map(entry -> RecordedSettings.parseCancellation(entry.values()))
+        .toList();
+  }
+
+  private static CancelMode modeOf(Config config) {
+    return config.cancellation().mode();
+  }
+}

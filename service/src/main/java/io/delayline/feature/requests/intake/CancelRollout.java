@@ -1,0 +1,96 @@
+package io.delayline.feature.requests.intake;
+
+import io.delayline.model.RetryPolicy;
+import io.delayline.model.ServiceUnavailableException;
+import io.delayline.model.SourceRecord;
+import io.delayline.relay.headers.DecodedRecord;
+import io.delayline.relay.headers.RecordDecoder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Rejects requests during the deployment that turns cancellation on, until no replica is left that
+ * would deliver a cancelled message. The replicas that are being replaced reject them too. Holding
+ * a request instead would stall its partition for the whole deployment, and readiness must not wait
+ * either, because the old replicas stop only when the new ones are ready.
+ *
+ * <p>Only intake's thread may decode. Any thread may call the other methods.
+ */
+public final class CancelRollout implements RecordDecoder {
+  private static final Logger log = LoggerFactory.getLogger(CancelRollout.class);
+  private static final Duration MIN_PAUSE = Duration.ofMillis(250);
+
+  /** Attempts take at most about a tenth of intake's time, even if their calls time out. */
+  private static final int PAUSE_FACTOR = 10;
+
+  private final RecordDecoder rejecting;
+  private final RecordDecoder accepting;
+  private final BooleanSupplier membersHonourCancels;
+  private final Runnable turnOn;
+  private final LongSupplier nanos;
+  private long nextAttemptNanos;
+  private volatile boolean isOn;
+
+  /**
+   * @param turnOn prepares the table for requests. It must be idempotent, and may throw {@link
+   *     ServiceUnavailableException}.
+   */
+  public CancelRollout(
+      RecordDecoder rejecting,
+      RecordDecoder accepting,
+      BooleanSupplier membersHonourCancels,
+      Runnable turnOn,
+      LongSupplier nanos) {
+    this.rejecting = rejecting;
+    this.accepting = accepting;
+    this.membersHonourCancels = membersHonourCancels;
+    this.turnOn = turnOn;
+    this.nanos = nanos;
+    this.nextAttemptNanos = nanos.getAsLong();
+    log.info(
+        "Cancellation is turning on. Requests are rejected until every replica honours cancels.");
+  }
+
+  /** Checks the members before a rejection, because the last old replica may just have left. */
+  @Override
+  public DecodedRecord decode(SourceRecord record, Instant now) {
+    if (isOn) {
+      return accepting.decode(record, now);
+    }
+    DecodedRecord decoded = rejecting.decode(record, now);
+    long start = nanos.getAsLong();
+    if (decoded instanceof DecodedRecord.Rejected && start - nextAttemptNanos >= 0) {
+      tryToTurnOn();
+      long end = nanos.getAsLong();
+      nextAttemptNanos = end + Math.max(MIN_PAUSE.toNanos(), PAUSE_FACTOR * (end - start));
+    }
+    return isOn ? accepting.decode(record, now) : decoded;
+  }
+
+  /** Starts to accept requests if every replica honours cancels. Blocks. */
+  public void tryToTurnOn() {
+    try {
+      if (!isOn && membersHonourCancels.getAsBoolean()) {
+        turnOn.run();
+        isOn = true;
+        log.info("Every replica honours cancels, so requests are now accepted");
+      }
+    } catch (ServiceUnavailableException e) { // CallFailureMonitor reports a persistent failure.
+      log.debug("Turning cancellation on failed", e);
+    }
+  }
+
+  public boolean isOn() {
+    return isOn;
+  }
+
+  @Override
+  public Map<String, RetryPolicy> retryPolicies() {
+    return accepting.retryPolicies();
+  }
+}
