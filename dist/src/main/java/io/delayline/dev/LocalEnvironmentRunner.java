@@ -108,7 +108,11 @@ final class LocalEnvironmentRunner {
 
   private Map<String, String> relaySettings(World world) {
     Map<String, String> settings = world.environment();
-    options.cluster().ifPresent(_ -> settings.put("DELAYLINE_GROUP_ID", ExistingCluster.GROUP));
+    if (options.cluster().isPresent()) {
+      settings.put("DELAYLINE_GROUP_ID", ExistingCluster.GROUP);
+      // The group outlasts each run's table, and ExistingCluster has looked for other relays.
+      settings.put("DELAYLINE_SHARED_RESOURCES", "warn");
+    }
     if (options.s3()) {
       resources.run(() -> settings.putAll(world.s3().createBucket(BUCKET)));
     }

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.parallel.Resources;
 @Tag("contract")
 class JournalStoreContractIT extends JournalStoreContract {
   private static final Path FIXTURE = Path.of("src/test/resources/journal-v1.jsonl");
+  private static final Path INSTALLATION_FIXTURE =
+      Path.of("src/test/resources/journal-installation-v1.jsonl");
 
   @RegisterExtension static final DynamoTableFixture TABLE = new DynamoTableFixture();
 
@@ -39,6 +41,19 @@ class JournalStoreContractIT extends JournalStoreContract {
   @Test
   void readsFormatVersion1() throws IOException {
     assertThat(read(Files.readString(FIXTURE))).isEqualTo(ENTRIES);
+  }
+
+  @Test
+  void writesTheEntriesOfAnInstallationInFormatVersion1() throws IOException {
+    INSTALLATION_ENTRIES.forEach(store()::put);
+
+    assertThat(TABLE.lines())
+        .containsExactlyInAnyOrderElementsOf(Files.readAllLines(INSTALLATION_FIXTURE));
+  }
+
+  @Test
+  void readsTheEntriesOfAnInstallationInFormatVersion1() throws IOException {
+    assertThat(read(Files.readString(INSTALLATION_FIXTURE))).isEqualTo(INSTALLATION_ENTRIES);
   }
 
   /** The last replacement damages the sort keys of the kinds that have no other attribute. */

@@ -15,10 +15,12 @@ import io.delayline.adapter.kafka.admin.TopicValidationReport;
 import io.delayline.adapter.kafka.admin.TopicValidator;
 import io.delayline.app.CheckFinding.Kind;
 import io.delayline.config.Config;
-import io.delayline.feature.installation.ChangeCheck;
+import io.delayline.feature.installation.DowntimeCheck;
 import io.delayline.feature.installation.Findings;
 import io.delayline.feature.installation.Installation;
-import io.delayline.feature.installation.SharingCheck;
+import io.delayline.feature.installation.OffsetGuard;
+import io.delayline.feature.installation.Pause;
+import io.delayline.feature.installation.StartCheck;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.TimeZoneRules;
 import io.delayline.relay.checkpoint.CheckpointSnapshot;
@@ -31,7 +33,6 @@ import io.delayline.resilience.CallRetrier;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.ConfigurationException;
 import io.delayline.runtime.Host;
-import io.delayline.runtime.Sleeper;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -195,8 +196,6 @@ final class InstallationCheck {
       queueSize
           .flatMap(check -> check.problem(stores.journal(), stores.idIndex()))
           .ifPresent(problems::add);
-      ConsumerGroupCheck.newGroupWarnings(config, groupId, stores.checkpoints())
-          .forEach(this::warning);
       if (hasKafka && !hasOutage) {
         checkOwnership(aws, table);
       }
@@ -208,32 +207,39 @@ final class InstallationCheck {
     var clients = new KafkaClientFactory(KafkaAdapters.settings(config));
     try (ClusterAdmin admin = clients.admin(ServiceAdapters.ADMIN_TIMEOUT)) {
       Installation own = InstallationFactory.create(config, groupId, aws, table, admin);
-      Sleeper sleeper = Sleeper.real();
-      Findings shared =
-          new SharingCheck(own, SharingCheck.Scope.ALL_TOPICS, InstantSource.system())
-              .run(
-                  this::found,
-                  time -> {
-                    sleeper.sleep(time);
-                    return false;
-                  });
-      shared.warnings().forEach(this::warning);
-      if (config.service().refusesSharedResources() && !shared.problems().isEmpty()) {
-        shared.problems().forEach(problem -> problems.add(problem + InstallationFactory.OVERRIDE));
+      InstantSource wall = InstantSource.system();
+      StartCheck.Verdict verdict =
+          new StartCheck(own, StartCheck.Caller.COMMAND, wall).run(this::found, Pause.real());
+      boolean refuses = config.service().refusesSharedResources();
+      if (refuses && !verdict.isDecided()) {
+        verdict
+            .transientFailures()
+            .forEach(
+                line -> problems.add("A replica with these settings does not start yet. " + line));
+        return;
+      }
+      report(verdict.ownership(), refuses ? problems::add : this::warning);
+      if (refuses && !verdict.ownership().problems().isEmpty()) {
         return; // The other installation's settings are no former settings of this one.
       }
-      shared.problems().forEach(this::warning);
-      for (Findings changes :
-          List.of(
-              new ChangeCheck(own, InstantSource.system()).run(),
-              InstallationFactory.removedTopicCheck(own, aws.objects(), Host.real()).run())) {
-        changes.warnings().forEach(this::warning);
-        problems.addAll(changes.problems());
-      }
+      report(verdict.changes(), problems::add);
+      report(
+          InstallationFactory.removedTopicCheck(own, aws.objects(), Host.real()).run(),
+          problems::add);
+      // Only a start ends this finding, so it must not fail the check before one.
+      report(new DowntimeCheck(own, wall).run(), this::warning);
+      var offsets = new OffsetGuard(own, StartCheck.Caller.COMMAND, wall, this::warning);
+      offsets.check();
+      problems.addAll(offsets.problems());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       problems.add("The check was interrupted.");
     }
+  }
+
+  private void report(Findings found, Consumer<String> onProblem) {
+    found.warnings().forEach(this::warning);
+    found.problems().forEach(onProblem);
   }
 
   /** Validates the checkpoint and reports the shard count, which the first replica initializes. */

@@ -3,24 +3,30 @@ package io.delayline.app;
 import io.delayline.adapter.aws.dynamodb.DynamoStores;
 import io.delayline.adapter.aws.sqs.SqsQueueOwners;
 import io.delayline.adapter.kafka.ClusterAdmin;
+import io.delayline.adapter.kafka.KafkaClientFactory;
 import io.delayline.adapter.kafka.admin.KafkaConsumerGroups;
 import io.delayline.config.Config;
 import io.delayline.config.RecordedSettings;
 import io.delayline.feature.installation.ChangeCheck;
 import io.delayline.feature.installation.ChangeMonitor;
-import io.delayline.feature.installation.Findings;
+import io.delayline.feature.installation.DowntimeCheck;
 import io.delayline.feature.installation.Installation;
 import io.delayline.feature.installation.InstallationTable;
+import io.delayline.feature.installation.OffsetGuard;
+import io.delayline.feature.installation.Pause;
 import io.delayline.feature.installation.RemovedTopicCheck;
-import io.delayline.feature.installation.ResourceClaim;
-import io.delayline.feature.installation.SharingCheck;
+import io.delayline.feature.installation.StartCheck;
 import io.delayline.feature.tier.ObjectStore;
 import io.delayline.resilience.ResilientObjectStore;
 import io.delayline.resilience.ResourceCaller;
 import io.delayline.runtime.ConfigurationException;
 import io.delayline.runtime.Host;
+import io.delayline.runtime.RateLimitedLogger;
 import io.delayline.runtime.ReplicaLifecycle;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,10 +35,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Builds the checks that a replica's resources belong together, and runs them at its start. */
-final class InstallationFactory {
+public final class InstallationFactory {
   private static final Logger log = LoggerFactory.getLogger(InstallationFactory.class);
 
-  static final String OVERRIDE = " DELAYLINE_SHARED_RESOURCES=warn overrides this check.";
+  /** How long a replica reports what may have expired before its start. */
+  private static final Duration DOWNTIME_REPORT = Duration.ofDays(1);
 
   private InstallationFactory() {}
 
@@ -54,6 +61,21 @@ final class InstallationFactory {
                         .map(InstallationFactory::table)));
   }
 
+  /** Opens the installation for a command, and closes its clients after the action. */
+  public static void examine(Config config, Examination action) throws InterruptedException {
+    String group = ConsumerGroupCheck.resolveGroupId(config, log::warn);
+    var clients = new KafkaClientFactory(KafkaAdapters.settings(config));
+    try (var aws = AwsResources.create(config.newSkewMonitor(), config, new SimpleMeterRegistry());
+        ClusterAdmin admin = clients.admin(ServiceAdapters.ADMIN_TIMEOUT)) {
+      action.run(create(config, group, aws, aws.table(), admin));
+    }
+  }
+
+  /** What a command does with an installation. */
+  public interface Examination {
+    void run(Installation own) throws InterruptedException;
+  }
+
   private static InstallationTable table(DynamoStores table) {
     DynamoStores stores = table.withRetries();
     return new InstallationTable(
@@ -69,49 +91,67 @@ final class InstallationFactory {
   }
 
   /**
-   * Runs the checks before a replica receives or reads anything, and then claims its resources.
+   * Runs the checks before a replica receives or reads anything, and claims its resources.
    *
    * @return false if a stop was requested meanwhile
-   * @throws ConfigurationException if another running installation uses a resource
+   * @throws ConfigurationException if the replica would strand, repeat or misdeliver messages
    */
   static boolean admit(
       Installation own, ObjectStore objects, Config config, ReplicaLifecycle lifecycle, Host host)
       throws InterruptedException {
-    var sharing = new SharingCheck(own, SharingCheck.Scope.UNREAD_TOPICS, host.wall());
+    boolean refuses = config.service().refusesSharedResources();
+    var check = new StartCheck(own, StartCheck.Caller.REPLICA, host.wall());
     Consumer<String> onWait = found -> log.info("The replica has found {}", found);
-    Findings shared = sharing.run(onWait, lifecycle::awaitStop);
-    while (sharing.isUndecided()
-        && config.service().refusesSharedResources()
-        && !lifecycle.stopRequested()) {
-      shared.problems().forEach(line -> log.error("{} Start-up keeps retrying.{}", line, OVERRIDE));
-      shared = sharing.run(onWait, lifecycle::awaitStop);
+    StartCheck.Verdict verdict = check.run(onWait, lifecycle::awaitStop);
+    while (!verdict.isDecided() && refuses && !lifecycle.stopRequested()) {
+      verdict.transientFailures().forEach(line -> log.error("{} Start-up keeps retrying.", line));
+      verdict = check.run(onWait, lifecycle::awaitStop);
     }
     if (lifecycle.stopRequested()) {
       return false;
     }
-    shared.warnings().forEach(line -> log.warn("{}", line));
-    if (!shared.problems().isEmpty() && config.service().refusesSharedResources()) {
-      throw new ConfigurationException(String.join("\n", shared.problems()) + OVERRIDE);
+    verdict.ownership().warnings().forEach(line -> log.warn("{}", line));
+    if (refuses && !verdict.refusals().isEmpty()) {
+      throw new ConfigurationException(verdict.refusals());
     }
-    shared.problems().forEach(line -> log.warn("{}", line));
+    verdict.ownership().problems().forEach(line -> log.warn("{}", line));
     var changes = new ChangeMonitor(new ChangeCheck(own, host.wall())::run);
-    changes.check();
-    if (shared.problems().isEmpty()) {
-      new ResourceClaim(own, sharing.abandonedTables(), host.wall())
-          .run()
-          .forEach(line -> log.warn("{}", line));
-    }
+    changes.show(verdict.changes());
     lifecycle.addProblemSource(changes::problems);
-    host.start("changes", () -> repeat(changes, lifecycle));
+    host.start("changes", () -> repeat(changes::repeat, lifecycle));
+    if (verdict.transientFailures().isEmpty()) { // Otherwise it would prolong the wait.
+      reportDowntime(own, lifecycle, host);
+    }
     var removed = new ChangeMonitor(removedTopicCheck(own, objects, host)::run);
     lifecycle.addProblemSource(removed::problems);
     host.start(
         "removed-topics",
         () -> {
           removed.check(); // It can make thousands of reads, which must not delay the start.
-          repeat(removed, lifecycle);
+          repeat(removed::repeat, lifecycle);
         });
     return true;
+  }
+
+  private static void reportDowntime(Installation own, ReplicaLifecycle lifecycle, Host host) {
+    var downtime = new ChangeMonitor(new DowntimeCheck(own, host.wall())::run);
+    downtime.check();
+    Instant end = host.wall().instant().plus(DOWNTIME_REPORT);
+    lifecycle.addProblemSource(
+        () -> host.wall().instant().isBefore(end) ? downtime.problems() : List.of());
+  }
+
+  /** Decides which delay topics have lost their offsets, before the replica's first tick. */
+  static OffsetGuard guardOffsets(Installation own, ReplicaLifecycle lifecycle, Host host) {
+    var warnings = new RateLimitedLogger(host.nanos(), log::warn);
+    var guard =
+        new OffsetGuard(
+            own, StartCheck.Caller.REPLICA, host.wall(), line -> warnings.log("offsets", line));
+    guard.check();
+    guard.problems().forEach(line -> log.error("{}", line));
+    lifecycle.addProblemSource(guard::problems);
+    host.start("offsets", () -> repeat(guard::repeat, lifecycle));
+    return guard;
   }
 
   static RemovedTopicCheck removedTopicCheck(Installation own, ObjectStore objects, Host host) {
@@ -122,9 +162,13 @@ final class InstallationFactory {
         host::newSleeper);
   }
 
-  private static void repeat(ChangeMonitor changes, ReplicaLifecycle lifecycle) {
+  private interface Repetition {
+    void run(Pause pause) throws InterruptedException;
+  }
+
+  private static void repeat(Repetition checks, ReplicaLifecycle lifecycle) {
     try {
-      changes.repeat(lifecycle::awaitStop);
+      checks.run(lifecycle::awaitStop);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }

@@ -63,7 +63,8 @@ public record KafkaAdapters(
     if (config.cancellation().mode().honoursMarkers()) {
       member = LaneMembers.advertise(member, config.rules().topicTargets());
     }
-    return KafkaMessageSource.open(member, groupId, config.topics().delayTopics(), config.rules().topicTargets().keySet());
+    return KafkaMessageSource.open(
+        member, groupId, config.topics().delayTopics(), config.rules().topicTargets().keySet());
   }
 
   /** Replaces the unused consumer, because its client id says whether it honours cancels. */

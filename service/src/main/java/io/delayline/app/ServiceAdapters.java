@@ -9,6 +9,8 @@ import io.delayline.adapter.kafka.admin.TopicValidator;
 import io.delayline.adapter.kafka.producer.KafkaDeadLetterSink;
 import io.delayline.adapter.kafka.producer.KafkaEmitter;
 import io.delayline.config.Config;
+import io.delayline.feature.installation.Installation;
+import io.delayline.feature.installation.OffsetGuard;
 import io.delayline.relay.queue.DelayQueue;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.Host;
@@ -38,6 +40,7 @@ record ServiceAdapters(
     SqsTickQueue ticks,
     DynamoStores table,
     KafkaAdapters kafka,
+    OffsetGuard offsets,
     ClockSkewMonitor clock) {
   private static final Logger log = LoggerFactory.getLogger(ServiceAdapters.class);
 
@@ -63,7 +66,6 @@ record ServiceAdapters(
     }
     MeterRegistry registry = telemetry.registry();
     KafkaAdapters kafka = KafkaAdapters.open(config, group.get(), telemetry.server().port());
-
     KafkaAdapters.warnings(config).forEach(warning -> log.warn("{}", warning));
     ClockSkewMonitor clock = config.newSkewMonitor();
     AwsResources aws = AwsResources.create(clock, config, registry);
@@ -76,17 +78,16 @@ record ServiceAdapters(
     Optional<DynamoStores> table = connector.connect("DynamoDB", aws::table);
     // No connection is made after a stop request, so if the last one succeeds, all have.
     ClusterAdmin admin = kafka.topics().admin().withTimeout(ADMIN_TIMEOUT);
+    Optional<Installation> own =
+        awaitTopics(config, admin, connector)
+            ? Optional.of(InstallationFactory.create(config, group.get(), aws, table.get(), admin))
+            : Optional.empty();
     Supplier<SettingsResolver> resolver = () -> SettingsResolver.of(table.orElseThrow());
     // The first result is not recorded, because a replica that is refused must leave no trace.
     boolean isAdmitted =
-        awaitTopics(config, admin, connector)
+        own.isPresent()
             && connector.connect("DynamoDB", () -> resolver.get().resolve(config)).isPresent()
-            && InstallationFactory.admit(
-                InstallationFactory.create(config, group.get(), aws, table.get(), admin),
-                aws.objects(),
-                config,
-                lifecycle,
-                host);
+            && InstallationFactory.admit(own.get(), aws.objects(), config, lifecycle, host);
     Optional<Config> effective =
         isAdmitted
             ? connector.connect(
@@ -97,17 +98,25 @@ record ServiceAdapters(
       aws.close();
       return Optional.empty();
     }
-    ConsumerGroupCheck.newGroupWarnings(config, group.get(), table.get().checkpoints())
-        .forEach(log::warn);
     log.info("Running with {}", SettingsResolver.describe(effective.get()));
     if (effective.get().cancellation().mode().honoursMarkers()
         != config.cancellation().mode().honoursMarkers()) {
       kafka = kafka.withSource(effective.get(), group.get(), telemetry.server().port());
     }
     Gauge.builder(MeterNames.KAFKA_LAG, kafka.source()::lag).register(registry);
+    OffsetGuard offsets = InstallationFactory.guardOffsets(own.get(), lifecycle, host);
+    kafka.source().hold(offsets::holds);
     return Optional.of(
         new ServiceAdapters(
-            effective.get(), aws, queue.get(), burstQueue, ticks.get(), table.get(), kafka, clock));
+            effective.get(),
+            aws,
+            queue.get(),
+            burstQueue,
+            ticks.get(),
+            table.get(),
+            kafka,
+            offsets,
+            clock));
   }
 
   private static Optional<String> awaitGroupId(Config config, StartupConnector connector)
@@ -165,6 +174,7 @@ record ServiceAdapters(
 
   /** Closes the clients other than the producers and the group consumer. */
   private void closeClients(Duration timeout) {
+    offsets.checkAndRecord(); // The last commit may have been a topic's first.
     kafka.reader().close();
     kafka.topics().close();
     aws.close();

@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
  */
 public final class CommandAdvice {
   private static final Pattern JAR_COMMAND =
-      Pattern.compile("\\bdelayline (?:(setup|check|shards)|run --(help))\\b");
+      Pattern.compile(
+          "\\bdelayline (?:(setup|check|shards)|run --(help))\\b(?! --accept-change| --aws)");
 
   private CommandAdvice() {}
 

@@ -84,7 +84,8 @@ public record Config(
         burst.queue(),
         parking.tickQueue(),
         tier.bucket(),
-        cancellation.mode() != CancelMode.OFF,
+        tier.bucket().isPresent() && tier.writes(),
+        parking.ttlGrace(),
         parking.tickPeriod(),
         shortDelay.limits());
   }

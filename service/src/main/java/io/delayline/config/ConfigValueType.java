@@ -105,7 +105,6 @@ record ConfigValueType<T>(String unit, String limits, Function<String, Optional<
         glob -> GLOB.matcher(glob).matches());
   }
 
-  /** No topics, all topics or globs. Synonyms of on and off would otherwise pass as topic names. */
   static ConfigValueType<Config.CancelMode> cancelMode() {
     return new ConfigValueType<>(
         "one word",
@@ -119,6 +118,7 @@ record ConfigValueType<T>(String unit, String limits, Function<String, Optional<
             });
   }
 
+  /** No topics, all topics or globs. Synonyms of on and off would otherwise pass as topic names. */
   static ConfigValueType<TopicPatterns> topicSelection() {
     return new ConfigValueType<>(
         "off, on or " + globs().unit(),

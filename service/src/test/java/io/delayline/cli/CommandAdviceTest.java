@@ -20,6 +20,13 @@ class CommandAdviceTest {
                 + " inspect --control'");
   }
 
+  @Test
+  void keepsACommandWhoseOptionTheJarLacks() {
+    String advice = "'delayline setup --accept-change' or 'delayline setup --aws'";
+
+    assertThat(CommandAdvice.forJar(advice)).isEqualTo(advice);
+  }
+
   /** Only the classes that parse a command line know which options their reader has. */
   @Test
   void sharedMessagesNameNoBareOptionOrScript() throws IOException {

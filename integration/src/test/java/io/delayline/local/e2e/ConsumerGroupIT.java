@@ -28,7 +28,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ResourceLock(value = TestLocks.CPU, mode = ResourceAccessMode.READ)
 class ConsumerGroupIT {
   @Test
-  void keepsAQuotedGroupWithOffsetsAndWarnsOfANewGroup(World world) throws Exception {
+  void keepsAQuotedGroupWithOffsetsAndRefusesANewGroup(World world) throws Exception {
     try (Site site = PromotedSite.in(world, "quoted");
         var producer = site.kafka().producer(Map.of());
         Admin admin = Admin.create(Map.of("bootstrap.servers", world.kafka().bootstrap()))) {
@@ -51,7 +51,7 @@ class ConsumerGroupIT {
       Map<String, String> renamed = site.environment();
       renamed.put("DELAYLINE_GROUP_ID", "\"renamed\"");
       assertThat(RelayCommandResult.run(renamed, "--check").out())
-          .contains("warning  Consumer group 'renamed' has no committed offsets");
+          .contains("PROBLEM  The table 'quoted-table' belongs to the consumer group 'quoted'");
     }
   }
 

@@ -218,7 +218,7 @@ record ChangeRequestSender(DeploymentClient client, Duration timeout, Consumer<S
     Duration maxWait = client.config().cancellation().maxWait();
     return maxWait.isZero()
         ? ""
-        : " A message that is due at least %s after the request waits up to %s for it, unless the request's partition is stuck ."
+        : " A message that is due at least %s after the request waits up to %s for it, unless the request's partition is stuck."
             .formatted(
                 DurationFormat.of(client.config().cancelPolicy().guaranteedMargin()),
                 DurationFormat.of(maxWait));

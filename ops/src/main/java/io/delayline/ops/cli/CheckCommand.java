@@ -43,7 +43,6 @@ final class CheckCommand implements Callable<Integer> {
       long problems =
           findings.stream().filter(finding -> finding.kind() == CheckFinding.Kind.PROBLEM).count();
       boolean passed = problems == 0;
-
       List<String> lines = new ArrayList<>(findings.stream().map(CheckFinding::line).toList());
       off.forEach(feature -> lines.add(feature.line()));
       lines.add(CheckFinding.summary(findings));

@@ -1,12 +1,18 @@
 package io.delayline.ops.cli;
 
 import io.delayline.adapter.kafka.admin.TopicSetupOptions;
+import io.delayline.app.InstallationFactory;
 import io.delayline.app.RelayCommands;
 import io.delayline.app.TopicSetupArguments;
 import io.delayline.config.Config;
+import io.delayline.feature.installation.ChangeAcceptance;
+import io.delayline.feature.installation.Pause;
 import io.delayline.model.PrintableText;
+import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.setup.AwsSetup;
+import io.delayline.ops.setup.BucketReferences;
 import io.delayline.ops.terminal.ProgressReporter;
+import java.time.InstantSource;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -16,8 +22,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "setup",
     description =
-        "Creates the missing delay, dead-letter and events topics. It never changes anything that"
-            + " exists, so it can run before every deployment.%n",
+        "Creates the missing delay, dead-letter and events topics. Without --accept-change, it"
+            + " never changes anything that exists, so it can run before every deployment.%n",
     footer =
         """
 
@@ -40,21 +46,51 @@ final class SetupCommand implements Callable<Integer> {
               + " and no IAM role. The table gets deletion protection.")
   private boolean aws;
 
+  @Option(
+      names = "--accept-change",
+      description =
+          "Let replicas start with another Kafka cluster, consumer group or table, or without a"
+              + " former queue, delay topic or bucket. It copies the offsets to a new group, and"
+              + " fails if the former replicas are in the way or waiting messages would be lost.")
+  private boolean acceptsChange;
+
   @Mixin private TopicSetupArguments topics = new TopicSetupArguments();
 
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
   @Override
-  public Integer call() {
+  public Integer call() throws InterruptedException {
     TopicSetupOptions options = topics.toOptions();
     Config config = connection.readRelayConfig();
     if (aws) {
       try (var _ = ProgressReporter.start("Creating AWS resources")) {
-        AwsSetup.run(config, line -> System.out.println(PrintableText.sanitize(line, 2_000)));
+        AwsSetup.run(config, SetupCommand::print);
       }
     }
+    int exitCode;
     try (var _ = ProgressReporter.start("Creating topics")) {
-      return new RelayCommands().setup(config, options, System.out);
+      exitCode = new RelayCommands().setup(config, options, System.out);
     }
+    if (acceptsChange) {
+      try (var _ = ProgressReporter.start("Checking the change");
+          DeploymentClient client = connection.createClient()) {
+        var search = new BucketReferences(client.maintenance(config.parking().table()));
+        InstallationFactory.examine(
+            config,
+            own ->
+                new ChangeAcceptance(
+                        own,
+                        search::lastDue,
+                        SetupCommand::print,
+                        InstantSource.system(),
+                        Pause.real())
+                    .run());
+      }
+    }
+    return exitCode;
+  }
+
+  private static void print(String line) {
+    System.out.println(PrintableText.sanitize(line, 2_000));
   }
 }

@@ -75,7 +75,6 @@ record MessageLocator(DeploymentClient client, FindOptions options) {
 
   private FindResult cancelled(IndexedMessage message) {
     CancelKey key = message.subject();
-
     var evidence = MessageSearchEvidence.RecordCancelled.at(message.position());
     return FindResult.of(MessageStatus.of(key.topic(), key.id(), evidence));
   }

@@ -19,7 +19,6 @@ import java.util.List;
 public final class MarkerRestorer implements MarkerWriter {
   private final ReplayedMarkerWriter singles;
   private final WindowPackWriter packs;
-
   private final MarkerSet inTable;
   private final MarkerSet fromCopy;
 
@@ -29,7 +28,6 @@ public final class MarkerRestorer implements MarkerWriter {
   public MarkerRestorer(ReplayedMarkerWriter singles, MarkerSet inTable) {
     this.singles = singles;
     this.packs = new WindowPackWriter(singles.store(), singles.policy().markerRetention());
-
     this.inTable = inTable;
     this.fromCopy = inTable.newEmptySet();
   }

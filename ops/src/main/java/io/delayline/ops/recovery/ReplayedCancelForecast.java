@@ -42,7 +42,6 @@ final class ReplayedCancelForecast {
   private record Request(RequestedId id, Optional<Instant> due, RecordPosition position) {}
 
   private final Duration window;
-
   private final TableInventory inventory;
   private final ReportedCancelResults reported;
   private final PositionSet tooLate = new PositionSet();
@@ -53,7 +52,6 @@ final class ReplayedCancelForecast {
       RecoveryContext context, TableInventory inventory, ReportedCancelResults reported) {
 
     this.window = context.config().cancellation().window();
-
     this.inventory = inventory;
     this.reported = reported;
   }

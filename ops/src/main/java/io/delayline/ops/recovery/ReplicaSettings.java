@@ -34,7 +34,6 @@ public final class ReplicaSettings {
   private final Map<String, String> values = new HashMap<>();
   private final Period current;
   private final List<Period> periods = new ArrayList<>();
-
   private final Instant knownFrom;
   private final Instant knownUntil;
 
@@ -53,7 +52,6 @@ public final class ReplicaSettings {
     List<JournalStore> journals = Stream.concat(table.stream(), copy.stream()).toList();
     List<JournalEntry.Settings> history = read(journals, JournalEntry.Settings.class);
     List<JournalEntry.Lag> lags = read(journals, JournalEntry.Lag.class);
-
     for (int i = 0; i < history.size(); i++) {
       Config config = reader.apply(ReplicaRules.replace(shell, history.get(i)));
       Instant to = i + 1 < history.size() ? history.get(i + 1).at().plus(ROLLOUT) : Instant.MAX;

@@ -105,7 +105,6 @@ class ArrivalQueryTest {
   @Test
   void aStoppedSeriesStaysStopped() {
     DelayedMessage occurrence = stores.define(message);
-
     assertThat(arrives(occurrence)).isTrue();
 
     var _ =

@@ -38,6 +38,7 @@ import org.apache.kafka.clients.admin.MemberToRemove;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
@@ -118,13 +119,14 @@ public final class ClusterAdmin implements AutoCloseable {
   }
 
   public int partitionCount(String topic) {
+    return describeTopic(topic).partitions().size();
+  }
+
+  public TopicDescription describeTopic(String topic) {
     DescribeTopicsOptions options = new DescribeTopicsOptions().timeoutMs(timeoutMs);
     try {
-      return await(() -> admin.describeTopics(List.of(topic), options).allTopicNames())
-          .values()
-          .stream()
-          .mapToInt(description -> description.partitions().size())
-          .sum();
+      return Objects.requireNonNull(
+          await(() -> admin.describeTopics(List.of(topic), options).allTopicNames()).get(topic));
     } catch (UnknownTopicOrPartitionException e) {
       throw new UnknownTopicOrPartitionException(KafkaProblems.missingTopic(topic), e);
     }

@@ -49,7 +49,6 @@ public final class BacklogCounter implements RelayListener {
   private static final Duration FAILURE_PAUSE = Duration.ofSeconds(10);
 
   private final BacklogStore store;
-
   private final ScalingForecast forecast;
   private final InstantSource wallClock;
   private final LongSupplier nanos;
@@ -84,7 +83,6 @@ public final class BacklogCounter implements RelayListener {
       BacklogStore store, ScalingForecast forecast, InstantSource wallClock, LongSupplier nanos) {
 
     this.store = store;
-
     this.forecast = forecast;
     this.wallClock = wallClock;
     this.nanos = nanos;

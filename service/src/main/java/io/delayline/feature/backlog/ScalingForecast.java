@@ -30,7 +30,6 @@ public final class ScalingForecast {
 
   private final Optional<Integer> maxReplicas;
   private final int rate;
-
   private final InstantSource wall;
   private final ReplicaLifecycle lifecycle;
 
@@ -49,7 +48,6 @@ public final class ScalingForecast {
 
     this.maxReplicas = maxReplicas;
     this.rate = rate;
-
     this.wall = wall;
     this.lifecycle = lifecycle;
     quietSince = now() - QUIET_TIME;

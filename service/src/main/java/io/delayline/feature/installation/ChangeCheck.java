@@ -1,21 +1,22 @@
 package io.delayline.feature.installation;
 
-import io.delayline.feature.backlog.BacklogMinute;
 import io.delayline.feature.installation.InstallationSettings.QueueSetting;
+import io.delayline.feature.installation.InstallationSettings.Resource;
 import io.delayline.feature.installation.InstallationTable.RecordedPeriod;
+import io.delayline.model.CallRefusedException;
 import io.delayline.model.ServiceUnavailableException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /**
- * Finds the messages that a change of the settings would leave undelivered, deliver twice, or
- * deliver despite a cancel. Each problem says how to undo the change, and ends when no such message
- * is left. The check changes nothing.
+ * Finds the messages that wait in a queue, a delay topic or a bucket that the settings no longer
+ * name. They refuse the start if these settings make one of the {@link Removals}. Otherwise they
+ * are a problem, which ends when no such message is left. The check changes nothing.
  */
 public record ChangeCheck(Installation own, InstantSource wall) {
   /** A former queue or delay topic is examined for as long as SQS can keep a message. */
@@ -24,87 +25,109 @@ public record ChangeCheck(Installation own, InstantSource wall) {
   public Findings run() {
     var findings = new Findings();
     findings.check("the settings have changed", () -> compare(own.table().history(), findings));
-    findings.check("messages wait in a former table", () -> checkFormerTable(findings));
-    findings.check("another group has read the delay topics", () -> checkFormerGroups(findings));
-    findings.check("the Kafka cluster has changed", () -> checkFormerCluster(findings));
     return findings;
   }
 
-  /**
-   * Warns if the table was last used with another Kafka cluster. The check cannot tell a planned
-   * move from another environment that starts while the table's owner is down.
-   */
-  private void checkFormerCluster(Findings findings) {
-    own.formerCluster()
-        .ifPresent(former ->
-            findings.warning(
-                "The table '%s' was last used with the Kafka cluster %s. Its waiting messages are now delivered to the cluster %s. If that is not meant, correct DELAYLINE_KAFKA_BOOTSTRAP_SERVERS, or DELAYLINE_TABLE and the queues."
-                    .formatted(own.table().name(), former, own.groups().clusterId())));
-  }
-
   private void compare(List<RecordedPeriod> history, Findings findings) {
-    if (!history.isEmpty() && !history.getLast().settings().equals(own.settings())) {
+    if (history.isEmpty()) {
+      return;
+    }
+    InstallationSettings latest = history.getLast().settings();
+    if (!latest.equals(own.settings())) {
       findings.settingsHaveChanged();
-      if (own.settings().topicTargets().isEmpty()
-          && !history.getLast().settings().topicTargets().isEmpty()) {
+      if (own.settings().topicTargets().isEmpty() && !latest.topicTargets().isEmpty()) {
         findings.warning(
             "DELAYLINE_TOPIC_TARGETS was removed, so every delay topic can now send to all of"
                 + " DELAYLINE_TARGETS_ALLOWED. If that is not meant, set the lists again.");
       }
     }
+    Set<Resource> removed = new Removals(own, history, wall).unaccepted();
+    Set<Resource> seen = new HashSet<>(own.settings().resources());
     Instant recently = wall.instant().minus(FORMER_RESOURCE_AGE);
-    List<InstallationSettings> recent =
-        history.stream()
-            .filter(period -> period.until().isAfter(recently))
-            .map(RecordedPeriod::settings)
-            .toList();
-    List<String> queues = own.settings().messageQueues().stream().map(QueueSetting::name).toList();
-    recent.stream()
-        .flatMap(settings -> settings.messageQueues().stream())
-        .filter(queue -> !queues.contains(queue.name()))
-        .distinct()
-        .forEach(queue ->
-            findings.check(
-                "messages wait in the former queue '%s'".formatted(queue.name()),
-                () -> checkFormerQueue(queue, findings)));
-    recent.stream()
-        .flatMap(settings -> settings.delayTopics().stream())
-        .filter(topic -> !own.settings().delayTopics().contains(topic))
-        .distinct()
-        .forEach(topic ->
-            findings.check(
-                "the former delay topic '%s' has unread records".formatted(topic),
-                () -> checkFormerTopic(topic, findings)));
-    if (!own.settings().readsMarkers()) {
-      findings.check("cancelled messages wait", () -> checkCancels(history, findings));
-    }
-    if (own.settings().bucket().isEmpty()) {
-      latest(history, settings -> settings.bucket().isPresent())
-          .ifPresent(
-              then -> findings.check("messages wait in S3", () -> checkBucket(then, findings)));
+    for (RecordedPeriod period : history.reversed()) {
+      for (Resource resource : period.settings().resources()) {
+        if ((resource.kind() == Resource.Kind.BUCKET || period.until().isAfter(recently))
+            && seen.add(resource)) {
+          var former =
+              new Former(resource, period.settings(), removed.contains(resource), findings);
+          findings.check(former.question(), () -> check(former));
+        }
+      }
     }
   }
 
-  private static Optional<InstallationSettings> latest(
-      List<RecordedPeriod> history, Predicate<InstallationSettings> wanted) {
-    return history.reversed().stream().map(RecordedPeriod::settings).filter(wanted).findFirst();
+  /**
+   * A resource that the settings no longer name.
+   *
+   * @param then the last settings that had it
+   * @param refuses whether messages in it refuse the start
+   */
+  private record Former(
+      Resource resource, InstallationSettings then, boolean refuses, Findings findings) {
+    String question() {
+      return "messages wait in the former " + resource;
+    }
+
+    void report(String message) {
+      if (refuses) {
+        findings.refusal(message);
+      } else {
+        findings.problem(message);
+      }
+    }
   }
 
-  private void checkFormerQueue(QueueSetting queue, Findings findings) {
+  private void check(Former former) {
+    try {
+      switch (former.resource().kind()) {
+        case QUEUE -> checkQueue(former);
+        case TOPIC -> checkTopic(former);
+        case BUCKET -> checkBucket(former);
+      }
+    } catch (CallRefusedException e) {
+      if (!former.refuses()) {
+        throw e;
+      }
+      former.report(
+          "The settings no longer name the %s, and these credentials cannot see whether messages wait there, which would never arrive. To go on, run %s with credentials that can. Cause: %s"
+              .formatted(former.resource(), ChangeAcceptance.COMMAND, e.getMessage()));
+    }
+  }
+
+  private void checkQueue(Former former) {
+    QueueSetting queue = former.then().messageQueue(former.resource());
     Optional<Long> messages = own.queues().messages(queue.queue());
     if (messages.isEmpty()) {
-      findings.warning(
-          "The former queue '%s' was deleted, or these credentials cannot see it. If it still has messages, set %s back to it."
-              .formatted(queue.name(), queue.variable()));
-    } else if (messages.get() > 0 && !isKnownToBeReused(queue)) {
-      findings.problem(
-          "The former queue '%s' still has SQS messages (about %d), which no replica with these settings delivers. Set %s back to it. To keep the new queue, set DELAYLINE_BURST_QUEUE to the former one until that is empty, with DELAYLINE_BURST_WRITES=off; any present burst queue must be empty first."
-              .formatted(queue.name(), messages.get(), queue.variable()));
-    } else if (findings.isChange() && !own.groups().members(own.groupId()).isEmpty()) {
-      findings.warning(
-          "The former queue '%s' has no messages of this installation now, but running replicas may still write to it. Run 'delayline check' again when they have stopped."
-              .formatted(queue.name()));
+      String text =
+          "The former queue '%s' was deleted, or these credentials cannot see it. If it still has messages, they never arrive: set %s back to it."
+              .formatted(queue.name(), queue.variable());
+      if (former.refuses()) {
+        former.report("%s Otherwise run %s.".formatted(text, ChangeAcceptance.COMMAND));
+      } else {
+        former.findings().warning(text);
+      }
+    } else {
+      obstacle(queue, messages.get(), former.refuses()).ifPresent(former::report);
     }
+  }
+
+  /**
+   * Says why messages would stay in a former queue, if they would.
+   *
+   * @param isLatest whether any running replicas still have the queue
+   */
+  Optional<String> obstacle(QueueSetting queue, long messages, boolean isLatest) {
+    String found;
+    if (messages > 0 && !isKnownToBeReused(queue)) {
+      found = "still has SQS messages (about %d)".formatted(messages);
+    } else if (isLatest && queue.isDelayQueue() && !own.groups().members(own.groupId()).isEmpty()) {
+      found = "still gets the messages of the running replicas";
+    } else {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "The former queue '%s' %s, which no replica with these settings delivers. Set %s back to it. To go on with the change, run 'DELAYLINE_BURST_QUEUE=%s DELAYLINE_BURST_WRITES=off delayline run', or deploy these two settings, until that queue is empty."
+            .formatted(queue.name(), found, queue.variable(), queue.queue()));
   }
 
   private boolean isKnownToBeReused(QueueSetting queue) {
@@ -115,90 +138,37 @@ public record ChangeCheck(Installation own, InstantSource wall) {
     }
   }
 
-  private void checkFormerTopic(String topic, Findings findings) {
+  private void checkTopic(Former former) {
+    String topic = former.resource().name();
     long lag = own.groups().lag(own.groupId(), topic);
     if (lag > 0 && own.otherReaders(Set.of(topic)).isEmpty()) {
-      findings.problem(
-          "The former delay topic '%s' has up to %d unread records, which this replica does not deliver. Add the topic to DELAYLINE_TOPIC until its producers have moved and its lag is 0."
-              .formatted(topic, lag));
+      former.report(
+          "The former delay topic '%s' has up to %d unread records, which no replica with these settings delivers. Add the topic to DELAYLINE_TOPIC until its producers have moved and its lag is 0.%s"
+              .formatted(
+                  topic,
+                  lag,
+                  former.refuses()
+                      ? " To leave them unread, run %s.".formatted(ChangeAcceptance.COMMAND)
+                      : ""));
     }
   }
 
   /**
-   * Reports the cancels that the new settings would ignore. If the table has no journal, only the
-   * watermark shows that cancellation was on.
+   * A replica with any bucket also reads the former ones, if it is allowed to. A replica may not
+   * scan the table, and its search relies on counts that a crash can lose. So the search can show
+   * that messages wait, but only {@link ChangeAcceptance} can show that none do.
    */
-  private void checkCancels(List<RecordedPeriod> history, Findings findings) {
-    Optional<InstallationSettings> then = latest(history, InstallationSettings::readsMarkers);
-    if (then.isPresent() || own.table().markers().readWatermarks().highest() > 0) {
-      report(
-          new TableSearch(own.table(), then.orElse(own.settings()), wall).cancelMarkers(),
-          "Cancelled messages %s, and replicas with these settings deliver them, because"
-              + " DELAYLINE_CANCEL is off. Set it back, or to 'obey' until the last of them is past"
-              + " its due time.",
-          findings);
-    }
-  }
-
-  private void checkBucket(InstallationSettings then, Findings findings) {
-    report(
-        new TableSearch(own.table(), then, wall).sliceRows(),
-        "Messages %s in S3, and this replica cannot deliver them. Set DELAYLINE_S3_BUCKET back to '"
-            + then.bucket().orElseThrow().replace("%", "%%")
-            + "', with DELAYLINE_S3_WRITES=off until they are delivered.",
-        findings);
-  }
-
-  private static void report(TableSearch.SearchResult result, String template, Findings findings) {
-    switch (result) {
-      case FOUND -> findings.problem(template.formatted("are waiting"));
-      case TOO_MANY_KEYS ->
-          findings.warning(
-              template.formatted("may be waiting") + " None is among the earliest due times.");
-      case NONE -> {}
-    }
-  }
-
-  private void checkFormerTable(Findings findings) {
-    Optional<InstallationTable> former =
-        own.otherOwner(own.settings().delayQueue()).flatMap(own.otherTables());
-    long parked = former.map(this::strandedIn).orElse(0L);
-    if (parked > 0) {
-      findings.problem(
-          "The queue '%s' was last used with the table '%s', in which about %d messages are still parked. This replica neither delivers them nor honours that table's cancels. Set DELAYLINE_TABLE back to it, or if it is another installation's, set DELAYLINE_DELAY_QUEUE and DELAYLINE_TICK_QUEUE to this installation's own."
-              .formatted(own.settings().delayQueue(), former.orElseThrow().name(), parked));
-    }
-  }
-
-  /**
-   * Counts the parked messages in another table. Returns 0 if this installation's table is a copy
-   * of that table.
-   */
-  long strandedIn(InstallationTable other) {
-    return other
-        .checkpoints()
-        .frontier()
-        .filter(_ -> !own.table().sharesHistoryWith(other))
-        .map(frontier ->
-            other.waitingFrom(frontier.second()).stream()
-                .filter(minute -> minute.dueSeconds().anyMatch(due -> due >= frontier.second()))
-                .mapToLong(BacklogMinute::records)
-                .sum())
-        .orElse(0L);
-  }
-
-  private void checkFormerGroups(Findings findings) {
-    for (ConsumerGroups.TopicReader reader : own.otherReaders(own.unreadTopics())) {
-      if (!reader.isRunning() && own.groups().hasRecords(reader.topic())) {
-        findings.problem(
-            "The consumer group '%s' has already read the delay topic '%s'. The group '%s' reads it from the beginning, so delivered and cancelled messages arrive again. Set DELAYLINE_GROUP_ID and the queues and the table back to those of the former group, or set DELAYLINE_TOPIC to a new topic."
-                .formatted(reader.group(), reader.topic(), own.groupId()));
-      }
-    }
-    if (own.table().isUnused() && !own.groups().committedTopics(own.groupId()).isEmpty()) {
-      findings.warning(
-          "The table '%s' is new, but the consumer group '%s' has committed offsets. Any messages that the group has parked in another table are not delivered. If there are some, set DELAYLINE_TABLE back, or run 'delayline recover' if their table is lost."
-              .formatted(own.table().name(), own.groupId()));
+  private void checkBucket(Former former) {
+    String bucket = former.resource().name();
+    if (own.settings().bucket().isEmpty()
+        && new TableSearch(own.table(), former.then(), wall).hasSliceRows()) {
+      former.report(
+          "Messages are waiting in the former bucket '%1$s', and no replica with these settings delivers them. To go on, run 'DELAYLINE_S3_BUCKET=%1$s DELAYLINE_S3_WRITES=off delayline run', or deploy these two settings, until the messages are delivered."
+              .formatted(bucket));
+    } else if (former.refuses()) {
+      former.report(
+          "The table's replicas have the bucket '%s', but these settings do not. Any messages that wait there might never arrive. Set DELAYLINE_S3_BUCKET back to it, or run %s, which searches the whole table for them."
+              .formatted(bucket, ChangeAcceptance.COMMAND));
     }
   }
 }

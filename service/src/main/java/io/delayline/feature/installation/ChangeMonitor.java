@@ -33,7 +33,11 @@ public final class ChangeMonitor {
 
   /** Makes one check. Calls must not overlap. */
   public void check() {
-    Findings findings = check.get();
+    show(check.get());
+  }
+
+  /** Takes the result of a check that was already made. */
+  public void show(Findings findings) {
     boolean isIncomplete =
         findings.hasTransientFailure() || !failedChecks.containsAll(findings.failedChecks());
     if (isFirst || isIncomplete || latest.hasTransientFailure()) {
@@ -52,7 +56,7 @@ public final class ChangeMonitor {
   }
 
   /** Blocks while further checks are needed. */
-  public void repeat(SharingCheck.Pause pause) throws InterruptedException {
+  public void repeat(Pause pause) throws InterruptedException {
     for (int i = 1;
         (isDeployingChange && i <= CHECKS_DURING_DEPLOYMENT)
             || !problems().isEmpty()

@@ -23,6 +23,26 @@ public interface ConsumerGroups {
   /** Returns the topics in which a group has committed an offset. */
   Set<String> committedTopics(String group);
 
+  /** Whether a replica, and not a tool, has made one of a group's commits in these topics. */
+  boolean hasReplicaCommits(String group, Set<String> topics);
+
+  /**
+   * Raises a group's offsets in these topics to the highest of other groups. The group must have no
+   * members.
+   *
+   * @return whether any offset has changed
+   */
+  boolean copyOffsets(Set<String> from, String to, Set<String> topics);
+
+  /** Returns the number of records that retention has deleted before a group has read them. */
+  long deletedUnread(String group, String topic);
+
+  /**
+   * Returns {@code <cluster id>/<topic id>}, which differs for a recreated topic. On brokers
+   * without topic ids, the topic's name takes the place of its id.
+   */
+  String logId(String topic);
+
   /** Returns the number of offsets after a group's commits in a topic; 0 if it has none there. */
   long lag(String group, String topic);
 

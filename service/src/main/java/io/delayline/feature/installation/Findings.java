@@ -21,10 +21,11 @@ public final class Findings {
   /** Each problem, and the question that it answers. */
   private final Map<String, String> problems = new LinkedHashMap<>();
 
+  private final Set<String> refusals = new LinkedHashSet<>();
   private final Set<String> warnings = new LinkedHashSet<>();
   private final Map<String, String> failures = new LinkedHashMap<>();
   private String currentQuestion = "";
-  private boolean hasTransientFailure;
+  private final Set<String> transientFailures = new LinkedHashSet<>();
   private boolean isChange;
 
   /**
@@ -46,10 +47,12 @@ public final class Findings {
     }
   }
 
-  void failure(String consequence, RuntimeException cause) {
-    failures.put(
-        consequence, printable("%s. Cause: %s".formatted(consequence, cause.getMessage())));
-    hasTransientFailure |= isTransient(cause);
+  private void failure(String consequence, RuntimeException cause) {
+    String text = printable("%s. Cause: %s".formatted(consequence, cause.getMessage()));
+    failures.put(consequence, text);
+    if (isTransient(cause)) {
+      transientFailures.add(text);
+    }
   }
 
   /**
@@ -68,7 +71,11 @@ public final class Findings {
   }
 
   boolean hasTransientFailure() {
-    return hasTransientFailure;
+    return !transientFailures.isEmpty();
+  }
+
+  List<String> transientFailures() {
+    return List.copyOf(transientFailures);
   }
 
   /** Adds an earlier run's problems, unless this run has found problems for the same question. */
@@ -100,6 +107,16 @@ public final class Findings {
 
   void problem(String message) {
     problems.put(printable(message), currentQuestion);
+  }
+
+  /** Adds a problem with which a replica does not start. */
+  void refusal(String message) {
+    problem(message);
+    refusals.add(printable(message));
+  }
+
+  List<String> refusals() {
+    return List.copyOf(refusals);
   }
 
   void warning(String message) {

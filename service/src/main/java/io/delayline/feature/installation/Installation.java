@@ -20,10 +20,9 @@ public record Installation(
     QueueOwners queues,
     Function<String, Optional<InstallationTable>> otherTables) {
 
-  /** Returns the Kafka cluster that the table was last used with, unless it is this one. */
-  Optional<String> formerCluster() {
-    String cluster = groups.clusterId();
-    return table.cluster(cluster, settings.delayTopics()).filter(last -> !last.equals(cluster));
+  /** Returns the Kafka cluster whose delay topics were read last, if the table has stored it. */
+  Optional<String> clusterOfTopicLogs() {
+    return table.cluster(groups.clusterId(), settings.delayTopics());
   }
 
   /** Returns the table that a queue's tag names, unless that is this installation's. */
@@ -31,9 +30,9 @@ public record Installation(
     return queues.table(queue).filter(owner -> !owner.equals(table.name()));
   }
 
-  /** Whether recorded settings name this installation's group, perhaps in an earlier spelling. */
-  boolean hasGroupOf(InstallationSettings recorded) {
-    return recorded.group().equals(settings.group()) || recorded.group().equals(groupId);
+  /** Whether this is the installation's group, perhaps in an earlier spelling. */
+  boolean hasGroup(String group) {
+    return group.equals(settings.group()) || group.equals(groupId);
   }
 
   /** The delay topics in which the group has no offsets, so that it reads them from the start. */
@@ -49,21 +48,35 @@ public record Installation(
         : groups.readers(topics).stream().filter(each -> !each.group().equals(groupId)).toList();
   }
 
-  /** Whether replicas have run with these resources. Kafka alone decides if the table is down. */
+  /**
+   * Whether replicas last ran with these resources. If the table is down, the group's offsets and
+   * the queues' tags decide.
+   */
   boolean hasRunBefore() {
     Set<String> committed = Set.of();
     try {
       committed = groups.committedTopics(groupId);
+      String cluster = groups.clusterId();
       return !committed.isEmpty()
-          && table.latestSettings().filter(this::hadAllResources).isPresent();
+          && table.owner().filter(owner -> !owner.cluster().equals(cluster)).isEmpty()
+          && table.latestSettings().filter(this::hadSameResources).isPresent();
     } catch (RuntimeException _) {
-      return committed.containsAll(settings.delayTopics());
+      return committed.containsAll(settings.delayTopics())
+          && settings.messageQueues().stream().allMatch(this::mayBeTaggedAsOwn);
     }
   }
 
-  private boolean hadAllResources(InstallationSettings recorded) {
-    return hasGroupOf(recorded)
-        && recorded.delayTopics().containsAll(settings.delayTopics())
+  private boolean hadSameResources(InstallationSettings recorded) {
+    return hasGroup(recorded.group())
+        && recorded.resources().equals(settings.resources())
         && settings.queues().stream().allMatch(recorded::hasQueue);
+  }
+
+  private boolean mayBeTaggedAsOwn(InstallationSettings.QueueSetting queue) {
+    try {
+      return queues.table(queue.queue()).filter(table.name()::equals).isPresent();
+    } catch (RuntimeException e) {
+      return !Findings.isTransient(e); // The permission for tags is optional.
+    }
   }
 }

@@ -4,10 +4,13 @@ import io.delayline.feature.journal.JournalEntry;
 import io.delayline.model.Route;
 import io.delayline.model.TopicPatterns;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -15,7 +18,7 @@ import java.util.stream.Stream;
  *
  * @param group the consumer group, without the quotes that its setting may have
  * @param topicTargets the allow-list of each delay topic; empty if they have none
- * @param readsMarkers whether replicas honour cancels
+ * @param ttlGrace how long the table keeps a message after its due time
  */
 public record InstallationSettings(
     String group,
@@ -26,21 +29,63 @@ public record InstallationSettings(
     Optional<String> burstQueue,
     String tickQueue,
     Optional<String> bucket,
-    boolean readsMarkers,
+    boolean writesToBucket,
+    Duration ttlGrace,
     Duration tickPeriod,
     Route.Limits limits) {
+
+  private static final String DELAY_QUEUE = "DELAYLINE_DELAY_QUEUE";
+
+  /** A place outside the table in which messages wait. */
+  record Resource(Kind kind, String name) {
+    enum Kind {
+      QUEUE,
+      TOPIC,
+      BUCKET
+    }
+
+    /** The form in the journal. */
+    String id() {
+      return kind.name().toLowerCase(Locale.ROOT) + ":" + name;
+    }
+
+    @Override
+    public String toString() {
+      return "%s '%s'".formatted(kind.name().toLowerCase(Locale.ROOT), name);
+    }
+  }
 
   /** A queue's name or URL, and the variable that sets it. */
   record QueueSetting(String variable, String queue) {
     String name() {
       return JournalEntry.QueueSettings.nameOf(queue);
     }
+
+    boolean isDelayQueue() {
+      return variable.equals(DELAY_QUEUE);
+    }
+  }
+
+  Set<Resource> resources() {
+    Set<Resource> all = new LinkedHashSet<>();
+    messageQueues().forEach(queue -> all.add(new Resource(Resource.Kind.QUEUE, queue.name())));
+    new TreeSet<>(delayTopics).forEach(topic -> all.add(new Resource(Resource.Kind.TOPIC, topic)));
+    bucket.ifPresent(name -> all.add(new Resource(Resource.Kind.BUCKET, name)));
+    return all;
+  }
+
+  /** Returns the setting of a queue that is one of the {@link #resources}. */
+  QueueSetting messageQueue(Resource resource) {
+    return messageQueues().stream()
+        .filter(queue -> queue.name().equals(resource.name()))
+        .findFirst()
+        .orElseThrow();
   }
 
   /** The queues in which messages wait. */
   List<QueueSetting> messageQueues() {
     return Stream.concat(
-            Stream.of(new QueueSetting("DELAYLINE_DELAY_QUEUE", delayQueue)),
+            Stream.of(new QueueSetting(DELAY_QUEUE, delayQueue)),
             burstQueue.map(queue -> new QueueSetting("DELAYLINE_BURST_QUEUE", queue)).stream())
         .toList();
   }

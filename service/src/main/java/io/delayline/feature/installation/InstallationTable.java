@@ -3,6 +3,8 @@ package io.delayline.feature.installation;
 import io.delayline.feature.backlog.BacklogMinute;
 import io.delayline.feature.backlog.BacklogStore;
 import io.delayline.feature.journal.JournalEntry;
+import io.delayline.feature.journal.JournalEntry.GroupOffsets;
+import io.delayline.feature.journal.JournalEntry.Owner;
 import io.delayline.feature.journal.JournalStore;
 import io.delayline.feature.purge.PurgeStore;
 import io.delayline.feature.requests.marker.MarkerStore;
@@ -11,6 +13,7 @@ import io.delayline.order.DelayTopicLog;
 import io.delayline.relay.checkpoint.CheckpointStore;
 import io.delayline.relay.park.ParkedStore;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -20,6 +23,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * What a table says about the installation that uses it. Every method reads the table, and throws
@@ -65,7 +69,61 @@ public record InstallationTable(
   }
 
   boolean isUnused() {
-    return entries().isEmpty() && checkpoints.frontier().isEmpty();
+    return entries().isEmpty() && checkpoints.frontier().isEmpty() && owner().isEmpty();
+  }
+
+  /** Returns the latest move, or else the first claim. */
+  Optional<Owner> owner() {
+    List<Owner> all = journal.read(Owner.class, Instant.EPOCH);
+    return all.reversed().stream().filter(Owner::isMove).findFirst().or(all.stream()::findFirst);
+  }
+
+  /** Returns the latest entry for a log; empty if the group is not known to have read it. */
+  Optional<GroupOffsets> offsets(String log) {
+    return Stream.concat(
+            offsetsBeforeOwner().stream(), journal.read(GroupOffsets.class, Instant.EPOCH).stream())
+        .filter(entry -> entry.log().equals(log))
+        .reduce((_, later) -> later);
+  }
+
+  /**
+   * Infers the entries that 0.8.0 and earlier did not write from the logs that they have read. Once
+   * the table has an owner, a stored log may be a new one without offsets, so the result is empty.
+   */
+  List<GroupOffsets> offsetsBeforeOwner() {
+    List<DelayTopicLog> logs = markers.readTopicLogs();
+    return owner().isPresent()
+        ? List.of()
+        : logs.stream()
+            .filter(log -> log.cluster().isPresent())
+            .map(log -> new GroupOffsets(Instant.EPOCH, log.id(), Optional.empty()))
+            .toList();
+  }
+
+  /** Returns the time for an entry that must sort after another, whatever the clocks say. */
+  static Instant after(Optional<? extends JournalEntry> previous, InstantSource wall) {
+    Instant now = Instant.ofEpochMilli(wall.millis());
+    return previous.map(entry -> entry.at().plusMillis(1)).filter(now::isBefore).orElse(now);
+  }
+
+  /**
+   * Returns the time of the last tick that a replica has handled.
+   *
+   * @param assumed the settings of the table's replicas, unless they have recorded theirs
+   */
+  Optional<Instant> lastTick(InstallationSettings assumed) {
+    return checkpoints
+        .frontier()
+        .map(frontier ->
+            TableActivity.lastTick(frontier.second(), latestSettings().orElse(assumed)));
+  }
+
+  /** Whether the backlog counts show messages that were not promoted yet. */
+  boolean hasParkedMessages() {
+    return checkpoints
+        .frontier()
+        .filter(frontier -> dueSecondsFrom(frontier.second()).findAny().isPresent())
+        .isPresent();
   }
 
   /** Whether this table is a backup of the other, or was recovered from it. */
@@ -92,19 +150,13 @@ public record InstallationTable(
         .flatMap(DelayTopicLog::cluster);
   }
 
-  /** The counts of the messages that are due in or after this epoch second's minute. */
-  List<BacklogMinute> waitingFrom(long second) {
-    return backlog.read(second, Long.MAX_VALUE).stream()
-        .filter(minute -> minute.records() > 0 && minute.start() + 60 > second)
-        .toList();
-  }
-
   /**
    * Returns the epoch seconds in which messages are due according to the backlog counts, in
    * ascending order from the given second.
    */
   LongStream dueSecondsFrom(long second) {
-    return waitingFrom(second).stream()
+    return backlog.read(second, Long.MAX_VALUE).stream()
+        .filter(minute -> minute.records() > 0)
         .flatMapToLong(BacklogMinute::dueSeconds)
         .filter(due -> due >= second);
   }

@@ -155,7 +155,7 @@ final class LeftoverSearch {
       return;
     }
     lookups++;
-    if (!own.settings().readsMarkers() || !cancels.isCancelled(message)) {
+    if (!cancels.isCancelled(message)) {
       messages.add(
           new Leftover(
               message.target().topic(), message.id().delayId(), message.source().timestamp()));

@@ -22,10 +22,7 @@ final class TableActivity {
     UNDECIDED
   }
 
-  /**
-   * How late a tick may be. After a move to another cluster, a replica waits for at most one tick
-   * period plus this time.
-   */
+  /** How late a tick may be. */
   private static final Duration TICK_DELAY = Duration.ofSeconds(20);
 
   private record Reading(long frontier, Instant at) {}
@@ -71,13 +68,13 @@ final class TableActivity {
     lastOutage = wall.instant();
   }
 
-  boolean hasRead(String table) {
-    return firstReadings.containsKey(table);
+  static Instant lastTick(long frontier, InstallationSettings settings) {
+    return Instant.ofEpochSecond(frontier).minus(settings.limits().shortDelayMax());
   }
 
   /** Returns when running replicas would raise a frontier that was read at the given time. */
   static Instant nextTick(long frontier, InstallationSettings settings, Instant readAt) {
-    Instant lastTick = Instant.ofEpochSecond(frontier).minus(settings.limits().shortDelayMax());
-    return Collections.min(List.of(lastTick, readAt)).plus(settings.tickPeriod());
+    return Collections.min(List.of(lastTick(frontier, settings), readAt))
+        .plus(settings.tickPeriod());
   }
 }

@@ -1,10 +1,5 @@
 package io.delayline.feature.installation;
 
-import io.delayline.feature.requests.marker.MarkerLevel;
-import io.delayline.feature.requests.marker.MarkerPage;
-import io.delayline.feature.requests.marker.MarkerPlace;
-import io.delayline.feature.requests.marker.MarkerRange;
-import io.delayline.feature.requests.marker.MarkerState;
 import io.delayline.feature.tier.ReferenceRowFactory;
 import io.delayline.feature.tier.SliceSchedule;
 import io.delayline.model.RowPartitionKey;
@@ -39,26 +34,6 @@ record TableSearch(InstallationTable table, InstallationSettings settings, Insta
     TOO_MANY_KEYS
   }
 
-  /** Searches for the cancel of a message that no replica has dropped yet. */
-  SearchResult cancelMarkers() {
-    long from = firstWaitingSecond();
-    Stream<MarkerPlace> places =
-        dueSecondsFrom(from)
-            .boxed()
-            .flatMap(second -> MarkerPlace.allOf(second).stream())
-            .distinct();
-    return searchInGroups(places, group -> anyHasCancel(group, from));
-  }
-
-  /** Reads only places of the same level concurrently, because a tick may be moving a marker. */
-  private boolean anyHasCancel(List<MarkerPlace> places, long from) {
-    return MarkerLevel.inReadOrder(level ->
-            testConcurrently(
-                places.stream().filter(place -> MarkerLevel.of(place) == level),
-                place -> hasCancel(place, from)))
-        .contains(true);
-  }
-
   /**
    * Returns the first epoch second whose messages may be undelivered. It is the current second, or
    * an earlier one if the replicas have been stopped.
@@ -79,33 +54,19 @@ record TableSearch(InstallationTable table, InstallationSettings settings, Insta
         LongStream.range(from, from + UNCOUNTED_SECONDS), table.dueSecondsFrom(from));
   }
 
-  private boolean hasCancel(MarkerPlace place, long from) {
-    Optional<MarkerRange> rest = Optional.of(MarkerRange.all(place));
-    while (rest.isPresent()) {
-      MarkerPage page = table.markers().read(rest.get());
-      if (page.markers().containsValue(MarkerState.CANCELLED)
-          || page.packs().stream()
-              .flatMap(pack -> pack.effectiveMarkers().stream())
-              .anyMatch(marker -> marker.shard().second() >= from)) {
-        return true;
-      }
-      rest = page.next();
-    }
-    return false;
-  }
-
-  /** Searches for a row that refers to a slice in S3 and has not been promoted. */
-  SearchResult sliceRows() {
+  /** Whether the search finds a row that refers to a slice in S3 and has not been promoted. */
+  boolean hasSliceRows() {
     Optional<Frontier> frontier = table.checkpoints().frontier();
     if (frontier.isEmpty()) {
-      return SearchResult.NONE;
+      return false;
     }
     long from = frontier.get().second();
     LongStream seconds =
         LongStream.concat(mixedSeconds(from), table.dueSecondsFrom(from).map(this::windowOf))
             .filter(second -> second >= from);
     Optional<String> afterInlineRows = Optional.of(ReferenceRowFactory.SORT_KEY_PREFIX);
-    return search(keys(seconds, frontier.get()), key -> hasRow(key, afterInlineRows, _ -> true));
+    return search(keys(seconds, frontier.get()), key -> hasRow(key, afterInlineRows, _ -> true))
+        == SearchResult.FOUND;
   }
 
   /**
@@ -159,23 +120,18 @@ record TableSearch(InstallationTable table, InstallationSettings settings, Insta
                 .mapToObj(shard -> new RowPartitionKey(second, shard)));
   }
 
-  private static <K> SearchResult search(Stream<K> candidates, Predicate<K> hasItem) {
-    return searchInGroups(
-        candidates, group -> testConcurrently(group.stream(), hasItem).contains(true));
-  }
-
-  private static <K> SearchResult searchInGroups(
-      Stream<K> candidates, Predicate<List<K>> anyHasItem) {
-    List<K> keys = candidates.limit(MAX_KEYS + 1).toList();
-    boolean found =
-        keys.stream().gather(Gatherers.windowFixed(CONCURRENT_READS)).anyMatch(anyHasItem);
-    if (found) {
+  private static SearchResult search(
+      Stream<RowPartitionKey> candidates, Predicate<RowPartitionKey> hasItem) {
+    List<RowPartitionKey> keys = candidates.limit(MAX_KEYS + 1).toList();
+    if (keys.stream()
+        .gather(Gatherers.windowFixed(CONCURRENT_READS))
+        .anyMatch(group ->
+            group.stream()
+                .gather(Gatherers.mapConcurrent(CONCURRENT_READS, hasItem::test))
+                .toList()
+                .contains(true))) {
       return SearchResult.FOUND;
     }
     return keys.size() > MAX_KEYS ? SearchResult.TOO_MANY_KEYS : SearchResult.NONE;
-  }
-
-  private static <K> List<Boolean> testConcurrently(Stream<K> keys, Predicate<K> hasItem) {
-    return keys.gather(Gatherers.mapConcurrent(CONCURRENT_READS, hasItem::test)).toList();
   }
 }

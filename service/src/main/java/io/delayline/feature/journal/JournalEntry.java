@@ -3,6 +3,7 @@ package io.delayline.feature.journal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Something that happened at about the time {@link #at}. */
@@ -38,6 +39,29 @@ public sealed interface JournalEntry {
       return List.of(nameOrUrl.split("/")).getLast();
     }
   }
+
+  /**
+   * An installation has claimed the table.
+   *
+   * @param isMove whether an operator has moved the table here. Otherwise the first claim counts.
+   */
+  record Owner(Instant at, String cluster, String group, boolean isMove) implements JournalEntry {}
+
+  /**
+   * The consumer group has committed offsets in a delay topic, or has lost them.
+   *
+   * @param log the ids of the cluster and the topic
+   * @param lostAfter when the group last read the topic, if it has lost the offsets
+   */
+  record GroupOffsets(Instant at, String log, Optional<Instant> lostAfter)
+      implements JournalEntry {}
+
+  /**
+   * An operator has allowed replicas to start without a queue, a delay topic or a bucket.
+   *
+   * @param resource {@code queue:}, {@code topic:} or {@code bucket:}, and the name
+   */
+  record RemovalAccepted(Instant at, String resource) implements JournalEntry {}
 
   /** Intake has read a record with this timestamp, which was more than a minute old. */
   record Lag(Instant at, Instant oldest) implements JournalEntry {}

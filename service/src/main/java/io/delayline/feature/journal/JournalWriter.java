@@ -40,9 +40,7 @@ public final class JournalWriter {
   private static final int MAX_CHECKSUMS = 50_000;
 
   private final JournalStore store;
-
   private final Host host;
-
   private final MergedEntry<Lag> lag;
   private final MergedEntry<Overflow> overflow;
   private final Deque<Regrouped> regrouped = new ArrayDeque<>();
@@ -105,7 +103,6 @@ public final class JournalWriter {
         remove(next.get());
         next = firstRegrouped();
       }
-
     } catch (ServiceUnavailableException e) { // CallFailureMonitor reports a persistent failure.
       log.debug("Writing the journal failed", e);
     }

@@ -80,7 +80,7 @@ public record PayloadChunker(BundleCodec codec, int chunkBytes, PayloadOffloader
   }
 
   /** Returns whether {@link #join} calls the offloader for these chunks. */
-  static boolean isOffloaded(List<byte[]> pieces) {
+  public static boolean isOffloaded(List<byte[]> pieces) {
     return !pieces.isEmpty()
         && pieces.getFirst().length >= 2
         && new Bundle(Arrays.copyOf(pieces.getFirst(), 2)).isReference();

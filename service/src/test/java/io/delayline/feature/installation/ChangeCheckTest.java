@@ -1,9 +1,9 @@
 package io.delayline.feature.installation;
 
-import static io.delayline.feature.installation.FixtureItems.cancel;
 import static io.delayline.feature.installation.FixtureItems.count;
 import static io.delayline.feature.installation.FixtureItems.park;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.delayline.feature.journal.JournalEntry;
 import io.delayline.feature.tier.ReferenceRowFactory;
@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,30 +50,143 @@ class ChangeCheckTest {
     assertThat(problems("DELAY_QUEUE", "new")).isEmpty();
   }
 
-  @Test
-  void anEmptyFormerQueueIsAWarningWhileReplicasMayStillWriteToIt() {
-    account.start("DELAY_QUEUE", "old");
-    assertThat(warnings()).singleElement().asString().contains("may still write to it");
-
+  @ParameterizedTest
+  @CsvSource({"DELAY_QUEUE, delayline-delay", "BURST_QUEUE, burst"})
+  void renamingAQueueWithMessagesIsRefusedAndTheAdviceDrainsIt(String setting, String former)
+      throws Exception {
+    account.start("BURST_QUEUE", "burst");
     account.members.clear();
-    assertThat(warnings()).isEmpty();
+    account.queued.put(former, 10L);
+    String[] changed = {"BURST_QUEUE", "burst", setting, "new"};
+
+    assertThat(account.refusals(changed))
+        .singleElement()
+        .asString()
+        .contains(
+            "'DELAYLINE_BURST_QUEUE=" + former + " DELAYLINE_BURST_WRITES=off delayline run'");
+    assertThatThrownBy(() -> account.accept(changed)).hasMessageContaining("about 10");
+    assertThat(account.refusals(setting, "new", "BURST_QUEUE", former)).isEmpty();
+
+    account.queued.clear();
+    assertThat(account.refusals(changed)).isEmpty();
   }
 
   @Test
-  void aFormerQueueThatSqsHidesIsAWarning() {
+  void renamingAnEmptyDelayQueueIsRefusedWhileReplicasStillWriteToIt() throws Exception {
+    account.start("DELAY_QUEUE", "old");
+    assertThat(account.refusals()).singleElement().asString().contains("running replicas");
+
+    account.start("BURST_QUEUE", "old");
+    account.clock.advance(Duration.ofDays(2));
+    assertThat(account.refusals()).as("after it was drained as the burst queue").isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"hidden", "denied"})
+  void aFormerQueueThatTheReplicaCannotSeeIsRefusedUntilItsRemovalIsAccepted(String queue)
+      throws Exception {
+    account.start("DELAY_QUEUE", queue);
+    assertThat(account.refusals()).singleElement().asString().contains("cannot see", "--accept");
+
+    var removal = new JournalEntry.RemovalAccepted(account.clock.instant(), "queue:" + queue);
+    account.installation().table().journal().put(removal);
+    assertThat(account.refusals()).isEmpty();
+    assertThat(warnings()).singleElement().asString().contains(queue);
+  }
+
+  @Test
+  void theRemovalOfADeletedQueueCanBeAccepted() throws Exception {
     account.start("DELAY_QUEUE", "hidden");
 
-    assertThat(warnings()).singleElement().asString().contains("cannot see it");
+    assertThat(account.accept()).singleElement().asString().contains("delayline recover");
+    assertThat(account.refusals()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"BURST_QUEUE, added", "S3_BUCKET, added", "TOPIC, 'delay,added'"})
+  void aRollbackStartsWithAProblemAndSoDoesItsRestart(String setting, String value)
+      throws Exception {
+    account.start();
+    account.clock.advance(Duration.ofDays(30));
+    fill(account.start(setting, value));
+
+    assertThat(account.refusals()).isEmpty();
+    assertThat(problems()).singleElement().asString().contains("'added'");
+
+    account.start();
+    account.clock.advance(Duration.ofDays(2));
+    assertThat(account.refusals()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"BURST_QUEUE, added", "S3_BUCKET, added", "TOPIC, 'delay,added'"})
+  void whatWasAddedLongAgoCannotBeDropped(String setting, String value) throws Exception {
+    account.start();
+    fill(account.start(setting, value));
+    account.clock.advance(Duration.ofHours(25));
+
+    assertThat(account.refusals()).singleElement().asString().contains("'added'");
   }
 
   @Test
-  void aMoveToAnotherClusterIsAWarningUntilAReplicaHasMadeIt() {
+  void aRenamedQueueCanBeRolledBackOnlyWhileBothAreRead() throws Exception {
     account.start();
-    account.switchCluster("green");
-    assertThat(warnings()).singleElement().asString().contains("cluster blue", "cluster green");
+    account.start("DELAY_QUEUE", "new", "BURST_QUEUE", "delayline-delay");
+    account.queued.put("new", 1L);
+    assertThat(account.refusals()).isEmpty();
 
-    account.start();
-    assertThat(warnings()).isEmpty();
+    account.start("DELAY_QUEUE", "new");
+    assertThat(account.refusals()).singleElement().asString().contains("queue 'new'");
+  }
+
+  /** Leaves a message in each resource with the name "added". */
+  private void fill(Installation own) {
+    Instant due = Instant.parse("2027-06-01T12:00:00Z");
+    account.queued.put("added", 1L);
+    account.lags.get("delayline").replace("added", 1L);
+    count(own, due);
+    park(own, due, ReferenceRowFactory.SORT_KEY_PREFIX + "abc");
+  }
+
+  @Test
+  void aTopicWithUnreadRecordsCanBeLeftForADayAfterThatWasAccepted() throws Exception {
+    fill(account.start("TOPIC", "delay,added"));
+    assertThat(account.refusals()).singleElement().asString().contains("--accept-change");
+
+    assertThat(account.accept()).singleElement().asString().contains("Up to 1 of its records");
+    assertThat(account.refusals()).isEmpty();
+
+    account.clock.advance(Duration.ofHours(25));
+    assertThat(account.refusals()).hasSize(1);
+  }
+
+  @Test
+  void onlyAScanShowsThatABucketIsDrained() throws Exception {
+    account.start("S3_BUCKET", "tier");
+    // A crash has lost the backlog counts, so the replica's own search finds nothing.
+    Instant due = account.clock.instant().plus(Duration.ofDays(50));
+    account.lastDueInBucket = Optional.of(due);
+    assertThat(account.refusals()).singleElement().asString().contains("'tier'", "--accept-change");
+    assertThatThrownBy(account::accept).hasMessageContaining("still write to the bucket");
+
+    Installation reading = account.start("S3_BUCKET", "tier", "S3_WRITES", "off");
+    assertThatThrownBy(account::accept).hasMessageContaining("due at " + due);
+    account.clock.advance(Duration.ofDays(51));
+    assertThatThrownBy(account::accept).as("no replica has run").hasMessageContaining("waiting");
+    assertThat(account.refusals()).hasSize(1);
+
+    account.tick(reading);
+    account.accept();
+    assertThat(account.refusals()).isEmpty();
+  }
+
+  @Test
+  void anotherBucketNeedsToBeAcceptedButNotToBeDrained() throws Exception {
+    fill(account.start("S3_BUCKET", "tier"));
+    assertThat(account.refusals("S3_BUCKET", "new")).hasSize(1);
+
+    assertThat(account.accept("S3_BUCKET", "new")).singleElement().asString().contains("keep it");
+    assertThat(account.refusals("S3_BUCKET", "new")).isEmpty();
   }
 
   @Test
@@ -97,50 +211,6 @@ class ChangeCheckTest {
     assertThat(problems()).isEmpty();
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {30, 600, 30 * 86_400})
-  void turningCancelsOffIsAProblemUntilTheLastCancelledMessageIsDue(int delaySeconds) {
-    Installation before = account.start("CANCEL", "on");
-    Instant due = account.clock.instant().plusSeconds(delaySeconds);
-    if (delaySeconds > 60) {
-      count(before, due);
-    }
-    assertThat(problems()).as("nothing is cancelled").isEmpty();
-
-    cancel(before, due);
-    assertThat(problems()).singleElement().asString().contains("Cancelled messages are waiting");
-    assertThat(problems("CANCEL", "obey")).isEmpty();
-
-    account.clock.advance(Duration.ofSeconds(delaySeconds + 60));
-    account.tick(before);
-    assertThat(problems()).isEmpty();
-  }
-
-  @Test
-  void aCancelledMessageThatBecameDueWhileNoReplicaRanIsStillWaiting() {
-    Installation before = account.start("CANCEL", "on");
-    Instant due = account.clock.instant().plusSeconds(600);
-    count(before, due);
-    cancel(before, due);
-
-    account.clock.advance(Duration.ofHours(1));
-
-    assertThat(problems()).hasSize(1);
-  }
-
-  @Test
-  void aSearchThatEndsAtItsLimitSaysSo() {
-    Installation before = account.start("CANCEL", "on");
-    for (int second = 0; second < TableSearch.MAX_KEYS; second++) {
-      count(before, account.clock.instant().plusSeconds(second));
-    }
-
-    Findings findings = new ChangeCheck(account.installation(), account.clock).run();
-
-    assertThat(findings.problems()).isEmpty();
-    assertThat(findings.warnings()).singleElement().asString().contains("may be waiting");
-  }
-
   /** The second is that of a mixed slice, or the first of the window of the due time. */
   @ParameterizedTest
   @ValueSource(strings = {"2027-03-01T09:19:59Z", "2027-03-01T09:29:59Z", "2027-03-02T12:00:00Z"})
@@ -155,52 +225,8 @@ class ChangeCheckTest {
     assertThat(problems())
         .singleElement()
         .asString()
-        .contains("DELAYLINE_S3_BUCKET back to 'tier'");
+        .contains("DELAYLINE_S3_BUCKET=tier DELAYLINE_S3_WRITES=off");
     assertThat(problems("S3_BUCKET", "tier", "S3_WRITES", "off")).isEmpty();
-  }
-
-  @Test
-  void aFormerTableIsAProblemWhileItHasParkedMessagesUnlessItWasCopied() {
-    Installation before = account.start();
-    count(before, account.clock.instant().plusSeconds(600));
-    assertThat(problems("TABLE", "new")).as("that message is in the queue").isEmpty();
-
-    count(before, account.clock.instant().plusSeconds(3_600));
-    Installation after = account.start("TABLE", "new");
-    assertThat(problems("TABLE", "new"))
-        .singleElement()
-        .asString()
-        .contains("table 'delayline'", "about 1 ", "Set DELAYLINE_TABLE back");
-
-    before
-        .table()
-        .journal()
-        .read(JournalEntry.Settings.class, Instant.EPOCH)
-        .forEach(after.table().journal()::put);
-    assertThat(problems("TABLE", "new")).isEmpty();
-  }
-
-  @Test
-  void aNewTableForAGroupWithOffsetsIsAWarningIfTheFormerOneIsUnknown() {
-    account.start();
-
-    Installation own = account.installation("TABLE", "new", "DELAY_QUEUE", "new");
-
-    assertThat(new ChangeCheck(own, account.clock).run().warnings())
-        .singleElement()
-        .asString()
-        .contains("The table 'new' is new");
-  }
-
-  @Test
-  void aNewGroupOnATopicThatAStoppedGroupHasReadIsAProblem() {
-    account.start("TOPIC", "delay,empty");
-    account.members.clear();
-
-    assertThat(problems("TOPIC", "delay,empty", "GROUP_ID", "new"))
-        .singleElement()
-        .asString()
-        .contains("'delayline' has already read the delay topic 'delay'", "cancelled");
   }
 
   @Test

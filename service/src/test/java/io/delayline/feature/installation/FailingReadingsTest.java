@@ -1,6 +1,5 @@
 package io.delayline.feature.installation;
 
-import static io.delayline.feature.installation.FixtureItems.cancel;
 import static io.delayline.feature.installation.FixtureItems.count;
 import static io.delayline.feature.installation.FixtureItems.defineSeries;
 import static io.delayline.feature.installation.FixtureItems.message;
@@ -8,6 +7,7 @@ import static io.delayline.feature.installation.FixtureItems.park;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.Fuzz;
+import io.delayline.feature.journal.JournalEntry;
 import io.delayline.feature.tier.ObjectStore;
 import io.delayline.feature.tier.ReferenceRowFactory;
 import io.delayline.runtime.Sleeper;
@@ -58,28 +58,24 @@ class FailingReadingsTest {
 
   @ParameterizedTest
   @MethodSource("runs")
-  void aReplicaStartsExactlyIfItsRivalHasStopped(int run) throws Exception {
+  void aSecondInstallationIsRefusedWhetherTheFirstRunsOrNot(int run) throws Exception {
     Random random = random(run);
+    account.recordsOwner = random.nextBoolean();
     Installation rival = account.start();
     List<String> shared = SHARED.get(run % SHARED.size());
-    if (!Set.of("GROUP_ID", "TOPIC").contains(shared.getFirst()) && random.nextBoolean()) {
+    if (shared.getFirst().equals("GROUP_ID")) {
+      account.lags.get("delayline").put("other", 0L);
+    } else if (!shared.getFirst().equals("TOPIC") && random.nextBoolean()) {
       account.switchCluster("green");
     }
     boolean isRunning = random.nextInt(4) > 0;
     if (!isRunning) {
       account.members.clear();
     }
-    // A denial of the very first reading is a missing permission, which only causes a warning.
-    int start = Fuzz.pick(random, 0, 1, random.nextInt(90));
-    var ports = failures(random, start, random.nextInt(200), start > 0 && random.nextBoolean());
+    var ports = failures(random, 0, random.nextInt(200), false);
 
-    Findings findings = admit(ports.around(second(shared)), isRunning ? List.of(rival) : List.of());
-
-    if (isRunning) {
-      assertThat(findings.problems()).anyMatch(it -> it.contains("another running installation"));
-    } else {
-      assertThat(findings.problems()).isEmpty();
-    }
+    assertThat(admit(ports.around(second(shared)), isRunning ? List.of(rival) : List.of()))
+        .isNotEmpty();
   }
 
   @ParameterizedTest
@@ -94,7 +90,7 @@ class FailingReadingsTest {
     admit(ports.around(second(SHARED.get(random.nextInt(4)))), List.of(rival));
 
     assertThat(account.tags).containsAllEntriesOf(tags);
-    assertThat(rival.table().cluster("blue", Set.of("other"))).contains("blue");
+    assertThat(rival.table().owner().map(JournalEntry.Owner::cluster)).contains("blue");
   }
 
   @ParameterizedTest
@@ -104,7 +100,37 @@ class FailingReadingsTest {
     Installation own = account.start();
     var ports = failures(random, 0, random.nextInt(200), random.nextBoolean());
 
-    assertThat(admit(ports.around(own), List.of(own)).problems()).isEmpty();
+    assertThat(admit(ports.around(own), List.of(own))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @MethodSource("runs")
+  void noOutageLetsAReplicaStartWithoutAQueueThatHasMessages(int run) throws Exception {
+    Random random = random(run);
+    Installation before = account.start();
+    account.queued.put("delayline-delay", 1L);
+    Installation own =
+        failures(random, 0, random.nextInt(200), false)
+            .around(account.installation("DELAY_QUEUE", "new"));
+
+    assertThat(admit(own, List.of(before))).singleElement().asString().contains("former queue");
+  }
+
+  @ParameterizedTest
+  @MethodSource("runs")
+  void noOutageLetsAReplicaRereadATopic(int run) {
+    Random random = random(run);
+    account.recordsOwner = random.nextBoolean();
+    Installation own = account.start();
+    account.lags.clear();
+    OffsetGuard guard = account.guard(failures(random, 0, 20, false).around(own));
+
+    for (int second = 0; second < 21; second++) {
+      assertThat(guard.holds("delay")).isTrue();
+      account.clock.advance(Duration.ofSeconds(1));
+      guard.checkAndRecord();
+    }
+    assertThat(guard.problems()).hasSize(1);
   }
 
   @ParameterizedTest
@@ -159,13 +185,12 @@ class FailingReadingsTest {
     Stream.<Runnable>of(
             () -> account.queued.put("burst", 1L),
             () -> account.lags.put("delayline", new HashMap<>(Map.of("shop", 1L))),
-            () -> cancel(before, due),
             () -> park(before, due, ReferenceRowFactory.SORT_KEY_PREFIX + "a"),
             () -> park(before, message("shop", "reminder", due)),
             () -> defineSeries(before, "shop", "daily"))
         .filter(_ -> random.nextBoolean())
         .forEach(Runnable::run);
-    return account.start("TABLE", random.nextInt(6) == 0 ? "new" : "delayline");
+    return account.start();
   }
 
   /** Generators with consecutive seeds start with similar values. */
@@ -187,26 +212,13 @@ class FailingReadingsTest {
         Stream.concat(SEPARATE.stream(), shared.stream()).toArray(String[]::new));
   }
 
-  /** Makes the steps of a starting replica. */
-  private Findings admit(Installation own, List<Installation> running) throws InterruptedException {
-    var check = new SharingCheck(own, SharingCheck.Scope.UNREAD_TOPICS, account.clock);
-    Instant limit = account.clock.instant().plusSeconds(600);
-    Findings findings;
+  /** Makes the steps of a starting replica, and returns its refusals. */
+  private List<String> admit(Installation own, List<Installation> running)
+      throws InterruptedException {
+    StartCheck.Verdict verdict;
     do {
-      findings =
-          check.run(
-              _ -> {},
-              time -> {
-                account.clock.advance(time);
-                assertThat(account.clock.instant()).as("the check ends").isBefore(limit);
-                running.forEach(account::tick);
-                return false;
-              });
-    } while (check.isUndecided());
-    account.clock.advance(Duration.ofSeconds(1));
-    if (findings.problems().isEmpty()) {
-      new ResourceClaim(own, check.abandonedTables(), account.clock).run();
-    }
-    return findings;
+      verdict = account.admit(own, () -> running.forEach(account::tick));
+    } while (!verdict.isDecided());
+    return verdict.refusals();
   }
 }

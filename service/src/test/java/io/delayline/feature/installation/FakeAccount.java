@@ -15,6 +15,7 @@ import io.delayline.testkit.table.TableItems;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -37,6 +38,16 @@ final class FakeAccount implements ConsumerGroups, QueueOwners {
   private final Map<Map<String, String>, InstallationSettings> parsed = new HashMap<>();
 
   String cluster = "blue";
+  Optional<Instant> lastDueInBucket = Optional.empty();
+
+  /** False makes {@link #start} leave the traces of 0.8.0. */
+  boolean recordsOwner = true;
+
+  /** Changes when the topics are recreated. */
+  String topicGeneration = "";
+
+  long deletedUnread;
+  int secondsWaited;
   boolean deniesTags;
   boolean throttlesTags;
   int groupListings;
@@ -95,7 +106,11 @@ final class FakeAccount implements ConsumerGroups, QueueOwners {
   Installation start(String... overrides) {
     Installation started = installation(overrides);
     InstallationTable table = started.table();
-    claim(started);
+    var claim = new ResourceClaim(started, clock);
+    if (recordsOwner) {
+      claim.claimTable(true);
+    }
+    claim.claimQueues(_ -> true);
     clock.advance(Duration.ofMillis(1));
     table
         .journal()
@@ -107,19 +122,54 @@ final class FakeAccount implements ConsumerGroups, QueueOwners {
               .map(DelayTopicLog::since)
               .findAny()
               .orElse(Instant.EPOCH);
-      table.markers().putTopicLog(new DelayTopicLog(topic, cluster + "/" + topic, since));
+      table.markers().putTopicLog(new DelayTopicLog(topic, logId(topic), since));
       lags.computeIfAbsent(started.groupId(), _ -> new HashMap<>()).put(topic, 0L);
+    }
+    if (recordsOwner) {
+      guard(started).checkAndRecord();
     }
     members.put(started.groupId(), List.of("10.0.0.7"));
     tick(started);
     return started;
   }
 
-  /** Claims the resources as if all other installations had stopped. */
-  List<String> claim(Installation own) {
-    Set<String> abandoned = new HashSet<>(tags.values());
-    abandoned.add(own.table().name());
-    return new ResourceClaim(own, abandoned, clock).run();
+  /** Makes the check of a starting replica. The action runs in each second of its wait. */
+  StartCheck.Verdict admit(Installation own, Runnable eachSecond) throws InterruptedException {
+    return new StartCheck(own, StartCheck.Caller.REPLICA, clock).run(_ -> {}, pause(eachSecond));
+  }
+
+  List<String> refusals(String... settings) throws InterruptedException {
+    return admit(installation(settings), () -> {}).refusals();
+  }
+
+  /** Runs {@code delayline setup --accept-change}, and returns its output. */
+  List<String> accept(Runnable eachSecond, String... settings) throws InterruptedException {
+    List<String> out = new ArrayList<>();
+    new ChangeAcceptance(
+            installation(settings), _ -> lastDueInBucket, out::add, clock, pause(eachSecond))
+        .run();
+    return out;
+  }
+
+  List<String> accept(String... settings) throws InterruptedException {
+    return accept(() -> {}, settings);
+  }
+
+  private Pause pause(Runnable eachSecond) {
+    return time -> {
+      clock.advance(time);
+      if (++secondsWaited > 900) {
+        throw new AssertionError("The wait does not end");
+      }
+      eachSecond.run();
+      return false;
+    };
+  }
+
+  OffsetGuard guard(Installation own) {
+    var guard = new OffsetGuard(own, StartCheck.Caller.REPLICA, clock, _ -> {});
+    guard.check();
+    return guard;
   }
 
   void tick(Installation running) {
@@ -148,6 +198,30 @@ final class FakeAccount implements ConsumerGroups, QueueOwners {
   @Override
   public Set<String> committedTopics(String group) {
     return lags.getOrDefault(group, Map.of()).keySet();
+  }
+
+  @Override
+  public boolean hasReplicaCommits(String group, Set<String> topics) {
+    return committedTopics(group).stream().anyMatch(topics::contains);
+  }
+
+  @Override
+  public boolean copyOffsets(Set<String> from, String to, Set<String> topics) {
+    Map<String, Long> copied = new HashMap<>();
+    from.forEach(group -> copied.putAll(lags.getOrDefault(group, Map.of())));
+    copied.keySet().retainAll(topics);
+    lags.computeIfAbsent(to, _ -> new HashMap<>()).putAll(copied);
+    return !copied.isEmpty();
+  }
+
+  @Override
+  public long deletedUnread(String group, String topic) {
+    return deletedUnread;
+  }
+
+  @Override
+  public String logId(String topic) {
+    return cluster + "/" + topic + topicGeneration;
   }
 
   @Override
@@ -189,6 +263,9 @@ final class FakeAccount implements ConsumerGroups, QueueOwners {
 
   @Override
   public Optional<Long> messages(String queue) {
+    if (queue.equals("denied")) {
+      throw new CallRefusedException("Grant sqs:GetQueueAttributes");
+    }
     return Optional.of(queued.getOrDefault(queue, 0L)).filter(_ -> !queue.equals("hidden"));
   }
 }

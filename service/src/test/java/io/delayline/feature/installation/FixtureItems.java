@@ -32,10 +32,6 @@ final class FixtureItems {
     installation.table().backlog().add(List.of(BacklogMinute.of(due, 1)));
   }
 
-  static void cancel(Installation installation, Instant due) {
-    cancel(installation, message("delay", "a", due));
-  }
-
   static void cancel(Installation installation, DelayedMessage message) {
     var subject = CancelKey.of(message);
     var position = new RecordPosition(WRITTEN.plusSeconds(1), new RecordOrigin("delay", 0, 2));

@@ -11,9 +11,11 @@ import io.delayline.feature.journal.JournalEntry.Settings;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What every {@link JournalStore} does. */
@@ -42,15 +44,31 @@ public abstract class JournalStoreContract {
               "delay",
               Map.of("KmsMasterKeyId", "alias/delay", "MaximumMessageSize", "1048576")));
 
+  /** Like {@link #ENTRIES}, for the kinds that say whose table it is. */
+  protected static final List<JournalEntry> INSTALLATION_ENTRIES =
+      List.of(
+          new JournalEntry.Owner(AT, "blue", "delayline", false),
+          new JournalEntry.Owner(AT.plusSeconds(1), "green", "delayline", true),
+          new JournalEntry.GroupOffsets(AT, "blue/topic", Optional.empty()),
+          new JournalEntry.GroupOffsets(AT.plusSeconds(1), "blue/topic", Optional.of(AT)),
+          new JournalEntry.RemovalAccepted(AT, "bucket:tier"));
+
   /** Returns the same, initially empty store throughout a test. */
   protected abstract JournalStore store();
 
   protected static List<JournalEntry> readAll(JournalStore store) {
-    return ENTRIES.stream()
+    return Stream.concat(ENTRIES.stream(), INSTALLATION_ENTRIES.stream())
         .map(JournalEntry::getClass)
         .distinct()
         .<JournalEntry>flatMap(kind -> store.read(kind, Instant.EPOCH).stream())
         .toList();
+  }
+
+  @Test
+  void returnsTheEntriesOfAnInstallation() {
+    INSTALLATION_ENTRIES.reversed().forEach(store()::put);
+
+    assertThat(readAll(store())).isEqualTo(INSTALLATION_ENTRIES);
   }
 
   @Test

@@ -17,6 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.enhanced.dynamodb.TableSchema;
 
@@ -29,6 +31,9 @@ final class JournalItem extends AbstractKeyedItem {
           .add(NUMBER, "newTable", it -> it.newTable, (it, v) -> it.newTable = v)
           .add(NUMBER, "oldest", it -> it.oldest, (it, v) -> it.oldest = v)
           .add(TEXT, "checksums", it -> it.checksums, (it, v) -> it.checksums = v)
+          .add(TEXT, "resource", it -> it.resource, (it, v) -> it.resource = v)
+          .add(TEXT, "group", it -> it.group, (it, v) -> it.group = v)
+          .add(NUMBER, "move", it -> it.move, (it, v) -> it.move = v)
           .add(NUMBER, TableAttributes.EXPIRES_AT, it -> it.expiresAt, (it, v) -> it.expiresAt = v)
           .build();
 
@@ -36,22 +41,28 @@ final class JournalItem extends AbstractKeyedItem {
   private static final Duration RETENTION = Duration.ofDays(15);
 
   private static final Map<Class<?>, String> KINDS =
-      Map.of(
-          JournalEntry.Settings.class, "settings",
-          JournalEntry.QueueSettings.class, "queue",
-          JournalEntry.Lag.class, "lag",
-          JournalEntry.CheckpointCreated.class, "checkpoint",
-          JournalEntry.QueueLost.class, "loss",
-          JournalEntry.CopyAdopted.class, "copy",
-          JournalEntry.Overflow.class, "overflow",
-          JournalEntry.Regrouped.class, "regrouped",
-          JournalEntry.PurgesRestored.class, "purges");
+      Map.ofEntries(
+          Map.entry(JournalEntry.Settings.class, "settings"),
+          Map.entry(JournalEntry.QueueSettings.class, "queue"),
+          Map.entry(JournalEntry.Owner.class, "owner"),
+          Map.entry(JournalEntry.GroupOffsets.class, "offsets"),
+          Map.entry(JournalEntry.RemovalAccepted.class, "removal"),
+          Map.entry(JournalEntry.Lag.class, "lag"),
+          Map.entry(JournalEntry.CheckpointCreated.class, "checkpoint"),
+          Map.entry(JournalEntry.QueueLost.class, "loss"),
+          Map.entry(JournalEntry.CopyAdopted.class, "copy"),
+          Map.entry(JournalEntry.Overflow.class, "overflow"),
+          Map.entry(JournalEntry.Regrouped.class, "regrouped"),
+          Map.entry(JournalEntry.PurgesRestored.class, "purges"));
 
   private @Nullable Map<String, String> settings;
   private @Nullable String queue;
   private @Nullable Long newTable;
   private @Nullable Long oldest;
   private @Nullable String checksums;
+  private @Nullable String resource;
+  private @Nullable String group;
+  private @Nullable Long move;
   private @Nullable Long expiresAt;
 
   static JournalItem of(JournalEntry entry) {
@@ -68,6 +79,18 @@ final class JournalItem extends AbstractKeyedItem {
         item.settings = new TreeMap<>(it.attributes());
         item.expiresAt = null;
       }
+      case JournalEntry.Owner it -> {
+        item.resource = it.cluster();
+        item.group = it.group();
+        item.move = it.isMove() ? 1L : 0L;
+        item.expiresAt = null;
+      }
+      case JournalEntry.GroupOffsets it -> {
+        item.resource = it.log();
+        item.oldest = it.lostAfter().map(Instant::toEpochMilli).orElse(null);
+        item.expiresAt = null;
+      }
+      case JournalEntry.RemovalAccepted it -> item.resource = it.resource();
       case JournalEntry.CopyAdopted it -> item.oldest = it.copiedAt().toEpochMilli();
       case JournalEntry.Lag it -> item.oldest = Math.max(0, it.oldest().toEpochMilli());
       case JournalEntry.Regrouped it ->
@@ -79,7 +102,10 @@ final class JournalItem extends AbstractKeyedItem {
     }
     String content =
         "%s %s %s %s".formatted(item.settings, item.newTable, item.oldest, item.checksums)
-            + Objects.toString(item.queue, "");
+            + Stream.of(item.queue, item.resource, item.group, item.move)
+                .filter(Objects::nonNull)
+                .map(String::valueOf)
+                .collect(Collectors.joining(" "));
     byte[] hash = Sha256.newDigest().digest(content.getBytes(UTF_8));
     item.partitionKey = partitionKey(entry.getClass());
     item.sortKey = sortKeyPrefix(entry.at()) + HexFormat.of().formatHex(hash, 0, 8);
@@ -110,6 +136,17 @@ final class JournalItem extends AbstractKeyedItem {
               settings == null || queue == null
                   ? null
                   : new JournalEntry.QueueSettings(at, queue, settings);
+          case "owner" ->
+              resource == null || group == null || move == null
+                  ? null
+                  : new JournalEntry.Owner(at, resource, group, move == 1);
+          case "offsets" ->
+              resource == null
+                  ? null
+                  : new JournalEntry.GroupOffsets(
+                      at, resource, Optional.ofNullable(oldest).map(Instant::ofEpochMilli));
+          case "removal" ->
+              resource == null ? null : new JournalEntry.RemovalAccepted(at, resource);
           case "lag" ->
               oldest == null ? null : new JournalEntry.Lag(at, Instant.ofEpochMilli(oldest));
           case "regrouped" ->

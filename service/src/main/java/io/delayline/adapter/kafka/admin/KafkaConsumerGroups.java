@@ -7,10 +7,12 @@ import io.delayline.feature.installation.ConsumerGroups;
 import io.delayline.model.CallRefusedException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -21,6 +23,7 @@ import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 
@@ -76,6 +79,54 @@ public record KafkaConsumerGroups(ClusterAdmin admin, KafkaSettings settings)
   }
 
   @Override
+  public boolean hasReplicaCommits(String group, Set<String> topics) {
+    Predicate<OffsetAndMetadata> isOfReplica = replicaCommits(clusterId());
+    return offsets(group).entrySet().stream()
+        .anyMatch(it -> topics.contains(it.getKey().topic()) && isOfReplica.test(it.getValue()));
+  }
+
+  /** A replica's commits end with the id of the log. */
+  private static Predicate<OffsetAndMetadata> replicaCommits(String cluster) {
+    Pattern logId = Pattern.compile("(?:.* )?" + Pattern.quote(cluster) + "/\\S+");
+    return commit -> logId.matcher(commit.metadata()).matches();
+  }
+
+  @Override
+  public boolean copyOffsets(Set<String> from, String to, Set<String> topics) {
+    Map<TopicPartition, OffsetAndMetadata> before = offsets(to);
+    Map<TopicPartition, OffsetAndMetadata> highest = new HashMap<>(before);
+    for (String group : from) {
+      offsets(group)
+          .forEach((partition, commit) ->
+              highest.merge(partition, commit, (a, b) -> a.offset() > b.offset() ? a : b));
+    }
+    highest
+        .entrySet()
+        .removeIf(it ->
+            !topics.contains(it.getKey().topic()) || it.getValue().equals(before.get(it.getKey())));
+    return !highest.isEmpty()
+        && call(
+            "Setting the offsets of Kafka consumer group " + to,
+            () -> {
+              admin.commitOffsets(to, highest);
+              return true;
+            });
+  }
+
+  @Override
+  public long deletedUnread(String group, String topic) {
+    return offsetsOfPartitions(topic, offsets(group)).stream()
+        .mapToLong(it -> Math.max(0, it.begin() - it.committed().orElse(it.begin())))
+        .sum();
+  }
+
+  @Override
+  public String logId(String topic) {
+    Uuid id = call("Describing Kafka topic " + topic, () -> admin.describeTopic(topic)).topicId();
+    return clusterId() + "/" + (Uuid.ZERO_UUID.equals(id) ? topic : id);
+  }
+
+  @Override
   public long lag(String group, String topic) {
     Map<TopicPartition, OffsetAndMetadata> committed = offsets(group);
     return committed.keySet().stream().anyMatch(partition -> partition.topic().equals(topic))
@@ -89,12 +140,16 @@ public record KafkaConsumerGroups(ClusterAdmin admin, KafkaSettings settings)
   }
 
   private long lag(String topic, Map<TopicPartition, OffsetAndMetadata> committed) {
+    return offsetsOfPartitions(topic, committed).stream()
+        .mapToLong(ConsumerGroupLag.PartitionLag::lag)
+        .sum();
+  }
+
+  private List<ConsumerGroupLag.PartitionLag> offsetsOfPartitions(
+      String topic, Map<TopicPartition, OffsetAndMetadata> committed) {
     return call(
         "Reading the offsets of Kafka topic " + topic,
-        () ->
-            ConsumerGroupLag.of(partitions(Set.of(topic)), admin, committed).stream()
-                .mapToLong(ConsumerGroupLag.PartitionLag::lag)
-                .sum());
+        () -> ConsumerGroupLag.of(partitions(Set.of(topic)), admin, committed));
   }
 
   private List<TopicPartition> partitions(Set<String> topics) {
@@ -138,14 +193,14 @@ public record KafkaConsumerGroups(ClusterAdmin admin, KafkaSettings settings)
       return List.of();
     }
     var offsets = search.committedOffsets(groups, partitions(topics));
-    Pattern logId = Pattern.compile("(?:.* )?" + Pattern.quote(admin.clusterId()) + "/\\S+");
+    Predicate<OffsetAndMetadata> isOfReplica = replicaCommits(admin.clusterId());
     List<TopicReader> readers = new ArrayList<>();
     Map<String, ConsumerGroupDescription> described = search.describeGroups(groups);
     for (String group : groups) {
       Optional<ConsumerGroupDescription> description = Optional.ofNullable(described.get(group));
       Stream<String> committed =
           offsets.getOrDefault(group, Map.of()).entrySet().stream()
-              .filter(commit -> logId.matcher(commit.getValue().metadata()).matches())
+              .filter(commit -> isOfReplica.test(commit.getValue()))
               .map(commit -> commit.getKey().topic());
       Stream<String> assigned =
           description.stream()

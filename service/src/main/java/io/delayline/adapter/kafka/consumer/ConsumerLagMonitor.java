@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
@@ -52,6 +53,7 @@ final class ConsumerLagMonitor implements AutoCloseable {
   private volatile Set<TopicPartition> assignment = Set.of();
   private volatile Optional<String> failure = Optional.empty();
   private volatile Optional<String> openTransactions = Optional.empty();
+  private volatile Predicate<String> isIgnored = _ -> false;
   private volatile long records;
 
   private volatile @Nullable Thread thread;
@@ -70,6 +72,10 @@ final class ConsumerLagMonitor implements AutoCloseable {
 
   void assigned(Set<TopicPartition> partitions) {
     assignment = partitions;
+  }
+
+  void ignore(Predicate<String> topics) {
+    isIgnored = topics;
   }
 
   long records() {
@@ -139,7 +145,11 @@ final class ConsumerLagMonitor implements AutoCloseable {
     updateOffsets(admin, partitions);
     committed = await("OffsetFetch for group " + group, offsets).orElse(committed);
     stableEnds.keySet().retainAll(partitions);
-    records = partitions.stream().mapToLong(this::lag).sum();
+    records =
+        partitions.stream()
+            .filter(each -> !isIgnored.test(each.topic()))
+            .mapToLong(this::lag)
+            .sum();
   }
 
   private void updateOffsets(Admin admin, Collection<TopicPartition> partitions)

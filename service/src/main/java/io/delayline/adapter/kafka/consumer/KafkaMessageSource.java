@@ -170,6 +170,16 @@ public final class KafkaMessageSource implements MessageSource {
         System::nanoTime);
   }
 
+  /**
+   * Leaves the partitions of these topics unread while they have no committed offset, instead of
+   * starting at their beginning. More replicas would not read them either, so they have no lag.
+   * Call it before {@link #join}.
+   */
+  public void hold(Predicate<String> topics) {
+    positions.hold(topics);
+    lag.ignore(topics);
+  }
+
   /** The readable records above the committed offsets of this member's partitions. Thread-safe. */
   public double lag() {
     return (double) lag.records();

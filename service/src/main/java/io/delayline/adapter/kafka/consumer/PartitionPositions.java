@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -78,6 +79,7 @@ final class PartitionPositions {
   private final Map<TopicPartition, PositionState> states = new HashMap<>();
   private final Set<TopicPartition> invalidated = new HashSet<>();
   private final Map<String, SourceLog> logs = new HashMap<>();
+  private Predicate<String> isHeld = _ -> false;
   private Optional<String> failure = Optional.empty();
   private Optional<Supplier<Instant>> lastIrregular = Optional.empty();
   private InstantSource wall = InstantSource.fixed(Instant.EPOCH);
@@ -90,6 +92,10 @@ final class PartitionPositions {
   void reportIrregularRecords(Supplier<Instant> last, InstantSource clock) {
     lastIrregular = Optional.of(last);
     wall = clock;
+  }
+
+  void hold(Predicate<String> topics) {
+    isHeld = topics;
   }
 
   void add(Collection<TopicPartition> partitions) {
@@ -198,7 +204,10 @@ final class PartitionPositions {
     return failure;
   }
 
-  /** Positions the invalid partitions at their committed offsets. They stay invalid on failure. */
+  /**
+   * Positions the invalid partitions at their committed offsets. They stay invalid on failure, and
+   * if they have no offset in a topic that is held.
+   */
   void initialize() {
     invalidated.clear();
     failure = Optional.empty();
@@ -212,6 +221,7 @@ final class PartitionPositions {
     }
     try {
       var committed = consumer.committed(invalid, OFFSET_FETCH_TIMEOUT);
+      invalid.removeIf(each -> committed.get(each) == null && isHeld.test(each.topic()));
       internals.discardFetched(invalid);
       invalid.forEach(partition -> seek(partition, committed.get(partition), cluster));
     } catch (KafkaException e) {

@@ -71,7 +71,6 @@ class ConsumerLagIntervalTest {
     return switch (method) {
       case "listOffsets" -> offsets();
       case "listConsumerGroupOffsets" -> noCommittedOffsets();
-
       case "close" -> closed.complete(null);
       default -> throw new UnsupportedOperationException(method);
     };
