@@ -38,14 +38,14 @@ record TimingProfile(
               "DELAYLINE_SHORT_DELAY_MAX", "20s",
               "DELAYLINE_TICK_PERIOD", "5s",
               "DELAYLINE_TICK_VISIBILITY", "5s",
-              "DELAYLINE_CANCEL", "packed"));
+              "DELAYLINE_CANCEL", "on"));
 
   /** The production defaults. */
   static final TimingProfile REAL =
       new TimingProfile(
           "Using production timing: records due in more than 15 min are parked.",
           Map.of(),
-          Map.of("DELAYLINE_CANCEL", "packed"));
+          Map.of("DELAYLINE_CANCEL", "on"));
 
   TimingProfile {
     settings = Map.copyOf(settings);

@@ -34,7 +34,7 @@ class TimingProfileTest {
 
   @Test
   void packsCancelsWithEitherTiming() {
-    assertThat(TimingProfile.SCALED.settings()).containsEntry("DELAYLINE_CANCEL", "packed");
-    assertThat(TimingProfile.REAL.settings()).containsEntry("DELAYLINE_CANCEL", "packed");
+    assertThat(TimingProfile.SCALED.settings()).containsEntry("DELAYLINE_CANCEL", "on");
+    assertThat(TimingProfile.REAL.settings()).containsEntry("DELAYLINE_CANCEL", "on");
   }
 }

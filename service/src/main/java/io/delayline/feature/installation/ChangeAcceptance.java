@@ -38,6 +38,8 @@ public record ChangeAcceptance(
   private static final Duration MEMBER_TIMEOUT = Duration.ofSeconds(15);
 
   /**
+   * Verifies and records the change.
+   *
    * @throws ConfigurationException if the change would lose or repeat messages
    * @throws io.delayline.model.ServiceUnavailableException if a call fails or is denied
    */

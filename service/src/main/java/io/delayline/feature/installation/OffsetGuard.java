@@ -48,6 +48,8 @@ public final class OffsetGuard {
   private final Map<String, TopicState> open = new ConcurrentSkipListMap<>();
 
   /**
+   * Creates a guard that holds every topic until the first check.
+   *
    * @param warnings gets the failed readings
    */
   public OffsetGuard(

@@ -35,6 +35,8 @@ public final class StartCheck {
   }
 
   /**
+   * What the check has found.
+   *
    * @param ownership whether the resources are another installation's
    * @param changes what the settings leave behind; empty if the resources are another's
    * @param isDecided false if readings keep failing, so that a replica must go on waiting

@@ -25,6 +25,7 @@ public record CombinedSettings(Set<Feature> features, int inFlightRecords, Scena
   public enum Feature {
     CANCELLATION(60),
     ID_INDEX(60),
+    /** Groups of cancels fill packs, and the cancel mode is left to the table. */
     PACKS(50),
     HISTORY(40),
     S3_TIER(50),
@@ -157,7 +158,7 @@ public record CombinedSettings(Set<Feature> features, int inFlightRecords, Scena
     return switch (feature) {
       case CROWDED_MARKERS -> config.with(SimMarkerLimits.draw(random));
       case CANCELLATION -> config.with("CANCEL", "on");
-      case PACKS -> config.with("CANCEL", "packed");
+      case PACKS -> config.with("CANCEL", SimTimeScale.UNSET);
       case ID_INDEX -> config.with("ID_INDEX", "on");
       case HISTORY -> config.with("HISTORY", "on").with("EVENTS_TOPIC", "events");
       case S3_TIER -> // Cheap objects send even a few small records through S3.

@@ -3,22 +3,26 @@ package io.delayline.sim.feature;
 import static io.delayline.sim.harness.workload.IdIndexWorkload.Placement.on;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.feature.backlog.BacklogSummary;
 import io.delayline.model.RejectReason;
 import io.delayline.relay.queue.FakeDelayQueue.QueueCall;
+import io.delayline.sim.combined.CombinedSettings;
+import io.delayline.sim.combined.RandomFaultInjector;
 import io.delayline.sim.harness.MutedLogs;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
+import io.delayline.sim.harness.ScenarioRun;
+import io.delayline.sim.harness.ScenarioTest;
+import io.delayline.sim.harness.SimTimeScale;
 import io.delayline.sim.harness.engine.Seeds;
 import io.delayline.sim.harness.oracle.Guarantees;
 import io.delayline.sim.harness.oracle.IdIndexOracle;
 import io.delayline.sim.harness.oracle.InvariantChecker;
 import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
 import io.delayline.sim.harness.workload.IdIndexWorkload;
-import io.delayline.sim.harness.workload.SeriesWorkload;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -29,17 +33,17 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(MutedLogs.class)
 class RolloutSimulationTest {
   private static final ScenarioConfig OFF = ScenarioConfig.SCALED;
-  private static final ScenarioConfig CANCEL_OBEY = OFF.with("CANCEL", "obey");
-  private static final ScenarioConfig INDEX_FIRST_STEP = CANCEL_OBEY.with("ID_INDEX", "on");
-  private static final ScenarioConfig INDEX_ON = INDEX_FIRST_STEP.with("CANCEL", "on");
+  private static final ScenarioConfig INDEX_ON = OFF.with("CANCEL", "on").with("ID_INDEX", "on");
+  private static final ScenarioConfig UNSET =
+      OFF.with("CANCEL", SimTimeScale.UNSET).with("ID_INDEX", SimTimeScale.UNSET);
 
   /** Free objects send even the few small records of a simulation through S3. */
   private static final ScenarioConfig TIER_ON =
       OFF.with("S3_BUCKET", "bucket").with("PRICES", "sqs=0,fifo=0,write=1,read=0,s3put=0,s3get=0");
 
-  private static final ScenarioConfig TIER_FIRST_STEP = TIER_ON.with("S3_WRITES", "off");
+  private static final ScenarioConfig TIER_READ = TIER_ON.with("S3_WRITES", "off");
   private static final ScenarioConfig BURSTS_ON = OFF.with("BURST_QUEUE", "bursts");
-  private static final ScenarioConfig BURSTS_FIRST_STEP = BURSTS_ON.with("BURST_WRITES", "off");
+  private static final ScenarioConfig BURSTS_DRAINING = BURSTS_ON.with("BURST_WRITES", "off");
 
   /** The seconds for which a deployment runs both configurations, and then only the new one. */
   private static final int MIXED = 25;
@@ -89,44 +93,71 @@ class RolloutSimulationTest {
     TrackedRecord unindexed = byDueTime.message("old", on(0, 6), 94);
     s.run(10);
 
-    deploy(s, INDEX_FIRST_STEP);
-    List<TrackedRecord> duringSecondStep = writeAndCancel(s, byId, 15);
+    List<TrackedRecord> meanwhile = new ArrayList<>();
+    for (int delay = 11; delay < 20; delay++) { // Enough bundles for the old replica to get some.
+      meanwhile.addAll(writeAndCancel(s, byId, delay));
+    }
     deploy(s, INDEX_ON);
     List<TrackedRecord> afterwards = writeAndCancel(s, byId, 15);
     TrackedRecord moved = byDueTime.move("old", on(0, 75), 100, 110);
 
     assertThat(s.run(125).violations()).isEmpty();
     assertThat(wrongResults(s, byId)).isEmpty();
-    assertThat(duringSecondStep).map(TrackedRecord::delivered).contains(true, false);
+    assertThat(meanwhile).map(TrackedRecord::delivered).contains(true, false);
     assertThat(afterwards).noneMatch(TrackedRecord::delivered);
     assertThat(List.of(unindexed, moved))
         .map(TrackedRecord::delivered)
         .containsExactly(false, true);
   }
 
-  @Test
-  void withoutTheFirstStepCancelledMessagesAreDelivered() {
-    Scenario s = running(OFF);
+  /** A request is either rejected, or its result is true, whatever fails during the deployment. */
+  @ScenarioTest
+  void turnsCancellationOnDuringFaults(ScenarioRun run) {
+    Scenario s = run.scenario(OFF).run(5);
+    s.env().deadLetters().expect(RejectReason.BAD_HEADER);
     var load = new IdIndexWorkload(s.env());
-    for (int delay = 11;
-        delay < 20;
-        delay++) { // Enough bundles for the old replica to receive one.
-      writeAndCancel(s, load, delay);
+    for (double at = 6; at < 70; at += s.between(0, 0.5)) {
+      String id = "id" + load.records().size();
+      int partition = s.random().nextInt(4);
+      load.message(id, on(partition, at), s.between(6, 40));
+      load.cancel(id, on(partition, at + s.between(0.01, 15)));
     }
+    restart(s, "a", s.between(6, 20), INDEX_ON);
+    double lastRestart = s.between(20, 50);
+    s.at(lastRestart, () -> restart(s, "b", lastRestart, INDEX_ON));
+    var settings = new CombinedSettings(Set.of(), 20_000, INDEX_ON);
+    var faults = new RandomFaultInjector(s, settings, s.random()).forIncident();
+    faults.injectFrom(s.between(6, 55));
 
-    deploy(s, INDEX_ON);
+    s.run(Math.max(faults.end(), 110) + 2 * Guarantees.ABANDONED_WAIT);
 
-    assertThat(wrongResults(s.run(55), load)).anyMatch(text -> text.contains("as CANCELLED"));
+    List<String> violations = new ArrayList<>(new InvariantChecker(s.env()).lost());
+    // A message of a former replica is not in the index, so its request has no result for it.
+    wrongResults(s, load).stream()
+        .filter(text -> !text.startsWith("no result"))
+        .forEach(violations::add);
+    run.assertNoViolations(violations);
   }
 
   @Test
-  void cancelsOutlastTheIdIndex() {
-    assertThat(cancelledBeforeDeploying(CANCEL_OBEY)).noneMatch(TrackedRecord::delivered);
+  void noSettingRevivesACancelledMessage() {
+    for (ScenarioConfig config : List.of(OFF, UNSET, OFF.with("CANCEL", "obey"))) {
+      assertThat(cancelledBeforeDeploying(config)).noneMatch(TrackedRecord::delivered);
+    }
   }
 
   @Test
-  void cancelsDoNotOutlastCancellation() {
-    assertThat(cancelledBeforeDeploying(OFF)).allMatch(TrackedRecord::delivered);
+  void unsetSettingsKeepWhatTheTableLastRanWith() {
+    for (ScenarioConfig before : List.of(OFF, INDEX_ON)) {
+      Scenario s = running(before);
+      s.env().deadLetters().expect(RejectReason.BAD_HEADER);
+      deploy(s, UNSET);
+
+      List<TrackedRecord> messages = writeAndCancel(s, new IdIndexWorkload(s.env()), 15);
+
+      assertThat(s.run(90).violations()).isEmpty();
+      assertThat(messages).allMatch(message -> message.delivered() == before.equals(OFF));
+    }
   }
 
   private static List<TrackedRecord> cancelledBeforeDeploying(ScenarioConfig config) {
@@ -142,16 +173,13 @@ class RolloutSimulationTest {
 
   @Test
   void turnsTheS3TierOnAndOff() {
-    Scenario s = running(OFF);
+    Scenario s = running(OFF).allowedLateness(MIXED);
     s.stream(400, 6, 0.25, () -> s.between(10, 130));
 
-    deploy(s, TIER_FIRST_STEP);
-    assertThat(s.env().bucket().puts()).isZero();
     deploy(s, TIER_ON);
-    deploy(s, TIER_FIRST_STEP);
+    deploy(s, TIER_READ);
     int puts = s.env().bucket().puts();
-    s.run(s.env().now() + 60); // Replicas write the counts of these delays within a minute.
-    s.run(SeriesWorkload.seconds(latestCountedMinute(s)) + 60);
+    s.run(s.lastDue() + 30);
     deploy(s, OFF);
 
     assertThat(s.violations()).isEmpty();
@@ -159,33 +187,8 @@ class RolloutSimulationTest {
     assertThat(s.env().bucket().puts()).isPositive().isEqualTo(puts);
   }
 
-  /** Follows "Copying the cheaper settings" in docs/upgrading.md. */
   @Test
-  void copiesTheCheaperSettingsOfTheSmallTemplate() {
-    ScenarioConfig second = TIER_ON.with("ID_INDEX", "on").with("CANCEL", "packed");
-    Scenario s = running(INDEX_ON);
-    var load = new IdIndexWorkload(s.env());
-    s.stream(400, 6, 0.25, () -> s.between(10, 130));
-    List<TrackedRecord> cancelled = new ArrayList<>();
-    for (ScenarioConfig step : List.of(second.with("S3_WRITES", "off"), second)) {
-      cancelled.addAll(writeAndCancel(s, load, 80));
-      deploy(s, step);
-    }
-    cancelled.addAll(writeAndCancel(s, load, 80));
-
-    assertThat(s.run(245).violations()).isEmpty();
-    assertThat(wrongResults(s, load)).isEmpty();
-    assertThat(cancelled).noneMatch(TrackedRecord::delivered);
-    assertThat(s.duplicateCount()).isZero();
-    assertThat(s.env().bucket().puts()).isPositive();
-  }
-
-  /**
-   * Follows the same section, and then rolls the setting back. FollowerFetchingIT covers the other
-   * new line, which needs a Kafka cluster.
-   */
-  @Test
-  void copiesTheBundleSizeOfTheProductionTemplate() {
+  void raisesAndLowersTheBundleSize() {
     Scenario s = running(TIER_ON);
     s.env().catalog().useRandomValues(1_000);
     s.stream(6_000, 6, 0.01, () -> 40);
@@ -200,19 +203,12 @@ class RolloutSimulationTest {
     assertThat(s.duplicateCount()).isZero();
   }
 
-  /** Returns the time that {@code delayline backlog} shows. */
-  private static Instant latestCountedMinute(Scenario s) {
-    var minutes = s.env().table().backlog().read(0, Long.MAX_VALUE);
-    return BacklogSummary.of(minutes, s.env().scheduler().instant()).last().orElseThrow();
-  }
-
   @Test
   void turnsTheBurstQueueOnAndOff() {
     Scenario s = running(OFF);
 
-    assertThat(burstSendsWhileDeploying(s, BURSTS_FIRST_STEP)).isZero();
     assertThat(burstSendsWhileDeploying(s, BURSTS_ON)).isPositive();
-    assertThat(burstSendsWhileDeploying(s, BURSTS_FIRST_STEP)).isPositive();
+    assertThat(burstSendsWhileDeploying(s, BURSTS_DRAINING)).isPositive();
     s.run(s.env().now() + OFF.scale().shortDelayMax());
     assertThat(s.env().burstQueue().size()).isZero();
     assertThat(burstSendsWhileDeploying(s, OFF)).isZero();

@@ -68,7 +68,7 @@ public final class AotCacheTrainer {
   private static Map<String, String> settings(World world) {
     Map<String, String> settings = new HashMap<>(ScaledTimes.EIGHT_SECONDS);
     settings.putAll(world.s3().createBucket(TARGET));
-    settings.put("DELAYLINE_CANCEL", "packed");
+    settings.put("DELAYLINE_CANCEL", "on");
     settings.put("DELAYLINE_ID_INDEX", "on");
     settings.put("DELAYLINE_BURST_QUEUE", LocalAwsResources.BURST_QUEUE);
     settings.put("DELAYLINE_MAX_IN_FLIGHT_RECORDS", "2000");

@@ -27,8 +27,6 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Measures a replica's lag: last stable offset minus committed offset, summed over its partitions.
@@ -40,7 +38,6 @@ import org.slf4j.LoggerFactory;
  * Thread-safe.
  */
 final class ConsumerLagMonitor implements AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(ConsumerLagMonitor.class);
   private static final Duration INTERVAL = Duration.ofSeconds(2);
 
   private final String group;
@@ -66,7 +63,6 @@ final class ConsumerLagMonitor implements AutoCloseable {
 
   /** Starts measuring, and closes the client at the end. */
   void start(Admin admin, Sleeper sleeper, LongSupplier nanos) {
-
     thread = Thread.ofPlatform().name("kafka-lag").daemon().start(() -> run(admin, sleeper, nanos));
   }
 

@@ -37,6 +37,8 @@ public final class CancelRollout implements RecordDecoder {
   private volatile boolean isOn;
 
   /**
+   * Creates a decoder that rejects requests at first.
+   *
    * @param turnOn prepares the table for requests. It must be idempotent, and may throw {@link
    *     ServiceUnavailableException}.
    */
