@@ -1,5 +1,4 @@
 // Schedules the timeouts of two orders, then moves one and cancels the other.
-// The relay needs DELAYLINE_CANCEL and DELAYLINE_ID_INDEX, as in localstack/up.
 import { env } from "node:process";
 import kafkajs from "kafkajs";
 

@@ -1,7 +1,4 @@
-"""Schedules the timeouts of two orders, then moves one and cancels the other.
-
-The relay needs DELAYLINE_CANCEL and DELAYLINE_ID_INDEX, as in localstack/up.
-"""
+"""Schedules the timeouts of two orders, then moves one and cancels the other."""
 
 import os
 

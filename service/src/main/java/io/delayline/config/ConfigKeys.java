@@ -259,8 +259,8 @@ final class ConfigKeys {
           "SHARED_RESOURCES",
           "refuse",
           ConfigValueType.oneOf(Config.SharingPolicy.class),
-          "Whether a replica refuses to start or only warns if another running installation uses"
-              + " its table, queues, consumer group or delay topics.");
+          "Whether a replica refuses to start or only warns if it would strand, repeat or"
+              + " misdeliver messages, for example with another installation's table or queues.");
   static final ConfigKey<Duration> SHUTDOWN_BUDGET =
       PROCESS.define(
           "SHUTDOWN_BUDGET",

@@ -22,9 +22,7 @@ class ReminderServiceTest {
   @RegisterExtension
   static final TestRelayExtension relay =
       TestRelayExtension.start(() -> kafka.bootstrapServers())
-          .withTopics(ReminderService.TOPIC)
-          .withSetting("DELAYLINE_CANCEL", "on")
-          .withSetting("DELAYLINE_ID_INDEX", "on");
+          .withTopics(ReminderService.TOPIC);
 
   private TestClients clients;
   private ReminderService service;

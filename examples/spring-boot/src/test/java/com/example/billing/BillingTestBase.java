@@ -40,8 +40,6 @@ abstract class BillingTestBase {
     TestRelayExtension relay(EmbeddedKafkaBroker broker, ApplicationContext context) {
       return TestRelayExtension.start(broker.getBrokersAsString())
           .forApplicationStartedAt(Instant.ofEpochMilli(context.getStartupDate()))
-          .withSetting("DELAYLINE_CANCEL", "on")
-          .withSetting("DELAYLINE_ID_INDEX", "on")
           .withSetting("DELAYLINE_RETRY_MAIL", "10m,1h");
     }
 
