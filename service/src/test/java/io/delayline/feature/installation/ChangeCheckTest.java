@@ -1,5 +1,6 @@
 package io.delayline.feature.installation;
 
+import java.util.HashMap;
 import static io.delayline.feature.installation.FixtureItems.count;
 import static io.delayline.feature.installation.FixtureItems.park;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -143,7 +144,7 @@ class ChangeCheckTest {
   private void fill(Installation own) {
     Instant due = Instant.parse("2027-06-01T12:00:00Z");
     account.queued.put("added", 1L);
-    account.lags.get("delayline").replace("added", 1L);
+    account.lags.computeIfAbsent("delayline", _ -> new HashMap<>()).replace("added", 1L);
     count(own, due);
     park(own, due, ReferenceRowFactory.SORT_KEY_PREFIX + "abc");
   }

@@ -64,7 +64,7 @@ class FailingReadingsTest {
     Installation rival = account.start();
     List<String> shared = SHARED.get(run % SHARED.size());
     if (shared.getFirst().equals("GROUP_ID")) {
-      account.lags.get("delayline").put("other", 0L);
+      account.lags.computeIfAbsent("delayline", _ -> new HashMap<>()).put("other", 0L);
     } else if (!shared.getFirst().equals("TOPIC") && random.nextBoolean()) {
       account.switchCluster("green");
     }

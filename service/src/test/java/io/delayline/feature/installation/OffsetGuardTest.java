@@ -1,5 +1,6 @@
 package io.delayline.feature.installation;
 
+import java.util.HashMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.feature.journal.JournalEntry;
@@ -76,7 +77,7 @@ class OffsetGuardTest {
     account.start();
     assertThat(account.refusals()).isEmpty();
     account.clock.advance(Duration.ofDays(8));
-    account.lags.get("delayline").remove("old");
+    account.lags.computeIfAbsent("delayline", _ -> new HashMap<>()).remove("old");
     Installation own = account.installation("TOPIC", "delay,old");
     account.tick(own);
 
