@@ -21,8 +21,7 @@ class ReminderServiceTest {
 
   @RegisterExtension
   static final TestRelayExtension relay =
-      TestRelayExtension.start(() -> kafka.bootstrapServers())
-          .withTopics(ReminderService.TOPIC);
+      TestRelayExtension.start(() -> kafka.bootstrapServers()).withTopics(ReminderService.TOPIC);
 
   private TestClients clients;
   private ReminderService service;

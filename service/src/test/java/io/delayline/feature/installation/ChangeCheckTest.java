@@ -35,6 +35,7 @@ class ChangeCheckTest {
         .contains(former, "about 10", "Set DELAYLINE_" + setting + " back");
     account.start(changed);
     assertThat(problems(changed)).as("after the change was recorded").hasSize(1);
+    account.members.clear();
     assertThat(problems("DELAY_QUEUE", "new", "BURST_QUEUE", former)).isEmpty();
 
     account.queued.clear();
@@ -47,6 +48,7 @@ class ChangeCheckTest {
     account.queued.put("delayline-delay", 10L);
     assertThat(problems("DELAY_QUEUE", "https://sqs.example/1/delayline-delay")).isEmpty();
 
+    account.members.clear();
     account.tags.put("delayline-delay", "other");
     assertThat(problems("DELAY_QUEUE", "new")).isEmpty();
   }
@@ -217,6 +219,7 @@ class ChangeCheckTest {
   @ValueSource(strings = {"2027-03-01T09:19:59Z", "2027-03-01T09:29:59Z", "2027-03-02T12:00:00Z"})
   void removingTheBucketIsAProblemWhileARowRefersToIt(Instant filedAt) {
     Installation before = account.start("S3_BUCKET", "tier");
+    account.start();
     count(before, Instant.parse("2027-03-02T12:03:20Z"));
     park(before, filedAt, "delay-0-1 #inline");
     assertThat(problems()).isEmpty();
@@ -232,18 +235,17 @@ class ChangeCheckTest {
 
   @Test
   void theMonitorFindsWhatOldReplicasStoreLaterAndEndsWithTheProblem() throws Exception {
-    account.start();
-    var monitor =
-        new ChangeMonitor(
-            new ChangeCheck(account.installation("DELAY_QUEUE", "new"), account.clock)::run);
+    account.start("BURST_QUEUE", "bursts");
+    var monitor = new ChangeMonitor(new ChangeCheck(account.installation(), account.clock)::run);
     monitor.check();
+    account.start();
     List<Integer> shown = new ArrayList<>();
 
     monitor.repeat(_ -> {
       shown.add(monitor.problems().size());
-      account.queued.put("delayline-delay", shown.size() < 7 ? 1L : 0L);
-      account.deniesTags = shown.size() == 7;
-      return false;
+      account.queued.put("bursts", shown.size() < 7 ? 1L : 0L);
+      account.deniesCounts = shown.size() == 7;
+      return shown.size() > 20;
     });
 
     assertThat(shown).as("a new failure keeps the problem").containsExactly(0, 1, 1, 1, 1, 1, 1, 1);

@@ -48,6 +48,7 @@ final class FakeAccount implements ConsumerGroups, QueueOwners {
 
   long deletedUnread;
   int secondsWaited;
+  boolean deniesCounts;
   boolean deniesTags;
   boolean throttlesTags;
   int groupListings;
@@ -263,7 +264,7 @@ final class FakeAccount implements ConsumerGroups, QueueOwners {
 
   @Override
   public Optional<Long> messages(String queue) {
-    if (queue.equals("denied")) {
+    if (deniesCounts || queue.equals("denied")) {
       throw new CallRefusedException("Grant sqs:GetQueueAttributes");
     }
     return Optional.of(queued.getOrDefault(queue, 0L)).filter(_ -> !queue.equals("hidden"));

@@ -40,7 +40,7 @@ class LaneMembersTest {
 
     String marked = LaneMembers.advertise(options, lists).consumerClientId();
 
-    assertThat(marked).isEqualTo("relay,zone=a,-lanes1-fa956649");
+    assertThat(marked).isEqualTo("relay,zone=a,-lanes1-fa956649-cancellog1");
     assertThat(agree(STABLE, marked, "relay,zone=a-lanes1-fa956649")).isTrue();
   }
 
