@@ -48,6 +48,7 @@ class ChangedInstallationIT {
   private String target;
   private KafkaClients kafka;
 
+  @SuppressWarnings("NullAway.Init") // Each test first creates its installation.
   ChangedInstallationIT(OpsTestDeployment deployment) {
     world = deployment.world();
   }

@@ -26,6 +26,7 @@ class DefaultSettingsIT {
   private Site site;
   private String target;
 
+  @SuppressWarnings("NullAway.Init") // Each test first creates its installation.
   DefaultSettingsIT(OpsTestDeployment deployment) {
     world = deployment.world();
   }

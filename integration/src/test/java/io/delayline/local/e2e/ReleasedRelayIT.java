@@ -89,6 +89,7 @@ class ReleasedRelayIT {
       world.queues().createDelayQueue("released-bursts");
       settings.put("DELAYLINE_BURST_QUEUE", "released-bursts");
       settings.putAll(world.s3().createBucket("released"));
+      settings.put("DELAYLINE_SHARED_RESOURCES", "warn"); // The table is newer than this commit.
       commitReadAheadOffset(site, target);
       String purged = site.target("purged", 1);
       storeReleasedPurge(world, site);

@@ -315,7 +315,7 @@ class ResendRecordBuilderTest {
         new PlannedResend(
             OpsFixtures.metadata(letter), Optional.of(written), Optional.empty(), superseded);
     RecordDecoder decoder =
-        DeploymentClient.readConfig(Map.of("DELAYLINE_CANCEL", "on")).recordDecoder();
+        DeploymentClient.readConfig(Map.of("DELAYLINE_ID_INDEX", "off")).recordDecoder();
     var builder =
         new ResendRecordBuilder(
             TOPICS,

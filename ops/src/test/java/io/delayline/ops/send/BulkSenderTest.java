@@ -39,7 +39,7 @@ class BulkSenderTest {
 
   private final List<String> warnings = new ArrayList<>();
   private Function<DeploymentClient, ReplicaRules> rules = OpsFixtures::rulesOf;
-  private Map<String, String> settings = Map.of();
+  private Map<String, String> settings = Map.of("DELAYLINE_CANCEL", "off");
   private TopicFacts target = new TopicFacts(false, 4, Map.of("cleanup.policy", "compact"));
   private MockProducer<byte[], byte[]> producer =
       new MockProducer<>(true, null, new ByteArraySerializer(), new ByteArraySerializer());
@@ -296,7 +296,7 @@ class BulkSenderTest {
           "partition":4                               | true
           """)
   void onlyWarnsOfWhatDependsOnSettingsThatAreUnknown(String fields, boolean certain) {
-    settings = Map.of("DELAYLINE_TABLE", "delay");
+    settings = Map.of("DELAYLINE_TABLE", "delay", "DELAYLINE_CANCEL", "off");
     rules = client -> OpsFixtures.recordedRules(client, List.of());
 
     RecordChecker checker = check(fields);

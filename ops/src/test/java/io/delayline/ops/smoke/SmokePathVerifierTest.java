@@ -50,7 +50,7 @@ class SmokePathVerifierTest {
   @ParameterizedTest
   @EnumSource(names = {"S3", "CANCEL", "RESCHEDULE", "SERIES", "RETRY"})
   void disabledPathHasNoRecords(SmokePath path) {
-    assertThat(factory(Map.of()).records(path, NOW)).isEmpty();
+    assertThat(factory(Map.of("DELAYLINE_CANCEL", "off")).records(path, NOW)).isEmpty();
   }
 
   @Test

@@ -9,10 +9,9 @@ import org.junit.jupiter.api.Test;
 
 class RecoveryTextTest {
   @Test
-  void warnsOfOlderReplicasBeforeItSaysToStartThem() {
+  void mentionsThePurgesBeforeItSaysToStartTheReplicas() {
     assertThat(String.join(" ", RecoveryText.requestsRestored(plan(/* queueOnly= */ false))))
-        .containsSubsequence(
-            "older than 0.6.0 stopped", "Start the replicas now if they run 0.6.0");
+        .containsSubsequence("repeat purges", "Start the replicas now");
   }
 
   @Test
