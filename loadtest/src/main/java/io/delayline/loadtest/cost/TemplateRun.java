@@ -100,7 +100,7 @@ final class TemplateRun {
     Map<String, String> settings = new HashMap<>(testbed.inMemoryQueues());
     settings.putAll(testbed.inMemoryTable()); // unlike the emulator, it bills an empty query
     settings.putAll(testbed.world().s3().createBucket(name));
-    settings.put("DELAYLINE_CANCEL", "packed");
+    settings.put("DELAYLINE_CANCEL", "on");
     settings.put("DELAYLINE_ID_INDEX", "on");
     settings.put("DELAYLINE_BURST_QUEUE", "bursts");
     settings.put("DELAYLINE_BUNDLE_BYTES", Integer.toString(model.bundleBytes()));

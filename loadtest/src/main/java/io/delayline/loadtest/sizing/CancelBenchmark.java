@@ -72,7 +72,7 @@ final class CancelBenchmark {
       Map<String, String> settings = new HashMap<>(testbed.world().s3().createBucket("size"));
       settings.put("AWS_ENDPOINT_URL_S3", "http://" + Ports.HOST + ":" + s3.port());
       settings.putAll(dynamo.environment());
-      settings.put("DELAYLINE_CANCEL", options.mode);
+      settings.put("DELAYLINE_CANCEL", "on");
       settings.put("DELAYLINE_ID_INDEX", options.indexed ? "on" : "another-target");
       settings.put("DELAYLINE_EVENTS_TOPIC", events);
       RelayProcess first = deployment.start(RelayJar.find(), settings);
@@ -81,8 +81,7 @@ final class CancelBenchmark {
       TaskSizeBenchmark.makeFirstTick(deployment.site(), first);
       settings.put("_JAVA_OPTIONS", jvmOptions());
       ReplicaCpu cpu = startOnOneCpu(deployment, settings);
-      System.out.printf(
-          "%s. DELAYLINE_CANCEL=%s. Log: %s%n", workload, options.mode, testbed.directory());
+      System.out.printf("%s. Log: %s%n", workload, testbed.directory());
       return measure(deployment.systemUnderTest(), events, cpu);
     }
   }

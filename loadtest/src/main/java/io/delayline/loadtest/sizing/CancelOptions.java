@@ -32,12 +32,6 @@ final class CancelOptions {
   Duration duration = Duration.ofMinutes(5);
 
   @Option(
-      names = "--cancel",
-      paramLabel = "MODE",
-      description = "The value of DELAYLINE_CANCEL. Default: packed.")
-  String mode = "packed";
-
-  @Option(
       names = "--indexed",
       description = "Includes the target in DELAYLINE_ID_INDEX, which these cancels do not need.")
   boolean indexed;
@@ -45,8 +39,8 @@ final class CancelOptions {
   @Option(
       names = "--in-memory-table",
       description =
-          "Replaces the DynamoDB emulator with a faster table. Use it with --cancel on or"
-              + " --indexed, whose calls are too many for the emulator.")
+          "Replaces the DynamoDB emulator with a faster table. Use it with --indexed,"
+              + " whose calls are too many for the emulator.")
   boolean inMemoryTable;
 
   @Option(
