@@ -14,8 +14,8 @@ final class AssumptionsText {
             %s.
             Ids and cancels add their measured CPU time. Occurrences need more CPU too, which is not included.
           - Each cancel finds one record and is in time. A cancelled record is still stored until it is due.
-          - Ids are UUIDs. With --cancel-mode packed, cancels arrive at random, each soon after its record. A cancel in
-            the last two minutes, or with fewer than three others within 200 ms on its task, is not packed.
+          - Ids are UUIDs. Cancels arrive at random, each soon after its record. A cancel in the last two minutes,
+            or with fewer than three others within 200 ms on its task, is not packed.
           - Kafka accepts %,.0f MB/s (--ingress), a task's network %,.0f MB/s in each direction (--network),
             and a queue %,.0f calls/s per action (--sqs-calls). AWS does not guarantee the last two.
           - DynamoDB allows %,.0f write and %,.0f read units/s per key, and %,.0f and %,.0f per warm table

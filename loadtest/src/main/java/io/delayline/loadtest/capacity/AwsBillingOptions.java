@@ -4,12 +4,6 @@ import picocli.CommandLine.Option;
 
 /** Command-line options for the {@link AwsBillingChoices}. */
 final class AwsBillingOptions {
-  /** The values of {@code DELAYLINE_CANCEL} that accept cancels. */
-  enum CancelMode {
-    ON,
-    PACKED
-  }
-
   @Option(names = "--s3", description = "Uses the S3 tier wherever the relay would.")
   private boolean s3;
 
@@ -35,18 +29,18 @@ final class AwsBillingOptions {
   private int queueMessageBytes = AwsBillingChoices.DEFAULT.queueMessageBytes();
 
   @Option(
-      names = "--cancel-mode",
-      paramLabel = "MODE",
-      description = "The value of DELAYLINE_CANCEL: on (the default) or packed.")
-  private CancelMode cancelMode = CancelMode.ON;
-
-  @Option(
       names = "--own-zone",
       description = "Tasks fetch from a broker in their own zone, which the cluster must allow.")
   private boolean ownZone;
 
+  /** Keeps the commands of earlier releases working. */
+  @Option(
+      names = "--cancel-mode",
+      paramLabel = "MODE",
+      description = "Has no effect, because the relay always packs its cancel markers.")
+  void ignoreCancelMode(String unused) {}
+
   AwsBillingChoices setup() {
-    return new AwsBillingChoices(
-        s3, provisioned, route, queueMessageBytes, cancelMode == CancelMode.PACKED, ownZone);
+    return new AwsBillingChoices(s3, provisioned, route, queueMessageBytes, ownZone);
   }
 }

@@ -6,9 +6,8 @@ import io.delayline.runtime.Tuning;
 import java.util.function.DoubleUnaryOperator;
 
 /**
- * The packs of cancel markers that {@code DELAYLINE_CANCEL=packed} writes per second. Cancels
- * arrive at random, each right after its record. {@code IdCostModelTest} compares the units with
- * simulated replicas.
+ * The packs of cancel markers that the replicas write per second. Cancels arrive at random, each
+ * right after its record. {@code IdCostModelTest} compares the units with simulated replicas.
  *
  * @param log written, decided, read by a tick and deleted
  * @param windows written by a tick, read shortly before they are due, and deleted

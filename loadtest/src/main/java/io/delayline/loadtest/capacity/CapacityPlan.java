@@ -31,8 +31,7 @@ record CapacityPlan(int replicas, int burstReplicas, int shards, double tableWri
    */
   static CapacityPlan of(SteadyLoad load, double peak, BurstModel burst, FleetSize taskSize) {
     ThroughputLimits limits = burst.limits();
-    boolean packed = burst.setup().packed();
-    double busyTasks = limits.rates().tasksFor(load, taskSize.vcpu(), packed);
+    double busyTasks = limits.rates().tasksFor(load, taskSize.vcpu());
     int replicas = Math.max(taskSize.replicas(), ceil(peak * busyTasks));
     List<BillItem> month =
         MonthlyBill.of(
@@ -42,8 +41,7 @@ record CapacityPlan(int replicas, int burstReplicas, int shards, double tableWri
             burst.setup(),
             burst.prices());
     double steadyWrites = peak * writesPerSecond(month);
-    double idWrites =
-        peak * writesPerSecond(new IdCostModel(load, replicas, packed).lines(burst.prices()));
+    double idWrites = peak * writesPerSecond(new IdCostModel(load, replicas).lines(burst.prices()));
     RecordSizeModel size = burst.payload().bundled();
     double full = size.maxRecordsPerBundle();
     double inOneSecond = load.parkedPerSecond() * peak / full * size.writeUnits(full);

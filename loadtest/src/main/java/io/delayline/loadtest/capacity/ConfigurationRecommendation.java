@@ -56,10 +56,8 @@ record ConfigurationRecommendation(AwsBillingChoices setup, boolean ttl, double 
               AwsBillingChoices.MIN_MESSAGE_BYTES,
               AwsBillingChoices.MAX_MESSAGE_BYTES)) {
         for (boolean s3 : List.of(false, true)) {
-          for (boolean packed : List.of(false, true)) {
-            setups.add(new AwsBillingChoices(s3, false, route, bytes, packed, given.ownZone()));
-            setups.add(new AwsBillingChoices(s3, true, route, bytes, packed, given.ownZone()));
-          }
+          setups.add(new AwsBillingChoices(s3, false, route, bytes, given.ownZone()));
+          setups.add(new AwsBillingChoices(s3, true, route, bytes, given.ownZone()));
         }
       }
     }
@@ -87,9 +85,6 @@ record ConfigurationRecommendation(AwsBillingChoices setup, boolean ttl, double 
     if (setup.queueMessageBytes() != AwsBillingChoices.DEFAULT.queueMessageBytes()) {
       settings.add(
           "queue_message_bytes = %d (--queue-message-bytes)".formatted(setup.queueMessageBytes()));
-    }
-    if (setup.packed()) {
-      settings.add("DELAYLINE_CANCEL=packed (--cancel-mode packed)");
     }
     if (ttl) {
       settings.add("DELAYLINE_CLEANUP=ttl");

@@ -12,10 +12,8 @@ import java.util.List;
 /**
  * Models the table units and the storage for the id index and the cancel markers. Each cancel finds
  * one message and is in time. {@code IdCostModelTest} compares the units with a simulated replica.
- *
- * @param packed whether {@code DELAYLINE_CANCEL} is {@code packed}
  */
-record IdCostModel(SteadyLoad load, int replicas, boolean packed, CancelLogModel log) {
+record IdCostModel(SteadyLoad load, int replicas, CancelLogModel log) {
   private static final String INDEX = "index";
   private static final String MARKERS = "markers";
 
@@ -36,10 +34,7 @@ record IdCostModel(SteadyLoad load, int replicas, boolean packed, CancelLogModel
   /** A delivering replica closes three seconds at a time. */
   private static final double CLOSINGS_PER_SECOND = 1 / 3.0;
 
-  /**
-   * After a closing, a replica looks for packs in the log, in every mode. It reads each window
-   * once.
-   */
+  /** After a closing, a replica looks for packs in the log. It reads each window once. */
   private static final double QUERIES_PER_CLOSING = MarkerPlace.SHARDS;
 
   /** A tick looks in the log and in three windows. */
@@ -51,8 +46,8 @@ record IdCostModel(SteadyLoad load, int replicas, boolean packed, CancelLogModel
    */
   private static final double SHARED_READ_SECONDS = 0.01;
 
-  IdCostModel(SteadyLoad load, int replicas, boolean packed) {
-    this(load, replicas, packed, packed ? CancelLogModel.of(load, replicas) : CancelLogModel.NONE);
+  IdCostModel(SteadyLoad load, int replicas) {
+    this(load, replicas, CancelLogModel.of(load, replicas));
   }
 
   List<BillItem> lines(PriceList prices) {
@@ -166,8 +161,7 @@ record IdCostModel(SteadyLoad load, int replicas, boolean packed, CancelLogModel
    * are never batched.
    */
   private double batched() {
-    double offered = packed ? CancelLogModel.offeredShare(load) : 0;
-    return load.cancelsByIdPerSecond() * (1 - offered);
+    return load.cancelsByIdPerSecond() * (1 - CancelLogModel.offeredShare(load));
   }
 
   /** The size of the items under the keys of one due second. */

@@ -82,7 +82,7 @@ final class LoadOptions {
       paramLabel = "PERCENT",
       description =
           "Records with a delay-id and a target in DELAYLINE_ID_INDEX, excluding bursts"
-              + " (${DEFAULT-VALUE}).")
+              + " (${DEFAULT-VALUE}). By default, a new table indexes every target.")
   private int indexed = 0;
 
   @Option(

@@ -24,7 +24,6 @@ final class MonthlyBill {
   private final FleetSize fleet;
   private final DesignAlternative design;
   private final NetworkRoute route;
-  private final boolean packed;
   private final boolean ownZone;
   private final PriceList prices;
   private final LargeRecordCostModel payload;
@@ -46,7 +45,6 @@ final class MonthlyBill {
     this.fleet = fleet;
     this.design = design;
     this.route = setup.route();
-    this.packed = setup.packed();
     this.ownZone = setup.ownZone();
     this.prices = setup.provisioned() ? onDemand.provisioned() : onDemand;
     this.flow = SteadyStateModel.of(this.load, fleet, design);
@@ -145,7 +143,7 @@ final class MonthlyBill {
   }
 
   private IdCostModel ids() {
-    return new IdCostModel(load, fleet.replicas(), packed);
+    return new IdCostModel(load, fleet.replicas());
   }
 
   private BillItem purgeRules() {

@@ -81,18 +81,16 @@ record ReplicaThroughput(double in, double out, double steady, String source) {
   }
 
   /**
-   * The tasks that the average rate of a load keeps busy.
-   *
-   * @param packed whether cancels use the log. A task that is kept busy by cancels receives enough
-   *     of them to form packs.
+   * The tasks that the average rate of a load keeps busy. A task that is kept busy by cancels
+   * receives enough of them to form packs, unless they are near their due time.
    */
-  double tasksFor(SteadyLoad load, double vcpu, boolean packed) {
+  double tasksFor(SteadyLoad load, double vcpu) {
     double byId = load.cancelsByIdPerSecond();
     double singleCpu =
         byId * CANCEL_BY_ID_CPU + load.cancelsByDueTimePerSecond() * CANCEL_BY_DUE_TIME_CPU;
     double packedCpu =
         byId * PACKED_CANCEL_BY_ID_CPU + load.cancelsByDueTimePerSecond() * PACKED_CANCEL_CPU;
-    double inLog = packed ? CancelLogModel.offeredShare(load) : 0;
+    double inLog = CancelLogModel.offeredShare(load);
     double idCpu =
         load.indexedPerSecond() * INDEX_CPU + inLog * packedCpu + (1 - inLog) * singleCpu;
     return (load.perSecond() + load.series().perSecond()) / steady + idCpu / Math.min(vcpu, 1);

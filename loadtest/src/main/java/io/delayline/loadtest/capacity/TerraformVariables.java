@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -48,7 +47,6 @@ final class TerraformVariables {
   private Map<String, String> options() {
     boolean s3 = choice("s3_tier", "off", "read", "on").equals("on");
     boolean alarmsOnly = choice("monitoring", "full", "alarms").equals("alarms");
-    String cancelMode = cancelMode();
     Map<String, Object> options = new HashMap<>();
     options.put("--vcpu", number("cpu", 1024) / UNITS_PER_VCPU);
     options.put("--gb", number("memory", 2048) / MIB_PER_GB);
@@ -58,7 +56,6 @@ final class TerraformVariables {
     options.put("--s3", s3);
     options.put("--burst-queue", choice("burst_queue", "on", "drain", "off").equals("on"));
     options.put("--provisioned", isObject("table_provisioned"));
-    options.put("--cancel-mode", cancelMode.equals("packed") ? cancelMode : "on");
     options.put("--route", route());
     options.put("--own-zone", isTrue("fetch_from_own_zone"));
     options.put("--metrics", alarmsOnly ? ALARM_ONLY_METRICS : ALL_METRICS);
@@ -91,29 +88,17 @@ final class TerraformVariables {
     return Integer.parseInt(value);
   }
 
-  /** The relay ignores the case of this setting. */
-  private String cancelMode() {
-    String setting = "DELAYLINE_CANCEL";
-    String mode = value(setting).orElse("off").toLowerCase(Locale.ROOT);
-    requireOneOf(setting, mode, List.of("off", "obey", "on", "packed"));
-    return mode;
-  }
-
   /**
    * @param allowed the values that the module accepts, with its default first
    */
   private String choice(String variable, String... allowed) {
     String value = value(variable).filter(text -> !text.equals("null")).orElse(allowed[0]);
-    requireOneOf(variable, value, List.of(allowed));
-    return value;
-  }
-
-  private static void requireOneOf(String variable, String value, List<String> allowed) {
-    if (!allowed.contains(value)) {
+    if (!List.of(allowed).contains(value)) {
       throw new IllegalArgumentException(
           "%s in --tfvars is %s. Write %s."
               .formatted(variable, PrintableText.quoted(value), String.join(" or ", allowed)));
     }
+    return value;
   }
 
   private boolean isTrue(String variable) {

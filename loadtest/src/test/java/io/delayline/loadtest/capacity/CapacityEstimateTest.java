@@ -81,7 +81,7 @@ class CapacityEstimateTest {
     "410000, 1, 1048576, true"
   })
   void chunksByCompressedSizeAndQueueLimit(int bytes, double left, int limit, boolean isLarge) {
-    var setup = new AwsBillingChoices(false, false, NetworkRoute.NAT, limit, false, false);
+    var setup = new AwsBillingChoices(false, false, NetworkRoute.NAT, limit, false);
     assertThat(new LargeRecordCostModel(new RecordSizeModel(bytes, left), setup).isLarge())
         .isEqualTo(isLarge);
   }
@@ -185,13 +185,20 @@ class CapacityEstimateTest {
         "--size 16777216",
         "--held 100 --queued 0 --indexed 100 --cancelled 100",
         "--indexed 50 --cancelled 100",
-        "--indexed 50 --cancelled 100 --cancel-mode packed --delays 1",
-        "--per-day 1 --cancelled 100 --cancel-mode packed",
-        "--per-day 10000000000 --cancelled 100 --cancel-mode packed --parked-for 1s",
+        "--indexed 50 --cancelled 100 --delays 1",
+        "--per-day 1 --cancelled 100",
+        "--per-day 10000000000 --cancelled 100 --parked-for 1s",
         "--parked-for 400d"
       })
   void extremeLoadsGiveFiniteNumbers(String load) {
     assertThat(run("--json --s3 " + load)).doesNotContain("NaN", "Infinity", ": -");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"on", "packed"})
+  void theCancelModeOfEarlierReleasesChangesNothing(String mode) {
+    assertThat(CapacityCommand.estimate("--cancelled", "90", "--cancel-mode", mode).month())
+        .isEqualTo(CapacityCommand.estimate("--cancelled", "90").month());
   }
 
   private static double usd(JsonNode estimate, String name) {

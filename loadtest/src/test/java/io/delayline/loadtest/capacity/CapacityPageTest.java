@@ -28,7 +28,6 @@ class CapacityPageTest {
       "(?s)\nloadtest/capacity --tfvars (\\S+) (.*?)\\\\\n(.*?)\n";
   private static final String ROW =
       "\\| `(\\w+)` \\| `(--.*)` \\| (\\d+) \\| ([\\d,]+) \\| ([\\d,]+) \\| ([\\d,]+) \\|";
-  private static final String PROD = "terraform/env/prod.tfvars";
   private static final String WEEK = "--parked-for 84h";
   private static final String HALF_HOUR = "--parked-for 30m --delays 1";
 
@@ -64,46 +63,31 @@ class CapacityPageTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 0, 0.01", "3, 0.05, 0.2", "10, 0.33, 0.55"})
-  void packsSaveWhatThePageSays(int millionsPerDay, double from, double to) throws IOException {
-    for (String delays : List.of(WEEK, HALF_HOUR)) {
-      String load =
-          "--queued 0 --burst 0 --cancelled 90 %s --per-day %d000000 --cancel-mode "
-              .formatted(delays, millionsPerDay);
-      double on = estimate(PROD, load + "on").at("/usd/month").asDouble();
-      double packed = estimate(PROD, load + "packed").at("/usd/month").asDouble();
-
-      assertThat(1 - packed / on).as(delays).isBetween(from, to);
-    }
-  }
-
-  @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
         "without ids | --indexed 0",
         "with ids | --indexed 100",
-        "with ids, 90 % cancelled by id, `packed` | --indexed 100 --cancelled 90 --cancel-mode"
-            + " packed",
-        "with ids, 90 % cancelled by due time, `packed` | --cancelled 90 --cancel-mode packed"
+        "with ids, 90 % cancelled by id | --indexed 100 --cancelled 90",
+        "with ids, 90 % cancelled by due time | --cancelled 90"
       })
   void theSteadyRatesAreThoseOfTheModel(String work, String options) throws IOException {
     String rate = find(PAGE, "Steady load " + work + " \\| ([\\d,]+)").getFirst().group(1);
 
-    assertIsTheModelsRate(rate, options);
+    assertIsTheModelsRate(rate, HALF_HOUR + " " + options);
   }
 
   @Test
   void theEstimateWithoutPacksIsThatOfTheModel() throws IOException {
     String rate = find("docs/measurements.md", "the model estimates (\\d+)").getFirst().group(1);
 
-    assertIsTheModelsRate(rate, "--indexed 100 --cancelled 90");
+    assertIsTheModelsRate(rate, "--parked-for 2m --delays 1 --indexed 100 --cancelled 90");
   }
 
   private static void assertIsTheModelsRate(String rate, String options) throws IOException {
-    var estimate = CapacityCommand.estimate(("--queued 0 " + HALF_HOUR + " " + options).split(" "));
+    var estimate = CapacityCommand.estimate(("--queued 0 " + options).split(" "));
     SteadyLoad load = estimate.load();
-    double tasks = estimate.limits().rates().tasksFor(load, 1, estimate.setup().packed());
+    double tasks = estimate.limits().rates().tasksFor(load, 1);
 
     assertThat(Double.parseDouble(rate.replace(",", "")))
         .isCloseTo(load.perSecond() / tasks, withinPercentage(2));

@@ -135,14 +135,19 @@ class TerraformVariablesTest {
     assertThat(TerraformVariables.optionsOf(file)).containsEntry("--alarms", "41");
   }
 
-  @Test
-  void takesTheCancelModeFromTheSettings() throws IOException {
-    Path file = write("settings = {\n  DELAYLINE_CANCEL = \"packed\"\n}");
-
-    assertThat(estimate(file, IDLE).at("/setup/packed").asBoolean()).isTrue();
+  @ParameterizedTest
+  @ValueSource(strings = {"on", "packed"})
+  void fileWithoutSettingsIsPricedWithPacksAndTheIdIndex(String mode) throws IOException {
+    String load = "--per-day 100000000 --indexed 50 --cancelled 90";
+    JsonNode byDefault = estimate(write(""), load);
     out.getBuffer().setLength(0);
-    assertThat(estimate(file, IDLE + " --cancel-mode on").at("/setup/packed").asBoolean(true))
-        .isFalse();
+    Path file =
+        write(
+            "settings = {\n  DELAYLINE_CANCEL = \"%s\"\n  DELAYLINE_ID_INDEX = \"on\"\n}"
+                .formatted(mode));
+
+    assertThat(byDefault).isEqualTo(estimate(file, load));
+    assertThat(byDefault.toString()).contains("packs of", "index");
   }
 
   @Test
@@ -161,8 +166,7 @@ class TerraformVariablesTest {
     "architecture, x86_64, ARM64 or X86_64",
     "fetch_from_own_zone, on, false or true",
     "assign_public_ip, yes, false or true",
-    "sqs_endpoint, on, false or true",
-    "DELAYLINE_CANCEL, pack, off or obey or on or packed"
+    "sqs_endpoint, on, false or true"
   })
   void misspelledValueIsNotPricedAsTheDefault(String variable, String value, String allowed)
       throws IOException {

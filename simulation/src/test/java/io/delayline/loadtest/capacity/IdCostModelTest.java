@@ -18,9 +18,9 @@ class IdCostModelTest {
     SimulatedIdLoad counted =
         SimulatedIdLoad.untilDue(
             1, new Messages(200, 5, 20, 20), new Cancels("on", indexed > 0, cancelled));
-    SteadyLoad load =
-        estimate(200, "--indexed %d --cancelled %d".formatted(indexed, cancelled)).load();
-    List<BillItem> lines = new IdCostModel(load, 1, false).lines(PriceList.US_EAST_1);
+    String options = "--queued 0 --parked-for 20s --delays 1 --indexed %d --cancelled %d";
+    SteadyLoad load = estimate(200, options.formatted(indexed, cancelled)).load();
+    List<BillItem> lines = new IdCostModel(load, 1).lines(PriceList.US_EAST_1);
 
     assertThat(perSecond(lines, UnitPrice.WRITE))
         .isCloseTo(counted.writeUnits(), withinPercentage(2));
@@ -34,9 +34,9 @@ class IdCostModelTest {
   @Test
   void predictsTheUnitsOfPackedCancelsWithAFixedDelay() {
     var messages = new Messages(20, 300, 1_800, 1_800);
-    var counted = SimulatedIdLoad.untilDue(1, messages, new Cancels("packed", false, 90));
+    var counted = SimulatedIdLoad.untilDue(1, messages, new Cancels("on", false, 90));
     SteadyLoad load = estimate(20, "--queued 0 --parked-for 30m --delays 1 --cancelled 90").load();
-    List<BillItem> lines = new IdCostModel(load, 1, true).lines(PriceList.US_EAST_1);
+    List<BillItem> lines = new IdCostModel(load, 1).lines(PriceList.US_EAST_1);
     double idleTicks =
         IdCostModel.TICK_QUERIES_PER_SECOND * (counted.seconds() / messages.seconds() - 1);
 
@@ -55,10 +55,10 @@ class IdCostModelTest {
         SimulatedIdLoad.untilNextTick(
             replicas,
             new Messages(perSecond, 60, 15, maxHours * 3_600),
-            new Cancels("packed", indexed > 0, 90));
+            new Cancels("on", indexed > 0, 90));
     String options = "--queued 0 --parked-for %dh --indexed %d --cancelled 90";
     SteadyLoad load = estimate(perSecond, options.formatted(maxHours / 2, indexed)).load();
-    var model = new IdCostModel(load, replicas, true);
+    var model = new IdCostModel(load, replicas);
     double laterMove = model.log().windows().writeUnits() + model.log().fromWindows().writeUnits();
 
     assertThat(perSecond(model.lines(PriceList.US_EAST_1), UnitPrice.WRITE) - laterMove)
@@ -68,9 +68,8 @@ class IdCostModelTest {
   @Test
   void packsNoCancelThatIsDueWithinTwoMinutes() {
     String load = "--queued 0 --parked-for 2m --delays 1 --indexed 50 --cancelled 90";
-    CapacityEstimate packed = estimate(1_000, load + " --cancel-mode packed");
 
-    assertThat(packed.month()).isEqualTo(estimate(1_000, load).month());
+    assertThat(CancelLogModel.of(estimate(1_000, load).load(), 1)).isEqualTo(CancelLogModel.NONE);
   }
 
   @ParameterizedTest
@@ -82,12 +81,6 @@ class IdCostModelTest {
         .as("half the delays are up to 900 s, and those below 130 s are not packed")
         .isCloseTo(900 * (1 - 0.5 * 130 / 900), withinPercentage(0.1));
     assertThat(log.seconds().markers()).isCloseTo(log.log().markers(), withinPercentage(0.1));
-  }
-
-  @ParameterizedTest
-  @CsvSource({"1, false", "100, true"})
-  void recommendsPacksWhereTheySaveMoney(int perSecond, boolean packed) {
-    assertThat(estimate(perSecond, "--cancelled 90").cheapest().setup().packed()).isEqualTo(packed);
   }
 
   @ParameterizedTest
