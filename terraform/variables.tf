@@ -61,7 +61,11 @@ variable "kafka_security_group_ids" {
 }
 
 variable "delay_topics" {
-  description = "Topics that producers write delayed records to. Each has a dead-letter topic named <topic>.dlt."
+  description = <<-END
+    Topics that producers write delayed records to. Each has a dead-letter topic named <topic>.dlt.
+    Before you remove one, run `delayline check` with the new DELAYLINE_TOPIC, which reports its unread records. With `msk_cluster`,
+    the tasks cannot do so, because the apply also removes their access to the topic.
+  END
   type        = list(string)
   default     = ["delay"]
 
@@ -345,6 +349,8 @@ variable "s3_tier" {
     Stores parked and large records in S3, which costs less under load. on: tasks write to the bucket and read it. read: they
     only read it. off: they ignore it. The bucket always exists, and is free while it is empty.
     To stop using it, apply read. The bucket's lifecycle rules then delete the objects, and off is refused until they have.
+    Before you apply off, run `delayline setup --accept-change` without the DELAYLINE_S3_ settings. Otherwise tasks with off refuse to
+    start, except in a rollback within a day of turning the tier on.
   END
   type        = string
   default     = "off"
