@@ -63,8 +63,8 @@ variable "kafka_security_group_ids" {
 variable "delay_topics" {
   description = <<-END
     Topics that producers write delayed records to. Each has a dead-letter topic named <topic>.dlt.
-    Before you remove one, run `delayline check` with the new DELAYLINE_TOPIC, which reports its unread records. With `msk_cluster`,
-    the tasks cannot do so, because the apply also removes their access to the topic.
+    Tasks refuse to start without a topic that has unread records. With `msk_cluster`, they can no longer see a removed topic,
+    so first run `delayline setup --accept-change` with the new DELAYLINE_TOPIC.
   END
   type        = list(string)
   default     = ["delay"]

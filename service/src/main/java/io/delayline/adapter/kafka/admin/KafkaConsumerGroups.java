@@ -1,5 +1,7 @@
 package io.delayline.adapter.kafka.admin;
 
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import io.delayline.adapter.kafka.ClusterAdmin;
 import io.delayline.adapter.kafka.KafkaProblems;
 import io.delayline.adapter.kafka.KafkaSettings;
@@ -129,9 +131,23 @@ public record KafkaConsumerGroups(ClusterAdmin admin, KafkaSettings settings)
   @Override
   public long lag(String group, String topic) {
     Map<TopicPartition, OffsetAndMetadata> committed = offsets(group);
-    return committed.keySet().stream().anyMatch(partition -> partition.topic().equals(topic))
-        ? lag(topic, committed)
-        : 0;
+    if (committed.keySet().stream().anyMatch(partition -> partition.topic().equals(topic))) {
+      return lag(topic, committed);
+    }
+    return call("Describing Kafka topic " + topic, () -> lagWithoutOffsets(topic));
+  }
+
+  /** Kafka silently omits the offsets of a topic that the client may not describe. */
+  private long lagWithoutOffsets(String topic) {
+    try {
+      var _ = admin.describeTopic(topic);
+      return 0;
+    } catch (UnknownTopicOrPartitionException _) {
+      return 0;
+    } catch (TopicAuthorizationException _) {
+      throw new CallRefusedException(
+          KafkaProblems.denied("Describe", "DescribeTopic", "topic " + topic));
+    }
   }
 
   @Override
