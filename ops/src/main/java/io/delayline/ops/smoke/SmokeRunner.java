@@ -1,5 +1,7 @@
 package io.delayline.ops.smoke;
 
+import io.delayline.ops.client.DelayTopicSelector;
+import io.delayline.config.Config;
 import io.delayline.adapter.kafka.OperatorClients;
 import io.delayline.model.MessageId;
 import io.delayline.model.ServiceUnavailableException;
@@ -37,13 +39,22 @@ public record SmokeRunner(
 
   private static final Duration POLL = Duration.ofMillis(200);
 
+  /** Cancellation is tested only if the table or the command's own settings say that it is on. */
+  private static Config knownSettings(ReplicaRules rules) {
+    Config config = rules.client().config();
+    return rules.warning().isPresent() && config.chosenCancelMode().isEmpty()
+        ? config.withCancellation(Config.CancelMode.OFF, config)
+        : config;
+  }
+
   /** Returns a result for each of the paths that the installation's settings enable. */
   public List<SmokePathResult> run(Set<SmokePath> paths) throws InterruptedException {
+    var _ = new DelayTopicSelector(client.config()).require(target); // fails before any call
     try (var progress = ProgressReporter.start("Smoke test");
         var rules = ReplicaRules.read(client);
         var purge = new SmokePurge(client, target);
         var producer = OperatorClients.producer(client.kafka())) {
-      var factory = new SmokeRecordFactory(rules.client().config(), target, maxLateness);
+      var factory = new SmokeRecordFactory(knownSettings(rules), target, maxLateness);
       boolean purges = paths.contains(SmokePath.PURGE) && purge.isPossible();
       if (paths.contains(SmokePath.S3)) {
         var _ = client.slices(); // with a bucket, fails now if the table cannot be opened
