@@ -17,7 +17,7 @@ public final class WaitProblems {
           + " succeeds. Check its credentials and its route to DynamoDB, or replace it.";
 
   static final String MIXED_GROUP =
-      "Other targets need not wait once every replica honours cancels and has the same"
+      "Other targets need not wait once every replica runs with cancellation and the same"
           + " DELAYLINE_TOPIC_TARGETS.";
 
   private static final int MAX_NAMED = 5;

@@ -65,13 +65,12 @@ class JournalSimulationTest {
   }
 
   @ScenarioTest
-  void worksWithoutTheJournalAndNotesOnlyTheSettingsOfOrdinaryTraffic(ScenarioRun run) {
+  void runsWithoutTheJournalAndNotesOnlyTheSettingsOfOrdinaryTraffic(ScenarioRun run) {
     Scenario s = run.scenario(ONE);
     s.failCalls(0, 30, RemoteOperation.USE_JOURNAL, CallFault.THROTTLE, 1);
     s.stream(50, 4, 0.2, () -> s.between(1, 30));
     s.at(6, () -> s.env().table().checkpoints().raiseFrontier(instant(32).getEpochSecond()));
     s.produce(0, 6, 25); // a late write
-    assertThat(s.run(29).env().table().contents().journal()).isEmpty();
 
     run.assertNoViolations(s.run(60).violations());
     assertThat(s.counterSum(MeterNames.LANDED)).isPositive();

@@ -47,6 +47,10 @@ public class IdIndexSimulationTest {
       ScenarioConfig.SCALED.with("CANCEL", "on").with("RETRY_SLOW", "30s; jitter=0%");
   private static final ScenarioConfig SETUP = WITHOUT_INDEX.with("ID_INDEX", "on");
 
+  /** With the real tick period, the markers of short delays go into batches instead of packs. */
+  private static final ScenarioConfig BATCHING =
+      ScenarioConfig.DEFAULT.with("CANCEL", "on").with("ID_INDEX", "on");
+
   private static void simulate(ScenarioConfig setup, BiConsumer<Scenario, IdIndexWorkload> script) {
     ScenarioAssertions.assertNoViolations((seed, _) -> {
       Scenario s = new Scenario(seed, setup);
@@ -167,7 +171,7 @@ public class IdIndexSimulationTest {
   /** A write can arrive after its timeout, when a second write has decided the same cancel. */
   @ScenarioTest
   public void aDelayedBatchDoesNotUndoACancel(ScenarioRun run) {
-    Scenario s = run.scenario(SETUP);
+    Scenario s = run.scenario(BATCHING);
     var load = new IdIndexWorkload(s.env());
     s.failCalls(0, 20, RemoteOperation.PUT_MARKER, CallFault.SLOW, 0.5);
     for (int i = 0; i < 40; i++) {
@@ -180,7 +184,7 @@ public class IdIndexSimulationTest {
   @Test
   void everyCancelTakesEffectAlthoughBatchesFailInPart() {
     simulate(
-        SETUP,
+        BATCHING,
         (s, load) -> {
           var writes = Set.of(RemoteOperation.PUT_INDEX_ENTRY, RemoteOperation.PUT_MARKER);
           s.env().faults().addPartial(0, 20, writes, 0.6);
