@@ -167,8 +167,11 @@ final class SourceReader {
               .map(decoder -> decoder.decode(record, context.startedAt()))
               .toList();
     }
+    // A message that may have been in the id index may have been cancelled by id.
     DecodedRecord decoded =
-        Collections.max(candidates.reversed(), Comparator.comparing(SourceReader::due));
+        Collections.max(
+            candidates.reversed(),
+            Comparator.comparing(SourceReader::due).thenComparing(IndexedRecord.class::isInstance));
     List<DelayedMessage> earlier =
         candidates.stream()
             .flatMap(other -> other.messageToDeliver().stream())

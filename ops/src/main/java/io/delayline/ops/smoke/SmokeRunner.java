@@ -1,10 +1,10 @@
 package io.delayline.ops.smoke;
 
-import io.delayline.ops.client.DelayTopicSelector;
-import io.delayline.config.Config;
 import io.delayline.adapter.kafka.OperatorClients;
+import io.delayline.config.Config;
 import io.delayline.model.MessageId;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.ops.client.DelayTopicSelector;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.RecordWriter;
 import io.delayline.ops.client.ReplicaRules;

@@ -10,6 +10,7 @@ import io.delayline.ops.text.RecoveryText;
 import io.delayline.relay.intake.SourcePartition;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.SimEnvironment;
+import io.delayline.sim.harness.SimTimeScale;
 import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
 import io.delayline.sim.harness.workload.IdIndexWorkload.Placement;
 import io.delayline.sim.harness.workload.SeriesWorkload.Timetable;
@@ -22,7 +23,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Incidents of installations whose settings or topics have changed before the recovery. */
@@ -104,10 +104,11 @@ class RecoveryHistoryTest extends IncidentTestBase {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"UNDER_ANOTHER_NAME", "IN_PLACE"})
-  void usesTheReplicasSettingsWhereTheShellHasNone(Copy copy) {
+  @CsvSource({"UNDER_ANOTHER_NAME, false", "IN_PLACE, false", "IN_PLACE, true"})
+  void usesTheReplicasSettingsWhereTheShellHasNoneOrIgnoresCancels(Copy copy, boolean isOff) {
+    String value = isOff ? "off" : SimTimeScale.UNSET;
     prepare(NEW_TABLE.with("LEVELS", "840s"), 600, Damage.TABLE_DELETED);
-    incident.withCopy(copy, 100).shell = Map.of();
+    incident.withCopy(copy, 100).shell = Map.of("CANCEL", value, "ID_INDEX", value);
     workload.cancelById(workload.message(200, 1_000), 300);
     workload.cancelByDue(workload.message(200, 1_000), 300);
     workload.messageWithLevel(200, 840);
