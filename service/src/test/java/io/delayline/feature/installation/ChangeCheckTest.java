@@ -1,6 +1,5 @@
 package io.delayline.feature.installation;
 
-import java.util.HashMap;
 import static io.delayline.feature.installation.FixtureItems.count;
 import static io.delayline.feature.installation.FixtureItems.park;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +10,7 @@ import io.delayline.feature.tier.ReferenceRowFactory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

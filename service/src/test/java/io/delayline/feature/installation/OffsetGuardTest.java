@@ -1,12 +1,12 @@
 package io.delayline.feature.installation;
 
-import java.util.HashMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.feature.journal.JournalEntry;
 import io.delayline.order.DelayTopicLog;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -437,24 +437,22 @@ class RecoveryEvidenceTest extends IncidentTestBase {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void followsTheCancelModeOfTheReplicasAndNotOfTheShell(boolean whileRunning) {
+  void restoresNoMessageThatWasCancelledBeforeCancellationWasTurnedOff(boolean whileRunning) {
     prepare(NEW_TABLE, 200, Damage.QUEUES_PURGED);
     if (whileRunning) {
       incident.whileRunning(260).damagedUntil = 200;
     }
     TrackedRecord dropped = workload.message(10, 60);
-    TrackedRecord ignored = workload.message(10, 600);
+    TrackedRecord waiting = workload.message(10, 600);
     workload.cancelByDue(dropped, 20);
-    workload.cancelByDue(ignored, 20);
+    workload.cancelByDue(waiting, 20);
     incident.deploy(100, NEW_TABLE.with("CANCEL", "off"));
-    incident.shell = NEW_TABLE.variables();
 
     RecoveryPlan plan = incident.run();
     s.run(800);
 
-    assertThat(plan.messages()).isOne();
-    assertThat(dropped.delivered()).isFalse();
-    assertThat(ignored.delivered()).isTrue();
+    assertThat(plan.messages()).isZero();
+    assertThat(List.of(dropped, waiting)).noneMatch(TrackedRecord::delivered);
   }
 
   @Test

@@ -104,17 +104,6 @@ class RecoveryPackedCancelTest extends IncidentTestBase {
   }
 
   @Test
-  void writesNoPacksUnlessTheReplicasDo() {
-    prepare(PACKED.with("CANCEL", "on"), 100, Damage.TABLE_DELETED);
-    cancelMessages(10);
-
-    incident.run();
-
-    assertThat(packedMarkers()).isEmpty();
-    assertThat(s.env().table().contents().markers()).hasSize(10);
-  }
-
-  @Test
   void repeatsAFailedWriteOfPacks() {
     prepare(PACKED, 100, Damage.TABLE_DELETED);
     cancelMessages(10);

@@ -2,6 +2,7 @@ package io.delayline.sim.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.model.SourceLog;
 import io.delayline.runtime.MeterNames;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
@@ -89,6 +90,9 @@ class LivenessSimulationTest {
     if (operation
         == RemoteOperation.ROLL_BACK_ROW) { // only writes with an unknown outcome are rolled back
       s.failCalls(10, 40, RemoteOperation.PUT_ROWS, CallFault.CONNECTION_RESET, 1);
+    }
+    if (operation == RemoteOperation.PUT_TOPIC_LOG) {
+      s.env().topics().reportLog(new SourceLog(SimEnvironment.DELAY_TOPIC, "log", false));
     }
     if (operation == RemoteOperation.CHANGE_VISIBILITY) { // only undeliverable bundles are released
       s.stream("missing", 10, 5, 3, () -> 5);

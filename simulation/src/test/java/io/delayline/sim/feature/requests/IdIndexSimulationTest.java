@@ -129,7 +129,7 @@ public class IdIndexSimulationTest {
     "false, false, 1, 1.2",
     "false, true, 1, 2.2",
     "true, false, 0.1, 0.3",
-    "true, true, 0.5, 1.1"
+    "true, true, 0.3, 0.6"
   })
   void idsShareTheirCalls(
       boolean partiQl,

@@ -1,5 +1,7 @@
 package io.delayline.sim.relay.intake;
 
+import io.delayline.adapter.aws.dynamodb.TableCall;
+import io.delayline.relay.queue.FakeDelayQueue;
 import static io.delayline.sim.harness.workload.IdIndexWorkload.Placement.on;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -60,7 +62,13 @@ class BulkWorkSimulationTest {
   @ParameterizedTest
   @EnumSource
   void shortDelaysAndTheirCancelsOvertake(BulkKind kind) {
-    assertOvertaking(scenario(INDEXED), kind, BULK);
+    Scenario s = scenario(INDEXED);
+    if (kind == BulkKind.CANCELS_BY_DUE_TIME) { // In packs, they would be done at once.
+      for (int i = 0; i < BULK; i++) {
+        s.env().table().fail(TableCall.PUT_PACKS, FakeDelayQueue.CallFault.THROTTLED);
+      }
+    }
+    assertOvertaking(s, kind, BULK);
   }
 
   @ParameterizedTest
