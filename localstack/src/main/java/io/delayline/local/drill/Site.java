@@ -39,6 +39,10 @@ public final class Site implements AutoCloseable {
   private final TableProbe rows;
   private final List<RelayProcess> relays = new ArrayList<>();
 
+  /** Every record of a drill has an id, and the emulator is too slow to index them all. */
+  private Map<String, String> featuresOff =
+      Map.of("DELAYLINE_CANCEL", "off", "DELAYLINE_ID_INDEX", "off");
+
   private Site(World world, String name) {
     this.world = world;
     this.name = name;
@@ -159,6 +163,11 @@ public final class Site implements AutoCloseable {
     return environment;
   }
 
+  /** Leaves cancellation and the id index to the table, unless a replica's settings name them. */
+  public void useDefaultFeatures() {
+    featuresOff = Map.of();
+  }
+
   /** Starts a replica without waiting for readiness. Blocks while too many others are starting. */
   public RelayProcess start(Map<String, String> overrides) {
     return start(RelayJar.find(), overrides);
@@ -167,6 +176,7 @@ public final class Site implements AutoCloseable {
   /** Like {@link #start(Map)}, with another version of the relay. */
   public RelayProcess start(Path jar, Map<String, String> overrides) {
     Map<String, String> all = environment();
+    all.putAll(featuresOff);
     all.putAll(overrides);
     String replica = name + "-" + (relays.size() + 1);
     RelayProcess relay = ReplicaStartLimiter.start(() -> world.startRelay(jar, replica, all));
