@@ -60,8 +60,8 @@ class AwsSetupIT {
       ScriptResult check = cli.run("check --json");
 
       assertThat(check.output())
-          .contains("\"passed\":true", "fresh-burst", "\"feature\":\"cancellation\"")
-          .doesNotContain("\"feature\":\"burst queue\"");
+          .contains("\"passed\":true", "fresh-burst", "cancellation on", "\"feature\":")
+          .doesNotContain("\"feature\":\"burst queue\"", "\"feature\":\"cancellation\"");
 
       calls.clear();
       Fault record =

@@ -55,28 +55,17 @@ class CancelOffIT {
       site.awaitServing(List.of(site.start(Map.of("DELAYLINE_ID_INDEX", indexed))));
 
       for (String target : List.of(indexed, plain)) {
-        await(run, "find %s --id gone --due %s".formatted(target, later), "PARKED");
-        assertThat(run.apply("find %s --id gone".formatted(target)))
-            .startsWith("PARKED")
-            .contains("DELAYLINE_CANCEL=off");
-        assertThat(run.apply("find %s --id moved".formatted(target)).lines())
-            .filteredOn(line -> line.matches("[A-Z]{4}.*"))
-            .hasSize(2)
-            .allMatch(line -> line.startsWith("PARKED"));
-        assertThat(run.apply(pending + " --topic " + target)).contains("gone", "moved");
+        assertThat(run.apply("find %s --id gone --due %s".formatted(target, later)))
+            .startsWith("CANCELLED");
+        assertThat(run.apply(pending + " --topic " + target)).doesNotContain("gone", "moved");
       }
-      await(run, "find %s --id soon".formatted(indexed), "DELIVERED");
+      Awaitility.await().atMost(TIMEOUT).until(() -> Instant.now().isAfter(soon.plusSeconds(5)));
+      assertThat(TestRelayFixture.read(site.kafka(), indexed)).isEmpty();
+      assertThat(run.apply("find %s --id soon".formatted(indexed))).startsWith("CANCELLED");
       String preview = "purge %s --written-from 1h --written-to now --dry-run".formatted(plain);
-      // Two messages and the copy that a move wrote, whose headers this shell would reject.
+      // The copy that a move wrote, whose headers the replicas now reject.
       assertThat(new InProcessCli(site.environment()).json(preview).at("/preview/pending").asInt())
-          .isEqualTo(3);
-
-      site.running().forEach(RelayProcess::stop);
-      site.awaitServing(List.of(site.start(on)));
-
-      await(run, "find %s --id gone".formatted(indexed), "CANCELLED");
-      assertThat(run.apply(pending)).doesNotContain("gone", "moved");
-      assertThat(run.apply("find %s --id soon".formatted(indexed))).startsWith("DELIVERED");
+          .isOne();
     }
   }
 

@@ -65,7 +65,7 @@ class DefaultSettingsIT {
 
     assertThat(deliveredUntilLast()).containsExactly("last");
     cli(0, "send %s --key late --id late --for 1h");
-    assertThat(cli(2, "cancel %s --id late")).contains("Cancellation is off");
+    assertThat(cli(1, "cancel %s --id late")).contains("Cancellation is off");
   }
 
   @Test
@@ -76,7 +76,7 @@ class DefaultSettingsIT {
     RelayProcess next = start(ON);
     site.awaitServing(List.of(old, next));
     cli(0, "send %s --key early --id early --for 1h");
-    assertThat(cli(2, "cancel %s --id early")).contains("wait until that deployment is complete");
+    assertThat(cli(1, "cancel %s --id early")).contains("wait until that deployment is complete");
 
     old.stop();
     await().atMost(Site.START_LIMIT).until(() -> next.log().contains("requests are now accepted"));
@@ -89,6 +89,7 @@ class DefaultSettingsIT {
 
   private RelayProcess install(String name, Map<String, String> settings) {
     site = Site.in(world, name);
+    site.useDefaultFeatures();
     target = site.target("orders", 1);
     return start(settings);
   }
