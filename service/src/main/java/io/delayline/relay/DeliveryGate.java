@@ -1,11 +1,14 @@
 package io.delayline.relay;
 
 import io.delayline.model.DelayedMessage;
+import io.delayline.model.Rejection;
 import io.delayline.model.SendOutcome;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Decides whether a message is delivered, is dropped, or waits. The relay asks twice:
+ * Decides whether a message is delivered, is dropped, is dead-lettered, or waits. The relay asks
+ * twice:
  *
  * <ol>
  *   <li>{@link #check} runs ahead of the due time, and can make a remote call. It can rely only on
@@ -30,6 +33,9 @@ public interface DeliveryGate {
 
     /** The relay settles the message without delivering it. */
     record Drop(SendOutcome.Dropped reason) implements Verdict {}
+
+    /** The relay sends the message to the dead-letter topic at its due time. */
+    record Reject(Rejection rejection) implements Verdict {}
 
     /** The gate cannot decide yet. The message waits in SQS, and the relay checks it again. */
     record Wait(String cause) implements Verdict {}
@@ -62,14 +68,18 @@ public interface DeliveryGate {
   }
 
   /**
-   * Checks a message, and then either runs {@code deliver} or reports why the message is not sent.
+   * Checks a message, and then either calls {@code send} or reports why the message is not sent.
+   *
+   * @param send gets a rejection if the message must go to the dead-letter topic
    */
-  default void admit(DelayedMessage message, Runnable deliver, Consumer<SendOutcome> ifUnsent) {
+  default void admit(
+      DelayedMessage message, Consumer<Optional<Rejection>> send, Consumer<SendOutcome> ifUnsent) {
     check(
         message,
         verdict -> {
           switch (verdict) {
-            case Verdict.Deliver() -> deliver.run();
+            case Verdict.Deliver() -> send.accept(Optional.empty());
+            case Verdict.Reject(var rejection) -> send.accept(Optional.of(rejection));
             case Verdict.Drop(var reason) -> ifUnsent.accept(reason);
             case Verdict.Wait(String cause) -> ifUnsent.accept(SendOutcome.notApplied(cause));
           }

@@ -3,6 +3,7 @@ package io.delayline.relay;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Rejection;
 import io.delayline.model.SendOutcome;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -12,11 +13,12 @@ import java.util.function.Consumer;
  */
 public interface MessageHandler {
   /**
-   * Delivers a message at its due time. It applies {@link DeliveryGate#drop}, but leaves {@link
-   * DeliveryGate#check} to the handler.
+   * Delivers a message at its due time, or dead-letters it with the rejection. It applies {@link
+   * DeliveryGate#drop}, but leaves {@link DeliveryGate#check} to the handler.
    */
   interface Delivery {
-    void start(DelayedMessage message, Consumer<SendOutcome> callback);
+    void start(
+        DelayedMessage message, Optional<Rejection> rejection, Consumer<SendOutcome> callback);
   }
 
   boolean handles(DelayedMessage message);

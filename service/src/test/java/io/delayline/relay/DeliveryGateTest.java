@@ -28,7 +28,7 @@ class DeliveryGateTest {
             DeliveryGate.OPEN.and(DROPS),
             DROPS.and(WAITS),
             WAITS.and(DROPS))) {
-      gate.admit(MESSAGE, () -> results.add("delivered"), results::add);
+      gate.admit(MESSAGE, _ -> results.add("delivered"), results::add);
     }
 
     assertThat(results)

@@ -333,7 +333,10 @@ final class MessageScheduler {
   private void check(HeldRecord record, DelayedMessage message, DeliveryGate gate) {
     gate.admit(
         message,
-        () -> deliver(record, message),
+        rejection ->
+            rejection.ifPresentOrElse(
+                cause -> reject(record, DeadLetter.of(message.source(), cause)),
+                () -> deliver(record, message)),
         unsent -> {
           if (unsent instanceof SendOutcome.Settled) {
             settle(record);

@@ -17,4 +17,9 @@ public record PreparedDelivery(
     Emitter.PreparedSend record) {
   /** The heap that the delivery headers and this object typically add to a message. */
   public static final int OVERHEAD_BYTES = 384;
+
+  /** Returns this delivery with the rejection of a gate, if there is one. */
+  public PreparedDelivery rejectedWith(Optional<Rejection> ofGate) {
+    return ofGate.isEmpty() ? this : new PreparedDelivery(message, ofGate, expiresAfter, record);
+  }
 }

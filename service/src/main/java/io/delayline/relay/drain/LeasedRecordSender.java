@@ -49,14 +49,19 @@ public record LeasedRecordSender(
           .orElseThrow()
           .handle(
               message,
-              (toSend, callback) -> timer.schedule(new SendTask(lease, index, toSend, callback)),
+              (toSend, rejection, callback) ->
+                  timer.schedule(new SendTask(lease, index, toSend, rejection, callback)),
               outcome -> lease.completeSend(index, outcome));
       return;
     }
     DeliveryGate gate = deliverer.gate();
     Consumer<SendOutcome> ifUnsent = outcome -> completeUnsent(lease, index, message, outcome);
     Runnable send =
-        () -> gate.admit(message, () -> timer.schedule(timerTask(lease, index, message)), ifUnsent);
+        () ->
+            gate.admit(
+                message,
+                rejection -> timer.schedule(timerTask(lease, index, message, rejection)),
+                ifUnsent);
     if (gate.mayDrop(message)) {
       timer.schedule(new DropTask(gate, message, ifUnsent, send));
     } else {
@@ -85,7 +90,7 @@ public record LeasedRecordSender(
   void deadLetter(BundleLease lease, int index, Rejection rejection) {
     DelayedMessage message = lease.message(index);
     if (message.chunks().isPresent()) {
-      new PayloadLoadTask(lease, index, message).loadAndDeadLetter(rejection);
+      new PayloadLoadTask(lease, index, message, Optional.empty()).loadAndDeadLetter(rejection);
     } else if (isHandled(message)) {
       handler
           .orElseThrow()
@@ -110,10 +115,12 @@ public record LeasedRecordSender(
     }
   }
 
-  private DeliveryTimer.DueTask timerTask(BundleLease lease, int index, DelayedMessage message) {
+  private DeliveryTimer.DueTask timerTask(
+      BundleLease lease, int index, DelayedMessage message, Optional<Rejection> rejection) {
     return message.chunks().isPresent()
-        ? new PayloadLoadTask(lease, index, message)
-        : new SendTask(lease, index, message, outcome -> lease.completeSend(index, outcome));
+        ? new PayloadLoadTask(lease, index, message, rejection)
+        : new SendTask(
+            lease, index, message, rejection, outcome -> lease.completeSend(index, outcome));
   }
 
   private boolean beginSend(BundleLease lease, int index, Consumer<SendOutcome> onRefusal) {
@@ -132,10 +139,15 @@ public record LeasedRecordSender(
     private final DeliveryPath path;
     private final Consumer<SendOutcome> callback;
 
-    SendTask(BundleLease lease, int index, DelayedMessage message, Consumer<SendOutcome> callback) {
+    SendTask(
+        BundleLease lease,
+        int index,
+        DelayedMessage message,
+        Optional<Rejection> rejection,
+        Consumer<SendOutcome> callback) {
       this.lease = lease;
       this.index = index;
-      this.prepared = deliverer.prepare(message);
+      this.prepared = deliverer.prepare(message).rejectedWith(rejection);
       this.path = DeliveryPath.ofQueued(message, limits);
       this.callback = callback;
     }
@@ -169,8 +181,11 @@ public record LeasedRecordSender(
     private final BundleLease lease;
     private final int index;
     private final DelayedMessage message;
+    private final Optional<Rejection> ofGate;
 
-    PayloadLoadTask(BundleLease lease, int index, DelayedMessage message) {
+    PayloadLoadTask(
+        BundleLease lease, int index, DelayedMessage message, Optional<Rejection> ofGate) {
+      this.ofGate = ofGate;
       this.message = message;
       this.lease = lease;
       this.index = index;
@@ -200,7 +215,7 @@ public record LeasedRecordSender(
     }
 
     private void scheduleSend(DelayedMessage loaded) {
-      timer.schedule(new SendTask(lease, index, loaded, completeAndFree(loaded)));
+      timer.schedule(new SendTask(lease, index, loaded, ofGate, completeAndFree(loaded)));
     }
 
     private void load(Consumer<DelayedMessage> onLoaded) {

@@ -186,7 +186,13 @@ public final class RecordDispatcher {
         .gate()
         .admit(
             record.message(),
-            () -> timer.schedule(new HeldRecord(record, record.message(), this::deliver)),
+            rejection -> {
+              if (rejection.isEmpty()) {
+                timer.schedule(new HeldRecord(record, record.message(), this::deliver));
+              } else { // It waits in SQS, where a failing dead-letter topic blocks no partition.
+                onDeliveryResult(record, SendOutcome.notApplied(rejection.get().detail()));
+              }
+            },
             outcome -> onDeliveryResult(record, outcome));
   }
 

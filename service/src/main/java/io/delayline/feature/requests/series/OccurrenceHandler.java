@@ -8,7 +8,6 @@ import io.delayline.model.OnceOnlyCallback;
 import io.delayline.model.Rejection;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
-import io.delayline.relay.MessageHandler;
 import io.delayline.relay.delivery.DeliveryTimer;
 import io.delayline.relay.delivery.DropTask;
 import io.delayline.relay.delivery.MessageDeliverer;
@@ -24,6 +23,7 @@ import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -94,7 +94,9 @@ public final class OccurrenceHandler {
    * @param callback receives {@link SendOutcome.Settled} once the series no longer needs this copy
    */
   public void handle(
-      DelayedMessage message, MessageHandler.Delivery delivery, Consumer<SendOutcome> callback) {
+      DelayedMessage message,
+      BiConsumer<DelayedMessage, Consumer<SendOutcome>> delivery,
+      Consumer<SendOutcome> callback) {
     // Retries for a failing target would otherwise take the table calls from punctual occurrences.
     Runnable claim =
         () ->
@@ -159,7 +161,9 @@ public final class OccurrenceHandler {
   }
 
   private void claim(
-      DelayedMessage message, MessageHandler.Delivery delivery, Consumer<SendOutcome> callback) {
+      DelayedMessage message,
+      BiConsumer<DelayedMessage, Consumer<SendOutcome>> delivery,
+      Consumer<SendOutcome> callback) {
     Instant now = host.wall().instant();
     long nowNanos = host.nanos().getAsLong();
     if (!clock.isTrusted()) { // It may be months away, and a claim cannot be taken back.
@@ -192,7 +196,7 @@ public final class OccurrenceHandler {
     InstantSource steadyTime = () -> now.plusNanos(host.nanos().getAsLong() - nowNanos);
     var claimed = new ClaimedOccurrence(occurrence, step, steadyTime, callback);
     if (step.delivers() && !wasDelivered(message)) {
-      delivery.start(occurrence.asSingleMessage(), claimed::onDelivery);
+      delivery.accept(occurrence.asSingleMessage(), claimed::onDelivery);
     } else {
       claimed.onDelivery(SendOutcome.Dropped.DUPLICATE);
     }

@@ -37,7 +37,8 @@ public record SeriesMessageHandler(
     cancellation.prepare(new Occurrence(message).asSingleMessage());
     occurrences.handle(
         message,
-        (single, done) -> gate.admit(single, () -> delivery.start(single, done), done),
+        (single, done) ->
+            gate.admit(single, rejection -> delivery.start(single, rejection, done), done),
         callback);
   }
 
