@@ -193,9 +193,8 @@ public final class DelayedRecordFactory {
    * retries. The relay needs cancellation and the id index enabled.
    *
    * <p>With the relay's default settings, a cancel, a replacement or a stop takes effect if it is
-   * in the delay topic 30 seconds before the due time. If the relay lags, the message waits for it,
-   * for up to six hours and unless the request's partition is stuck. Without lag, 10 seconds are
-   * enough.
+   * in the delay topic 30 seconds before the due time. If the relay lags, the message waits for it.
+   * Without lag, 10 seconds are enough.
    *
    * @param topic the target topic of the messages
    * @param key their key, which keeps the cancel in order with them. Null does not.

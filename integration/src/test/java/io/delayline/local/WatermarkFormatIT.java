@@ -22,11 +22,12 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 
-/** Pins the stored format of the cancel watermark with lanes. */
+/** Pins the stored format of the cancel watermark with lanes and skipped partitions. */
 @ResourceLock(value = Resources.SYSTEM_PROPERTIES, mode = ResourceAccessMode.READ)
 @Tag("contract")
 class WatermarkFormatIT {
   private static final Path FIXTURE = Path.of("src/test/resources/watermark-lanes-v1.jsonl");
+  private static final Path SKIPPED = Path.of("src/test/resources/watermark-skipped-v1.jsonl");
 
   @RegisterExtension static final DynamoTableFixture TABLE = new DynamoTableFixture();
 
@@ -40,7 +41,10 @@ class WatermarkFormatIT {
             .raise(Lane.except(List.of("invoices", "billing.*")), 1_800_000_030);
     return Stream.of(
         Arguments.of(twoLanes, DynamoJson.parse(lines.get(0))),
-        Arguments.of(oneLane, DynamoJson.parse(lines.get(1))));
+        Arguments.of(oneLane, DynamoJson.parse(lines.get(1))),
+        Arguments.of(
+            Watermarks.NONE.raise(Lane.ALL, 1_800_000_000).skipUpTo(1_800_000_025),
+            DynamoJson.parse(Files.readAllLines(SKIPPED).getFirst())));
   }
 
   @ParameterizedTest
@@ -55,6 +59,9 @@ class WatermarkFormatIT {
   @MethodSource("items")
   void writesFormatVersion1(Watermarks watermarks, Map<String, AttributeValue> item) {
     MarkerStore store = TABLE.stores().markerStore();
+    if (watermarks.skippedBefore() > 0) {
+      store.raiseSkipped(watermarks.skippedBefore());
+    }
     if (watermarks.ofAll() > 0) {
       store.raiseWatermark(Lane.ALL, watermarks.ofAll());
     }

@@ -161,7 +161,7 @@ class CancelWaitIT {
 
   private static void assertTimeoutExplainsTheWait(String output) {
     assertThat(output)
-        .contains("TIMED OUT", "open transaction", "at least 30s after the request waits up to 6h");
+        .contains("TIMED OUT", "open transaction", "at least 30s after the request waits for it");
   }
 
   private static Producer<byte[], byte[]> transactional(Site site, String name) {

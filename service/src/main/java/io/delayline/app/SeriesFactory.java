@@ -76,7 +76,7 @@ final class SeriesFactory {
                     && context.clock().isTrusted()
                     && !storage.queueLag().hasBacklog()
                     && limit.shortestWait().compareTo(longWait) < 0,
-            () -> limit.targetsWaitingFor(longWait),
+            () -> limit.waitingFor(longWait),
             host);
     context.lifecycle().addProblemCheck(sweep::problem);
     return new Series(handler, sweep::start, sweep::stop);

@@ -325,10 +325,10 @@ final class ConfigKeys {
   static final ConfigKey<Duration> CANCEL_MAX_WAIT =
       CANCELLATION.define(
           "CANCEL_MAX_WAIT",
-          "6h",
+          "none; a message waits until they are read",
           ConfigValueType.duration(Duration.ZERO, Duration.ofDays(1)),
           "How long a due message may wait for the replicas to read timely cancels. After that, it"
-              + " is delivered. 0s disables the wait.");
+              + " is delivered even if it was cancelled. 0s disables the wait.");
   static final ConfigKey<TopicPatterns> ID_INDEX =
       CANCELLATION.define(
           "ID_INDEX",

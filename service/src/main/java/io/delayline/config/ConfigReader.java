@@ -99,7 +99,7 @@ public record ConfigReader(long heapBytes, Function<String, Optional<String>> lo
     return new Config.CancellationSettings(
         mode,
         settings.get(ConfigKeys.CANCEL_WINDOW),
-        settings.get(ConfigKeys.CANCEL_MAX_WAIT),
+        settings.optional(ConfigKeys.CANCEL_MAX_WAIT),
         settings.optional(ConfigKeys.EVENTS_TOPIC),
         settings.get(ConfigKeys.HISTORY),
         settings

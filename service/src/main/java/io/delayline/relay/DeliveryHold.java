@@ -1,5 +1,6 @@
 package io.delayline.relay;
 
+import io.delayline.relay.intake.SourcePartition;
 import io.delayline.model.DelayedMessage;
 import java.time.Duration;
 
@@ -30,6 +31,11 @@ public interface DeliveryHold {
   /** Returns whether this epoch second is held back for a target at the moment. Must be cheap. */
   boolean holdsBack(String target, long dueSecond);
 
+  /** Like {@link #holdsBack(String, long)}, for the messages that were written to a partition. */
+  default boolean holdsBack(SourcePartition partition, long dueSecond) {
+    return false;
+  }
+
   /** Returns whether the message waits while its second is held back. */
   boolean appliesTo(DelayedMessage message);
 
@@ -40,4 +46,8 @@ public interface DeliveryHold {
 
   /** Returns how long the earliest second that is held back for a target has been overdue. */
   Duration waited(String target);
+
+  default Duration waited(SourcePartition partition) {
+    return Duration.ZERO;
+  }
 }

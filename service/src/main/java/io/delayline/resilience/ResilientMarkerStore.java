@@ -36,6 +36,11 @@ public final class ResilientMarkerStore implements MarkerStore {
     return table.get(ExternalCall.WRITE_MARKER, () -> delegate.createIfAbsent(marker, expiresAt));
   }
 
+  @Override
+  public void putCancelled(CancelMarker marker, Instant expiresAt) {
+    table.run(ExternalCall.WRITE_MARKER, () -> delegate.putCancelled(marker, expiresAt));
+  }
+
   /** A write whose outcome is unknown could arrive after its repeat was decided, and undo that. */
   @Override
   public List<SendOutcome> putAll(List<CancelMarker> markers, Duration retention) {
@@ -96,6 +101,11 @@ public final class ResilientMarkerStore implements MarkerStore {
   @Override
   public void raiseWatermark(Lane lane, long second) {
     table.run(ExternalCall.RAISE_WATERMARK, () -> delegate.raiseWatermark(lane, second));
+  }
+
+  @Override
+  public void raiseSkipped(long second) {
+    table.run(ExternalCall.RAISE_WATERMARK, () -> delegate.raiseSkipped(second));
   }
 
   @Override

@@ -82,6 +82,8 @@ class ExternalCallsTest {
       markers.readWithoutRetry   | Query                        | parked         | dynamodb:Query              | unready
       markers.raiseWatermark              | UpdateItem                   | parked         | dynamodb:UpdateItem         | unready
       markers.readWatermarks     | GetItem                      | parked         | dynamodb:GetItem            | unready
+      markers.raiseSkipped       | UpdateItem                   | parked         | dynamodb:UpdateItem         | unready
+      markers.putCancelled       | PutItem                      | parked         | dynamodb:PutItem            | unready
       markers.removeLane         | UpdateItem                   | parked         | dynamodb:UpdateItem         | unready
       markers.readTopicLogs           | Query                        | parked         | dynamodb:Query              | unready
       markers.appendPack        | BatchWriteItem               | parked         | dynamodb:BatchWriteItem     | unready

@@ -31,7 +31,7 @@ class ConfigCancelTest {
             new Config.CancellationSettings(
                 Config.CancelMode.ON,
                 Duration.ofSeconds(10),
-                Duration.ofHours(6),
+                Optional.empty(),
                 Optional.empty(),
                 false,
                 TopicPatterns.ALL));

@@ -180,7 +180,7 @@ class DelayTopicAclIT {
 
         eventually(() ->
             assertThat(problems(relay))
-                .contains("Intake is stuck in " + billing.delayTopic() + "-0", "cancels may fail"));
+                .contains("Intake is stuck in " + billing.delayTopic() + "-0"));
         assertThat(delivered.awaitDistinct(Site.PARTITIONS))
             .map(ObservedRecord::value)
             .doesNotContain("unread");

@@ -1,5 +1,6 @@
 package io.delayline.ops.change;
 
+import io.delayline.config.Config;
 import io.delayline.model.DurationFormat;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
@@ -215,12 +216,12 @@ record ChangeRequestSender(DeploymentClient client, Duration timeout, Consumer<S
   }
 
   private String guarantee() {
-    Duration maxWait = client.config().cancellation().maxWait();
-    return maxWait.isZero()
-        ? ""
-        : " A message that is due at least %s after the request waits up to %s for it, unless the request's partition is stuck."
+    Config config = client.config();
+    return config.cancellation().waitsForIntake()
+        ? " A message that is due at least %s after the request waits for it%s."
             .formatted(
-                DurationFormat.of(client.config().cancelPolicy().guaranteedMargin()),
-                DurationFormat.of(maxWait));
+                DurationFormat.of(config.cancelPolicy().guaranteedMargin()),
+                config.cancellation().maxWait().map(max -> ", up to " + DurationFormat.of(max)).orElse(""))
+        : "";
   }
 }

@@ -68,7 +68,7 @@ public record RecoveryContext(
     Config.CancelMode mode = config().cancellation().mode();
     return mode == Config.CancelMode.OFF
         ? cutoff()
-        : cutoff().minus(config().cancellation().maxWait());
+        : cutoff().minus(config().cancellation().maxWait().orElse(config().parking().ttlGrace()));
   }
 
   ClockSkewMonitor clock() {

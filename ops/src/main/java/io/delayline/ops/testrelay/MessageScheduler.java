@@ -145,7 +145,8 @@ final class MessageScheduler {
     if (cancellation.mode() != Config.CancelMode.OFF) {
       Duration slack =
           config.cancelPolicy().guaranteedMargin().minus(cancellation.window()).minusSeconds(1);
-      horizon = Collections.max(List.of(readUpTo.plus(slack), now.minus(cancellation.maxWait())));
+      Instant expired = cancellation.maxWait().map(now::minus).orElse(Instant.MIN);
+      horizon = Collections.max(List.of(readUpTo.plus(slack), expired));
       Map<Instant, List<Step>> released = beyondHorizon.headMap(horizon, true);
       released.values().forEach(steps::addAll);
       released.clear();

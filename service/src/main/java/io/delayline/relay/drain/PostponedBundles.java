@@ -1,5 +1,7 @@
 package io.delayline.relay.drain;
 
+import java.time.Instant;
+import io.delayline.relay.intake.SourcePartition;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Route;
 import io.delayline.model.SendOutcome;
@@ -44,6 +46,12 @@ public final class PostponedBundles implements LoopStep {
   private static final Duration RENEW_BELOW = Duration.ofSeconds(6);
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
 
+  /**
+   * SQS keeps a message invisible for at most 12 hours after its receipt, and deletes it after its
+   * retention. A bundle that has waited this long is therefore received again and copied.
+   */
+  private static final Duration COPY_AFTER = Duration.ofHours(6);
+
   /** Arbitrary: a new bundle ends the sleep. */
   private static final Duration IDLE_SLEEP = Duration.ofSeconds(10);
 
@@ -55,10 +63,21 @@ public final class PostponedBundles implements LoopStep {
 
   /**
    * @param targets the sorted targets of the bundle's unsettled records
+   * @param partitions the partitions of these records if all of them hold their messages
+   * @param addedAt the monotonic time at which the bundle was postponed
    * @param deadline the monotonic time until which the bundle is certain to be invisible
    */
   private record Postponed(
-      ReceivedMessage incoming, List<String> targets, long dueSecond, long deadline) {}
+      ReceivedMessage incoming,
+      List<String> targets,
+      List<SourcePartition> partitions,
+      long dueSecond,
+      long addedAt,
+      long deadline) {
+    Postponed until(long time) {
+      return new Postponed(incoming, targets, partitions, dueSecond, addedAt, time);
+    }
+  }
 
   /** The number of waiting bundles for each combination of targets, and the highest of them. */
   private record Usage(Map<List<String>, Long> counts, long highest) {
@@ -102,15 +121,41 @@ public final class PostponedBundles implements LoopStep {
   /** Returns whether every unsettled record of a lease is held back. */
   boolean isHeldBack(BundleLease lease) {
     return lease.contents() instanceof LeaseContents.Records
-        && lease.unsettled().stream().map(lease::message).allMatch(this::isHeldBack);
-  }
-
-  private boolean isHeldBack(DelayedMessage message) {
-    return hold.holdsBack(message.target().topic(), message.dueSecond()) && hold.appliesTo(message);
+        && lease.unsettled().stream().map(lease::message).allMatch(hold::appliesTo)
+        && (holdsTargets(targetsOf(lease), dueSecondOf(lease)) || !heldPartitions(lease).isEmpty());
   }
 
   private boolean isHeldBack(Postponed bundle) {
-    return bundle.targets().stream().allMatch(target -> hold.holdsBack(target, bundle.dueSecond()));
+    return holdsTargets(bundle.targets(), bundle.dueSecond())
+        || holdsPartitions(bundle.partitions(), bundle.dueSecond());
+  }
+
+  private boolean holdsTargets(List<String> targets, long second) {
+    return targets.stream().allMatch(target -> hold.holdsBack(target, second));
+  }
+
+  private boolean holdsPartitions(List<SourcePartition> partitions, long second) {
+    return !partitions.isEmpty()
+        && partitions.stream().allMatch(partition -> hold.holdsBack(partition, second));
+  }
+
+  /** Returns the partitions of the unsettled records if all of them are held back, or else none. */
+  private List<SourcePartition> heldPartitions(BundleLease lease) {
+    List<SourcePartition> partitions =
+        lease.unsettled().stream()
+            .map(index -> SourcePartition.of(lease.message(index).source().origin()))
+            .distinct()
+            .toList();
+    return holdsPartitions(partitions, dueSecondOf(lease)) ? partitions : List.of();
+  }
+
+  private static long dueSecondOf(BundleLease lease) {
+    return lease.due().orElseThrow().getEpochSecond();
+  }
+
+  /** Returns whether a waiting bundle is so old that it must be sent again. */
+  boolean needsCopy(BundleLease lease, Instant now) {
+    return lease.incoming().sentAt().isBefore(now.minus(COPY_AFTER)) && isHeldBack(lease);
   }
 
   /** The names are interned, because thousands of bundles repeat them. */
@@ -144,11 +189,13 @@ public final class PostponedBundles implements LoopStep {
     if (!mayKeepBundles() || !isHeldBack(lease)) {
       return false;
     }
-    long second = lease.due().orElseThrow().getEpochSecond();
-    List<String> targets = targetsOf(lease);
+    long now = host.nanos().getAsLong();
+    var bundle =
+        new Postponed(
+            lease.incoming(), targetsOf(lease), heldPartitions(lease), dueSecondOf(lease), now, now);
     OptionalLong deadline = lease.detach(RENEW_BELOW);
     boolean wasIdle = bundles.isEmpty();
-    deadline.ifPresent(time -> bundles.add(new Postponed(lease.incoming(), targets, second, time)));
+    deadline.ifPresent(time -> bundles.add(bundle.until(time)));
     if (wasIdle) {
       sleeper.wake();
     }
@@ -157,13 +204,15 @@ public final class PostponedBundles implements LoopStep {
 
   /** Returns the SQS delay for a waiting bundle that does not fit the in-flight quota. */
   Duration requeueDelay(BundleLease lease, Duration shortest) {
-    return Duration.ofSeconds(
-        Math.clamp(waitedSeconds(targetsOf(lease)), shortest.toSeconds(), Route.MAX_DELAY_SECONDS));
+    long waited = waitedSeconds(targetsOf(lease), heldPartitions(lease));
+    return Duration.ofSeconds(Math.clamp(waited, shortest.toSeconds(), Route.MAX_DELAY_SECONDS));
   }
 
   /** The shortest wait counts, so that no target is delayed for as long as another has waited. */
-  private long waitedSeconds(List<String> targets) {
-    return targets.stream().mapToLong(target -> hold.waited(target).toSeconds()).min().orElse(0);
+  private long waitedSeconds(List<String> targets, List<SourcePartition> partitions) {
+    return Math.max(
+        targets.stream().mapToLong(each -> hold.waited(each).toSeconds()).min().orElse(0),
+        partitions.stream().mapToLong(each -> hold.waited(each).toSeconds()).min().orElse(0));
   }
 
   public int size() {
@@ -188,7 +237,8 @@ public final class PostponedBundles implements LoopStep {
     List<Postponed> waiting = new ArrayList<>();
     List<Postponed> ready = new ArrayList<>();
     for (Postponed bundle : List.copyOf(bundles)) {
-      (keeps && isHeldBack(bundle) ? waiting : ready).add(bundle);
+      boolean isYoung = now - bundle.addedAt() < COPY_AFTER.toNanos();
+      (keeps && isYoung && isHeldBack(bundle) ? waiting : ready).add(bundle);
     }
     usage = Usage.of(waiting);
     Set<Postponed> evicted = toEvict(waiting);
@@ -215,7 +265,7 @@ public final class PostponedBundles implements LoopStep {
   }
 
   private Duration renewalTimeout(List<Postponed> batch) {
-    long waited = batch.stream().mapToLong(each -> waitedSeconds(each.targets())).min().orElse(0);
+    long waited = batch.stream().mapToLong(each -> waitedSeconds(each.targets(), each.partitions())).min().orElse(0);
     return Duration.ofSeconds(Math.clamp(waited, MIN_VISIBILITY_SECONDS, MAX_VISIBILITY_SECONDS));
   }
 
@@ -258,8 +308,7 @@ public final class PostponedBundles implements LoopStep {
         bundles.remove(bundle);
       }
       if (outcomes.get(i) instanceof SendOutcome.Settled && timeout.isPositive()) {
-        bundles.add(
-            new Postponed(bundle.incoming(), bundle.targets(), bundle.dueSecond(), deadline));
+        bundles.add(bundle.until(deadline));
       }
     }
     return finished;

@@ -75,6 +75,8 @@ public final class CombinedRun {
     faults.injectFrom(start);
     if (random.nextInt(8) == 0) {
       faults.injectOpenTransaction(start);
+    } else if (settings.hasRoomForAStuckPartition() && seeds.nextInt(3) == 0) {
+      faults.injectOfflinePartition();
     }
     if (settings.has(Feature.PRODUCER_CLOCKS) && seeds.nextInt(4) == 0) {
       faults.holdBackTheLog();
@@ -82,6 +84,7 @@ public final class CombinedRun {
     workload.addLaggingTeams();
     workload.continueBeyond(faults.end());
     workload.writeTimeouts(start, faults.end());
+    workload.writeTimeoutsBesideOfflinePartitions();
     if (withFeatures) {
       drawPurges();
     } else {

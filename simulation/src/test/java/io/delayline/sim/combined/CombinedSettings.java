@@ -75,6 +75,14 @@ public record CombinedSettings(Set<Feature> features, int inFlightRecords, Scena
     return settings;
   }
 
+  /** Under overload, the replicas rightly wait for a partition that stands still. */
+  boolean hasRoomForAStuckPartition() {
+    return has(Feature.CANCELLATION)
+        && Collections.disjoint(
+            features,
+            Set.of(Feature.BULK_LOAD, Feature.TINY_LIMITS, Feature.HUGE_RECORDS, Feature.LAGGING_BULK));
+  }
+
   private CombinedSettings drawAlso(Feature feature, Random random) {
     if (random.nextInt(100) >= feature.percent) {
       return this;

@@ -1,5 +1,6 @@
 package io.delayline.sim.combined;
 
+import io.delayline.sim.harness.fault.PartitionStall;
 import static io.delayline.Fuzz.pick;
 import static io.delayline.sim.harness.workload.IdIndexWorkload.Placement.on;
 
@@ -186,11 +187,28 @@ final class CombinedWorkload {
     }
   }
 
+  /** Adds timeouts in all partitions, each with its request in the same one. */
+  void writeTimeoutsBesideOfflinePartitions() {
+    for (PartitionStall stall : env.stalls().all()) {
+      boolean isShared =
+          stall.partitions().stream().anyMatch(it -> it.topic().equals(SimEnvironment.DELAY_TOPIC));
+      for (int i = 0; stall.kind() == PartitionStall.Kind.OFFLINE && isShared && i < 24; i++) {
+        double asked = scenario.between(stall.from(), stall.to());
+        Placement first = anywhere(Math.max(1, asked - scenario.between(0.01, 40)));
+        double due = asked + Guarantees.TIMELY_REQUEST + pick(random, 0.01, 1.0, 10.0);
+        writeTimeout(first, on(first.partition(), asked), due - first.created());
+        env.produce(first.created(), due - first.created(), target());
+        end = Math.max(end, due + 30);
+      }
+    }
+  }
+
   private void writeTimeout(Placement first, Placement request, double delay) {
     String id = "id" + env.ledger().entries().size();
     switch (settings.has(Feature.ID_INDEX) ? random.nextInt(4) : 0) {
       case 0 -> {
-        TrackedRecord message = env.produce(first.created(), delay, target());
+        var written = new SourcePartition(SimEnvironment.DELAY_TOPIC, first.partition());
+        TrackedRecord message = env.produce(written, first.created(), delay, target());
         var partition = new SourcePartition(SimEnvironment.DELAY_TOPIC, request.partition());
         var intent = new CancelIntent(message, false);
         cancelRequests.put(

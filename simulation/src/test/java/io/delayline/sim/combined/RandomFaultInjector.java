@@ -96,6 +96,18 @@ public final class RandomFaultInjector {
     end = Math.max(end, to);
   }
 
+  /** Takes one partition offline until it is stuck, during or long after the other faults. */
+  void injectOfflinePartition() {
+    double from = scenario.between(6, end + 60);
+    double to = from + scenario.between(40, 200);
+    var partition =
+        new SourcePartition(
+            SimEnvironment.DELAY_TOPIC, random.nextInt(settings.config().partitions()));
+    descriptions.add("offline %s from %.1f to %.1f".formatted(partition, from, to));
+    env.stalls().offline(List.of(partition), from, to);
+    end = Math.max(end, to);
+  }
+
   /** Fails the writes of the delay topic's log, from the first start of the replicas on. */
   void holdBackTheLog() {
     double to = scenario.between(5, 70);

@@ -51,6 +51,12 @@ final class DynamoMarkerStore implements MarkerStore {
   }
 
   @Override
+  public void putCancelled(CancelMarker marker, Instant expiresAt) {
+    var item = CancelMarkerItemMapper.item(marker, MarkerState.CANCELLED, expiresAt);
+    calls.put(PUT, markers, item, /* condition= */ null);
+  }
+
+  @Override
   public List<SendOutcome> putAll(List<CancelMarker> batch, Duration retention) {
     return calls.putAll(
         PUT_ALL,
@@ -152,6 +158,11 @@ final class DynamoMarkerStore implements MarkerStore {
   @Override
   public void raiseWatermark(Lane lane, long second) {
     calls.update(UPDATE, WatermarkItemMapper.raise(lane, second));
+  }
+
+  @Override
+  public void raiseSkipped(long second) {
+    calls.update(UPDATE, WatermarkItemMapper.raiseSkipped(second));
   }
 
   @Override

@@ -11,11 +11,12 @@ import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.UpdateItemRequest;
 
 /**
- * Maps the cancel watermarks to and from their one item. Each lane is an attribute, and releases
- * before 0.8.0 read only {@code second}, which is the watermark of all targets.
+ * Maps the cancel watermarks to and from their one item. Each lane is an attribute, and {@code
+ * second} is the watermark of all targets.
  */
 final class WatermarkItemMapper {
   private static final String LANE_PREFIX = "except1:";
+  private static final String SKIPPED = "skipped1";
 
   private WatermarkItemMapper() {}
 
@@ -35,6 +36,8 @@ final class WatermarkItemMapper {
       if (name.startsWith(LANE_PREFIX)) {
         Lane lane = Lane.except(List.of(name.substring(LANE_PREFIX.length()).split(",", -1)));
         found = found.raise(lane, second(name, attribute.getValue()));
+      } else if (name.equals(SKIPPED)) {
+        found = found.skipUpTo(second(name, attribute.getValue()));
       }
     }
     return found;
@@ -52,12 +55,20 @@ final class WatermarkItemMapper {
   }
 
   static UpdateItemRequest.Builder raise(Lane lane, long second) {
+    return raise(lane.isAll() ? TableAttributes.SECOND : LANE_PREFIX + lane.name(), second);
+  }
+
+  static UpdateItemRequest.Builder raiseSkipped(long second) {
+    return raise(SKIPPED, second);
+  }
+
+  private static UpdateItemRequest.Builder raise(String attribute, long second) {
     UpdateItemRequest.Builder update =
         UpdateItemRequest.builder()
             .key(key())
             .conditionExpression("attribute_not_exists(#second) OR #second < :second");
     AttributeValue value = TableAttributes.number(second);
-    return lane.isAll()
+    return attribute.equals(TableAttributes.SECOND)
         ? update
             .updateExpression("SET #second = :second")
             .expressionAttributeNames(Map.of("#second", TableAttributes.SECOND))
@@ -65,7 +76,7 @@ final class WatermarkItemMapper {
         : update
             .updateExpression("SET #second = :second, #all = if_not_exists(#all, :zero)")
             .expressionAttributeNames(
-                Map.of("#second", LANE_PREFIX + lane.name(), "#all", TableAttributes.SECOND))
+                Map.of("#second", attribute, "#all", TableAttributes.SECOND))
             .expressionAttributeValues(
                 Map.of(":second", value, ":zero", TableAttributes.number(0)));
   }

@@ -78,7 +78,9 @@ public final class CancelDecider {
 
   private Optional<Instant> cancelExactly(CancelKey subject, RecordPosition position) {
     CancelMarker marker = markerOf(subject, position);
-    boolean effective = writer.tryWrite(marker, position.timestamp());
+    boolean effective =
+        writer.tryWrite(marker, position.timestamp())
+            || writer.tryWriteForHeld(marker, position.timestamp());
     // An earlier cancel may have been in time.
     return effective
         ? Optional.of(marker.position().timestamp())
@@ -123,6 +125,16 @@ public final class CancelDecider {
     }
     return writer.tryWrite(marker, request.timestamp())
         || writer.cancelsOf(subject).contains(message);
+  }
+
+  /**
+   * Cancels a message for which {@link #cancelMessage} came too late, if a stuck partition still
+   * holds it. Call it only while intake works on a record of the message's partition.
+   */
+  public boolean cancelHeldMessage(
+      CancelKey subject, RecordPosition message, RecordPosition request) {
+    CancelMarker marker = markerFor(subject, message, request);
+    return !isPastDeadline(marker) && writer.tryWriteForHeld(marker, request.timestamp());
   }
 
   /**

@@ -62,6 +62,14 @@ record CancelMarkerResolver(MarkerStore store) {
     return stored;
   }
 
+  /** Reads the single markers of one key that are in effect, and decides none. */
+  CancelledMessages readCancelled(CancelKey subject) {
+    Map<CancelMarker, MarkerState> stored = new LinkedHashMap<>();
+    MarkerRange.ofSubject(subject).readAll(store, page -> stored.putAll(page.markers()));
+    stored.values().removeIf(state -> state != MarkerState.CANCELLED);
+    return CancelledMessages.of(subject, List.copyOf(stored.keySet()), store);
+  }
+
   /** Reads and resolves the single markers of one key. */
   List<CancelMarker> resolve(CancelKey subject) {
     List<CancelMarker> effective = new ArrayList<>();

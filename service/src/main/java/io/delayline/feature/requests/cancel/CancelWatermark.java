@@ -51,10 +51,20 @@ public final class CancelWatermark {
       }
       long lookahead = wall.instant().getEpochSecond() + policy.watermarkLookahead().toSeconds();
       long watermark = Math.max(second + 1, Math.min(lookahead, limit.of(lane)));
+      noteSkipped();
       store.raiseWatermark(lane, watermark);
       known.updateAndGet(before -> before.raise(lane, watermark));
     }
     return known.get().of(lane);
+  }
+
+  /** Whoever reads a watermark must learn with it that a partition was skipped. */
+  private void noteSkipped() {
+    long skippedBefore = limit.skippedBefore();
+    if (skippedBefore > known.get().skippedBefore()) {
+      store.raiseSkipped(skippedBefore);
+      known.updateAndGet(before -> before.skipUpTo(skippedBefore));
+    }
   }
 
   /** Returns the lane in which the subject's second is closed, and its markers are read. */
@@ -78,9 +88,10 @@ public final class CancelWatermark {
     return stored;
   }
 
-  /** Returns whether this replica knows that the subject's second is closed. */
+  /** Returns whether this replica knows that the subject's second is closed for all partitions. */
   boolean isClosed(CancelKey subject) {
-    return known.get().isClosedFor(subject);
+    Watermarks stored = known.get();
+    return stored.isClosedFor(subject) && subject.due().getEpochSecond() >= stored.skippedBefore();
   }
 
   /** Returns whether {@link #removePassedLanes} has work to do. */

@@ -1,5 +1,6 @@
 package io.delayline.feature.requests.cancel;
 
+import io.micrometer.core.instrument.Counter;
 import io.delayline.feature.requests.marker.MarkerStore;
 import io.delayline.runtime.BoundedExecutor;
 import io.delayline.runtime.ClockSkewMonitor;
@@ -41,13 +42,15 @@ public final class CancellationService {
             random);
     var shards = new ShardCache(source, watermark);
     var reads = new MarkerReadScheduler(shards, watermark, log, executors);
-    this.check =
+    Counter suppressed = registry.counter(MeterNames.CANCELLED);
+    var usual =
         new MarkerCheck(
             reads,
             resolver,
             new MissedCancelDetector(shards, reads, reporter),
             reporter.uncertainOrder(),
-            registry.counter(MeterNames.CANCELLED));
+            suppressed);
+    this.check = new HeldMessageCheck(usual, limit.partitions(), reads, resolver, suppressed);
     BoundedExecutor writes = executors.writes();
     var paths =
         new WritePathChooser(

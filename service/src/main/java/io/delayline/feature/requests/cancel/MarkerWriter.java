@@ -16,6 +16,14 @@ public interface MarkerWriter {
   boolean tryWrite(CancelMarker marker, Instant requested);
 
   /**
+   * Returns whether a refused marker takes effect after all, because its request is timely and its
+   * message still waits for the partition of the marker's position. See {@link HeldPartitions}.
+   */
+  default boolean tryWriteForHeld(CancelMarker marker, Instant requested) {
+    return false;
+  }
+
+  /**
    * Returns the effective markers of a subject. Call it after {@link #tryWrite} has returned false
    * for that subject.
    */

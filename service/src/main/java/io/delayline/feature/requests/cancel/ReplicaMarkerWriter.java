@@ -38,6 +38,27 @@ record ReplicaMarkerWriter(
     return writeAndDecide(marker, subject.due().plus(policy.markerRetention()));
   }
 
+  /**
+   * No replica delivers the message before it has seen all timely requests of its partition
+   * committed, and this one is not. So the marker needs no read after its write.
+   */
+  @Override
+  public boolean tryWriteForHeld(CancelMarker marker, Instant requested) {
+    CancelKey subject = marker.subject();
+    if (requested.isAfter(subject.due().minus(policy.guaranteedMargin()))) {
+      return false;
+    }
+    long second = marker.shard().second();
+    if (second >= limit.skippedBefore()) {
+      var _ = watermark.read(); // Another replica may have closed the second.
+    }
+    boolean isHeld = limit.partitions().holds(marker.position().origin(), subject.topic(), second);
+    if (isHeld) {
+      store.putCancelled(marker, subject.due().plus(policy.markerRetention()));
+    }
+    return isHeld;
+  }
+
   @Override
   public CancelledMessages cancelsOf(CancelKey subject) {
     // The refused marker shows that a replica has closed the second, so this read need not wait.
@@ -46,7 +67,10 @@ record ReplicaMarkerWriter(
     if (limit.keepsOpen(subject.topic(), second) && !watermark.read().isClosedFor(subject)) {
       limit.raiseTo(second + 1);
     }
-    return reads.cancelsOf(subject);
+    CancelledMessages cached = reads.cancelsOf(subject);
+    return cached.markers().isEmpty() && second < limit.skippedBefore()
+        ? new CancelMarkerResolver(store).readCancelled(subject)
+        : cached;
   }
 
   @Override

@@ -1,5 +1,8 @@
 package io.delayline.feature.requests.cancel;
 
+import java.util.function.BiPredicate;
+import java.util.Set;
+import io.delayline.relay.intake.SourcePartition;
 import io.delayline.feature.requests.marker.Lane;
 import io.delayline.feature.requests.marker.Watermarks;
 import java.time.Duration;
@@ -8,7 +11,6 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Predicate;
 
 /**
  * The highest values to which this replica may raise the cancel watermarks. A request for a later
@@ -32,6 +34,7 @@ public final class WatermarkLimit {
   private final Duration window;
   private final long startSecond;
   private final AtomicReference<Watermarks> limits = new AtomicReference<>(Watermarks.NONE);
+  private final HeldPartitions partitions = new HeldPartitions(limits::get);
 
   /** Creates a limit that holds back every second until it is raised. */
   public WatermarkLimit(InstantSource wall, Duration cancelWindow) {
@@ -45,6 +48,20 @@ public final class WatermarkLimit {
     var none = new WatermarkLimit(InstantSource.fixed(Instant.EPOCH), Duration.ZERO);
     none.raiseTo(Long.MAX_VALUE);
     return none;
+  }
+
+  /** Returns the partitions whose messages wait although their seconds may be closed. */
+  public HeldPartitions partitions() {
+    return partitions;
+  }
+
+  /** Call this before raising a limit to this epoch second regardless of a stuck partition. */
+  public void skipUpTo(long second) {
+    limits.updateAndGet(before -> before.skipUpTo(second));
+  }
+
+  long skippedBefore() {
+    return current().skippedBefore();
   }
 
   /** Allows all earlier epoch seconds to be closed for all targets. */
@@ -140,16 +157,23 @@ public final class WatermarkLimit {
     return waitedFor(current().of(target));
   }
 
+  /** Like {@link #waited()}, for the messages that a stuck partition holds. */
+  public Duration waited(SourcePartition partition) {
+    return waitedFor(partitions.firstHeldSecond(partition));
+  }
+
   /** Like {@link #waited()}, for the targets that wait least. */
   public Duration shortestWait() {
     return waitedFor(current().highest());
   }
 
-  /** Returns a test for the targets that have waited at least this long at the moment. */
-  public Predicate<String> targetsWaitingFor(Duration time) {
+  /** Returns a test for the targets and partitions that have now waited at least this long. */
+  public BiPredicate<String, SourcePartition> waitingFor(Duration time) {
     Watermarks then = current();
     long overdue = wall.instant().minus(time).getEpochSecond();
-    return target -> Math.max(startSecond, then.of(target)) <= overdue;
+    Set<SourcePartition> held = partitions.holding(overdue);
+    return (target, partition) ->
+        Math.max(startSecond, then.of(target)) <= overdue || held.contains(partition);
   }
 
   private Duration waitedFor(long second) {

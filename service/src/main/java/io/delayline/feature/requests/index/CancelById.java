@@ -37,6 +37,6 @@ record CancelById(IndexEntry entry, CancelDecider decider, InstantSource wall)
   }
 
   private Decision cancel(IndexEntry request, IndexEntry target) {
-    return new Decision(Optional.of(request), new MessageCancel(request, target, decider, wall));
+    return new Decision(Optional.of(request), new MessageCancel(request, target, entry, decider, wall));
   }
 }

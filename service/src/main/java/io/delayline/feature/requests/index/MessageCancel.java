@@ -1,5 +1,6 @@
 package io.delayline.feature.requests.index;
 
+import io.delayline.relay.intake.SourcePartition;
 import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.feature.requests.cancel.CancelDecider;
 import java.time.InstantSource;
@@ -7,9 +8,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Writes the marker with which a request cancels a message, unless it comes too late. */
+/**
+ * Writes the marker with which a request cancels a message, unless it comes too late.
+ *
+ * @param cause the one of the two entries on whose record intake is working
+ */
 public record MessageCancel(
-    IndexEntry request, IndexEntry target, CancelDecider decider, InstantSource wall)
+    IndexEntry request, IndexEntry target, IndexEntry cause, CancelDecider decider, InstantSource wall)
     implements Decision.Action {
   @Override
   public void start(Consumer<Supplier<Optional<LifecycleEvent>>> callback) {
@@ -18,7 +23,14 @@ public record MessageCancel(
         message.subject(),
         message.position(),
         request.tombstone().position(),
-        rest -> callback.accept(() -> Optional.of(result(message, rest.getAsBoolean()))));
+        rest -> callback.accept(() -> Optional.of(result(message, rest.getAsBoolean() || cancelHeld(message)))));
+  }
+
+  private boolean cancelHeld(IndexedMessage message) {
+    return SourcePartition.of(cause.position().origin())
+            .equals(SourcePartition.of(message.position().origin()))
+        && decider.cancelHeldMessage(
+            message.subject(), message.position(), request.tombstone().position());
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.delayline.feature.requests.intake;
 
+import io.delayline.feature.requests.cancel.HeldPartitions;
 import io.delayline.feature.requests.marker.Lane;
 import io.delayline.feature.requests.marker.Watermarks;
 import io.delayline.model.TopicPatterns;
@@ -172,6 +173,12 @@ final class GroupProgress {
       }
     }
     return List.copyOf(lists);
+  }
+
+  /** Returns how far each partition has come, whether it is stuck or not. */
+  Map<SourcePartition, HeldPartitions.Progress> byPartition() {
+    return partitions.entrySet().stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().progress()));
   }
 
   List<SourcePartition> stuck() {

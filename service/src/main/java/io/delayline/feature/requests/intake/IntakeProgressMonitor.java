@@ -58,7 +58,7 @@ public final class IntakeProgressMonitor implements LoopStep {
   private final WatermarkLimit limit;
   private final TransactionWaits transactionWaits;
   private final Duration maxClockSkew;
-  private final Duration maxWait;
+  private final Optional<Duration> maxWait;
   private final ClockSkewMonitor clock;
   private final Host host;
   private final Sleeper sleeper;
@@ -87,7 +87,7 @@ public final class IntakeProgressMonitor implements LoopStep {
       WatermarkLimit limit,
       TransactionWaits transactionWaits,
       CancelPolicy policy,
-      Duration maxWait,
+      Optional<Duration> maxWait,
       Map<String, TopicPatterns> topicTargets,
       ClockSkewMonitor clock,
       Host host,
@@ -161,6 +161,10 @@ public final class IntakeProgressMonitor implements LoopStep {
       table.update(readings.values());
       Watermarks closable =
           group.update(readings, start, host.nanos().getAsLong(), hasJustCommitted.getAsBoolean());
+      limit.partitions().update(group.byPartition());
+      if (!group.stuck().isEmpty()) {
+        limit.skipUpTo(closable.highest());
+      }
       limit.raiseTo(closable.ofAll());
       String cause = group.slowest().map(WaitProblems::cause).orElse("Intake is behind.");
       if (!closable.lanes().isEmpty() && !membersSupportLanes()) {
@@ -188,9 +192,12 @@ public final class IntakeProgressMonitor implements LoopStep {
       runningSinceNanos = nanos;
     }
     iteratedAtNanos = nanos;
-    long expired = now.minus(maxWait).getEpochSecond();
-    boolean applies =
-        nanos - runningSinceNanos >= maxWait.toNanos() && limit.holdsBackAnyTarget(expired);
+    if (maxWait.filter(max -> nanos - runningSinceNanos >= max.toNanos()).isEmpty()) {
+      return false;
+    }
+    long expired = now.minus(maxWait.get()).getEpochSecond();
+    limit.partitions().release(expired);
+    boolean applies = limit.holdsBackAnyTarget(expired);
     if (applies) {
       limit.raiseTo(expired);
     }

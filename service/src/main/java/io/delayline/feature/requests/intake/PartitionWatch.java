@@ -1,5 +1,6 @@
 package io.delayline.feature.requests.intake;
 
+import io.delayline.feature.requests.cancel.HeldPartitions;
 import io.delayline.relay.intake.MessageSource;
 import io.delayline.relay.intake.RequestProgress;
 import java.time.Duration;
@@ -136,6 +137,10 @@ final class PartitionWatch {
   /** Like {@link #closableBefore}, for each target that the owner names, and for the others. */
   Map<String, Long> closableByTarget() {
     return closableByTarget;
+  }
+
+  HeldPartitions.Progress progress() {
+    return new HeldPartitions.Progress(closableForOthers(), Map.copyOf(closableByTarget));
   }
 
   long closableForOthers() {

@@ -1,5 +1,6 @@
 package io.delayline.feature.requests.intake;
 
+import io.delayline.relay.intake.SourcePartition;
 import io.delayline.feature.requests.cancel.CancellationCheck;
 import io.delayline.feature.requests.cancel.WatermarkLimit;
 import io.delayline.feature.requests.series.Occurrence;
@@ -21,6 +22,11 @@ public record UnreadRequestHold(WatermarkLimit limit, TransactionWaits transacti
   }
 
   @Override
+  public boolean holdsBack(SourcePartition partition, long dueSecond) {
+    return limit.partitions().holdsAll(partition, dueSecond);
+  }
+
+  @Override
   public boolean appliesTo(DelayedMessage message) {
     return canBeAffected(message);
   }
@@ -33,5 +39,10 @@ public record UnreadRequestHold(WatermarkLimit limit, TransactionWaits transacti
   @Override
   public Duration waited(String target) {
     return limit.waited(target);
+  }
+
+  @Override
+  public Duration waited(SourcePartition partition) {
+    return limit.waited(partition);
   }
 }

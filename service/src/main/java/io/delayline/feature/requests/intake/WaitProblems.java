@@ -42,8 +42,7 @@ public final class WaitProblems {
             hasWaitedTooLong
                 ? "They are delivered anyway after DELAYLINE_CANCEL_MAX_WAIT, so their cancels may"
                     + " fail."
-                : "They are delivered when intake has caught up, or after"
-                    + " DELAYLINE_CANCEL_MAX_WAIT.");
+                : "They are delivered when intake has caught up.");
   }
 
   static String cause(GroupProgress.Laggard laggard) {
@@ -75,7 +74,7 @@ public final class WaitProblems {
   }
 
   static String stuck(List<SourcePartition> partitions) {
-    return "Intake is stuck in %s. Messages no longer wait for such a partition, so its cancels may fail. Look for a hanging transaction, an offline partition, a missing ACL, or a dead-letter topic that is not writable."
+    return "Intake is stuck in %s. The messages with ids and the series that were written there wait until its cancels are read. Look for a hanging transaction, an offline partition or a missing ACL."
         .formatted(listOf(partitions.stream().map(WaitProblems::name).toList()));
   }
 

@@ -30,6 +30,11 @@ public class InMemoryMarkerStore implements MarkerStore {
   }
 
   @Override
+  public synchronized void putCancelled(CancelMarker marker, Instant expiresAt) {
+    items.put(keyOf(marker), new Item(marker, MarkerState.CANCELLED));
+  }
+
+  @Override
   public synchronized List<SendOutcome> putAll(List<CancelMarker> markers, Duration retention) {
     markers.forEach(marker -> items.put(keyOf(marker), new Item(marker, MarkerState.ASKED)));
     return Collections.nCopies(markers.size(), SendOutcome.ACKNOWLEDGED);
@@ -90,6 +95,11 @@ public class InMemoryMarkerStore implements MarkerStore {
   @Override
   public synchronized void raiseWatermark(Lane lane, long second) {
     watermarks = watermarks.raise(lane, second);
+  }
+
+  @Override
+  public synchronized void raiseSkipped(long second) {
+    watermarks = watermarks.skipUpTo(second);
   }
 
   @Override

@@ -37,6 +37,9 @@ public interface MarkerStore {
    */
   MarkerState decide(CancelMarker marker, MarkerState decision);
 
+  /** Writes a marker as {@link MarkerState#CANCELLED}, whatever state it has. */
+  void putCancelled(CancelMarker marker, Instant expiresAt);
+
   /** Reads one page with strong consistency. */
   MarkerPage read(MarkerRange range);
 
@@ -68,6 +71,9 @@ public interface MarkerStore {
 
   /** Raises the watermark of a lane to this epoch second; never lowers it. */
   void raiseWatermark(Lane lane, long second);
+
+  /** Raises {@link Watermarks#skippedBefore} to this epoch second; never lowers it. */
+  void raiseSkipped(long second);
 
   /** Removes a lane unless it is beyond this epoch second, which a wider lane must have reached. */
   void removeLane(Lane lane, long second);

@@ -12,9 +12,10 @@ import java.util.TreeMap;
  *
  * @param ofAll the watermark of {@link Lane#ALL}
  * @param lanes the other lanes, which exist only during and shortly after a lag
+ * @param skippedBefore earlier seconds may have been closed while a stuck partition was skipped
  */
-public record Watermarks(long ofAll, SortedMap<Lane, Long> lanes) {
-  public static final Watermarks NONE = new Watermarks(0, Collections.emptySortedMap());
+public record Watermarks(long ofAll, SortedMap<Lane, Long> lanes, long skippedBefore) {
+  public static final Watermarks NONE = new Watermarks(0, Collections.emptySortedMap(), 0);
 
   public long of(String target) {
     long highest = ofAll;
@@ -61,15 +62,19 @@ public record Watermarks(long ofAll, SortedMap<Lane, Long> lanes) {
 
   public Watermarks raise(Lane lane, long second) {
     if (lane.isAll()) {
-      return new Watermarks(Math.max(ofAll, second), lanes);
+      return new Watermarks(Math.max(ofAll, second), lanes, skippedBefore);
     }
     var raised = new TreeMap<>(lanes);
     raised.merge(lane, second, Math::max);
-    return new Watermarks(ofAll, Collections.unmodifiableSortedMap(raised));
+    return new Watermarks(ofAll, Collections.unmodifiableSortedMap(raised), skippedBefore);
+  }
+
+  public Watermarks skipUpTo(long second) {
+    return new Watermarks(ofAll, lanes, Math.max(skippedBefore, second));
   }
 
   public Watermarks max(Watermarks other) {
-    Watermarks result = raise(Lane.ALL, other.ofAll);
+    Watermarks result = raise(Lane.ALL, other.ofAll).skipUpTo(other.skippedBefore);
     for (Map.Entry<Lane, Long> lane : other.lanes.entrySet()) {
       result = result.raise(lane.getKey(), lane.getValue());
     }
@@ -85,7 +90,7 @@ public record Watermarks(long ofAll, SortedMap<Lane, Long> lanes) {
   public Watermarks without(Lane lane, long second) {
     var rest = new TreeMap<>(lanes);
     rest.computeIfPresent(lane, (_, reached) -> reached > second ? reached : null);
-    return new Watermarks(ofAll, Collections.unmodifiableSortedMap(rest));
+    return new Watermarks(ofAll, Collections.unmodifiableSortedMap(rest), skippedBefore);
   }
 
   public Watermarks withoutPassedLanes() {

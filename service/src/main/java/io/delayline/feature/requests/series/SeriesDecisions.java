@@ -83,7 +83,7 @@ final class SeriesDecisions {
   }
 
   private Decision.Action mark(IndexEntry request, IndexEntry message) {
-    var marker = new MessageCancel(request, message, decider, wall);
+    var marker = new MessageCancel(request, message, entry, decider, wall);
     return callback -> marker.start(rest -> callback.accept(() -> undoMove(message, rest.get())));
   }
 

@@ -30,7 +30,9 @@ public record SeriesMessageHandler(
   public void handle(
       DelayedMessage message, MessageHandler.Delivery delivery, Consumer<SendOutcome> callback) {
     // A claim cannot be taken back.
-    if (limit.holdsBack(message.target().topic(), message.dueSecond())) {
+    String target = message.target().topic();
+    if (limit.holdsBack(target, message.dueSecond())
+        || limit.partitions().holds(message.source().origin(), target, message.dueSecond())) {
       callback.accept(SendOutcome.notApplied("intake may not have read the stop of the series"));
       return;
     }

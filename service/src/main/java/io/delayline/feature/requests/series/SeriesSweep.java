@@ -1,5 +1,6 @@
 package io.delayline.feature.requests.series;
 
+import io.delayline.relay.intake.SourcePartition;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.series.SeriesContinuer.Result;
 import io.delayline.model.MessageId;
@@ -19,7 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -53,7 +54,7 @@ public final class SeriesSweep {
 
   private final SeriesContinuer continuer;
   private final BooleanSupplier isDraining;
-  private final Supplier<Predicate<String>> waitingTargets;
+  private final Supplier<BiPredicate<String, SourcePartition>> waitingTargets;
   private final Host host;
   private final Sleeper sleeper;
   private final Executor oneAtATime;
@@ -65,8 +66,8 @@ public final class SeriesSweep {
   /** Saves reading an entry until its next occurrence can be overdue. */
   private final Map<RecordPosition, Instant> nextChecks = new HashMap<>();
 
-  /** The targets that have waited for cancels during the start delay. */
-  private Predicate<String> hasWaited = _ -> false;
+  /** What has waited for cancels during the start delay. */
+  private BiPredicate<String, SourcePartition> hasWaited = (_, _) -> false;
 
   private int shard;
   private Optional<IndexEntry> after = Optional.empty();
@@ -76,13 +77,13 @@ public final class SeriesSweep {
   /**
    * @param isDraining whether this replica delivers and keeps up with the delay queue. Otherwise,
    *     series are overdue although their occurrences are stored.
-   * @param waitingTargets finds the targets whose series are overdue at the moment because they
+   * @param waitingTargets finds the targets and partitions whose series are overdue at the moment because they
    *     wait for cancels
    */
   public SeriesSweep(
       SeriesContinuer continuer,
       BooleanSupplier isDraining,
-      Supplier<Predicate<String>> waitingTargets,
+      Supplier<BiPredicate<String, SourcePartition>> waitingTargets,
       Host host) {
     this.waitingTargets = waitingTargets;
     this.continuer = continuer;
@@ -137,7 +138,7 @@ public final class SeriesSweep {
         hasWaited = hasWaited.or(waitingTargets.get());
       } else {
         startNanos = nanos() + START_DELAY.toNanos();
-        hasWaited = _ -> false;
+        hasWaited = (_, _) -> false;
       }
     }
     waiting.set(false);
@@ -170,10 +171,10 @@ public final class SeriesSweep {
   }
 
   private void check(List<IndexEntry> page, Instant now) throws InterruptedException {
-    Predicate<String> isWaiting = hasWaited.or(waitingTargets.get());
+    BiPredicate<String, SourcePartition> isWaiting = hasWaited.or(waitingTargets.get());
     List<IndexEntry> candidates =
         page.stream()
-            .filter(entry -> mayBeOverdue(entry, now) && !isWaiting.test(entry.key().topic()))
+            .filter(entry -> mayBeOverdue(entry, now) && !isWaiting.test(entry.key().topic(), SourcePartition.of(entry.position().origin())))
             .toList();
     List<Result> results =
         ParallelCalls.map(

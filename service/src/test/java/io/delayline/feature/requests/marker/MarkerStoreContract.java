@@ -187,6 +187,14 @@ public abstract class MarkerStoreContract {
   }
 
   @Test
+  protected void neverLowersTheSkippedSecond() {
+    store().raiseSkipped(100);
+    store().raiseSkipped(99);
+
+    assertThat(store().readWatermarks()).isEqualTo(Watermarks.NONE.skipUpTo(100));
+  }
+
+  @Test
   protected void neverLowersWatermark() {
     assertThat(store().readWatermarks().ofAll()).isZero();
     store().raiseWatermark(Lane.ALL, 100);

@@ -1,5 +1,13 @@
 package io.delayline.sim.feature.requests;
 
+import java.util.stream.Stream;
+import java.time.Instant;
+import io.delayline.adapter.aws.dynamodb.ItemKind;
+import io.delayline.sim.harness.workload.SeriesWorkload.Timetable;
+import io.delayline.sim.harness.workload.CancelGenerator;
+import io.delayline.sim.harness.workload.CancelIntent;
+import java.time.Duration;
+import java.util.ArrayList;
 import static io.delayline.sim.harness.Scenario.maxLateness;
 import static io.delayline.sim.harness.workload.IdIndexWorkload.Placement.on;
 import static io.delayline.sim.harness.workload.ShopLoad.partition;
@@ -54,7 +62,7 @@ class StuckPartitionSimulationTest {
     }
 
     s.run(300);
-    assertThat(shop.problems()).singleElement().asString().contains("delay-2", "cancels may fail");
+    assertThat(shop.problems()).singleElement().asString().contains("stuck in delay-2");
     topics.unblock(partition(2));
     topics.offer(partition(2));
     s.run(400);
@@ -66,7 +74,6 @@ class StuckPartitionSimulationTest {
     assertThat(maxLateness(later)).isLessThan(Guarantees.ON_TIME);
     assertThat(maxLateness(withoutIds)).isLessThan(Guarantees.ON_TIME);
     assertThat(shop.problems()).isEmpty();
-    shop.requests.keySet().removeIf(message -> message.partition.equals(partition(2)));
     assertThat(shop.violationsOfResults()).isEmpty();
   }
 
@@ -92,12 +99,84 @@ class StuckPartitionSimulationTest {
     assertThat(waiting).noneMatch(TrackedRecord::delivered);
     s.run(stuckAt + Guarantees.AFTER_OUTAGE);
     assertThat(waiting).allMatch(TrackedRecord::delivered);
-    assertThat(shop.problems()).singleElement().asString().contains("delay-2", "cancels may fail");
+    assertThat(shop.problems()).singleElement().asString().contains("stuck in delay-2");
     s.run(end + 100);
 
     assertThat(maxLateness(later)).isLessThan(Guarantees.ON_TIME);
     assertThat(maxLateness(withoutIds)).isLessThan(Guarantees.ON_TIME);
     assertThat(shop.problems()).isEmpty();
+    assertThat(shop.violationsOfResults()).isEmpty();
+  }
+
+  /** The new replicas learn from the table which seconds were closed without the partition. */
+  @ParameterizedTest
+  @ValueSource(doubles = {150, 199.5, 200.5, 1e6})
+  void aStuckPartitionHoldsItsMessagesUntilItsRequestsAreRead(double restartAt) {
+    Scenario s = scenario(ShopLoad.CONFIG);
+    var shop = new ShopLoad(s);
+    List<TrackedRecord> kept = new ArrayList<>(shop.probes(2, 90, 170));
+    for (int i = 0; i < 30; i++) {
+      double delay = 80 + 4 * i;
+      String id = shop.newId();
+      TrackedRecord byId = shop.ids.message(id, on(2, 5), delay);
+      shop.requests.put(
+          byId, i % 2 == 0 ? shop.ids.cancel(id, on(2, 30)) : shop.ids.replace(id, on(2, 30), 9));
+      TrackedRecord byDueTime = s.env().produce(partition(2), 5, delay, "t0");
+      var intent = new CancelIntent(byDueTime, false);
+      shop.requests.put(
+          byDueTime, CancelGenerator.write(s.env(), partition(2), 30, byDueTime.due, intent));
+      kept.add(shop.ids.message(shop.newId(), on(2, 5), delay));
+      shop.ids.message(shop.newId(), on(1, 5), delay); // Replicas cache this second's markers.
+    }
+    s.env().series().define("stopped", "t0", on(2, 5), Timetable.every(20, 100));
+    s.env().series().stop("stopped", "t0", on(2, 30));
+    s.env().stalls().offline(List.of(partition(2)), START, 200);
+    s.at(restartAt, () -> s.env().fleet().stop("a", 0.1));
+    s.at(restartAt, () -> s.env().fleet().stop("b", 0.1));
+
+    s.run(199);
+    assertThat(kept).noneMatch(TrackedRecord::delivered);
+    s.run(200 + Guarantees.AFTER_OUTAGE);
+
+    assertThat(kept).allMatch(TrackedRecord::delivered);
+    assertThat(shop.requests.keySet()).noneMatch(TrackedRecord::delivered);
+    assertThat(shop.violationsOfResults()).isEmpty();
+    assertThat(s.env().cancelResults().violations()).isEmpty();
+  }
+
+  @Test
+  void theLongestWaitAlsoEndsTheWaitForAStuckPartition() {
+    Scenario s = scenario(ShopLoad.CONFIG.with("CANCEL_MAX_WAIT", "2m"));
+    var shop = new ShopLoad(s);
+    TrackedRecord message = shop.ids.message("a", on(2, 5), 95);
+    shop.ids.cancel("a", on(2, 30));
+    s.env().stalls().offline(List.of(partition(2)), START, 260);
+
+    s.run(300);
+
+    assertThat(maxLateness(List.of(message))).isBetween(120.0, 125.0);
+    assertThat(shop.violationsOfResults()).isEmpty();
+  }
+
+  /** SQS hides a message for at most 12 hours, and this queue's retention is even shorter. */
+  @Test
+  void aWaitOutlastsTheLimitsOfSqs() {
+    Scenario s = scenario(ShopLoad.CONFIG.replicas(1).partitions(1).shards(1).with("TTL_GRACE", "1d"));
+    var shop = new ShopLoad(s);
+    double end = 13 * 3_600;
+    TrackedRecord kept = shop.ids.message("kept", on(0, 5), 1_000);
+    shop.requests.put(shop.ids.message("a", on(0, 5), 1_000), shop.ids.cancel("a", on(0, 30)));
+    blockAllPartitions(s, end);
+
+    for (double at = 3_599; at < end; at += 3_600) {
+      Instant now = s.run(at).env().scheduler().instant();
+      Stream.of(ItemKind.values()).forEach(kind -> s.env().table().editor().expire(kind, now));
+      s.env().queue().lose(message -> message.sent().isBefore(now.minus(Duration.ofHours(7))));
+    }
+    assertThat(kept.delivered()).isFalse();
+    s.run(end + Guarantees.AFTER_OUTAGE);
+
+    assertThat(kept.appends).hasSize(1);
     assertThat(shop.violationsOfResults()).isEmpty();
   }
 

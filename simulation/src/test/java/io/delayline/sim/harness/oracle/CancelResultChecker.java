@@ -1,5 +1,6 @@
 package io.delayline.sim.harness.oracle;
 
+import io.delayline.sim.harness.workload.SeriesWorkload;
 import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.feature.events.LifecycleEvent.EventType;
 import io.delayline.model.MessageId;
@@ -78,6 +79,16 @@ public final class CancelResultChecker {
     return new RecordPosition(record.created, record.origin());
   }
 
+  /** A request by due time assumes that its message waits in the same partition. */
+  private boolean hasRequestInAnotherStuckPartition(SimLedger.TrackedRecord message) {
+    double due = SeriesWorkload.seconds(message.due);
+    return env.ledger().entries().stream()
+        .filter(record -> record.cancelIntent != null && record.cancelIntent.original() == message)
+        .filter(request -> !request.partition.equals(message.partition))
+        .filter(request -> SeriesWorkload.seconds(request.created) <= due - Guarantees.TIMELY_REQUEST)
+        .anyMatch(request -> new StuckPartitions(env).excuses(request, due, env.now()));
+  }
+
   /** Whether the message was written after all its cancel records created up to the given time. */
   private boolean isAfter(SimLedger.TrackedRecord message, Instant upTo) {
     return message.created.isAfter(upTo)
@@ -105,7 +116,9 @@ public final class CancelResultChecker {
             late
                 || result.time(LifecycleEvent.CREATED_UP_TO).stream()
                     .noneMatch(upTo -> isAfter(entry, upTo));
-        if (applies && late != emitted && !(late && env.purges().mayDrop(entry))) {
+        if (applies
+            && late != emitted
+            && !(late ? env.purges().mayDrop(entry) : hasRequestInAnotherStuckPartition(entry))) {
           violations.add(
               "cancel result: %s was wrongly reported as %s".formatted(entry, result.kind()));
         }

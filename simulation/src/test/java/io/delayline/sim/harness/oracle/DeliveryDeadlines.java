@@ -115,7 +115,7 @@ public final class DeliveryDeadlines {
     FailureTable reaching =
         failures
             .with(waits.unread(record))
-            .with(waitsForRequests ? waits.waitsOf(record.target) : List.of());
+            .with(waitsForRequests ? waits.waitsOf(record) : List.of());
     return reaching.deadline(
             due,
             extra,

@@ -51,11 +51,18 @@ record IntakeWaits(SimEnvironment env) {
                 && !earlier.written.isAfter(record.written));
   }
 
-  /** Returns the times in which the target's messages may wait for requests that are unread. */
-  List<Disruption> waitsOf(String target) {
+  /** Returns the times in which a message may wait for requests that are unread. */
+  List<Disruption> waitsOf(TrackedRecord message) {
+    String target = message.target;
+    Stream<PartitionStall> awaited =
+        stalls()
+            .flatMap(stall ->
+                stall.partitions().contains(message.partition)
+                    ? Stream.of(stall)
+                    : new StuckPartitions(env).awaitedParts(stall).stream());
     List<Lag> lags =
         Stream.concat(
-                stalls().map(this::lagOf), env.backlogs().all().stream().map(IntakeWaits::lagOf))
+                awaited.map(this::lagOf), env.backlogs().all().stream().map(IntakeWaits::lagOf))
             .toList();
     return lags.stream()
         .filter(lag -> lag.reaches().test(target))

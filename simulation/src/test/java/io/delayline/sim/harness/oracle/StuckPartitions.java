@@ -1,5 +1,6 @@
 package io.delayline.sim.harness.oracle;
 
+import java.util.stream.Stream;
 import static io.delayline.sim.harness.SimEnvironment.seconds;
 
 import io.delayline.relay.intake.SourcePartition;
@@ -12,18 +13,15 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * The exception of docs/cancellation.md: replicas stop waiting for a partition that is stuck while
- * at least half of the partitions are read. All times are in seconds.
+ * The exception of docs/cancellation.md: only its own messages wait for a partition that is stuck
+ * while at least half of the partitions are read. All times are in seconds.
  */
 record StuckPartitions(SimEnvironment env) {
 
   /** A partition still counts as read for this long after it has stopped. */
   private static final double UNNOTICED = 10;
 
-  /**
-   * Returns whether a message may have been delivered without a wait for the record, which is that
-   * message or its request.
-   */
+  /** Returns whether another partition's message may have been delivered without this request. */
   boolean excuses(TrackedRecord record, double due, double deliveredAt) {
     return env.stalls().all().stream()
         .filter(
@@ -35,6 +33,39 @@ record StuckPartitions(SimEnvironment env) {
               && due <= noticedEnd + Guarantees.TIMELY_REQUEST
               && isHalfRead(stall, stuckAt);
         });
+  }
+
+  /**
+   * Returns the parts of a stall in which the messages of other partitions may wait. Any other
+   * failure can make the replicas count again from its end.
+   */
+  List<PartitionStall> awaitedParts(PartitionStall stall) {
+    if (stall.kind() != Kind.OFFLINE
+        || 2 * stall.partitions().size() >= env.partitionsPerTopic()
+        || !env.backlogs().all().isEmpty()) {
+      return List.of(stall);
+    }
+    Stream<Disruption> others =
+        Stream.concat(
+            env.disruptions().stream().filter(each -> each.cause() != Disruption.Cause.SLOW_CALLS),
+            env.stalls().all().stream()
+                .filter(each -> !each.equals(stall))
+                .map(each -> new Disruption(Disruption.Cause.INTAKE_LAG, each.from(), each.to())));
+    return Stream.concat(
+            Stream.of(partOf(stall, stall.from(), stall.from())),
+            others
+                .filter(each -> each.to() > 0)
+                .map(each -> partOf(stall, each.from(), each.to() + Guarantees.AFTER_OUTAGE)))
+        .filter(part -> part.from() < part.to())
+        .toList();
+  }
+
+  private static PartitionStall partOf(PartitionStall stall, double from, double countedFrom) {
+    return new PartitionStall(
+        stall.kind(),
+        stall.partitions(),
+        Math.max(stall.from(), from),
+        Math.min(stall.to(), countedFrom + Guarantees.STUCK_PARTITION));
   }
 
   /** Returns whether the stall can keep the replicas from reading the record. */
