@@ -26,7 +26,6 @@ import io.delayline.runtime.Host;
 import io.delayline.runtime.InFlightBudget;
 import io.delayline.runtime.OnDemandWorkerLoops;
 import io.delayline.runtime.Sleeper;
-import io.delayline.runtime.StartupBarrier;
 import io.delayline.runtime.Tuning;
 import io.delayline.runtime.WorkerLoop;
 import java.time.Duration;
@@ -142,14 +141,14 @@ final class DrainFactory {
             budget,
             host.nanos(),
             () ->
-                delivery.cluster().available()
+                features.isGateReady()
+                    && delivery.cluster().available()
                     && context.clock().isTrusted()
                     && !early.hasPriority(),
             standby::activateOne);
-    var receiver = new StartupBarrier(drainer, features::isGateReady, host.nanos());
     List<WorkerLoop> receivers = new ArrayList<>();
     IntStream.rangeClosed(1, Tuning.RECEIVERS)
-        .forEach(i -> receivers.add(context.newLoop(loopPrefix + "receive-" + i, receiver)));
+        .forEach(i -> receivers.add(context.newLoop(loopPrefix + "receive-" + i, drainer)));
     receivers.addAll(standby.loops(loopPrefix + "receive", drainer::receiveBacklog));
     return new QueueDrain(receivers, workers, leases, postponed, early);
   }

@@ -42,7 +42,7 @@ interface Features {
     return List.of();
   }
 
-  /** Until the gate is ready, intake and the drain delay their start by a few seconds at most. */
+  /** Intake does not start until the gate is ready, and the drain receives only while it is. */
   default boolean isGateReady() {
     return true;
   }

@@ -83,9 +83,9 @@ final class IntakeFactory {
     BooleanSupplier ready =
         () ->
             storage.shards().isKnown()
-                && features.isGateReady()
                 && monitor.filter(each -> each.isStarting().getAsBoolean()).isEmpty();
-    WorkerLoop loop = context.newLoop("intake", new StartupBarrier(intake, ready, context.nanos()));
+    var barrier = new StartupBarrier(intake, features::isGateReady, ready, context.nanos());
+    WorkerLoop loop = context.newLoop("intake", barrier);
     return monitor.map(each -> List.of(loop, each.loop())).orElse(List.of(loop));
   }
 

@@ -24,6 +24,9 @@ final class PurgeFactory {
             history,
             context.registry());
     context.lifecycle().addProblemCheck(purges::problem);
+    context.lifecycle().addReadinessCheck(purges::unreadyReason);
+    // ECS stops an old task once the new one has started.
+    context.lifecycle().addStartCheck(() -> purges.unreadyReason().filter(_ -> !purges.hasRead()));
     return new Purges(purges, new WorkerLoop("purges", purges, sleeper, host));
   }
 }

@@ -142,7 +142,7 @@ record ReplicaTelemetry(
       ReplicaLifecycle lifecycle, StartupConnector connector) {
     return lifecycle.state() == ReplicaLifecycle.LifecycleState.STARTING
         ? whyNotReady(lifecycle, connector)
-        : List.of();
+        : lifecycle.unfinishedStart();
   }
 
   private static List<String> whyNotReady(ReplicaLifecycle lifecycle, StartupConnector connector) {

@@ -25,6 +25,7 @@ public final class ReplicaLifecycle {
   }
 
   private final List<Supplier<Optional<String>>> readinessChecks = new CopyOnWriteArrayList<>();
+  private final List<Supplier<Optional<String>>> startChecks = new CopyOnWriteArrayList<>();
   private final List<Supplier<List<String>>> problemSources = new CopyOnWriteArrayList<>();
   private final CountDownLatch stopRequested = new CountDownLatch(1);
   private volatile LifecycleState state = LifecycleState.STARTING;
@@ -52,6 +53,16 @@ public final class ReplicaLifecycle {
   /** Adds a check that returns a reason while the replica is unready. */
   public void addReadinessCheck(Supplier<Optional<String>> check) {
     readinessChecks.add(check);
+  }
+
+  /** Adds a check for a step of the start that a running loop takes. */
+  public void addStartCheck(Supplier<Optional<String>> check) {
+    startChecks.add(check);
+  }
+
+  /** The steps of the start that the loops have not finished. */
+  public List<String> unfinishedStart() {
+    return startChecks.stream().map(Supplier::get).flatMap(Optional::stream).toList();
   }
 
   public LifecycleState state() {

@@ -6,14 +6,15 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Holds back a loop step until the items that it needs have been read from the table. After a
- * timeout the step starts anyway, because short delays must not depend on the table.
+ * Holds back a loop step until the items that it needs have been read from the table. It waits only
+ * briefly for the items without which the step still works correctly.
  */
 public final class StartupBarrier implements LoopStep {
   /** Long enough to create the checkpoint and read it back. */
   static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final LoopStep step;
+  private final BooleanSupplier required;
   private final BooleanSupplier ready;
   private final LongSupplier nanos;
   private OptionalLong firstRunAt = OptionalLong.empty();
@@ -22,17 +23,21 @@ public final class StartupBarrier implements LoopStep {
   /**
    * The timeout begins with the first run, because the loops that read the items start only then.
    *
+   * @param required awaited without a limit
+   * @param ready awaited until the timeout
    * @param nanos a monotonic clock, such as {@link System#nanoTime}
    */
-  public StartupBarrier(LoopStep step, BooleanSupplier ready, LongSupplier nanos) {
+  public StartupBarrier(
+      LoopStep step, BooleanSupplier required, BooleanSupplier ready, LongSupplier nanos) {
     this.step = step;
+    this.required = required;
     this.ready = ready;
     this.nanos = nanos;
   }
 
   @Override
   public boolean runOnce() throws InterruptedException {
-    started = started || ready.getAsBoolean() || hasTimedOut();
+    started = started || ((ready.getAsBoolean() || hasTimedOut()) && required.getAsBoolean());
     return started && step.runOnce();
   }
 

@@ -137,6 +137,11 @@ public final class ReplicaFixture {
     return lifecycle.unreadyReasons();
   }
 
+  /** Why it has not started, although its loops run. */
+  public List<String> notStarted() {
+    return lifecycle.unfinishedStart();
+  }
+
   /** The problems that {@code /api/status} lists. */
   public List<String> problems() {
     return lifecycle.problems();

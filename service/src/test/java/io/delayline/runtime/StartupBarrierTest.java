@@ -12,8 +12,9 @@ class StartupBarrierTest {
   private final ManualClock clock = new ManualClock(SampleMessages.NOON);
   private final ShardCountCache shards = new ShardCountCache();
   private int iterations;
+  private boolean hasRules = true;
   private final StartupBarrier step =
-      new StartupBarrier(() -> ++iterations > 0, shards::isKnown, clock::nanos);
+      new StartupBarrier(() -> ++iterations > 0, () -> hasRules, shards::isKnown, clock::nanos);
 
   @Test
   void startsOnceCheckpointIsRead() throws Exception {
@@ -32,6 +33,18 @@ class StartupBarrierTest {
     assertThat(step.runOnce()).isTrue();
     assertThat(step.runOnce()).isTrue();
     assertThat(iterations).isEqualTo(2);
+  }
+
+  @Test
+  void waitsForARequiredItemBeyondTheTimeoutButOnlyOnce() throws Exception {
+    hasRules = false;
+    assertThat(step.runOnce()).isFalse();
+    clock.advance(Duration.ofHours(1));
+    assertThat(step.runOnce()).isFalse();
+    hasRules = true;
+    assertThat(step.runOnce()).isTrue();
+    hasRules = false;
+    assertThat(step.runOnce()).isTrue();
   }
 
   /** The replica reads the table only once its loops run, and SQS can hold up their start. */

@@ -23,9 +23,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps a replica's copy of the purge rules, and keeps the last copy while they cannot be read.
  *
- * <p>A message that the copy does not cover never waits for the table. A covered message is dropped
- * only if a read that started at or after its due time still covers it, so an undo restores every
- * message that was not yet due. Covered messages share these reads. Thread-safe.
+ * <p>No message passes before the first read, or while the stored rules are invalid. Otherwise, a
+ * message that the copy does not cover never waits for an unavailable table. A covered message is
+ * dropped only if a read that started at or after its due time still covers it, so an undo restores
+ * every message that was not yet due. Covered messages share these reads. Thread-safe.
  */
 public final class PurgeMonitor implements DeliveryGate, LoopStep {
   /** The longest time between the starts of two reads. */
@@ -39,6 +40,9 @@ public final class PurgeMonitor implements DeliveryGate, LoopStep {
 
   /** Limits the reads while purged messages become due, because all replicas read one item. */
   private static final Duration MIN_INTERVAL = Duration.ofMillis(100);
+
+  private static final String UNREAD = "the purge rules are not read yet";
+  private static final DeliveryGate.Verdict WAIT = new DeliveryGate.Verdict.Wait(UNREAD);
 
   private record Snapshot(PurgeRules rules, Instant readStart, long readStartNanos) {}
 
@@ -55,6 +59,10 @@ public final class PurgeMonitor implements DeliveryGate, LoopStep {
   private volatile Snapshot snapshot = new Snapshot(PurgeRules.NONE, Instant.MIN, 0);
   private volatile boolean failing;
   private volatile Optional<String> problem = Optional.empty();
+
+  /** When the latest read started that has ended, even in a failure. */
+  private volatile long lastEndedAttempt;
+
   private long lastAttempt;
 
   public PurgeMonitor(
@@ -71,23 +79,38 @@ public final class PurgeMonitor implements DeliveryGate, LoopStep {
     this.history = history;
     this.purged = registry.counter(MeterNames.PURGED);
     this.lastAttempt = nanos.getAsLong() - REFRESH_INTERVAL.toNanos();
+    this.lastEndedAttempt = lastAttempt;
     registry.gauge(MeterNames.PURGE_REVISION, this, monitor -> monitor.snapshot.rules().revision());
   }
 
-  /** Whether any read has succeeded. */
+  /** Whether the rules are known, so that the replica may deliver messages. */
   public boolean hasRules() {
+    return hasRead() && problem.isEmpty();
+  }
+
+  /** Whether any read has succeeded. */
+  public boolean hasRead() {
     return !snapshot.readStart().equals(Instant.MIN);
   }
 
-  /** Describes invalid rules, or a replica without rules. Other failures count as failing calls. */
+  public Optional<String> unreadyReason() {
+    return hasRules() ? Optional.empty() : Optional.of(problem.orElse(UNREAD));
+  }
+
+  /** Describes invalid rules, or why the first read fails. Other failures are failing calls. */
   public Optional<String> problem() {
     return problem;
   }
 
-  /** A purge can be undone, so only due messages are dropped. */
+  /** Drops nothing, because a purge can be undone until the due time. */
   @Override
   public void check(DelayedMessage message, Consumer<DeliveryGate.Verdict> callback) {
-    callback.accept(DeliveryGate.Verdict.DELIVER);
+    if (nanos.getAsLong() - lastEndedAttempt > PROPAGATION_TIME.toNanos()) {
+      // Even a hanging read ends sooner, so the process was frozen and may have missed a purge.
+      afterNextRead(() -> check(message, callback));
+    } else {
+      callback.accept(hasRules() ? DeliveryGate.Verdict.DELIVER : WAIT);
+    }
   }
 
   @Override
@@ -108,9 +131,13 @@ public final class PurgeMonitor implements DeliveryGate, LoopStep {
     } else if (failing) {
       callback.accept(SendOutcome.notApplied("the message is purged, but an undo cannot be read"));
     } else {
-      waiting.add(() -> drop(message, callback, ifUndone));
-      sleeper.wake();
+      afterNextRead(() -> drop(message, callback, ifUndone));
     }
+  }
+
+  private void afterNextRead(Runnable action) {
+    waiting.add(action);
+    sleeper.wake();
   }
 
   /** The wall clock may have been fast at the start of the read, and corrected since. */
@@ -149,16 +176,17 @@ public final class PurgeMonitor implements DeliveryGate, LoopStep {
       failing = false;
     } catch (RuntimeException e) {
       failing = true;
-      if (!hasRules()) {
-        report("This replica has never read the purge rules, so it delivers purged messages.", e);
-      } else if (e instanceof InvalidPurgeRulesException) {
-        report("This replica keeps its last copy of the purge rules and misses changes.", e);
+      if (!hasRules() || e instanceof InvalidPurgeRulesException) {
+        report(e);
       }
     }
+    lastEndedAttempt = lastAttempt;
   }
 
-  private void report(String consequence, RuntimeException cause) {
-    String text = consequence + " " + cause.getMessage();
+  private void report(RuntimeException cause) {
+    String text =
+        "This replica delivers no messages until it can read the purge rules. "
+            + cause.getMessage();
     if (problem.isEmpty()) {
       log.warn("{}", text);
     }

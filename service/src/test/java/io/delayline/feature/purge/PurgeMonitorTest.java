@@ -126,14 +126,48 @@ class PurgeMonitorTest {
   }
 
   @Test
-  void keepsItsCopyAndReportsInvalidRulesUntilTheyAreRepaired() throws InterruptedException {
-    dropAtDueTime(0);
+  void passesNoMessageWhileTheRulesAreInvalid() throws InterruptedException {
+    awaitRead();
+    table.setPurges(List.of(RULE));
     table.editor().setPurgeVersion(2);
     awaitRead();
-    assertThat(monitor.mayDrop(MESSAGE)).isTrue();
-    assertThat(monitor.problem().orElseThrow()).contains("last copy", "Upgrade it.");
+    check();
+    assertThat(monitor.problem().orElseThrow()).contains("delivers no messages", "Upgrade it.");
+    assertThat(monitor.unreadyReason()).isEqualTo(monitor.problem());
     table.editor().setPurgeVersion(1);
     awaitRead();
+    check();
+    assertThat(results).containsExactly("Wait", "Deliver");
     assertThat(monitor.problem()).isEmpty();
+  }
+
+  @Test
+  void needsTheTableOnlyForTheFirstRead() throws InterruptedException {
+    assertThat(monitor.unreadyReason()).isPresent();
+    check();
+    awaitRead();
+    table.unavailable(true);
+    for (int i = 0; i < 30; i++) {
+      awaitRead();
+    }
+    check();
+    assertThat(results).containsExactly("Wait", "Deliver");
+    assertThat(monitor.unreadyReason()).isEmpty();
+  }
+
+  @Test
+  void readsTheRulesAfterAFreezeBeforeAMessagePasses() throws InterruptedException {
+    awaitRead();
+    table.setPurges(List.of(RULE));
+    clock.advance(PurgeMonitor.PROPAGATION_TIME.plusMillis(1));
+    check();
+    assertThat(results).isEmpty();
+    awaitRead();
+    assertThat(results).containsExactly("Deliver");
+    assertThat(monitor.mayDrop(MESSAGE)).isTrue();
+  }
+
+  private void check() {
+    monitor.check(MESSAGE, verdict -> results.add(verdict.getClass().getSimpleName()));
   }
 }

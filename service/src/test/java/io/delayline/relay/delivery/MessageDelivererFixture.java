@@ -1,6 +1,6 @@
 package io.delayline.relay.delivery;
 
-import io.delayline.adapter.aws.dynamodb.TestTable;
+import io.delayline.relay.DeliveryGate;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryPath;
 import io.delayline.model.DeliveryTarget;
@@ -73,7 +73,7 @@ public final class MessageDelivererFixture {
         emitter,
         new DeadLetterPublisher(deadLetters, executor, warnings, clock::nanos),
         cluster,
-        new TestTable().newPurgeMonitor(clock, registry),
+        DeliveryGate.OPEN,
         GRACE,
         clock,
         executor,

@@ -1,5 +1,6 @@
 package io.delayline.relay.promote;
 
+import io.delayline.relay.DeliveryGate;
 import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.codec.BundleBase64;
 import io.delayline.codec.BundleCodec;
@@ -147,7 +148,7 @@ final class PromoteFixture {
             new FakeSleeper(clock),
             clock::nanos,
             new RateLimitedLogger(clock::nanos, _ -> {})),
-        new TestTable().newPurgeMonitor(clock, registry),
+        DeliveryGate.OPEN,
         Duration.ofMinutes(5),
         clock,
         Runnable::run,

@@ -34,6 +34,7 @@ public final class SimFleet {
   private long outageUntil;
   private double highestSkew;
   private OptionalDouble withoutReplicaSince = OptionalDouble.empty();
+  private OptionalDouble withoutPurgesSince = OptionalDouble.empty();
 
   SimFleet(SimEnvironment env) {
     this.env = env;
@@ -210,6 +211,28 @@ public final class SimFleet {
     } else if (withoutReplicaSince.isEmpty()) {
       withoutReplicaSince = OptionalDouble.of(now);
     }
+    noteWaitForPurges(false);
+  }
+
+  /** A replica whose start the table has delayed joins the group only now. */
+  void onFirstPurgeRead(boolean wasDelayed) {
+    noteWaitForPurges(wasDelayed);
+    if (wasDelayed) {
+      note(Cause.HANDOVER);
+    }
+  }
+
+  /** Notes the end of a time in which the table has kept all remaining replicas from starting. */
+  private void noteWaitForPurges(boolean wasDelayed) {
+    if (running.values().stream().noneMatch(it -> it.purges().wasRead() && canWork(it.process()))) {
+      withoutPurgesSince = OptionalDouble.of(withoutPurgesSince.orElse(env.now()));
+      return;
+    }
+    if (wasDelayed || running.values().stream().anyMatch(it -> it.purges().delaysTheStart())) {
+      withoutPurgesSince.ifPresent(
+          from -> env.disruptions().add(new Disruption(Cause.NO_REPLICA, from, env.now())));
+    }
+    withoutPurgesSince = OptionalDouble.empty();
   }
 
   /** Whether no replica could consume during an SQS outage, because a start needs the queue. */

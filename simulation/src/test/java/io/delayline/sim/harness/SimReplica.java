@@ -48,6 +48,7 @@ public final class SimReplica {
   private final ReplicaFixture replica;
   private final MeterRegistry registry = new SimpleMeterRegistry();
   private final Config config;
+  private final ObservedPurgeStore purges;
   private boolean hasStarted;
 
   SimReplica(SimEnvironment env, SimProcess process, Config configured) {
@@ -80,6 +81,7 @@ public final class SimReplica {
     var table =
         new ObservedPromotionStores(
             stores.parkedStore(), stores.checkpoints(), env, process, inFlight);
+    this.purges = new ObservedPurgeStore(stores.purges(), env);
     var services =
         new ReplicaFixture.FixturePorts(
             source,
@@ -100,7 +102,7 @@ public final class SimReplica {
             featurePort(env, EventSink.class, kafka::publishEvent),
             table,
             featurePort(env, BacklogStore.class, stores.backlog()),
-            featurePort(env, PurgeStore.class, stores.purges()),
+            featurePort(env, PurgeStore.class, purges),
             featurePort(env, JournalStore.class, stores.journal()),
             ticks,
             monitor,
@@ -172,6 +174,10 @@ public final class SimReplica {
   /** A real replica has no worker loops until SQS has answered. */
   boolean hasStarted() {
     return hasStarted;
+  }
+
+  ObservedPurgeStore purges() {
+    return purges;
   }
 
   public ReplicaFixture replica() {

@@ -7,19 +7,18 @@ import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.ScenarioRun;
 import io.delayline.sim.harness.ScenarioTest;
-import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.fault.CallFaultSchedule.CallFault;
 import io.delayline.sim.harness.fault.RemoteOperation;
 import io.delayline.sim.harness.fault.TargetFaultSchedule;
 import io.delayline.sim.harness.oracle.Guarantees;
 import io.delayline.sim.harness.oracle.InvariantChecker;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Test;
 
 /** Checks that duplicates are bounded and do not grow with the duration of a fault. */
 public class DuplicateSimulationTest {
+  private static final int SHORT_DELAYS = 480;
+
   private static final double START = 8;
   private static final double SHORT = 60;
   private static final double LONG = 240;
@@ -239,30 +238,14 @@ public class DuplicateSimulationTest {
 
   /**
    * DynamoDB calls hang during a rolling restart. Pending writes must block neither commits nor
-   * revocations, and reread records must be counted.
+   * revocations, and reread records must be counted. A start needs the purge rules, so their reads
+   * succeed.
    */
   @ScenarioTest
   void hangingTableDoesNotBlockRebalances(ScenarioRun run) {
-    Scenario s = run.scenario(ScenarioConfig.SCALED.replicas(3));
-    s.stream(320, 2, 0.1, () -> s.between(1, 5));
-    s.stream(100, 2.05, 0.3, () -> s.between(40, 60));
-    RemoteOperation.RemoteService.TABLE
-        .operations()
-        .forEach(call -> s.failCalls(8, 34, call, CallFault.LOST_REQUEST, 1));
-    var shortDelays = new ArrayList<>(s.env().ledger().entries().subList(0, 320));
-    for (int i = 0; i < 4; i++) {
-      String name = List.of("a", "b", "c").get(i % 3);
-      Instant stop = SimEnvironment.instant(10 + 6 * i);
-      s.at(
-          10 + 6 * i,
-          () -> {
-            // A record that still waits for the previous handover gets the lateness of both.
-            shortDelays.removeIf(it -> !it.wasPolled && it.created.isBefore(stop.minusSeconds(1)));
-            s.env().fleet().stop(name, 1);
-          });
-    }
-    List<String> violations = new ArrayList<>(s.outageEndsAt(34).run().violations());
-    assertThat(shortDelays).hasSizeGreaterThan(290);
+    Scenario s = restartWhileTheTableHangs(run, 10);
+    List<String> violations = new ArrayList<>(s.violations());
+    var shortDelays = s.env().ledger().entries().subList(0, SHORT_DELAYS);
     double late = Scenario.latenessQuantile(shortDelays, 0.99);
     if (late > Guarantees.ON_TIME) {
       violations.add("p99 of short delays: %.1f s".formatted(late));
@@ -276,11 +259,28 @@ public class DuplicateSimulationTest {
     run.assertNoViolations(violations);
   }
 
-  @Test
-  void aStopCanFollowARevocationThatWaitsForTheTable() {
-    try (var run = new ScenarioRun(42_276_108, _ -> {})) {
-      hangingTableDoesNotBlockRebalances(run);
+  /** A record that still waits for the previous handover gets the lateness of both. */
+  @ScenarioTest
+  void aStopCanFollowARevocationThatWaitsForTheTable(ScenarioRun run) {
+    Scenario s = restartWhileTheTableHangs(run, 4);
+    run.assertNoViolations(s.violations());
+    assertThat(Scenario.maxLateness(s.env().ledger().entries().subList(0, SHORT_DELAYS)))
+        .isLessThan(Guarantees.SLOW_HANDOVER);
+  }
+
+  private static Scenario restartWhileTheTableHangs(ScenarioRun run, double every) {
+    Scenario s = run.scenario(ScenarioConfig.SCALED.replicas(3));
+    double end = 10 + 4 * every;
+    s.stream(SHORT_DELAYS, 2, (end - 2) / SHORT_DELAYS, () -> s.between(1, 5));
+    s.stream(150, 2.05, (end - 4) / 150, () -> s.between(40, 60));
+    RemoteOperation.RemoteService.TABLE.operations().stream()
+        .filter(call -> call != RemoteOperation.READ_PURGES)
+        .forEach(call -> s.failCalls(8, end, call, CallFault.LOST_REQUEST, 1));
+    for (int i = 0; i < 4; i++) {
+      String name = List.of("a", "b", "c").get(i % 3);
+      s.at(10 + every * i, () -> s.env().fleet().stop(name, 1));
     }
+    return s.outageEndsAt(end).run();
   }
 
   /** A replica is killed after a poll, before SQS, DynamoDB or the target acknowledges. */

@@ -154,15 +154,50 @@ public class PurgeSimulationTest {
   }
 
   @ScenarioTest
-  void aReplicaThatHasNeverReadTheRulesDeliversAndReportsIt(ScenarioRun run) {
+  void aReplicaTakesNoWorkUntilItHasReadTheRules(ScenarioRun run) {
     Scenario scenario = run.scenario(ScenarioConfig.SCALED.replicas(1));
-    scenario.failCalls(0, 30, RemoteOperation.READ_PURGES, CallFault.LOST_REQUEST, 1);
-    scenario.stream(20, 10, 0.5, () -> scenario.between(0, 8));
-    scenario.run(29);
-    var replica = scenario.env().fleet().all().getFirst().replica();
-    assertThat(replica.problems()).anyMatch(text -> text.contains("delivers purged messages"));
-    assertThat(replica.notReady()).isEmpty();
-    run.assertNoViolations(scenario.run(45).violations());
-    assertThat(replica.problems()).noneMatch(text -> text.contains("delivers purged messages"));
+    scenario.stream("t0", 20, 4, 0.1, () -> scenario.between(15, 17));
+    scenario.stream("t0", 20, 9, 0.1, () -> scenario.between(10, 12));
+    scenario.stream("t1", 20, 4, 1, () -> scenario.between(0, 8));
+    scenario.env().purges().add(7, "t0", 0, 11);
+    scenario.at(8, () -> scenario.env().fleet().stop("a", 1));
+    scenario.failCalls(8, 45, RemoteOperation.READ_PURGES, CallFault.THROTTLE, 1);
+
+    scenario.run(44);
+    var replica = scenario.env().fleet().all().getLast().replica();
+    assertThat(replica.problems()).anyMatch(text -> text.contains("delivers no messages"));
+    assertThat(replica.notReady()).isNotEmpty();
+    assertThat(replica.notStarted()).isNotEmpty();
+    assertThat(scenario.env().topics().memberCount()).isZero();
+    assertThat(scenario.env().queue().inFlight()).isZero();
+
+    run.assertNoViolations(scenario.run(80).violationsOfTheManual());
+    assertThat(dropped(scenario)).hasSize(40);
+    assertThat(replica.problems()).noneMatch(text -> text.contains("purge rules"));
+    assertThat(replica.notStarted()).isEmpty();
+  }
+
+  @ScenarioTest
+  void noMessagePassesWhileTheRulesAreOfANewerFormat(ScenarioRun run) {
+    Scenario scenario = run.scenario(ScenarioConfig.SCALED);
+    scenario.stream("t0", 20, 4, 0.1, () -> scenario.between(15, 17));
+    scenario.stream("t0", 20, 20, 0.1, () -> 1);
+    scenario.stream("t1", 30, 4, 1, () -> scenario.between(0, 8));
+    scenario.env().purges().add(7, "t0", 0, 25);
+    scenario.at(7, () -> scenario.env().table().editor().setPurgeVersion(2));
+    scenario.at(40, () -> scenario.env().table().editor().setPurgeVersion(1));
+    run.assertNoViolations(scenario.outageEndsAt(40).run(90).violations());
+    assertThat(dropped(scenario)).hasSize(40);
+  }
+
+  @ScenarioTest
+  void aReplicaReadsTheRulesAfterAFreezeBeforeItDelivers(ScenarioRun run) {
+    Scenario scenario = run.scenario(ScenarioConfig.SCALED.replicas(1));
+    scenario.stream(20, 4, 0.1, () -> scenario.between(17, 19));
+    scenario.at(8, () -> scenario.env().fleet().pause("a", 30));
+    scenario.env().purges().add(9, "t0", 0, 8);
+    scenario.failCalls(38, 38.3, RemoteOperation.READ_PURGES, CallFault.THROTTLE, 1);
+    run.assertNoViolations(scenario.run(80).violations());
+    assertThat(dropped(scenario)).hasSize(20);
   }
 }

@@ -166,7 +166,6 @@ public final class SimMessageSource implements MessageSource {
         env.ledger().fuzzLedger().isActive() ? List.<SourceRecord>of() : records) {
       int number = env.number(record);
       inFlight.polled(record, number);
-      env.ledger().entries().get(number).wasPolled = true;
       if (schedulesMessage(env.ledger().entries().get(number))) {
         observed.accept();
       }

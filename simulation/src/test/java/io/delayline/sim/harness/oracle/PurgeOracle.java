@@ -108,7 +108,7 @@ public final class PurgeOracle {
         purge.addedAt.plus(Duration.ofDays(407)));
   }
 
-  /** A replica that is new, or has not read the purge before the table fails, cannot keep it. */
+  /** A running replica keeps its last copy of the rules while the table fails. */
   private Instant effectiveAt(PlannedPurge purge) {
     double propagation = PurgeMonitor.PROPAGATION_TIME.toSeconds();
     double effective = SimEnvironment.seconds(purge.effectiveAt);
@@ -117,12 +117,7 @@ public final class PurgeOracle {
             .filter(each -> each.cause() == Cause.TABLE_OUTAGE)
             .sorted(Comparator.comparingDouble(Disruption::from))
             .toList()) {
-      boolean meetsAStart =
-          env.disruptions().stream()
-              .anyMatch(other ->
-                  other.cause() == Cause.HANDOVER
-                      && other.overlaps(failure.from() - 1, failure.to()));
-      if (failure.from() < effective || meetsAStart) {
+      if (failure.from() < effective) {
         effective = Math.max(effective, failure.to() + propagation);
       }
     }

@@ -58,7 +58,6 @@ public final class SimLedger {
     public int allowedDuplicates;
     public int sqsDuplicates;
     public boolean altered;
-    public boolean wasPolled;
     public boolean wasInTheBucket;
     public final List<Instant> promotedAgainAt = new ArrayList<>();
     public boolean cancelsById;
