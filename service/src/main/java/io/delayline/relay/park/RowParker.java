@@ -1,5 +1,6 @@
 package io.delayline.relay.park;
 
+import java.util.function.Predicate;
 import io.delayline.codec.BatchSplitter;
 import io.delayline.codec.SliceReferenceCodec;
 import io.delayline.codec.UnreadableBundleException;
@@ -224,18 +225,26 @@ public final class RowParker {
     }
   }
 
+  /**
+   * A row that may be in the table is sent even during a handover, because it can be rolled back
+   * only after its bundle was sent. Such a send can outlast the handover, and the next owner then
+   * repeats every row of the batch that was sent. These rows therefore go first, and alone.
+   */
   private void enqueue(List<ParkAttempt> attempts, BooleanSupplier isOwned) {
-    for (List<ParkAttempt> call : queue.batches(attempts, attempt -> attempt.row.bundle())) {
-      // A row that may be in the table is sent even during a handover, because it can be rolled
-      // back only after its bundle was sent.
-      if (isOwned.getAsBoolean()
-          || call.stream().anyMatch(attempt -> attempt.state == WriteState.UNKNOWN)) {
+    Predicate<ParkAttempt> mayBeWritten = attempt -> attempt.state == WriteState.UNKNOWN;
+    calls(attempts, mayBeWritten).forEach(this::send);
+    for (List<ParkAttempt> call : calls(attempts, mayBeWritten.negate())) {
+      if (isOwned.getAsBoolean()) {
         send(call);
       } else {
         call.forEach(
             attempt -> attempt.outcome = SendOutcome.notApplied("the partition is revoked"));
       }
     }
+  }
+
+  private List<List<ParkAttempt>> calls(List<ParkAttempt> attempts, Predicate<ParkAttempt> filter) {
+    return queue.batches(attempts.stream().filter(filter).toList(), each -> each.row.bundle());
   }
 
   private void send(List<ParkAttempt> attempts) {

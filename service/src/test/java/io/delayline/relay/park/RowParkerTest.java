@@ -220,6 +220,19 @@ class RowParkerTest {
   }
 
   @Test
+  void aHandoverSendsOnlyTheRowsThatMayBeInTheTable() {
+    fixture.table.fail(TableCall.PUT_ROWS, CallFault.LOST_REQUEST, CallFault.LOST_REQUEST);
+    fixture.parker.park(fixture.anHourAhead(1));
+    fixture.queue.purge();
+
+    List<SendOutcome> outcomes = fixture.parker.park(fixture.anHourAhead(5), () -> false);
+
+    assertThat(fixture.queued()).as("the probe").containsExactly(0L);
+    assertThat(outcomes.subList(1, 5))
+        .containsOnly(SendOutcome.notApplied("the partition is revoked"));
+  }
+
+  @Test
   void anErrorDuringTheProbeDoesNotEndParking() {
     fixture.table.fail(TableCall.PUT_ROWS, CallFault.LOST_REQUEST);
     fixture.parker.park(fixture.anHourAhead(1));

@@ -12,6 +12,9 @@ import software.amazon.awssdk.services.dynamodb.model.ResourceNotFoundException;
 
 /** Builds DynamoDB's error responses. They have no stack traces, which would slow a simulation. */
 public final class TableErrors {
+  /** The message of the validation error for a batch with two entries for one key. */
+  public static final String REPEATED_KEY = "the batch repeats a key";
+
   private static final int BAD_REQUEST = 400;
   private static final int SERVER_ERROR = 500;
 

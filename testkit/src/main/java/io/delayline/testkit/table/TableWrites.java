@@ -92,7 +92,7 @@ record TableWrites(TableItems items, TableBehavior behavior) {
       throw TableErrors.invalid("a batch must have 1 to 25 entries");
     }
     if (writes.stream().map(Write::key).distinct().count() < writes.size()) {
-      throw TableErrors.invalid("the batch repeats a key");
+      throw TableErrors.invalid(TableErrors.REPEATED_KEY);
     }
     List<WriteRequest> unprocessed = new ArrayList<>();
     double units = 0;

@@ -288,7 +288,8 @@ public class TestTable {
     } catch (DynamoDbException e) {
       // A batch of the id index may repeat a key. The adapter then writes item by item.
       boolean isExpected =
-          call == TableCall.PUT_INDEX_ENTRY && request instanceof BatchWriteItemRequest;
+          call == TableCall.PUT_INDEX_ENTRY
+              && TableErrors.REPEATED_KEY.equals(e.awsErrorDetails().errorMessage());
       if (AwsErrorClassifier.hasCode(e, Set.of("ValidationException")) && !isExpected) {
         throw new AssertionError("DynamoDB rejects this " + call + ": " + e.getMessage(), e);
       }

@@ -80,8 +80,6 @@ public final class SimDelayQueue implements DelayQueue {
                   env.series().delivered(env.catalog().messages(entry.bundle())),
                   "requeued without an end"));
     }
-    env.abandonedWrites()
-        .sending(entries.stream().map(OutgoingBundle::bundle).toList(), calls.process());
     double start = env.now();
     calls
         .slowCalls()
@@ -93,6 +91,7 @@ public final class SimDelayQueue implements DelayQueue {
       entries.forEach(entry ->
           env.ledger().allowDuplicate(env.catalog().recordsIn(entry.bundle()), "abandoned send"));
     }
+    entries.forEach(entry -> env.abandonedWrites().finished(entry.bundle()));
     allowDuplicate(entries, outcomes, "send with unknown outcome");
     return outcomes;
   }

@@ -41,10 +41,10 @@ public record ObservedPromotionStores(
     for (int i = 0; i < batch.size(); i++) {
       if (outcomes.get(i) instanceof SendOutcome.Retriable later && later.unknown()) {
         allowDuplicate(batch.get(i).bundle(), "write with unknown outcome");
-        env.abandonedWrites().written(batch.get(i).bundle(), process);
+        env.abandonedWrites().failed(batch.get(i).bundle(), process);
       } else if (outcomes.get(i) instanceof SendOutcome.Acknowledged) {
         written.add(batch.get(i));
-        env.abandonedWrites().written(batch.get(i).bundle(), process);
+        env.abandonedWrites().finished(batch.get(i).bundle());
       }
     }
     env.lateWrites().written(written, written.size() == batch.size(), process);
