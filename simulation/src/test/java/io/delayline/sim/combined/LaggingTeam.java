@@ -101,7 +101,10 @@ final class LaggingTeam {
     List<SourcePartition> partitions =
         random.nextInt(4) == 0 ? load.allPartitions() : load.onePartition();
     int records = random.nextInt(3_500, 5_000);
-    env.behavior().withoutPartiQl();
+    if (random.nextInt(5) < 2) { // Each record then takes a call, so the lag lasts longer.
+      env.behavior().withoutPartiQl();
+      descriptions.add("no PartiQL");
+    }
     env.backlogs().add(load.target(), partitions, from, to);
     load.bulk(kind, records, partitions, from);
     if (kind == BulkKind.BACKFILL) {

@@ -1,5 +1,8 @@
 package io.delayline.sim.harness.fake;
 
+import software.amazon.awssdk.services.dynamodb.model.ExecuteStatementRequest;
+import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
+import java.util.stream.Collectors;
 import io.delayline.adapter.aws.dynamodb.TableCall;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.fault.RemoteOperation;
@@ -33,7 +36,7 @@ public record SimDynamoClient(RemoteCallSimulator calls) implements RequestExecu
     TableCall call = TableCall.of(request);
     RemoteOperation operation = RemoteOperation.of(call);
     if (operation == RemoteOperation.READ_INDEX) {
-      calls.pause(calls.env().backlogs().lookupDelay(partitionKey(request)));
+      calls.pause(calls.env().backlogs().lookupDelay(partitionKeys(request)));
     }
     var result = calls.tryCall(operation, () -> apply(call, request));
     Reply reply = result.response();
@@ -49,11 +52,12 @@ public record SimDynamoClient(RemoteCallSimulator calls) implements RequestExecu
     return reply.response();
   }
 
-  /** Returns an empty string for a read of several partition keys. */
-  private static String partitionKey(DynamoDbRequest read) {
+  private static String partitionKeys(DynamoDbRequest read) {
     return switch (read) {
       case QueryRequest query -> TableCall.prefixOf(query).partition();
       case GetItemRequest get -> ItemKey.of(get.key()).partition();
+      case ExecuteStatementRequest select ->
+          select.parameters().stream().map(AttributeValue::s).collect(Collectors.joining(" "));
       default -> "";
     };
   }

@@ -35,11 +35,11 @@ public final class BacklogSchedule {
     backlogs.add(new TargetBacklog(target, partitions, from, to));
   }
 
-  /** Returns the nanoseconds by which a read of this index key is slower now. */
-  public long lookupDelay(String key) {
+  /** Returns the nanoseconds by which a read of these index keys is slower now. */
+  public long lookupDelay(String keys) {
     double now = scheduler.now() / 1e9;
     for (TargetBacklog backlog : backlogs) {
-      if (backlog.from() <= now && now < backlog.to() && key.contains(backlog.target())) {
+      if (backlog.from() <= now && now < backlog.to() && keys.contains(backlog.target())) {
         return SimEnvironment.nanos(scheduler.random().nextDouble(FASTEST_LOOKUP, SLOWEST_LOOKUP));
       }
     }
