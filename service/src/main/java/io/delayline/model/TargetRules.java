@@ -100,6 +100,11 @@ public final class TargetRules {
     return targets == null || targets.matches(topic);
   }
 
+  /** Whether a rejection may name this topic for the dead letters of a delay topic. */
+  public boolean allowsDeadLetters(String delayTopic, String topic) {
+    return deadLetterTopics.contains(topic) && isListed(delayTopic, topic);
+  }
+
   private static Rejection notListed(String delayTopic, String topic, TopicPatterns targets) {
     String detail =
         "The target %s is not allowed for the delay topic %s. Write to another delay topic, or add the target to this one's list in DELAYLINE_TOPIC_TARGETS, currently: %s."

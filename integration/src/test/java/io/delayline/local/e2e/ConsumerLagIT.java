@@ -1,5 +1,10 @@
 package io.delayline.local.e2e;
 
+import io.delayline.local.e2e.TestRecordBuilder;
+import io.delayline.local.drill.Faults;
+import io.delayline.local.drill.Fault;
+import io.delayline.local.drill.AwsProxy;
+import java.util.HashMap;
 import static io.delayline.local.e2e.DelayTopicFixture.awaitMetric;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -54,11 +59,15 @@ class ConsumerLagIT {
   @Test
   void lagGrowsWhileAPartitionIsPausedAndExcludesDeletedRecords(World world) throws Exception {
     try (var test = new DelayTopicFixture(world, "paused");
+        AwsProxy sqs = test.site.sqsProxy();
         var producer = test.site.kafka().producer(Map.of())) {
-      RelayProcess relay = test.start(Map.of("DELAYLINE_MAX_UNCOMMITTED", "100"));
-      // Without a dead-letter topic, a record without headers cannot be settled.
-      test.admin.deleteTopics(List.of(test.site.deadLetterTopic())).all().get();
-      producer.send(new ProducerRecord<>(test.topic, 0, new byte[1], new byte[1])).get();
+      Map<String, String> settings = new HashMap<>(sqs.environment());
+      settings.put("DELAYLINE_MAX_UNCOMMITTED", "100");
+      RelayProcess relay = test.start(settings);
+      // While SQS takes no messages, a record with a short delay cannot be settled.
+      sqs.fault(Faults.unavailable().of("SendMessageBatch"));
+      var headers = TestRecordBuilder.to(test.target, "delay-for", "10m").build(test.topic).headers();
+      producer.send(new ProducerRecord<>(test.topic, 0, new byte[1], new byte[1], headers)).get();
       test.send(Map.of(), 0, Collections.nCopies(99, new byte[1]));
       awaitMetric(relay, "delayline_partitions_paused", 1);
       awaitMetric(relay, LAG, 100);
@@ -70,7 +79,7 @@ class ConsumerLagIT {
       var partition = new TopicPartition(test.topic, 0);
       test.admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(102))).all().get();
       awaitMetric(relay, LAG, 1);
-      test.site.createDelayTopic(test.site.deadLetterTopic(), 1);
+      sqs.fault(Fault.NONE);
       test.awaitDelivered("kept");
       test.awaitCommitted(0, 103);
       assertThat(relay.log()).contains("Offset 100 of " + partition + " is out of range");

@@ -1,5 +1,6 @@
 package io.delayline.ops.recovery;
 
+import io.delayline.codec.WaitingDeadLetter;
 import io.delayline.model.DelayedMessage;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +45,9 @@ final class MessageEvidence {
    * @param earlier the message with each earlier due time that a replica may have given it
    */
   Verdict judge(DelayedMessage message, List<DelayedMessage> earlier) {
+    if (WaitingDeadLetter.is(message)) {
+      return results.wasNeverDeadLetter(message.source()) ? Verdict.MISSING : Verdict.FINISHED;
+    }
     if (!context.isAfterCutoff(message)) {
       return Verdict.FINISHED;
     }

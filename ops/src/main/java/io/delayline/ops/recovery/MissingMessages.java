@@ -1,5 +1,8 @@
 package io.delayline.ops.recovery;
 
+import io.delayline.relay.headers.DecodedRecord;
+import io.delayline.model.SourceRecord;
+import io.delayline.codec.WaitingDeadLetter;
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
 import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.model.DelayedMessage;
@@ -150,7 +153,24 @@ final class MissingMessages {
                     each -> !each.due().isAfter(scope.dueUntil()) || !record.earlier().isEmpty())
                 .filter(each -> isMissing(each, record.earlier()))
                 .isPresent();
-    settings.onRecord(record, isMissing);
+    Optional<DelayedMessage> letter = lostDeadLetter(record).filter(_ -> !scope.holds(record));
+    if (letter.isPresent()) {
+      var _ = isMissing(letter.get(), List.of());
+    } else {
+      settings.onRecord(record, isMissing);
+    }
+  }
+
+  /** A rejected record whose dead letter never arrived may have waited in a lost queue. */
+  private Optional<DelayedMessage> lostDeadLetter(SourceReader.TopicRecord record) {
+    SourceRecord source = record.source();
+    return record.decoded() instanceof DecodedRecord.Rejected(var rejection)
+            && record.settled()
+            && source.skipped() == null // A replica can have a higher read limit.
+            && context.settings().areKnownAt(source.timestamp())
+            && results.wasNeverDeadLetter(source)
+        ? Optional.of(WaitingDeadLetter.of(source, rejection, context.startedAt()))
+        : Optional.empty();
   }
 
   private boolean hasKnownDueTime(SourceReader.TopicRecord record) {
@@ -272,7 +292,8 @@ final class MissingMessages {
   private void restore(
       SourceReader.TopicRecord record, TableMarkerLookup cancelled, RowWriter rows) {
     RecordPosition position = RecordPosition.of(record.source());
-    Optional<DelayedMessage> message = record.decoded().messageToDeliver();
+    Optional<DelayedMessage> message =
+        record.decoded().messageToDeliver().or(() -> lostDeadLetter(record));
     if (message.isPresent()
         && tally.isWaiting(position)
         && tally.markDone(position)

@@ -1,5 +1,6 @@
 package io.delayline.relay.delivery;
 
+import io.delayline.codec.WaitingDeadLetter;
 import io.delayline.model.DeadLetter;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryPath;
@@ -55,6 +56,9 @@ public record MessageDeliverer(
    * for the due time. Does not block or throw.
    */
   public PreparedDelivery prepare(DelayedMessage message) {
+    if (WaitingDeadLetter.is(message)) {
+      return prepareDeadLetter(message);
+    }
     List<Header> headers = HeaderNormalizer.effective(message.source().headers());
     // Checked on every path: the rules may have changed during the delay, or the bundle may be
     // forged.
@@ -67,6 +71,18 @@ public record MessageDeliverer(
     }
     return new PreparedDelivery(
         message, rejection, ExpiryCheck.limit(headers), prepareRecord(message, headers));
+  }
+
+  /** The stored topic is checked like a target, and replaced by the default if it is forbidden. */
+  private PreparedDelivery prepareDeadLetter(DelayedMessage waiting) {
+    Rejection stored = WaitingDeadLetter.rejectionOf(waiting);
+    String delayTopic = waiting.source().origin().topic();
+    Optional<String> topic = stored.topic().filter(it -> rules.allowsDeadLetters(delayTopic, it));
+    return new PreparedDelivery(
+        new DelayedMessage(WaitingDeadLetter.recordOf(waiting), waiting.target(), waiting.id()),
+        Optional.of(new Rejection(stored.reason(), stored.detail(), topic)),
+        Optional.empty(),
+        callback -> callback.accept(SendOutcome.notApplied("a dead letter has no target")));
   }
 
   /** Starts the metadata lookups that would delay the first delivery to an allowed target. */

@@ -1,5 +1,7 @@
 package io.delayline.relay.intake;
 
+import java.time.Instant;
+import io.delayline.codec.WaitingDeadLetter;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Rejection;
 import io.delayline.model.SendOutcome;
@@ -22,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>to whatever its {@link IntakeStep} makes of it;
  *   <li>accepted to rejected, when SQS or DynamoDB permanently rejects the record alone, or Kafka
- *       deletes its evicted payload.
+ *       deletes its evicted payload;
+ *   <li>rejected to accepted, as a {@link WaitingDeadLetter}, when the dead-letter topic fails.
  * </ul>
  *
  * <p>Not thread-safe: starting a step passes ownership to that step's callback.
@@ -31,12 +34,14 @@ final class InFlightRecord {
   /** Upper bound on the size of a record without its payload; ids and names are bounded. */
   private static final long EVICTED_BYTES = 1_024;
 
-  /** Transitions: {@code EVICTED ⇄ IN_MEMORY → PREPARED}. */
+  /** Transitions: {@code LOST ← EVICTED ⇄ IN_MEMORY ⇄ PREPARED}. */
   private enum PayloadState {
     /** Key, value and headers are as polled. */
     IN_MEMORY,
     /** Only Kafka has the payload; it must be refetched before use. */
     EVICTED,
+    /** Kafka has deleted the evicted payload. */
+    LOST,
     /**
      * A large payload that is still in memory, and is stored in chunks or known to fit a bundle.
      */
@@ -57,6 +62,9 @@ final class InFlightRecord {
   private @Nullable DelayedMessage packableMessage;
   private @Nullable InFlightBudget quota;
   private int payloadHash;
+
+  /** Present once the record is a {@link WaitingDeadLetter}. */
+  private @Nullable Rejection waitingRejection;
 
   // Results of earlier attempts. They are independent of each other.
   private int failures;
@@ -176,6 +184,10 @@ final class InFlightRecord {
   }
 
   boolean isEvicted() {
+    return needsRefetch() || payloadState == PayloadState.LOST;
+  }
+
+  boolean needsRefetch() {
     return payloadState == PayloadState.EVICTED;
   }
 
@@ -201,7 +213,11 @@ final class InFlightRecord {
   }
 
   private void replaceSource(SourceRecord replacement) {
-    decoded = decoded.withSource(replacement);
+    decoded =
+        waitingRejection == null
+            ? decoded.withSource(replacement)
+            : new DecodedRecord.Accepted(
+                WaitingDeadLetter.of(replacement, waitingRejection, message().due()));
     source = replacement;
   }
 
@@ -303,13 +319,29 @@ final class InFlightRecord {
       case SendOutcome.Retriable failure -> possibleDuplicate |= failure.unknown();
       case SendOutcome.PermanentFailure _ when shared -> isolated = true;
       case SendOutcome.PermanentFailure(Rejection failure) ->
-          decoded = new DecodedRecord.Rejected(failure.asStorageFailure());
+          reject(waitingRejection == null ? failure.asStorageFailure() : waitingRejection);
     }
   }
 
   /** Rejects a record whose evicted payload Kafka has deleted. */
   void onPayloadLost(Rejection failure) {
-    decoded = new DecodedRecord.Rejected(failure);
+    payloadState = PayloadState.LOST;
+    reject(failure);
+  }
+
+  private void reject(Rejection rejection) {
+    decoded = new DecodedRecord.Rejected(rejection);
+    waitingRejection = null;
+  }
+
+  /** Turns a rejected record into a message. A payload that it has stored is left to its TTL. */
+  void becomeWaitingDeadLetter(Rejection rejection, Instant now) {
+    decoded = new DecodedRecord.Accepted(WaitingDeadLetter.of(source, rejection, now));
+    waitingRejection = rejection;
+    packableMessage = null;
+    if (isPrepared()) {
+      payloadState = PayloadState.IN_MEMORY;
+    }
   }
 
   boolean isIsolated() {

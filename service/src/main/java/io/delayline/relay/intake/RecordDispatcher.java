@@ -93,7 +93,7 @@ public final class RecordDispatcher {
     for (InFlightRecord record : records) {
       if (record.decoded() instanceof DecodedRecord.Rejected(Rejection rejection)) {
         deadLetter(record, rejection);
-      } else if (record.decoded() instanceof DecodedRecord.Accepted && record.isEvicted()) {
+      } else if (record.decoded() instanceof DecodedRecord.Accepted && record.needsRefetch()) {
         refetcher.add(record);
       } else if (!record.step().startNext()) {
         switch (Route.of(record.message().due(), now, limits)) {
@@ -212,24 +212,26 @@ public final class RecordDispatcher {
       record.onDeliveryFailure(failure);
       record.releaseQuota();
       outcomes.retryAfter(record, Duration.ZERO);
-    } else {
-      onFinalDestinationResult(record, outcome);
+      return;
     }
-  }
-
-  private void deadLetter(InFlightRecord record, Rejection rejection) {
-    if (outcomes.begin(record, RecordState.DELIVERING)) {
-      deliverer.reject(
-          DeadLetter.of(record.source(), rejection),
-          outcome -> onFinalDestinationResult(record, outcome));
-    }
-  }
-
-  private void onFinalDestinationResult(InFlightRecord record, SendOutcome outcome) {
     if (outcome instanceof SendOutcome.Settled) {
       largePayloads.delete(record);
     }
     outcomes.settleOrRetry(record, outcome);
+  }
+
+  /** A dead letter that fails waits in the delay queue, so that it blocks no partition. */
+  private void deadLetter(InFlightRecord record, Rejection rejection) {
+    if (outcomes.begin(record, RecordState.DELIVERING)) {
+      deliverer.reject(
+          DeadLetter.of(record.source(), rejection),
+          outcome -> {
+            if (outcome instanceof SendOutcome.Retriable) {
+              record.becomeWaitingDeadLetter(rejection, wall.instant());
+            }
+            onDeliveryResult(record, outcome);
+          });
+    }
   }
 
   private void enqueue(List<InFlightRecord> records) {

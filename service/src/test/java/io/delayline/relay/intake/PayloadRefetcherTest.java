@@ -1,5 +1,18 @@
 package io.delayline.relay.intake;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.stream.IntStream;
+import io.delayline.relay.payload.ChunkStore;
+import io.delayline.relay.payload.PayloadOffloader;
+import io.delayline.relay.payload.PayloadChunker;
+import io.delayline.model.ChunkReference;
+import io.delayline.model.DelayedMessage;
+import io.delayline.model.RejectReason;
+import io.delayline.codec.SampleMessages;
+import io.delayline.codec.BundleBase64;
+import io.delayline.codec.BundleCodec;
+import io.delayline.codec.WaitingDeadLetter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.aws.dynamodb.TableCall;
@@ -138,6 +151,46 @@ class PayloadRefetcherTest {
     runIterations(100);
     assertThat(fixture.table.contents().chunks()).hasSize(3 * LARGE);
     assertAllCommittedAndReleased();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anEvictedRecordKeepsItsRejectionWhileTheDeadLetterTopicFails(boolean isDeleted)
+      throws Exception {
+    throttleChunkWrites(30);
+    fixture.deadLetters.respondWith(SendOutcome.notApplied("missing"));
+    byte[] value = SampleMessages.random(random, 2 * IntakeLoopFixture.CHUNK_BYTES);
+    for (int i = 0; i < LARGE; i++) {
+      fixture.write(ZERO, "__invalid", 1_000, value);
+    }
+    fixture.start();
+    runIterations(1);
+    assertThat(gauge(MeterNames.UNLOADED)).isPositive();
+    if (isDeleted) {
+      fixture.delayTopics.expire(ZERO, LARGE);
+    }
+    runIterations(100);
+
+    assertAllCommittedAndReleased();
+    var codec = new BundleCodec();
+    var chunker = new PayloadChunker(codec, ChunkStore.MAX_CHUNK_BYTES, PayloadOffloader.NONE);
+    List<RejectReason> reasons = new ArrayList<>();
+    for (String body : fixture.queue.bodies()) {
+      for (DelayedMessage queued : codec.decode(BundleBase64.parse(body))) {
+        DelayedMessage whole = queued.chunks().isEmpty() ? queued : chunker.join(queued, chunksOf(queued));
+        reasons.add(WaitingDeadLetter.rejectionOf(whole).reason());
+      }
+    }
+    assertThat(reasons).hasSize(LARGE).contains(RejectReason.BAD_TARGET);
+    assertThat(reasons.contains(RejectReason.UNREADABLE)).isEqualTo(isDeleted);
+  }
+
+  private List<byte[]> chunksOf(DelayedMessage message) {
+    ChunkReference stored = message.chunks().orElseThrow();
+    return IntStream.range(0, stored.count())
+        .mapToObj(number -> new ChunkStore.ChunkKey(stored.id(), number))
+        .map(key -> fixture.table.chunks().read(key).orElseThrow())
+        .toList();
   }
 
   @Test

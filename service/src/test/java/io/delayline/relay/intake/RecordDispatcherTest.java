@@ -1,5 +1,9 @@
 package io.delayline.relay.intake;
 
+import io.delayline.model.RejectReason;
+import io.delayline.codec.BundleBase64;
+import io.delayline.codec.BundleCodec;
+import io.delayline.codec.WaitingDeadLetter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.model.SendOutcome;
@@ -169,15 +173,30 @@ class RecordDispatcherTest {
   }
 
   @Test
-  void retriesDeadLetterUntilAcknowledged() {
+  void movesAFailedDeadLetterToTheQueue() throws Exception {
     fixture.deadLetters.respondOnceWith(SendOutcome.unknownOutcome("timeout"));
     fixture.write(ZERO, "__consumer_offsets", 1_000);
     fixture.start();
-    fixture.clock.advance(Duration.ofMillis(199));
     fixture.runIteration();
+
     assertThat(fixture.rejected()).isEmpty();
-    fixture.clock.advance(Duration.ofMillis(1));
-    fixture.runIteration();
+    assertThat(new BundleCodec().decode(BundleBase64.parse(fixture.queue.bodies().getFirst())))
+        .map(waiting -> WaitingDeadLetter.rejectionOf(waiting).reason())
+        .containsExactly(RejectReason.BAD_TARGET);
+    assertThat(committed()).isEqualTo(1);
+    assertNothingInFlight();
+  }
+
+  @Test
+  void retriesADeadLetterThatTheQueueRejectsWithItsOwnReason() {
+    fixture.deadLetters.respondOnceWith(SendOutcome.notApplied("missing"));
+    fixture.write(ZERO, "__consumer_offsets", 1_000);
+    fixture.queue.rejectOffset(0);
+    fixture.start();
+    for (int i = 0; i < 5; i++) {
+      fixture.clock.advance(Duration.ofSeconds(1));
+      fixture.runIteration();
+    }
 
     assertThat(fixture.rejected()).containsExactly("BAD_TARGET");
     assertThat(committed()).isEqualTo(1);

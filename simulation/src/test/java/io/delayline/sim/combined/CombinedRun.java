@@ -81,6 +81,9 @@ public final class CombinedRun {
     if (settings.has(Feature.PRODUCER_CLOCKS) && seeds.nextInt(4) == 0) {
       faults.holdBackTheLog();
     }
+    if (seeds.nextInt(8) == 0) {
+      faults.failDeadLetterTopic(start);
+    }
     workload.addLaggingTeams();
     workload.continueBeyond(faults.end());
     workload.writeTimeouts(start, faults.end());

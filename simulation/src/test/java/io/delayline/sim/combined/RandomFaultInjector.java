@@ -115,6 +115,19 @@ public final class RandomFaultInjector {
     failCalls(EnumSet.of(RemoteOperation.PUT_TOPIC_LOG), 0, to);
   }
 
+  /** Fails the dead-letter topic, which excuses no lateness, and writes invalid records. */
+  void failDeadLetterTopic(double earliest) {
+    double from = scenario.between(Math.max(0.5, earliest - 20), earliest);
+    double to = from + scenario.between(20, 100);
+    var mode = pick(random, TargetFault.RETRIABLE, TargetFault.DENIED, TargetFault.PERMANENT);
+    descriptions.add("%s dead-letter topic from %.1f to %.1f".formatted(mode, from, to));
+    env.targetFaults().add(from, to, SimEnvironment.DEAD_LETTER_TOPIC, mode, 1);
+    for (int i = 0; i < 10; i++) {
+      env.produce(scenario.between(from, to), 0, "");
+    }
+    end = Math.max(end, to);
+  }
+
   /** Like {@link #injectFrom}, with a given end of the first fault. */
   public void injectDuring(double start, double firstEnd) {
     end = start;

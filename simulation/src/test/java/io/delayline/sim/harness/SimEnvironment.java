@@ -45,10 +45,8 @@ import io.delayline.sim.harness.workload.SeriesWorkload;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -60,6 +58,7 @@ import java.util.function.Function;
  */
 public final class SimEnvironment {
   public static final String DELAY_TOPIC = "delay";
+  public static final String DEAD_LETTER_TOPIC = "delay.dlt";
 
   private final EventScheduler scheduler;
   private final CallFaultSchedule faults;
@@ -91,7 +90,6 @@ public final class SimEnvironment {
   private final StallSchedule stalls = new StallSchedule(this);
   private final SimFleet fleet;
   private final int partitions;
-  private final Map<RecordOrigin, Integer> numbers = new HashMap<>();
   private final Set<Integer> refused = new HashSet<>();
   private PermittedTargets permittedTargets = new PermittedTargets("");
   private Optional<Safeguard> disabled = Optional.empty();
@@ -385,7 +383,7 @@ public final class SimEnvironment {
   public SourceRecord write(SimLedger.TrackedRecord entry, List<Header> headers) {
     byte[] value = catalog.value(entry.number);
     SourceRecord record = topics.add(entry.partition, entry.created, null, value, headers);
-    numbers.put(record.origin(), entry.number);
+    catalog.written(record.origin(), entry.number);
     entry.offset = record.origin().offset();
     entry.written = instant(now());
     entry.hasId = Header.lastText(headers, HeaderNames.ID).isPresent();
@@ -399,11 +397,9 @@ public final class SimEnvironment {
 
   /** Returns the record's number in the ledger. */
   public int number(SourceRecord record) {
-    Integer number = numbers.get(record.origin());
-    if (number == null) {
-      throw new IllegalArgumentException("unknown record " + record.origin());
-    }
-    return number;
+    return catalog
+        .numberAt(record.origin())
+        .orElseThrow(() -> new IllegalArgumentException("unknown record " + record.origin()));
   }
 
   public void append(DelayedMessage message, SimProcess by) {

@@ -1,5 +1,6 @@
 package io.delayline.sim.recovery;
 
+import io.delayline.sim.harness.fault.TargetFaultSchedule.TargetFault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -49,6 +50,26 @@ class RecoveryHistoryTest extends IncidentTestBase {
     assertThat(message.appends).isEmpty();
     assertThat(series.delivered()).isEmpty();
     assertThat(plan.messages() + plan.series()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void restoresADeadLetterThatWaitedInTheLostQueue(boolean replicasRun) {
+    ScenarioConfig setup = NEW_TABLE.with("TARGETS_ALLOWED", "t0");
+    if (replicasRun) {
+      purge(setup, 100, 130);
+    } else {
+      prepare(setup, 100, Damage.QUEUES_PURGED);
+    }
+    TrackedRecord written = workload.forbiddenMessage(10, 5);
+    TrackedRecord waiting = workload.forbiddenMessage(60, 5);
+    s.env().targetFaults().add(50, 110, "delay.dlt", TargetFault.DENIED, 1);
+
+    incident.run();
+    s.run(s.env().now() + 200);
+
+    assertThat(List.of(written, waiting))
+        .allMatch(record -> record.rejectedBy.size() == 1 && !record.delivered());
   }
 
   @Test

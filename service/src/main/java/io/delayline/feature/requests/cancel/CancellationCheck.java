@@ -1,5 +1,6 @@
 package io.delayline.feature.requests.cancel;
 
+import io.delayline.codec.WaitingDeadLetter;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.SendOutcome;
 import io.delayline.relay.DeliveryGate;
@@ -19,7 +20,9 @@ public interface CancellationCheck extends DeliveryGate {
 
   /** Cancelling requires a producer-assigned id, and {@link #allowsCancel enough time}. */
   static boolean canBeCancelled(DelayedMessage message) {
-    return allowsCancel(message.source().timestamp(), message.due()) && message.hasProducerId();
+    return allowsCancel(message.source().timestamp(), message.due())
+        && message.hasProducerId()
+        && !WaitingDeadLetter.is(message);
   }
 
   /**

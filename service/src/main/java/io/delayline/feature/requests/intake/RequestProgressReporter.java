@@ -8,10 +8,8 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * Decides what the commits of one partition say about its requests. While the committed offset
@@ -46,7 +44,6 @@ final class RequestProgressReporter {
 
   private final PendingRequests pending;
   private final TableAccess table;
-  private final NavigableSet<Long> rejected = new TreeSet<>();
   private final StallTimer commitTimer = new StallTimer();
   private final StallTimer requestTimer = new StallTimer();
   private Optional<Status> latest = Optional.empty();
@@ -57,13 +54,8 @@ final class RequestProgressReporter {
     this.pending = pending;
   }
 
-  void onRejected(long offset) {
-    rejected.add(offset);
-  }
-
   /**
-   * The owner is busy while it waits for AWS or for its own capacity. A partition that waits for
-   * the dead-letter topic is stuck instead, so that one bad record cannot delay all others.
+   * The owner is busy while it waits for AWS or for its own capacity.
    *
    * @param committable the first unsettled offset
    * @param isFull whether back-pressure keeps intake from reading the partition
@@ -71,10 +63,9 @@ final class RequestProgressReporter {
   void update(
       long committable, PartitionOffsets positions, boolean isFull, Instant now, long nanos) {
     RequestProgress progress = pending.progress(positions);
-    rejected.headSet(committable).clear();
     boolean hasUnsettled = committable < positions.readAhead();
     boolean waitsForRoom = hasUnsettled && (isFull || progress.ofAll().needsPolling(now));
-    boolean hasWork = pending.isApplyingAny() || (waitsForRoom && !rejected.contains(committable));
+    boolean hasWork = pending.isApplyingAny() || waitsForRoom;
     boolean isBusy = requestTimer.update(progress.awaitedOffset(committable, now), hasWork, nanos);
     isCommitStalled = commitTimer.update(committable, hasUnsettled, nanos);
     long busyAt = isBusy ? now.getEpochSecond() : 0;

@@ -78,7 +78,6 @@ final class RequestTracker implements IntakeExtension.Assignment, RequestStep.Tr
   public IntakeStep onPolled(IntakeStep.Context record, boolean isDeferrable) {
     long offset = record.source().origin().offset();
     switch (record.decoded()) {
-      case DecodedRecord.Rejected _ -> reporter.onRejected(offset);
       case IndexedRecord(IndexEntry entry, _) when !isDeferrable ->
           pending.add(entry.key().topic(), offset);
       case IndexedRecord(IndexEntry entry, _) when isRequest(entry) ->

@@ -22,7 +22,6 @@ import io.delayline.sim.harness.engine.Seeds;
 import io.delayline.sim.harness.fault.CallFaultSchedule.CallFault;
 import io.delayline.sim.harness.fault.CallPhase;
 import io.delayline.sim.harness.fault.RemoteOperation;
-import io.delayline.sim.harness.fault.TargetFaultSchedule.TargetFault;
 import io.delayline.sim.harness.oracle.Guarantees;
 import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
 import io.delayline.sim.harness.workload.ShopLoad;
@@ -178,23 +177,6 @@ class StuckPartitionSimulationTest {
 
     assertThat(kept.appends).hasSize(1);
     assertThat(shop.violationsOfResults()).isEmpty();
-  }
-
-  @Test
-  void aRecordThatCannotBeDeadLetteredDelaysNothingUntilItsPartitionIsFull() {
-    Scenario s = scenario(ShopLoad.CONFIG.with("MAX_UNCOMMITTED", "100"));
-    var shop = new ShopLoad(s);
-    s.env().targetFaults().add(0, 1e6, "delay.dlt", TargetFault.RETRIABLE, 1);
-    s.env().produce(partition(2), START, 1, "");
-    shop.probes(2, 5, 500);
-    List<TrackedRecord> before = shop.probes(1, 5, 280);
-    List<TrackedRecord> after = shop.probes(1, 280, 450);
-
-    s.run(500);
-
-    assertThat(maxLateness(before)).isLessThan(Guarantees.ON_TIME);
-    assertThat(maxLateness(after)).isLessThan(Guarantees.STUCK_PARTITION);
-    assertThat(shop.problems()).anyMatch(problem -> problem.contains("stuck in delay-2"));
   }
 
   @Test

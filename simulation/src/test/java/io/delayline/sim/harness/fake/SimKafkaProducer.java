@@ -183,19 +183,35 @@ public final class SimKafkaProducer implements Emitter, DeadLetterSink, TopicMet
 
   @Override
   public String topicOf(DeadLetter letter) {
-    return letter.rejection().topic().orElse("delay.dlt");
+    return letter.rejection().topic().orElse(SimEnvironment.DEAD_LETTER_TOPIC);
   }
 
   @Override
   public void send(DeadLetter letter, Consumer<SendOutcome> callback) {
-    boolean down =
-        env.targetFaults().clusterDown() || env.targetFaults().hasFaults(topicOf(letter));
-    Runnable effect = down ? () -> {} : () -> env.appendDeadLetter(letter, process);
+    TargetFaultSchedule.TargetFault mode =
+        env.targetFaults().clusterDown()
+            ? TargetFaultSchedule.TargetFault.LOST_REQUEST
+            : env.targetFaults().draw(topicOf(letter));
+    SendOutcome outcome =
+        switch (mode) {
+          case NONE, SLOW, THROTTLED -> SendOutcome.ACKNOWLEDGED;
+          case RETRIABLE -> SendOutcome.notApplied("the topic does not exist");
+          case DENIED -> new SendOutcome.PermanentFailure(Rejection.unauthorized("not authorized"));
+          case PERMANENT ->
+              new SendOutcome.PermanentFailure(
+                  new Rejection(RejectReason.TARGET_REFUSED, "record too large"));
+          case LOST_REQUEST, LOST_RESPONSE -> SendOutcome.unknownOutcome("timed out");
+        };
+    Runnable effect =
+        outcome instanceof SendOutcome.Acknowledged
+            ? () -> env.appendDeadLetter(letter, process)
+            : () -> {};
+    boolean timesOut = outcome instanceof SendOutcome.Retriable failure && failure.unknown();
     long latency = env.faults().latency(RemoteOperation.RemoteService.KAFKA);
     send(
         new SimulatedSend(
-            effect, latency / 2, down ? deliveryTimeout.toNanos() : latency, observed::reject),
-        down ? SendOutcome.unknownOutcome("timed out") : SendOutcome.ACKNOWLEDGED,
+            effect, latency / 2, timesOut ? deliveryTimeout.toNanos() : latency, observed::reject),
+        outcome,
         callback);
   }
 

@@ -1,5 +1,6 @@
 package io.delayline.sim.harness.workload;
 
+import io.delayline.codec.WaitingDeadLetter;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.delayline.codec.BundleBase64;
@@ -43,6 +44,7 @@ public final class RecordCatalog {
   private final BundleCodec codec = new BundleCodec();
   private final Map<String, Integer> replacements = new HashMap<>();
   private final Map<String, Integer> origins = new HashMap<>();
+  private final Map<RecordOrigin, Integer> written = new HashMap<>();
   private final FakeObjectStore intactObjects = new FakeObjectStore();
   private final Set<Integer> small = new HashSet<>();
   private final Map<Integer, Integer> zeros = new HashMap<>();
@@ -125,7 +127,19 @@ public final class RecordCatalog {
     return Optional.ofNullable(origins.get(origin));
   }
 
+  /** Notes where a record is in its delay topic. */
+  public void written(RecordOrigin origin, int number) {
+    written.put(origin, number);
+  }
+
+  public Optional<Integer> numberAt(RecordOrigin origin) {
+    return Optional.ofNullable(written.get(origin));
+  }
+
   public int number(DelayedMessage message) {
+    if (WaitingDeadLetter.is(message)) {
+      return numberAt(message.source().origin()).orElseThrow();
+    }
     return numberByOrigin(message.source().origin().toString())
         .orElseGet(() -> number(message.id().toString()));
   }
@@ -149,6 +163,7 @@ public final class RecordCatalog {
   /** Whether the message has a record number. */
   public boolean isGenerated(DelayedMessage message) {
     return GENERATED_ID.matcher(message.id().delayId()).matches()
+        || (WaitingDeadLetter.is(message) && written.containsKey(message.source().origin()))
         || replacements.containsKey(message.id().toString())
         || origins.containsKey(message.source().origin().toString());
   }
