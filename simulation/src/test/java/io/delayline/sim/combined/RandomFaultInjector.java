@@ -115,7 +115,7 @@ public final class RandomFaultInjector {
     failCalls(EnumSet.of(RemoteOperation.PUT_TOPIC_LOG), 0, to);
   }
 
-  /** Fails the dead-letter topic, which excuses no lateness, and writes invalid records. */
+  /** Fails the dead-letter topic, which may delay only dead letters, and writes invalid records. */
   void failDeadLetterTopic(double earliest) {
     double from = scenario.between(Math.max(0.5, earliest - 20), earliest);
     double to = from + scenario.between(20, 100);

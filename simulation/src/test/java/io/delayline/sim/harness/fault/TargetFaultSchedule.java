@@ -66,6 +66,20 @@ public final class TargetFaultSchedule {
                 window.to() / 1e9));
   }
 
+  /**
+   * Returns the faults of the dead-letter topic if the target rejects all records. An occurrence
+   * for such a target is finished only by its dead letter.
+   */
+  public List<Disruption> waitsForDeadLetters(String target) {
+    boolean rejectsAll =
+        windows.stream()
+            .anyMatch(it -> it.target().equals(target) && it.mode() == TargetFault.PERMANENT);
+    return windows.stream()
+        .filter(it -> rejectsAll && it.target().equals(SimEnvironment.DEAD_LETTER_TOPIC))
+        .map(it -> new Disruption(Disruption.Cause.TARGET_OUTAGE, it.from() / 1e9, it.to() / 1e9))
+        .toList();
+  }
+
   /** Whether a fault is meant for this target in particular. */
   public boolean hasFaults(String target) {
     return windows.stream().anyMatch(window -> window.target().equals(target));

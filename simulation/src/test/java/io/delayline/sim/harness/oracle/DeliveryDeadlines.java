@@ -115,6 +115,7 @@ public final class DeliveryDeadlines {
     FailureTable reaching =
         failures
             .with(waits.unread(record))
+            .with(env.targetFaults().waitsForDeadLetters(record.target))
             .with(waitsForRequests ? waits.waitsOf(record) : List.of());
     return reaching.deadline(
             due,
