@@ -269,12 +269,8 @@ public class SeriesSimulationTest {
     Scenario s = run.scenario(SETUP.replicas(1));
     Request series = s.env().series().define("two", "t0", on(0, 5), TENS.until(25));
     s.failCalls(0, 21, RemoteOperation.COMMIT, CallFault.THROTTLE, 1);
-    s.on(
-        17,
-        RemoteOperation.PUT_INDEX_ENTRY, // the claim
-        CallPhase.BEFORE_REQUEST,
-        1,
-        process -> s.env().fleet().kill(process, 1));
+    s.failCalls(17, 21, RemoteOperation.PUT_INDEX_ENTRY, CallFault.LOST_REQUEST, 1); // the claim
+    s.at(20, () -> s.env().fleet().kill("a", 1));
     run.assertNoViolations(violations(s.run(65), (_, _) -> Guarantees.AFTER_OUTAGE));
     assertThat(series.delivered()).containsExactly(10.0, 20.0);
   }
