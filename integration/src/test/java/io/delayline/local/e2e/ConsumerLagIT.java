@@ -12,7 +12,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.delayline.local.RelayProcess;
 import io.delayline.local.World;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.ProducerRecord;
