@@ -209,7 +209,7 @@ public final class DelayedRecordFactory {
 
   /**
    * Like {@link #cancel(String, Object, String)}, but only for the message that is due at exactly
-   * this time. The relay needs no id index for it, and does not check that the message exists. For
+   * this time. The relay needs no id index for it, but only with one can it report a miss. For
    * a series, it skips that one occurrence. The time must include any {@linkplain
    * Schedule#spreadOffset spread}. If it is wrong by a millisecond, the message is delivered, so
    * prefer {@link #cancel(MessageHandle)}.

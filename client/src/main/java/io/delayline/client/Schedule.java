@@ -50,9 +50,9 @@ public final class Schedule {
    * Makes a series that repeats at this interval. It needs an {@linkplain #withId id}, and the
    * relay needs cancellation and the id index enabled. Sending it again replaces the series.
    *
-   * <p>The first occurrence is due one interval after the record is sent. If you send the record
-   * repeatedly, such as at every start of your application, set a fixed {@linkplain
-   * #withStart(Instant) start}, or the interval begins anew each time.
+   * <p>The first occurrence is due one interval after the record is sent. If you send the same
+   * schedule again, such as at every start of your application, the running series keeps its times.
+   * To begin the interval anew, set a {@linkplain #withStart(Duration) start}.
    *
    * @throws IllegalArgumentException if the interval is shorter than 10 seconds
    */

@@ -48,8 +48,8 @@ final class AllFeatures implements Features {
     backlog = BacklogFactory.create(context);
     journal = new JournalFactory(context);
     rollout = new RolloutFactory(context);
-    requests = new RequestsFactory(context, backlog);
     purges = PurgeFactory.create(context, history);
+    requests = new RequestsFactory(context, backlog, purges.monitor());
     tier = context.config().tier().bucket().map(_ -> TierFactory.of(context, shards, history));
   }
 

@@ -1,5 +1,6 @@
 package io.delayline.app;
 
+import io.delayline.feature.requests.series.IntervalPhase;
 import io.delayline.config.Config;
 import io.delayline.feature.requests.cancel.CancelExecutors;
 import io.delayline.feature.requests.cancel.CancelHandler;
@@ -64,12 +65,12 @@ public record CancellationWiring(
     return CancelHandler.writingWith(writer, markers, reporter, executors.writes(), wall);
   }
 
-  public IdIndexer newIndexer(CancelHandler cancels) {
+  public IdIndexer newIndexer(CancelHandler cancels, IntervalPhase.Purges purges) {
     Duration ttlGrace = config.parking().ttlGrace();
     return new IdIndexer(
         index,
         cancels,
-        Redefinition.rules(index, cancels.decider(), wall, ttlGrace),
+        Redefinition.rules(index, purges, cancels.decider(), wall, ttlGrace),
         wall,
         ttlGrace,
         indexCalls,

@@ -1,5 +1,6 @@
 package io.delayline.app;
 
+import io.delayline.relay.DeliveryGate;
 import io.delayline.config.Config;
 import io.delayline.feature.backlog.BacklogCounter;
 import io.delayline.feature.requests.cancel.CancelExecutors;
@@ -43,7 +44,7 @@ final class RequestsFactory {
   private final CancellationService service;
   private final RequestSteps steps;
 
-  RequestsFactory(ReplicaContext context, BacklogCounter backlog) {
+  RequestsFactory(ReplicaContext context, BacklogCounter backlog, DeliveryGate purges) {
     this.context = context;
     Config config = context.config();
     Host host = context.host();
@@ -87,7 +88,7 @@ final class RequestsFactory {
     var definitions = new DefinitionWriter(wiring.index(), wiring.indexCalls(), context.wall());
     steps =
         new RequestSteps(
-            service.handler(), wiring.newIndexer(service.handler()), Optional.of(definitions));
+            service.handler(), wiring.newIndexer(service.handler(), (occurrence, _) -> purges.mayDrop(occurrence)), Optional.of(definitions));
   }
 
   CancellationCheck check() {

@@ -40,6 +40,13 @@ public record Recurrence(Rule rule, Duration spread, Instant earliest, Optional<
     }
   }
 
+  /** Returns an interval with another first due time. A cron schedule stays as it is. */
+  public Recurrence startingAt(Instant first) {
+    return rule instanceof Interval interval
+        ? new Recurrence(new Interval(first.minus(spread), interval.period()), spread, first, ends)
+        : this;
+  }
+
   /** Returns the first due time; empty if the series ends before it. */
   public Optional<Instant> first() {
     return after(Instant.MIN);

@@ -1,5 +1,10 @@
 package io.delayline.ops.change;
 
+import io.delayline.model.MessageId;
+import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.feature.requests.cancel.CancelRequest;
+import io.delayline.feature.requests.index.DueTimeReader;
+import io.delayline.feature.requests.series.DueTimeMatch;
 import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.model.ApplicationId;
 import io.delayline.ops.change.ChangeResult.AffectedMessage;
@@ -33,7 +38,8 @@ record ChangeResultReader(ChangeCandidates before) {
   Optional<ChangeResult> read(
       RecordPosition request, RecordPosition upTo, @Nullable Instant movedTo) {
     if (!before.byId()) {
-      return ofMessages(before.active(), request, upTo, movedTo);
+      return ofMessages(before.active(), request, upTo, movedTo)
+          .map(result -> result.outcome().isSuccess() && wasMoved(upTo, movedTo) ? missed(request, movedTo) : result);
     }
     DeploymentClient client = before.client();
     List<IndexedMessage> indexed =
@@ -54,11 +60,46 @@ record ChangeResultReader(ChangeCandidates before) {
         : result;
   }
 
+  /** A move that was unread during the lookup has left the request without a message. */
+  private boolean wasMoved(RecordPosition request, @Nullable Instant movedTo) {
+    return before.active().stream()
+        .map(IndexedMessage::subject)
+        .distinct()
+        .anyMatch(
+            subject -> match(subject, request, movedTo).equals(Optional.of(DueTimeMatch.MOVED)));
+  }
+
+  /** Returns what a request by due time names; empty if the target has no id index. */
+  Optional<DueTimeMatch> match(
+      CancelKey subject, RecordPosition request, @Nullable Instant movedTo) {
+    DeploymentClient client = before.client();
+    if (!new IndexedMessageLookup(client).isIndexed(subject.topic())) {
+      return Optional.empty();
+    }
+    Optional<MessageId> replacement =
+        Optional.ofNullable(movedTo).map(due -> new MessageId(subject.id().delayId(), due));
+    var reader =
+        new DueTimeReader(
+            client.table().idIndex(),
+            client.arrivals().writeOrder(),
+            new CancelRequest(subject, request, replacement, true));
+    return Optional.of(DueTimeMatch.of(reader, reader.read()));
+  }
+
+  static ChangeResult missed(RecordPosition request, @Nullable Instant movedTo) {
+    return ChangeResult.of(
+        ChangeOutcome.NOT_FOUND,
+        request.origin(),
+        "An earlier request has moved the message to another time, at which it still arrives."
+            + (movedTo == null ? " Cancel it by its id alone." : " The new message arrives too."));
+  }
+
   /** Like {@link #read}, but does not read the id index again if it cannot have changed. */
   Optional<ChangeResult> readCancel(
       RecordPosition request, Predicate<ApplicationId> mayHaveNewMessages) {
     boolean areAllKnown =
-        before.summary() instanceof IdSummary.Pending
+        before.byId()
+            && before.summary() instanceof IdSummary.Pending
             && before.active().size() + before.cancelled().size() < ChangeCandidates.MAX_REPORTED
             && !mayHaveNewMessages.test(before.selector().application());
     return areAllKnown

@@ -1,5 +1,7 @@
 package io.delayline.ops.change;
 
+import io.delayline.ops.change.ChangeResult.AffectedMessage;
+import io.delayline.feature.requests.series.DueTimeMatch;
 import io.delayline.client.DelayedRecordFactory;
 import io.delayline.feature.requests.cancel.CancelledMessages;
 import io.delayline.feature.requests.index.IndexedMessage;
@@ -66,7 +68,7 @@ record MessageCanceller(ChangeRequestSender sender) {
                 Optional.of(
                     found.summary() instanceof IdSummary.Moved
                         ? found.nothingPending(request.origin())
-                        : unconfirmed(new CancelKey(topic, unseen), request)));
+                        : ofUnseen(found, new CancelKey(topic, unseen), request)));
     return new CancelPlan(List.of(cancel), List::getFirst);
   }
 
@@ -123,7 +125,8 @@ record MessageCanceller(ChangeRequestSender sender) {
         .anyMatch(progress -> rowSecond < progress.snapshot().frontier().second());
   }
 
-  private ChangeResult unconfirmed(CancelKey subject, RecordPosition request) {
+  /** Returns the result for a message that the lookup did not find, perhaps as it was unread. */
+  private ChangeResult ofUnseen(ChangeCandidates found, CancelKey subject, RecordPosition request) {
     Instant due = subject.id().due();
     CancelledMessages cancels = sender.client().arrivals().markers().cancelsOf(subject);
     // The marker of a late request has an earlier timestamp, so it does not cover the request.
@@ -131,15 +134,28 @@ record MessageCanceller(ChangeRequestSender sender) {
         cancels.contains(request)
             || cancels.markers().stream()
                 .anyMatch(marker -> marker.position().origin().equals(request.origin()));
-    return isInEffect
-        ? ChangeResult.of(
-            ChangeOutcome.UNCONFIRMED,
-            request.origin(),
-            "The message is cancelled only if it is due at exactly %s. SQS cannot be searched to confirm that."
-                .formatted(due))
+    Optional<DueTimeMatch> match = new ChangeResultReader(found).match(subject, request, null);
+    if (!isInEffect || match.equals(Optional.of(DueTimeMatch.TOO_SHORT))) {
+      return ChangeResult.of(
+          ChangeOutcome.TOO_LATE,
+          request.origin(),
+          "A message due at %s can no longer be cancelled.".formatted(due));
+    } else if (match.isEmpty()) {
+      return ChangeResult.of(
+          ChangeOutcome.UNCONFIRMED,
+          request.origin(),
+          "The message is cancelled only if it is due at exactly %s. SQS cannot be searched to confirm that."
+              .formatted(due));
+    } else if (match.get().isFound()) {
+      var message = new AffectedMessage(subject.id().delayId(), due, ChangeOutcome.CANCELLED);
+      return ChangeResult.decided(request, List.of(message), null);
+    }
+    return match.get() == DueTimeMatch.MOVED
+        ? ChangeResultReader.missed(request, null)
         : ChangeResult.of(
-            ChangeOutcome.TOO_LATE,
+            ChangeOutcome.NOT_FOUND,
             request.origin(),
-            "A message due at %s can no longer be cancelled.".formatted(due));
+            "The id index has no message that is due at exactly %s. If one is still unread, or was sent before the index was on, it is cancelled."
+                .formatted(due));
   }
 }

@@ -42,6 +42,7 @@ final class DeliveredOccurrences {
 
   private final RecoveryContext context;
   private final Map<DefinitionName, Instant> lastDue = new ConcurrentHashMap<>();
+  private final Map<DefinitionName, Instant> ownDue = new ConcurrentHashMap<>();
   private final Set<String> incompleteTopics = new TreeSet<>();
 
   private DeliveredOccurrences(RecoveryContext context) {
@@ -64,6 +65,7 @@ final class DeliveredOccurrences {
         .config()
         .deadLetterTopics()
         .forEach(each -> found.readTopic(results, each, found::onDeadLetter));
+    found.ownDue.putAll(found.lastDue);
     found.passToLaterDefinitions(definitions);
     return found;
   }
@@ -112,6 +114,12 @@ final class DeliveredOccurrences {
   /** Returns the due time of the latest occurrence that was found, or else the epoch. */
   Instant lastDue(IndexEntry definition) {
     return lastDue.getOrDefault(DefinitionName.of(definition), Instant.EPOCH);
+  }
+
+  /** Returns the due time of an occurrence of this very definition, if one was found. */
+  Optional<Instant> ownDue(IndexEntry definition) {
+    return Optional.ofNullable(ownDue.get(DefinitionName.of(definition)))
+        .filter(Instant.EPOCH::isBefore);
   }
 
   /**

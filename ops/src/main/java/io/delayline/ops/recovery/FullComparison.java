@@ -112,7 +112,7 @@ public final class FullComparison implements Recovery {
   }
 
   private void restoreCancels(RecoveryTable table) {
-    RequestReplay replay = sources.newReplay(table);
+    RequestReplay replay = sources.newReplay(table, purges.known(true));
     replay.restoreLogs();
     // The copy's markers come first, because they hold the results that replicas have reported.
     String task = "Restoring requests and chunks";

@@ -1,5 +1,15 @@
 package io.delayline.ops.recovery;
 
+import java.util.stream.Stream;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Collection;
+import java.util.Queue;
+import java.util.Map;
+import io.delayline.model.DelayedMessage;
+import io.delayline.feature.requests.series.IntervalPhase;
+import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.purge.PurgeRules;
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
 import io.delayline.app.CancellationWiring;
 import io.delayline.config.Config;
@@ -56,6 +66,11 @@ final class RequestReplay {
   private final MarkerRestorer markers;
   private final IdIndexer indexer;
   private final SeriesProgress progress;
+  private final PurgeRules purges;
+
+  /** The intervals without a start, which are stored after the other entries of their ids. */
+  private final Map<IndexKey, Queue<IndexEntry>> withoutStart = new ConcurrentHashMap<>();
+
   private final AtomicReference<Instant> firstToReplay = new AtomicReference<>(Instant.MAX);
 
   RequestReplay(
@@ -63,7 +78,8 @@ final class RequestReplay {
       RecoveryTable table,
       TableInventory inventory,
       RequestSurvey requests,
-      PastResults results) {
+      PastResults results,
+      PurgeRules purges) {
     Config config = context.config();
     InstantSource wall = context.host().wall();
     Duration ttlGrace = config.parking().ttlGrace();
@@ -78,6 +94,7 @@ final class RequestReplay {
     this.table = table;
     this.requests = requests;
     this.results = results;
+    this.purges = purges;
     this.progress = new SeriesProgress(context, table, inventory, requests);
     SeriesStore index = table.stores().idIndex();
     this.stopper = SeriesStopper.of(index, wall, ttlGrace);
@@ -93,7 +110,14 @@ final class RequestReplay {
     var wiring =
         CancellationWiring.onCallingThread(
             config, store, index.withBreaker(), wall, registry, reporter);
-    this.indexer = wiring.newIndexer(wiring.newHandler(singles));
+    this.indexer = wiring.newIndexer(wiring.newHandler(singles), this::wasPurged);
+  }
+
+  private boolean wasPurged(DelayedMessage occurrence, Instant asOf) {
+    return Stream.concat(purges.rules().stream(), purges.ended().stream())
+        .filter(rule -> !rule.createdAt().isAfter(asOf))
+        .anyMatch(rule ->
+            rule.covers(occurrence.target().topic(), occurrence.source().timestamp(), asOf));
   }
 
   /** Stores the logs that the table lacks, because they order the requests. */
@@ -112,6 +136,7 @@ final class RequestReplay {
     if (requests.topicsHaveRequests()) {
       reader.readTopics("Restoring requests", Optional.empty(), this::restore);
     }
+    reader.forEach("Restoring intervals", withoutStart.values().stream(), this::restorePhases);
     markers.flush();
     String task = "Applying the requests";
     if (firstToReplay.get().isBefore(Instant.MAX)) {
@@ -119,6 +144,24 @@ final class RequestReplay {
           task, Optional.of(firstToReplay.get()), record -> toReplay(record).forEach(this::replay));
     }
     reader.forEach(task, requests.collected(), this::replay);
+  }
+
+  /**
+   * Stores an id's intervals without a start, in order. An occurrence shows the phase that the
+   * replicas gave to its definition. Otherwise the phase is derived as a replica derives it.
+   */
+  private void restorePhases(Collection<IndexEntry> definitions) {
+    for (IndexEntry entry :
+        definitions.stream().sorted(Comparator.comparing(IndexEntry::order)).toList()) {
+      if (inventory.indexEntries.add(entry.position())) {
+        requests
+            .delivered()
+            .ownDue(entry)
+            .or(() -> Optional.ofNullable(inventory.occurrences.get(entry.position())))
+            .ifPresentOrElse(
+                due -> writeAsItIs(IntervalPhase.inPhaseWith(entry, due)), () -> write(entry));
+      }
+    }
   }
 
   /**
@@ -180,8 +223,12 @@ final class RequestReplay {
     }
     DecodedRecord decoded = record.decoded();
     if (decoded instanceof IndexedRecord(IndexEntry entry, var next)) {
-      restore(entry);
-      if (entry.isSeries() && !record.settled()) {
+      if (entry.lacksStart()) {
+        withoutStart.computeIfAbsent(entry.key(), _ -> new ConcurrentLinkedQueue<>()).add(entry);
+      } else {
+        restore(entry);
+      }
+      if (entry.isDefinition() && !record.settled()) {
         progress.onUnsettledDefinition(entry);
       }
       if (next.orElse(null) instanceof IndexedRecord(IndexEntry unquoted, _)) {
@@ -193,6 +240,9 @@ final class RequestReplay {
     }
     if (decoded instanceof CancelRecord(CancelRequest cancel, var replacement)) {
       progress.onCancel(cancel.subject());
+      if (replacement.isEmpty() && requests.hasSeries(IndexKey.ofOccurrence(cancel.subject()))) {
+        restore(IndexEntry.skip(cancel.subject(), cancel.position()));
+      }
       long dueSecond = cancel.subject().id().due().getEpochSecond();
       if (replacement.isPresent() || !isPastAndStored(dueSecond, cancel.position())) {
         markers.cancel(cancel);
@@ -204,8 +254,17 @@ final class RequestReplay {
   private void restore(IndexEntry entry) {
     if ((entry.kind() == IndexEntry.EntryKind.REQUEST || !hasExpired(entry))
         && (inventory.indexEntries.add(entry.position()) || entry.upTo().isPresent())) {
-      write(entry);
+      if (entry.lacksStart()) {
+        writeAsItIs(entry); // The copy of the table has its phase.
+      } else {
+        write(entry);
+      }
     }
+  }
+
+  private void writeAsItIs(IndexEntry entry) {
+    Instant now = context.host().wall().instant();
+    table.stores().idIndex().put(entry, entry.expiry(now, context.config().parking().ttlGrace()));
   }
 
   private void write(IndexEntry entry) {
@@ -213,7 +272,7 @@ final class RequestReplay {
   }
 
   private boolean hasExpired(IndexEntry message) {
-    Instant due = message.scheduled().map(MessageId::due).orElse(Instant.MAX);
+    Instant due = message.scheduled().map(MessageId::due).or(message::movedFrom).orElse(Instant.MAX);
     return due.isBefore(context.cutoff().minus(context.config().parking().ttlGrace()));
   }
 
@@ -241,8 +300,13 @@ final class RequestReplay {
       indexer.submit(operation, () -> true, outcome::complete);
       BulkCaller.requireSuccess(outcome.join());
     }
-    if (entry.isSeries()) {
-      progress.restore(entry);
+    if (entry.isSeries() || entry.lacksStart()) {
+      table.stores().idIndex().state(entry).ifPresent(this::restoreProgress);
     }
+  }
+
+  private void restoreProgress(SeriesState state) {
+    progress.purgedAt(state, purges).ifPresent(due -> stopper.end(state.definition(), due));
+    progress.restore(state.definition());
   }
 }

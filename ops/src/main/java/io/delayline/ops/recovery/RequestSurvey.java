@@ -114,7 +114,7 @@ final class RequestSurvey {
     switch (record.decoded()) {
       case IndexedRecord(IndexEntry entry, _) -> {
         count(inventory.indexEntries.contains(entry.position()));
-        if (entry.isSeries()) {
+        if (entry.isSeries() || entry.lacksStart()) {
           seriesIds.add(entry.key());
           definitions.putIfAbsent(entry.position(), entry);
         }
@@ -179,6 +179,6 @@ final class RequestSurvey {
   }
 
   boolean hasCollected(IndexEntry request) {
-    return request.isSeries() || oldRequests.contains(request);
+    return request.isSeries() || request.lacksStart() || oldRequests.contains(request);
   }
 }

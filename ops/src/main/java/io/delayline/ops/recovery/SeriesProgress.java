@@ -1,5 +1,9 @@
 package io.delayline.ops.recovery;
 
+import java.util.Comparator;
+import java.util.Optional;
+import io.delayline.feature.purge.PurgeMonitor;
+import io.delayline.feature.purge.PurgeRules;
 import io.delayline.feature.requests.cancel.CancelStatusQuery;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexKey;
@@ -71,6 +75,31 @@ final class SeriesProgress {
                     .takeWhile(due -> wasCancelled(definition, due))
                     .reduce(delivered, (_, later) -> later))
             .orElse(delivered));
+  }
+
+  /**
+   * Returns the occurrence at which a purge has ended a series, if the table has lost that end. The
+   * series would otherwise run again once the purge is undone or has expired.
+   */
+  Optional<Instant> purgedAt(SeriesState state, PurgeRules purges) {
+    IndexEntry definition = state.definition();
+    if (state.hasEnded() || state.continuation().definitionStored()) {
+      return Optional.empty(); // The entry is not one that a recovery has written.
+    }
+    Instant survived =
+        Collections.max(List.of(state.lastClaimed(), requests.delivered().lastDue(definition)));
+    return purges.ended().stream()
+        .flatMap(rule ->
+            Occurrence.recurrenceOf(definition)
+                .flatMap(times -> times.after(rule.createdAt().plus(PurgeMonitor.PROPAGATION_TIME)))
+                .filter(due -> due.isAfter(survived) && due.isBefore(context.damagedAt()))
+                .filter(due ->
+                    rule.covers(
+                        definition.key().topic(),
+                        definition.position().timestamp(),
+                        due.plus(PurgeMonitor.PROPAGATION_TIME)))
+                .stream())
+        .min(Comparator.naturalOrder());
   }
 
   private boolean wasCancelled(IndexEntry definition, Instant due) {

@@ -1,6 +1,5 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.feature.requests.headers.SeriesHeaderParser;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.feature.requests.series.SeriesState;
@@ -31,16 +30,17 @@ record SeriesRestorer(
    * @param any an occurrence of the series
    */
   void restore(DelayedMessage any) {
-    var occurrence = new Occurrence(any);
-    IndexEntry definition = occurrence.definition();
+    IndexEntry definition = SeriesStore.entryOf(any);
     Optional<SeriesState> found = index.state(definition);
-    Optional<Recurrence> times = SeriesHeaderParser.recurrenceOf(any);
-    if (found.isEmpty() || times.isEmpty()) {
+    Optional<Recurrence> times =
+        found.map(SeriesState::definition).flatMap(Occurrence::recurrenceOf);
+    if (times.isEmpty()) {
       return; // A missing entry means that the series is stopped.
     }
-    SeriesState state = found.get();
+    SeriesState state = found.orElseThrow();
+    Occurrence occurrence = new Occurrence(any).inPhaseWith(state.definition());
     if (!state.hasEnded()) {
-      index.putDefinition(any);
+      index.putDefinition(occurrence.message());
     }
     if (delivered.lacksClaimed(state)
         && inventory

@@ -1,5 +1,6 @@
 package io.delayline.ops.recovery;
 
+import io.delayline.relay.headers.DecodedRecord;
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
 import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.index.IndexEntry;
@@ -55,7 +56,10 @@ final class SeriesSurvey {
 
   /** Includes an unsettled definition, because its first occurrence may be long past. */
   void onRecord(SourceReader.TopicRecord record) {
-    record.decoded().messageToDeliver().ifPresent(this::onMessage);
+    if (record.decoded() instanceof IndexedRecord(_, var next)) {
+      // Includes an interval that has an occurrence only in the phase that it inherits.
+      next.flatMap(DecodedRecord::messageToDeliver).ifPresent(this::onMessage);
+    }
     if (record.decoded() instanceof IndexedRecord(IndexEntry entry, _) && entry.isSeries()) {
       onDefinition(entry);
     }

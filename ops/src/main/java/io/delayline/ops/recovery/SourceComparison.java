@@ -1,5 +1,6 @@
 package io.delayline.ops.recovery;
 
+import io.delayline.feature.purge.PurgeRules;
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
 import io.delayline.feature.journal.JournalEntry;
 import io.delayline.model.DelayedMessage;
@@ -154,8 +155,8 @@ final class SourceComparison {
   }
 
   /** Returns the replay of the requests that were found. */
-  RequestReplay newReplay(RecoveryTable own) {
-    return new RequestReplay(context, own, messages.inventory(), requests, results);
+  RequestReplay newReplay(RecoveryTable own, PurgeRules purges) {
+    return new RequestReplay(context, own, messages.inventory(), requests, results, purges);
   }
 
   /** Returns one occurrence of each series that was found. */

@@ -1,5 +1,6 @@
 package io.delayline.ops.testrelay;
 
+import io.delayline.feature.requests.series.DefinitionWriter;
 import io.delayline.app.CancellationWiring;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
@@ -114,7 +115,8 @@ final class ReplicaComponents {
             .newService(trustedClock, new Random(), WatermarkLimit.none());
     requests =
         new RequestSteps(
-            cancellation.handler(), wiring.newIndexer(cancellation.handler()), Optional.empty());
+            cancellation.handler(), wiring.newIndexer(cancellation.handler(), (next, _) -> purges.mayDrop(next)),
+            Optional.of(new DefinitionWriter(index, wiring.indexCalls(), clock)));
     seriesReporter = new SeriesReporter(registry, events, warnings, clock);
   }
 

@@ -1,5 +1,9 @@
 package io.delayline.ops.testrelay;
 
+import io.delayline.model.Spread;
+import io.delayline.feature.purge.PurgeRules;
+import io.delayline.feature.purge.PurgeRule;
+import java.time.Duration;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -126,13 +130,193 @@ class RedefinitionTest {
     send("04:00", "retry=slow;until=" + at("15:00") + ";replaces=" + replaces);
   }
 
-  @Test
-  void aSkippedOccurrenceComesBack() {
+  @ParameterizedTest
+  @ValueSource(strings = {"07:00", "08:00 08:30", "08:59:52 08:59:58 09:00"})
+  void aSkippedOccurrenceStaysSkipped(String restarts) {
     send("06:00", DAILY);
-    send("07:00", "cancel=true;until=" + at("09:00"));
-    send("08:00", DAILY);
+    cancel("07:00", at("09:00"));
+    Stream.of(restarts.split(" ")).forEach(time -> send(time, DAILY));
+
+    assertThat(deliveries()).isEmpty();
+    runUntil(at("09:00").plusSeconds(86_400));
+    assertThat(emitter.delivered()).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"cancel=true", "cron=0 9 * * 1-5", "for=2d;replaces=any"})
+  void aSkipEndsWithItsSchedule(String request) {
+    send("06:00", DAILY);
+    cancel("07:00", at("09:00"));
+    send("07:10", DAILY);
+    send("07:20", request);
+    send("07:30", DAILY);
+    send("07:40", DAILY);
 
     assertThat(deliveries()).containsExactly(at("09:00"));
+  }
+
+  @Test
+  void aCancelledMessageSkipsNoOccurrenceOfALaterSeries() {
+    send("05:00", "until=" + at("09:00"));
+    cancel("05:30", at("09:00"));
+    send("06:00", DAILY);
+
+    assertThat(deliveries()).containsExactly(at("09:00"));
+  }
+
+  @Test
+  void aMovedOccurrenceThatIsCancelledByItsNewTimeStaysCancelled() {
+    send("06:00", DAILY);
+    move("07:00", "09:00", "15:00");
+    cancel("07:10", at("15:00"));
+    send("07:20", DAILY);
+
+    assertThat(deliveries()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", ";replaces=any", ";spread=1h"})
+  void anIntervalKeepsItsPhaseAndGetsTheLatestContent(String more) {
+    send("00:00", "every=10h" + more);
+    IntStream.rangeClosed(1, 23)
+        .forEach(hour -> send("%02d:00".formatted(hour), "every=600m" + more + ";x=" + hour));
+    Duration spread =
+        more.contains("spread")
+            ? Spread.offset("reports", "daily", Duration.ofHours(1))
+            : Duration.ZERO;
+
+    assertThat(deliveries()).containsExactly(at("10:00").plus(spread), at("20:00").plus(spread));
+    assertThat(emitter.delivered().getLast().message().source().value())
+        .asString(UTF_8)
+        .matches(".*x=(19|20)");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "every=10h;for=10h, 13:00 23:00",
+    "cancel=true, 14:00",
+    "every=9h, 14:00",
+    "every=10h, 10:00 20:00"
+  })
+  void onlyAnUnchangedScheduleKeepsThePhase(String between, String expected) {
+    send("00:00", "every=10h");
+    send("03:00", between);
+    send("04:00", "every=10h");
+
+    assertThat(deliveries()).isEqualTo(Stream.of(expected.split(" ")).map(t -> at(t)).toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"04:00, false, 14:00", "11:00, false, 21:00", "11:00, true, 21:00"})
+  void anIntervalStartsAnewAfterAPurge(String sentAgain, boolean isUndone, String expected) {
+    send("00:00", "every=10h");
+    purge("01:00");
+    runUntil(at(sentAgain));
+    if (isUndone) {
+      undoPurge();
+    }
+    send(sentAgain, "every=10h");
+
+    assertThat(deliveries()).containsExactly(at(expected));
+  }
+
+  @Test
+  void aRestartInTheLastIntervalKeepsTheLastOccurrence() {
+    String finite = "every=10h;ends=" + at("21:00");
+    Stream.of("00:00", "12:00", "19:00", "20:30", "22:00").forEach(time -> send(time, finite));
+
+    assertThat(deliveries()).containsExactly(at("10:00"), at("20:00"));
+    assertThat(deadLetters.letters()).isEmpty();
+  }
+
+  @Test
+  void anIntervalKeepsItsSkipsAndMovesWithItsPhase() {
+    send("00:00", "every=7h");
+    send("01:00", "every=7h");
+    cancel("02:00", at("07:00"));
+    move("02:00", "14:00", "15:00");
+    send("03:00", "every=7h");
+
+    assertThat(deliveries()).containsExactly(at("15:00"), at("21:00"));
+    assertThat(resultsByDueTime()).containsExactly("cancelled", "moved");
+  }
+
+  /** Each request withdraws the occurrence of 09:00 while a purge covers the series. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "cancel=true",
+        "cancel=true;until=2026-03-02T09:00Z",
+        "replaces=2026-03-02T09:00Z;for=2d",
+        "replaces=any;for=2d",
+        "cron=0 5 * * *"
+      })
+  void anUndoneDropRevivesNothingThatARequestHasWithdrawn(String request) {
+    send("06:00", DAILY);
+    send("06:00", "until=" + at("09:00"));
+    purge("07:00");
+    send("08:00", request);
+    undoPurge();
+
+    assertThat(deliveries()).isEmpty();
+  }
+
+  @Test
+  void aDefinitionRevivesNothingThatAPurgeHasDropped() {
+    send("06:00", DAILY);
+    move("06:30", "09:00", "15:00");
+    send("06:40", "retry=slow");
+    purge("07:00");
+    send("08:00", DAILY);
+
+    assertThat(deliveries()).isEmpty();
+  }
+
+  /** The records are separated by spaces, and a time in a header stands for that of the day. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          until=09:00 cancel=true;until=09:00                            | cancelled           | 0
+          until=09:00 cancel=true;until=09:00 cancel=true;until=09:00    | cancelled cancelled | 0
+          until=09:00 cancel=true;until=09:00:00.001                     | not-found           | 1
+          cancel=true;until=09:00 until=09:00                            | not-found           | 1
+          until=09:00 replaces=09:00;until=10:00 cancel=true;until=09:00 | moved not-found     | 1
+          until=09:00 replaces=09:00;until=10:00 cancel=true;until=10:00 | moved cancelled     | 0
+          until=09:00 replaces=any;until=10:00 cancel=true;until=09:00   | not-found           | 1
+          until=09:00 replaces=any;until=10:00 cancel=true;until=10:00   | cancelled           | 0
+          until=09:00 replaces=09:00;until=10:00 replaces=09:00;until=11:00 | moved not-found  | 2
+          until=09:00 replaces=09:00;until=10:00 replaces=09:00;until=10:00 | moved moved      | 2
+          until=09:00 replaces=09:00;until=10:00 replaces=10:00;until=09:00 cancel=true;until=09:00 | moved moved cancelled | 0
+          replaces=09:00;until=10:00                                     | not-found           | 1
+          retry=slow cancel=true;until=07:00                             | not-found           | 1
+          retry=slow cancel=true;until=07:00;id=daily#1                  | cancelled           | 0
+          until=09:00 cancel=true;until=09:00;id="daily"                 | cancelled           | 0
+          until=01:00:03 cancel=true;until=01:00:03                      | too-late            | 1
+          every=20h cancel=true;until=21:00                              | cancelled           | 0
+          every=20h cancel=true;until=21:01                              | not-found           | 1
+          every=20h replaces=21:00;until=22:00 every=20h cancel=true;until=21:00 | moved not-found | 1
+          """)
+  void theResultByDueTimeIsTrue(String records, String results, int arrivals) {
+    for (String headers : records.split(" +")) {
+      send("01:00", headers.replaceAll("=(\\d\\d:[\\d:.]+)", "=2026-03-02T$1Z"));
+    }
+
+    assertThat(deliveries()).hasSize(arrivals);
+    assertThat(resultsByDueTime()).containsExactly(results.split(" "));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"for=2d", "for=2d;replaces=any"})
+  void aCancelByDueTimeFindsItsMessageInALongHistory(String earlier) {
+    IntStream.range(0, 40).forEach(_ -> send("00:30", earlier));
+    send("01:00", "until=" + at("09:00"));
+    IntStream.range(0, 600).forEach(_ -> send("02:00", "for=2d"));
+    cancel("03:00", at("09:00"));
+    cancel("03:00", at("09:01"));
+
+    assertThat(resultsByDueTime()).containsExactly("cancelled", "not-found");
   }
 
   @ParameterizedTest
@@ -261,11 +445,37 @@ class RedefinitionTest {
     send(time, "replaces=" + at(from) + ";until=" + at(to));
   }
 
-  /** Takes the headers as {@code name=value;name=value}, without the prefix {@code delay-}. */
+  private void cancel(String time, Instant due) {
+    send(time, "cancel=true;until=" + due);
+  }
+
+  private void purge(String time) {
+    runUntil(at(time));
+    var rule = new PurgeRule("p", "reports", Instant.EPOCH, now, now, now.plusSeconds(999_999));
+    assertThat(scheduler.purges().replace(new PurgeRules(1, List.of(rule)))).isTrue();
+  }
+
+  private void undoPurge() {
+    assertThat(scheduler.purges().replace(new PurgeRules(2, List.of()))).isTrue();
+  }
+
+  private List<String> resultsByDueTime() {
+    return events.events().stream()
+        .filter(event -> event.time("due").isPresent())
+        .filter(event -> !event.properties().containsKey(LifecycleEvent.REQUEST))
+        .map(event -> event.kind().label())
+        .toList();
+  }
+
+  /**
+   * Takes the headers as {@code name=value;name=value}, without the prefix {@code delay-}. The name
+   * {@code x} changes only the content.
+   */
   private void send(String time, String headers) {
     runUntil(at(time));
     List<Header> parsed =
-        Stream.of((headers + ";topic=reports;id=daily").split(";"))
+        Stream.of((headers + ";topic=reports" + (headers.contains(";id=") ? "" : ";id=daily")).split(";"))
+            .filter(header -> !header.startsWith("x="))
             .map(header -> header.split("=", 2))
             .map(parts -> Header.of("delay-" + parts[0], parts[1]))
             .toList();

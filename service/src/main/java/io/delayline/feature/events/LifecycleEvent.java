@@ -62,7 +62,7 @@ public record LifecycleEvent(
      * or is rejected.
      */
     TOO_LATE,
-    /** A request by id found no message in the index since the previous such request. */
+    /** A request found no message in the id index since the previous request by id. */
     NOT_FOUND,
     /** A request by id has stopped or replaced a series. */
     STOPPED,

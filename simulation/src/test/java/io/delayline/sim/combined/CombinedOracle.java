@@ -53,6 +53,7 @@ record CombinedOracle(
     if (settings.has(Feature.ID_INDEX)) {
       workload.teams().forEach(team -> violations.addAll(team.violationsOfResults()));
       var results = env.cancelResults().resultsById();
+      violations.addAll(env.cancelResults().violationsWithIndex());
       violations.addAll(new IdIndexOracle(workload.idRecords(), results, Instant.MIN).violations());
       violations.addAll(
           new IdIndexOracle(

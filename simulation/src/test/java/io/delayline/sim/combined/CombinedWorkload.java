@@ -58,6 +58,7 @@ final class CombinedWorkload {
     REPLACEMENT(Feature.CANCELLATION),
     CANCEL_BY_ID(Feature.ID_INDEX),
     REPLACEMENT_BY_ID(Feature.ID_INDEX),
+    RESTARTS_WITHOUT_A_START(Feature.ID_INDEX),
     REPEATED_CANCEL_BY_ID(Feature.ID_INDEX);
 
     private final @Nullable Feature needs;
@@ -269,6 +270,7 @@ final class CombinedWorkload {
       case SPREAD -> writeSpread(at);
       case SERIES -> writeSeries(id, at);
       case APPLICATION_RESTARTS -> writeRestarts(id, at);
+      case RESTARTS_WITHOUT_A_START -> writeRestartsWithoutAStart(id, at);
       case CANCEL, REPLACEMENT -> {
         TrackedRecord message = env.produce(at, cancellable, target());
         boolean replaces = kind == RecordKind.REPLACEMENT;
@@ -397,6 +399,24 @@ final class CombinedWorkload {
                     : messages.moveRetry(id, failure, "slow", from, Math.ceil(at) + 37.25));
           }
         });
+  }
+
+  /**
+   * An application sends an interval without a start, more often than the interval, and skips one
+   * occurrence. All records have one key.
+   */
+  private void writeRestartsWithoutAStart(String id, double at) {
+    int period = 10 + random.nextInt(5);
+    Placement first = anywhere(Math.ceil(at));
+    Timetable times = Timetable.every(period, first.created() + period).until(SERIES_END);
+    SeriesWorkload.Request series = env.series().defineWithoutStart(id, "t0", first, times);
+    Placement skip = on(first.partition(), first.created() + scenario.between(0.01, 5));
+    env.series().tryToCancel(series, skip, first.created() + 4 * period);
+    for (double restart = first.created() + 0.01;
+        restart < SERIES_END - period - 1; // Later ones do not count as accepted messages.
+        restart += scenario.between(0.01, 2 * period)) {
+      env.series().defineWithoutStart(id, "t0", on(first.partition(), restart), times);
+    }
   }
 
   private Placement anywhere(double at) {

@@ -1,5 +1,8 @@
 package io.delayline.sim.recovery;
 
+import io.delayline.adapter.aws.dynamodb.ItemKind;
+import org.junit.jupiter.params.provider.CsvSource;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.model.Header;
@@ -77,6 +80,30 @@ class RecoverySeriesProgressTest extends IncidentTestBase {
         .containsExactly(150.0, 450.0, 750.0, 1_050.0, 1_350.0);
   }
 
+  /** The topic has deleted the records before {@code retained}. */
+  @ParameterizedTest
+  @CsvSource({"NONE, 0", "NONE, 300", "IN_PLACE, 0", "IN_PLACE, 100"})
+  void keepsThePhaseAndTheSkipOfAnIntervalThatIsSentAgain(Copy copy, double retained) {
+    prepareSeries();
+    incident.withCopy(copy, 50).interruptions = 1;
+    retainFrom(retained);
+    List<Request> definitions =
+        Stream.of(20, 200, 400, 700, 900, 950)
+            .map(at ->
+                s.env()
+                    .series()
+                    .defineWithoutStart("i", "t0", Placement.on(0, at), Timetable.every(150, 170)))
+            .toList();
+    s.env().series().cancel(definitions.getFirst(), Placement.on(0, 800), 1_220);
+
+    incident.run();
+    s.run(1_400);
+
+    assertThat(definitions)
+        .flatMap(Request::delivered)
+        .containsExactly(170.0, 320.0, 470.0, 620.0, 770.0, 920.0, 1_070.0, 1_370.0);
+  }
+
   @Test
   void repeatsNothingOfAStoppedSeries() {
     Request series = prepareSeries();
@@ -85,6 +112,19 @@ class RecoverySeriesProgressTest extends IncidentTestBase {
     recover();
 
     assertThat(series.delivered()).containsExactly(150.0, 450.0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"400, true", "500, false"})
+  void continuesAfterAnUndoOnlyIfThePurgeHadDroppedNoOccurrence(double undone, boolean continues) {
+    prepare(NEW_TABLE, 600, Damage.QUEUES_PURGED);
+    incident.beforeRecovery = () -> deleteAll(ItemKind.INDEX);
+    Request series = s.env().series().define("s", "t0", Placement.on(0, 10), TIMES);
+    s.env().purges().undo(undone, s.env().purges().add(200, "t0", 0, 20));
+
+    recover();
+
+    assertThat(series.delivered().contains(1_350.0)).isEqualTo(continues);
   }
 
   @Test

@@ -246,8 +246,19 @@ final class RecoveryWorkload {
           ids.message("s" + i, between, scenario.between(1, end - between.created()));
           env.series().define("s" + i, "t0", later, times);
         }
-        default -> {}
+        default -> addIntervalWithoutStart("i" + i, first, times.period(), end);
       }
+    }
+  }
+
+  /** It is sent again while the replicas are stopped, as they cannot use a damaged table. */
+  private void addIntervalWithoutStart(String id, Placement drawn, int period, double end) {
+    var first = Placement.on(drawn.partition(), Math.floor(drawn.created()));
+    var times = Timetable.every(period, first.created() + period);
+    double again = Math.floor(incident.stoppedAt + incident.restartedAt) / 2;
+    env.series().defineWithoutStart(id, "t0", first, times);
+    if (again > first.created() && again < end) {
+      env.series().defineWithoutStart(id, "t0", Placement.on(first.partition(), again), times);
     }
   }
 

@@ -1,5 +1,8 @@
 package io.delayline.adapter.aws.dynamodb;
 
+import io.delayline.feature.requests.series.IntervalPhase;
+import io.delayline.model.HeaderNames;
+import java.util.HashMap;
 import static io.delayline.adapter.aws.dynamodb.StrictAttributeConverter.NUMBER;
 import static io.delayline.adapter.aws.dynamodb.StrictAttributeConverter.TEXT;
 import static io.delayline.adapter.aws.dynamodb.StrictAttributeConverter.TEXT_MAP;
@@ -89,6 +92,9 @@ final class IdIndexItem extends AbstractKeyedItem {
     item.partitionKey = SeriesList.partitionKey(definition);
     item.sortKey = SeriesList.sortKey(definition);
     item.subject = SeriesList.subject(definition.key());
+    Map<String, String> schedule = new HashMap<>(definition.schedule());
+    IntervalPhase.inheritedStart(definition).ifPresent(at -> schedule.put(HeaderNames.UNTIL, at));
+    item.schedule = schedule;
     return item;
   }
 

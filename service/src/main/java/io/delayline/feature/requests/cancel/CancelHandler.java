@@ -64,8 +64,21 @@ public final class CancelHandler {
       BooleanSupplier mayStart,
       Consumer<SendOutcome> onResult,
       Runnable onEventDone) {
+    start(cancel, mayStart, onResult, event -> publishResult(event, onEventDone));
+  }
+
+  /**
+   * Like {@link #handle}, but leaves the event to the caller.
+   *
+   * @param onEvent runs before a successful result
+   */
+  public void start(
+      CancelRequest cancel,
+      BooleanSupplier mayStart,
+      Consumer<SendOutcome> onResult,
+      Consumer<LifecycleEvent> onEvent) {
     if (!topicLogs.isStored()) {
-      handleAlone(cancel, mayStart, onResult, onEventDone);
+      handleAlone(cancel, mayStart, onResult, onEvent);
       return;
     }
     decider.startCancel(
@@ -74,12 +87,12 @@ public final class CancelHandler {
         result -> {
           switch (result) {
             case SharedWrites.Result.InEffect _ -> {
-              publishResult(event(cancel, Optional.of(cancel.position().timestamp())), onEventDone);
+              onEvent.accept(event(cancel, Optional.of(cancel.position().timestamp())));
               onResult.accept(SendOutcome.ACKNOWLEDGED);
             }
             case SharedWrites.Result.Failed(var outcome) -> onResult.accept(outcome);
             case SharedWrites.Result.WriteAlone _, SharedWrites.Result.Undecided _ ->
-                handleAlone(cancel, mayStart, onResult, onEventDone);
+                handleAlone(cancel, mayStart, onResult, onEvent);
           }
         });
   }
@@ -88,7 +101,7 @@ public final class CancelHandler {
       CancelRequest cancel,
       BooleanSupplier mayStart,
       Consumer<SendOutcome> onResult,
-      Runnable onEventDone) {
+      Consumer<LifecycleEvent> onEvent) {
     Instant due = cancel.subject().due();
     Instant firstDue = cancel.replacement().map(MessageId::due).filter(due::isAfter).orElse(due);
     try {
@@ -96,7 +109,7 @@ public final class CancelHandler {
           .dueAt(firstDue, wall.instant())
           .execute(() -> {
             if (mayStart.getAsBoolean()) {
-              decide(cancel, onResult, onEventDone);
+              decide(cancel, onResult, onEvent);
             } else {
               onResult.accept(SendOutcome.notApplied("the partition is revoked"));
             }
@@ -106,7 +119,7 @@ public final class CancelHandler {
     }
   }
 
-  private void decide(CancelRequest cancel, Consumer<SendOutcome> onResult, Runnable onEventDone) {
+  private void decide(CancelRequest cancel, Consumer<SendOutcome> onResult, Consumer<LifecycleEvent> onEvent) {
     Optional<LifecycleEvent> result = Optional.empty();
     SendOutcome failure = ABORTED;
     try {
@@ -120,7 +133,7 @@ public final class CancelHandler {
       }
     }
     result.ifPresent(event -> {
-      publishResult(event, onEventDone);
+      onEvent.accept(event);
       onResult.accept(SendOutcome.ACKNOWLEDGED);
     });
   }

@@ -1,5 +1,6 @@
 package io.delayline.feature.requests.headers;
 
+import io.delayline.model.TopicPatterns;
 import io.delayline.feature.requests.cancel.CancelDecider;
 import io.delayline.feature.requests.cancel.CancelRequest;
 import io.delayline.feature.requests.marker.CancelKey;
@@ -25,7 +26,7 @@ import java.util.Optional;
  * Parses {@code delay-cancel} and {@code delay-replaces}. The affected message is identified by its
  * target, its {@code delay-id} and its exact due time.
  */
-record CancelHeaderParser(DueTimeParser dueTime, Instant now) {
+record CancelHeaderParser(DueTimeParser dueTime, TopicPatterns indexedTargets, Instant now) {
   private static final String CANCEL_VALUE = "true";
 
   /**
@@ -135,7 +136,7 @@ record CancelHeaderParser(DueTimeParser dueTime, Instant now) {
         .flatMap(_ -> checkDeadline(record, subject))
         .map(position ->
             new CancelRequest(
-                subject, RequestHeaders.upTo(headers, record).orElse(position), replacement));
+                subject, RequestHeaders.upTo(headers, record).orElse(position), replacement, indexedTargets.matches(subject.topic())));
   }
 
   /**

@@ -41,9 +41,10 @@ record DefinitionParser(DueTimeParser dueTime, IdIndexHeaderParser idIndex) {
     return CancelHeaderParser.checkIdAndTimestamp(headers, record)
         .flatMap(_ -> firstOccurrence(headers, record.timestamp(), target.topic(), id.get(), now))
         .flatMap(due ->
-            MessageDecoder.id(headers, record, target, due.orElse(Instant.EPOCH))
-                .map(first -> due.map(_ -> new DelayedMessage(record, target, first))))
-        .flatMap(first -> idIndex.parseDefinition(headers, record, target.topic(), first, now));
+            MessageDecoder.id(headers, record, target, due.orElse(record.timestamp()))
+                .flatMap(first ->
+                    idIndex.parseDefinition(
+                        headers, new DelayedMessage(record, target, first), due.isPresent(), now)));
   }
 
   /**

@@ -83,15 +83,19 @@ record IdIndexHeaderParser(TopicPatterns targets) {
             HeaderNames.REPLACES);
   }
 
-  /** Without a first occurrence, the definition only ends the series that it replaces. */
+  /**
+   * Without an occurrence, the definition only ends the series that it replaces. An interval
+   * without a start keeps its content even then, because the phase of that series may leave it one.
+   */
   ParseResult<DecodedRecord> parseDefinition(
-      ControlHeaders headers,
-      SourceRecord record,
-      String topic,
-      Optional<DelayedMessage> first,
-      Instant now) {
+      ControlHeaders headers, DelayedMessage first, boolean hasOccurrence, Instant now) {
+    String topic = first.target().topic();
     return targets.matches(topic)
-        ? request(headers, record, topic, first, now)
+        ? request(headers, first.source(), topic, Optional.of(first).filter(_ -> hasOccurrence), now)
+            .map(decoded ->
+                decoded instanceof IndexedRecord(IndexEntry entry, _) && entry.lacksStart()
+                    ? new IndexedRecord(entry, Optional.of(new DecodedRecord.Accepted(first)))
+                    : decoded)
         : ParseResult.invalid(
             RejectReason.BAD_HEADER,
             "A series needs the id index, which is off for the target %s. Set DELAYLINE_CANCEL=on and add the target to DELAYLINE_ID_INDEX on every replica, then send the record again.%s"

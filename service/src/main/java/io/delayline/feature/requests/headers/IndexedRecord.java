@@ -26,6 +26,8 @@ public record IndexedRecord(IndexEntry entry, Optional<DecodedRecord> next)
 
   @Override
   public Optional<DelayedMessage> messageToDeliver() {
-    return next.flatMap(DecodedRecord::messageToDeliver);
+    return entry.isDefinition() && !entry.isSeries()
+        ? Optional.empty()
+        : next.flatMap(DecodedRecord::messageToDeliver);
   }
 }

@@ -48,6 +48,13 @@ public final class SeriesHeaderParser {
     return false;
   }
 
+  /** Returns whether a definition is an interval without a start. Parses nothing. */
+  public static boolean lacksStart(List<Header> headers) {
+    return HeaderNormalizer.contains(headers, HeaderNames.EVERY)
+        && !HeaderNormalizer.contains(headers, HeaderNames.UNTIL)
+        && !HeaderNormalizer.contains(headers, HeaderNames.FOR);
+  }
+
   /** Returns the due times of the message's series; empty if it has none or its headers are bad. */
   public static Optional<Recurrence> recurrenceOf(DelayedMessage message) {
     SourceRecord source = message.source();

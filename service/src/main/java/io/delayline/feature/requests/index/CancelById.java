@@ -16,6 +16,11 @@ record CancelById(IndexEntry entry, CancelDecider decider, InstantSource wall)
   static final int PAGE_SIZE = 64;
 
   @Override
+  public IndexEntry entryToStore() {
+    return entry;
+  }
+
+  @Override
   public List<Decision> onNextRequest(IndexEntry next, Lookup lookup) {
     return lookup.willFindThis().contains(next) ? List.of() : List.of(cancel(next, entry));
   }
@@ -33,7 +38,10 @@ record CancelById(IndexEntry entry, CancelDecider decider, InstantSource wall)
     return new MessageScan(
         earlier.isEmpty() ? range : range.after(earlier.getFirst()),
         PAGE_SIZE,
-        (page, _) -> page.stream().map(message -> cancel(entry, message)).toList());
+        (page, _) -> page.stream()
+                .filter(message -> message.scheduled().isPresent())
+                .map(message -> cancel(entry, message))
+                .toList());
   }
 
   private Decision cancel(IndexEntry request, IndexEntry target) {

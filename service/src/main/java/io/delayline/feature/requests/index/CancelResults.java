@@ -86,7 +86,7 @@ final class CancelResults {
   }
 
   private boolean isOwn(Decision decision) {
-    return decision.answers().equals(Optional.of(entry));
+    return decision.answers().map(IndexEntry::position).equals(Optional.of(entry.position()));
   }
 
   private void publish(LifecycleEvent event) {

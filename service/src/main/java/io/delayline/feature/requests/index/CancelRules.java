@@ -31,6 +31,9 @@ public interface CancelRules {
     }
   }
 
+  /** Returns the record's entry as it must be stored, which can take reads. */
+  IndexEntry entryToStore();
+
   /** Applies the next request to the message that the record schedules. */
   List<Decision> onNextRequest(IndexEntry next, Lookup lookup);
 

@@ -1,5 +1,8 @@
 package io.delayline.feature.requests.index;
 
+import java.util.function.BiConsumer;
+import io.delayline.model.MessageId;
+import io.delayline.feature.requests.cancel.CancelRequest;
 import io.delayline.feature.requests.cancel.CancelHandler;
 import io.delayline.model.SendOutcome;
 import io.delayline.relay.queue.DeadlineBatcher;
@@ -117,6 +120,7 @@ public final class IdIndexer {
   private final BoundedExecutor executor;
   private final BatchStarter starter;
   private final SharedIndexReads sharedReads;
+  private final DueTimeLookups dueTimeLookups;
   private final Counter indexed;
   private final UnansweredRequests unanswered;
   private final UnwrittenEntries unwritten = new UnwrittenEntries();
@@ -154,10 +158,29 @@ public final class IdIndexer {
     this.executor = executor;
     this.starter = new BatchStarter(lingerTimer);
     this.sharedReads = new SharedIndexReads(store);
+    this.dueTimeLookups = new DueTimeLookups(store, unwritten, sharedReads, cancels.topicLogs(), executor, lingerTimer, wall);
     this.indexed = registry.counter(MeterNames.INDEXED);
     this.unanswered =
         new UnansweredRequests(request ->
             cancels.publishResult(CancelResultEvents.notFound(request, wall.instant()), () -> {}));
+  }
+
+  /** Reads the entries that a request by due time can name. See {@link DueTimeLookups#submit}. */
+  public void lookUp(
+      CancelRequest cancel,
+      BooleanSupplier mayStart,
+      BiConsumer<DueTimeReader, List<IndexEntry>> onEntries,
+      Consumer<SendOutcome> onResult) {
+    String target = cancel.subject().topic();
+    Instant usual = wall.instant().plus(USUAL_WAIT);
+    Instant deadline =
+        cancel.replacement().map(MessageId::due).filter(usual::isAfter).orElse(usual);
+    dueTimeLookups.submit(
+        cancel,
+        deadline.plus(shiftOf(target)),
+        mayStart,
+        onEntries,
+        countInLoad(IndexEntry.skip(cancel.subject(), cancel.position()), Duration.ZERO, countInBacklog(onResult)));
   }
 
   public UnansweredRequests unanswered() {
@@ -187,7 +210,7 @@ public final class IdIndexer {
             store,
             unwritten,
             cancels.decider(),
-            seriesRules.apply(entry),
+            seriesRules,
             wall,
             retention,
             results);
@@ -215,6 +238,7 @@ public final class IdIndexer {
 
   private boolean isDistantMessage(IndexEntry entry) {
     return entry.kind() == IndexEntry.EntryKind.MESSAGE
+        && entry.scheduled().isPresent()
         && entry.due().isAfter(wall.instant().plus(SOON));
   }
 

@@ -1,5 +1,6 @@
 package io.delayline.feature.requests.index;
 
+import io.delayline.model.HeaderNames;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.model.MessageId;
 import io.delayline.order.RecordPosition;
@@ -18,7 +19,8 @@ import java.util.Optional;
  * @param schedule for the definition of a series, the headers that determine its due times;
  *     otherwise empty. Such an entry is a request, and schedules the first occurrence if there is
  *     one.
- * @param movedFrom for a replacement by due time, the due time that it replaces
+ * @param movedFrom for a replacement by due time, the due time that it replaces; for a {@link
+ *     #skip}, the due time that it skips
  */
 public record IndexEntry(
     IndexKey key,
@@ -62,6 +64,13 @@ public record IndexEntry(
     this(key, kind, position, scheduled, Optional.empty());
   }
 
+  /** Returns the entry of a cancel by due time that may name an occurrence: a move to nowhere. */
+  public static IndexEntry skip(CancelKey occurrence, RecordPosition cancel) {
+    return new IndexEntry(
+            IndexKey.ofOccurrence(occurrence), EntryKind.MESSAGE, cancel, Optional.empty())
+        .withMovedFrom(Optional.of(occurrence.due()));
+  }
+
   /** The two kinds are read separately, so that finding a request never reads through messages. */
   public enum EntryKind {
     /** A record that cancels nothing by id. */
@@ -86,6 +95,20 @@ public record IndexEntry(
   /** Also true if {@code delay-ends} leaves no occurrence. Such a definition only ends a series. */
   public boolean isDefinition() {
     return !schedule.isEmpty();
+  }
+
+  /**
+   * Returns whether the entry defines an interval without a start. Its stored {@link #due} then
+   * gives the phase, and can be earlier than the one that follows from its record.
+   */
+  public boolean lacksStart() {
+    return schedule.containsKey(HeaderNames.EVERY)
+        && !schedule.containsKey(HeaderNames.UNTIL)
+        && !schedule.containsKey(HeaderNames.FOR);
+  }
+
+  public IndexEntry withScheduled(Optional<MessageId> id) {
+    return new IndexEntry(key, kind, position, id, upTo, schedule, movedFrom);
   }
 
   /** Returns whether the record schedules a retry, whose id differs from the application's. */

@@ -1,5 +1,6 @@
 package io.delayline.feature.requests.index;
 
+import java.util.function.Function;
 import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.feature.requests.cancel.CancelDecider;
 import io.delayline.feature.requests.index.CancelRules.Lookup;
@@ -36,12 +37,18 @@ public final class IndexOperation {
   private final IdIndexStore store;
   private final UnwrittenEntries unwritten;
   private final CancelRules plainRules;
-  private final CancelRules seriesRules;
+  private final Function<IndexEntry, CancelRules> seriesRules;
   private final CancelResults results;
   private final InstantSource wall;
   private final Duration retention;
   private final List<Decision> undecided = new ArrayList<>();
   private volatile Progress progress = Progress.NEW;
+
+  /** The record's entry as lookups find it. See {@link IndexEntry#lacksStart}. */
+  private volatile IndexEntry stored;
+
+  /** The rules for {@link #stored}, which keep their progress across attempts. */
+  private @Nullable CancelRules ownSeriesRules;
 
   /** The message that must be stored before this request looks for it, until it is. */
   private @Nullable IndexOperation precedingMessage;
@@ -56,11 +63,12 @@ public final class IndexOperation {
       IdIndexStore store,
       UnwrittenEntries unwritten,
       CancelDecider decider,
-      CancelRules seriesRules,
+      Function<IndexEntry, CancelRules> seriesRules,
       InstantSource wall,
       Duration retention,
       CancelResults results) {
     this.entry = entry;
+    this.stored = entry;
     this.store = store;
     this.unwritten = unwritten;
     this.plainRules = new CancelById(entry, decider, wall);
@@ -76,6 +84,10 @@ public final class IndexOperation {
     return entry;
   }
 
+  IndexEntry stored() {
+    return stored;
+  }
+
   /** Stores the record's entries, which is the first step. */
   public void write() {
     if (precedingMessage != null && precedingMessage.progress == Progress.NEW) {
@@ -89,23 +101,30 @@ public final class IndexOperation {
   }
 
   private void putEntries() {
+    if (entry.lacksStart()) { // Its phase depends on the earlier requests.
+      unwritten.before(entry.key(), entry.position()).stream()
+          .filter(earlier -> earlier.kind() == EntryKind.REQUEST)
+          .forEach(this::put);
+    }
     unwritten.originalOf(entry).ifPresent(this::put);
-    put(entry);
+    stored = put(entry);
   }
 
-  private void put(IndexEntry record) {
-    record.stored().forEach(stored -> store.put(stored, expiry()));
+  private IndexEntry put(IndexEntry record) {
+    IndexEntry toStore = seriesRules.apply(record).entryToStore();
+    toStore.stored().forEach(each -> store.put(each, record.expiry(wall.instant(), retention)));
+    return toStore;
   }
 
   /**
    * Returns the entries that {@link #write} would store, for a batch write. Returns none if the
-   * write is done, needs a condition, or must follow the write of another request.
+   * write is done, needs a condition or a read, or must follow the write of another request.
    */
   List<IdIndexStore.ExpiringEntry> batchableWrites() {
-    return progress != Progress.NEW || entry.isSeries() || unwritten.originalOf(entry).isPresent()
+    return progress != Progress.NEW || entry.isSeries() || entry.lacksStart() || unwritten.originalOf(entry).isPresent()
         ? List.of()
         : entry.stored().stream()
-            .map(stored -> new IdIndexStore.ExpiringEntry(stored, expiry()))
+            .map(each -> new IdIndexStore.ExpiringEntry(each, expiry()))
             .toList();
   }
 
@@ -153,7 +172,7 @@ public final class IndexOperation {
   private void readAdjacentRequests(Lookup lookup) {
     IndexRange requests = IndexRange.all(entry.key(), EntryKind.REQUEST);
     List<Decision> decisions = new ArrayList<>();
-    if (entry.scheduled().isPresent()) {
+    if (stored.scheduled().isPresent() || stored.movedFrom().isPresent()) {
       lookup
           .reader()
           .earliest(requests.after(entry))
@@ -178,17 +197,22 @@ public final class IndexOperation {
     return entry.isDefinition()
             || entry.movedFrom().isPresent()
             || adjacentRequests.stream().anyMatch(IndexEntry::isDefinition)
-        ? seriesRules
+        ? ownSeriesRules()
         : plainRules;
+  }
+
+  private CancelRules ownSeriesRules() {
+    if (ownSeriesRules == null) {
+      ownSeriesRules = seriesRules.apply(stored);
+    }
+    return ownSeriesRules;
   }
 
   /** Reads one entry more than a page, to know whether it is the last. */
   private void readMessages(MessageScan scan, Lookup lookup) {
     int size = scan.pageSize();
     List<IndexEntry> read = lookup.reader().latest(scan.range(), size + 1);
-    List<IndexEntry> page =
-        read.stream().limit(size).filter(message -> message.scheduled().isPresent()).toList();
-    add(scan.onPage().apply(page, lookup));
+    add(scan.onPage().apply(read.stream().limit(size).toList(), lookup));
     unread = read.size() > size ? scan.before(read.get(size - 1)) : null;
   }
 

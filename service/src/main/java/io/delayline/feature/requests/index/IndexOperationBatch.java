@@ -1,5 +1,6 @@
 package io.delayline.feature.requests.index;
 
+import java.util.Comparator;
 import io.delayline.feature.requests.cancel.CancelDecider;
 import io.delayline.feature.requests.cancel.TopicLogTracker;
 import io.delayline.feature.requests.cancel.UncertainOrderReporter;
@@ -101,14 +102,33 @@ record IndexOperationBatch(
 
   private void write(List<IndexEntry> known) {
     attempts.forEach(IndexAttempt::tryStart); // A handover can have ended since the shared write.
+    List<IndexAttempt> unwritten = active(operation -> !operation.isWritten());
+    if (unwritten.stream().anyMatch(attempt -> attempt.operation().entry().lacksStart())) {
+      writeInOrder(unwritten);
+    }
     runPhase(operation -> !operation.isWritten(), IndexOperation::write, () -> lookUp(known));
+  }
+
+  /** Concurrently, each interval without a start would write all requests before it again. */
+  private static void writeInOrder(List<IndexAttempt> unwritten) {
+    unwritten.sort(
+        Comparator.comparingLong(each -> each.operation().entry().position().origin().offset()));
+    boolean hasFailed = false;
+    for (IndexAttempt attempt : unwritten) {
+      if (hasFailed) {
+        attempt.fail("an earlier record with this id is not in the id index yet");
+      } else {
+        attempt.run(attempt.operation()::write);
+        hasFailed = attempt.hasFailed();
+      }
+    }
   }
 
   private void lookUp(List<IndexEntry> known) {
     Set<IndexEntry> lookingUp = new HashSet<>();
     for (IndexAttempt attempt : attempts) {
       if (attempt.operation().isBeforeLookup()) {
-        lookingUp.add(attempt.operation().entry());
+        lookingUp.add(attempt.operation().stored());
       }
     }
     IdIndexReader reader =

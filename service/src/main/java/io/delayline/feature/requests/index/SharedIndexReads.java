@@ -77,7 +77,7 @@ final class SharedIndexReads {
   }
 
   private void submit(List<IndexOperationBatch> group) {
-    if (group.size() < MIN_IDS || readsToSkip.getAndUpdate(n -> Math.max(0, n - 1)) > 0) {
+    if (!isWorthSharing(group.size())) {
       group.forEach(IndexOperationBatch::start);
       return;
     }
@@ -88,20 +88,38 @@ final class SharedIndexReads {
     }
   }
 
+  private boolean isWorthSharing(int ids) {
+    return ids >= MIN_IDS && readsToSkip.getAndUpdate(n -> Math.max(0, n - 1)) == 0;
+  }
+
   private void readAndStart(List<IndexOperationBatch> group) {
     Map<IndexKey, List<IndexEntry>> found = Map.of();
     try {
-      found = read(group.stream().map(IndexOperationBatch::key).distinct().toList());
-    } catch (ServiceUnavailableException e) {
-      // The call monitor reports a persistent failure.
+      found = tryRead(group.stream().map(IndexOperationBatch::key).distinct().toList());
     } finally { // A batch that never ends would block its id.
-      if (found.isEmpty()) {
-        readsToSkip.set(SKIPPED_AFTER_MISS);
-      }
       for (IndexOperationBatch batch : group) {
         batch.start(found.getOrDefault(batch.key(), List.of()));
       }
     }
+  }
+
+  /** Reads all entries of some of these ids on the calling thread, if that saves calls. */
+  Map<IndexKey, List<IndexEntry>> readShared(List<IndexKey> keys) {
+    List<IndexKey> shortOnes = keys.stream().distinct().filter(key -> !hasLongHistory(key)).toList();
+    return isWorthSharing(shortOnes.size()) ? tryRead(shortOnes) : Map.of();
+  }
+
+  private Map<IndexKey, List<IndexEntry>> tryRead(List<IndexKey> keys) {
+    Map<IndexKey, List<IndexEntry>> found = Map.of();
+    try {
+      found = read(keys);
+    } catch (ServiceUnavailableException e) {
+      // The call monitor reports a persistent failure.
+    }
+    if (found.isEmpty()) {
+      readsToSkip.set(SKIPPED_AFTER_MISS);
+    }
+    return found;
   }
 
   /** Returns all entries of the ids, or none if there are too many. */

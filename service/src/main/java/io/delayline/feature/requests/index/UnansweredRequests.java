@@ -1,5 +1,6 @@
 package io.delayline.feature.requests.index;
 
+import java.util.ArrayList;
 import io.delayline.model.RecordOrigin;
 import java.util.Comparator;
 import java.util.List;
@@ -32,6 +33,7 @@ public final class UnansweredRequests {
 
   private final NavigableSet<RecordOrigin> deferred = new TreeSet<>(BY_OFFSET);
   private final NavigableMap<RecordOrigin, IndexEntry> readAhead = new TreeMap<>(BY_OFFSET);
+  private final NavigableMap<RecordOrigin, Runnable> postponed = new TreeMap<>(BY_OFFSET);
   private final Consumer<IndexEntry> reportNotFound;
 
   UnansweredRequests(Consumer<IndexEntry> reportNotFound) {
@@ -59,15 +61,28 @@ public final class UnansweredRequests {
     }
   }
 
+  /**
+   * Adds a request by due time, which no message answers. Returns false if there is no room.
+   *
+   * @param answer runs once the earlier records of the partition are settled, and must not block
+   */
+  public synchronized boolean postpone(RecordOrigin request, Runnable answer) {
+    boolean hasRoom = postponed.size() < MAX_ENTRIES;
+    if (hasRoom) {
+      postponed.put(request, answer);
+    }
+    return hasRoom;
+  }
+
   /** Returns whether the request had no result. If so, the caller must report one. */
   public synchronized boolean remove(IndexEntry request) {
     RecordOrigin origin = request.position().origin();
     return deferred.remove(origin) || readAhead.remove(origin) != null;
   }
 
-  /** Reports "not found" for a partition's requests below its first unsettled record. */
+  /** Reports the results of a partition's requests below its first unsettled record. */
   public void reportBelow(RecordOrigin unsettled) {
-    removeBelow(unsettled).forEach(reportNotFound);
+    removeBelow(unsettled).forEach(Runnable::run);
   }
 
   /** Drops the requests of a partition that this replica no longer owns. */
@@ -75,12 +90,14 @@ public final class UnansweredRequests {
     var _ = removeBelow(new RecordOrigin(delayTopic, partition, Long.MAX_VALUE));
   }
 
-  private synchronized List<IndexEntry> removeBelow(RecordOrigin end) {
+  private synchronized List<Runnable> removeBelow(RecordOrigin end) {
     var start = new RecordOrigin(end.topic(), end.partition(), 0);
     deferred.subSet(start, end).clear();
+    List<Runnable> answers = new ArrayList<>(postponed.subMap(start, end).values());
+    postponed.subMap(start, end).clear();
     Map<RecordOrigin, IndexEntry> passed = readAhead.subMap(start, end);
-    List<IndexEntry> entries = List.copyOf(passed.values());
+    passed.values().forEach(request -> answers.add(() -> reportNotFound.accept(request)));
     passed.clear();
-    return entries;
+    return answers;
   }
 }

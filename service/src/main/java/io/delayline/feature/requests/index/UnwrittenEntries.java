@@ -1,5 +1,7 @@
 package io.delayline.feature.requests.index;
 
+import io.delayline.order.RecordPosition;
+import java.util.List;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -25,7 +27,7 @@ final class UnwrittenEntries {
 
   synchronized void add(IndexOperation operation) {
     IndexEntry entry = operation.entry();
-    if (entry.scheduled().isPresent()) {
+    if (entry.scheduled().isPresent() || entry.kind() == IndexEntry.EntryKind.REQUEST) {
       byOffset
           .computeIfAbsent(IdInPartition.of(entry), _ -> new TreeMap<>())
           .put(offset(entry), operation);
@@ -64,8 +66,19 @@ final class UnwrittenEntries {
    */
   synchronized Optional<IndexOperation> messageBefore(IndexEntry request) {
     return Optional.ofNullable(byOffset.get(IdInPartition.of(request)))
-        .map(ofId -> ofId.lowerEntry(offset(request)))
-        .map(Map.Entry::getValue);
+        .flatMap(ofId ->
+            ofId.headMap(offset(request), false).descendingMap().values().stream()
+                .filter(operation -> operation.entry().scheduled().isPresent())
+                .findFirst());
+  }
+
+  /** Returns the unwritten entries of an id that precede a record in its partition. */
+  synchronized List<IndexEntry> before(IndexKey key, RecordPosition record) {
+    var probe = new IndexEntry(key, IndexEntry.EntryKind.MESSAGE, record, Optional.empty());
+    NavigableMap<Long, IndexOperation> ofId = byOffset.get(IdInPartition.of(probe));
+    return ofId == null
+        ? List.of()
+        : ofId.headMap(offset(probe)).values().stream().map(IndexOperation::entry).toList();
   }
 
   private static long offset(IndexEntry entry) {

@@ -87,7 +87,8 @@ final class PendingRequests {
     unpolled.values().removeIf(times -> times.earliest() == NEVER);
   }
 
-  private long earliestDeferred(String target) {
+  /** Returns the earliest epoch second that the records which wait for polling can name. */
+  synchronized long earliestDeferred(String target) {
     return Math.min(earliestOf(target), earliestOf(OTHER_TARGETS));
   }
 

@@ -1,5 +1,7 @@
 package io.delayline.feature.requests.intake;
 
+import io.delayline.feature.events.LifecycleEvent;
+import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.cancel.CancelRequest;
 import io.delayline.feature.requests.headers.CancelRecord;
 import io.delayline.feature.requests.headers.IndexedRecord;
@@ -19,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>An {@link IndexedRecord} updates the id index.
- *   <li>A {@link CancelRecord} has its cancel decided.
+ *   <li>A {@link CancelRecord} has its cancel decided, and then gets its {@link DueTimeResult}.
  *   <li>The first occurrence of a series stores its definition.
  * </ol>
  */
@@ -40,6 +42,11 @@ final class RequestStep implements IntakeStep {
       return false;
     }
 
+    /** Returns which earlier records that can name this message are unknown to the indexer. */
+    default DueTimeResult.Unread unreadBefore(long offset, CancelKey subject) {
+      return DueTimeResult.Unread.NOTHING;
+    }
+
     /** Notes that the record can cancel no further message. */
     default void markApplied(long offset) {}
   }
@@ -49,7 +56,10 @@ final class RequestStep implements IntakeStep {
   private final IntakeStep.Context record;
   private final long offset;
   private @Nullable IndexOperation operation;
-  private boolean isDefinitionStored;
+  private @Nullable DueTimeResult result;
+
+  /** The first occurrence of a series, once its definition is stored. */
+  private @Nullable DelayedMessage firstOccurrence;
 
   RequestStep(RequestSteps steps, Tracker tracker, IntakeStep.Context record) {
     this.steps = steps;
@@ -146,13 +156,34 @@ final class RequestStep implements IntakeStep {
 
   private void cancel(CancelRequest request) {
     record.allowEviction();
+    if (result != null) {
+      result.start(
+          record,
+          tracker.unreadBefore(offset, request.subject()),
+          outcome -> onCancelResult(request, outcome));
+      return;
+    }
     steps
         .cancels()
-        .handle(
+        .start(
             request,
             record::tryBegin,
-            outcome -> onCancelResult(request, outcome),
-            record.deferSettlement());
+            outcome -> {
+              if (result != null) {
+                record.proceed(Optional.of(record.decoded()));
+              } else {
+                onCancelResult(request, outcome);
+              }
+            },
+            event -> onDecided(request, event));
+  }
+
+  private void onDecided(CancelRequest request, LifecycleEvent event) {
+    if (request.isIndexed() && event.kind() != LifecycleEvent.EventType.TOO_LATE) {
+      result = new DueTimeResult(steps, record.source().origin(), request, event);
+    } else {
+      steps.cancels().publishResult(event, record.deferSettlement());
+    }
   }
 
   private void onCancelResult(CancelRequest request, SendOutcome outcome) {
@@ -172,7 +203,7 @@ final class RequestStep implements IntakeStep {
   }
 
   private boolean mustStoreDefinition(DelayedMessage message) {
-    return !isDefinitionStored && steps.definitions().isPresent() && Occurrence.is(message);
+    return firstOccurrence == null && steps.definitions().isPresent() && Occurrence.is(message);
   }
 
   /** Stores a definition before its first occurrence, so that the series can survive its loss. */
@@ -184,10 +215,10 @@ final class RequestStep implements IntakeStep {
             first,
             steps.indexer().shiftOf(first.target().topic()),
             record::tryBegin,
+            inPhase -> firstOccurrence = inPhase,
             outcome -> {
               if (outcome instanceof SendOutcome.Acknowledged) {
-                isDefinitionStored = true;
-                record.proceed(Optional.of(record.decoded()));
+                record.proceed(Optional.ofNullable(firstOccurrence).map(DecodedRecord.Accepted::new));
               } else if (outcome instanceof SendOutcome.Dropped) {
                 record.proceed(Optional.empty());
               } else {

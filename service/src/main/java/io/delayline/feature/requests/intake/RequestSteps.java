@@ -11,7 +11,7 @@ import java.util.Optional;
  * Creates the {@link RequestStep} of each record that needs one, for a replica and for the test
  * relay.
  *
- * @param definitions empty if no occurrence can be lost
+ * @param definitions empty if no record defines a series
  */
 public record RequestSteps(
     CancelHandler cancels, IdIndexer indexer, Optional<DefinitionWriter> definitions) {

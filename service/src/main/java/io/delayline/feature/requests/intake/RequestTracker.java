@@ -1,5 +1,7 @@
 package io.delayline.feature.requests.intake;
 
+import io.delayline.feature.requests.index.DueTimeReader;
+import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.cancel.CancelRequest;
 import io.delayline.feature.requests.headers.CancelRecord;
 import io.delayline.feature.requests.headers.IndexedRecord;
@@ -48,6 +50,9 @@ final class RequestTracker implements IntakeExtension.Assignment, RequestStep.Tr
   private final Host host;
   private final PendingRequests pending = new PendingRequests();
   private final RequestProgressReporter reporter;
+
+  /** The offset of the last replacement that the read-ahead has deferred, until it is settled. */
+  private volatile long deferredMove = -1;
 
   RequestTracker(
       SourcePartition partition,
@@ -118,6 +123,9 @@ final class RequestTracker implements IntakeExtension.Assignment, RequestStep.Tr
     if (!HeaderNormalizer.contains(record.headers(), HeaderNames.ID)) {
       return;
     }
+    if (HeaderNormalizer.contains(record.headers(), HeaderNames.REPLACES)) {
+      deferredMove = record.origin().offset();
+    }
     Header.lastText(HeaderNormalizer.normalize(record.headers()), HeaderNames.TOPIC)
         .filter(TargetRules::isLegalName) // Any other record is rejected, and cancels nothing.
         .ifPresent(
@@ -175,6 +183,18 @@ final class RequestTracker implements IntakeExtension.Assignment, RequestStep.Tr
   }
 
   @Override
+  public DueTimeResult.Unread unreadBefore(long offset, CancelKey subject) {
+    if (!pending.countsByOffset(offset)) {
+      return DueTimeResult.Unread.NOTHING; // Only polling applies it, after all earlier records.
+    } else if (DueTimeReader.keysOf(subject).stream().anyMatch(early::hasWaiting)) {
+      return DueTimeResult.Unread.MOVES;
+    } else if (pending.earliestDeferred(subject.topic()) > subject.due().getEpochSecond()) {
+      return DueTimeResult.Unread.NOTHING;
+    }
+    return deferredMove < 0 ? DueTimeResult.Unread.MESSAGES : DueTimeResult.Unread.MOVES;
+  }
+
+  @Override
   public void markApplied(long offset) {
     pending.remove(offset);
   }
@@ -186,6 +206,9 @@ final class RequestTracker implements IntakeExtension.Assignment, RequestStep.Tr
 
   @Override
   public void beforeCommit(long firstUnsettled, PartitionOffsets positions, boolean isFull) {
+    if (deferredMove < firstUnsettled) {
+      deferredMove = -1;
+    }
     reporter.update(
         firstUnsettled, positions, isFull, host.wall().instant(), host.nanos().getAsLong());
     steps

@@ -1,5 +1,7 @@
 package io.delayline.feature.requests.series;
 
+import io.delayline.feature.requests.headers.SeriesHeaderParser;
+import java.util.Optional;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.OnceOnlyCallback;
 import io.delayline.model.SendOutcome;
@@ -14,7 +16,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Stores definitions, so that a series can survive the loss of its occurrence. Thread-safe.
+ * Gives the first occurrence of a series its {@link IntervalPhase}, and stores it as the definition,
+ * so that the series can survive the loss of its occurrence. Thread-safe.
  *
  * @param executor runs the id index's calls
  */
@@ -30,36 +33,53 @@ public record DefinitionWriter(SeriesStore store, BoundedExecutor executor, Inst
    *
    * @param shift is added to the write's deadline, as it is to the other deadlines of its target
    * @param mayStart is asked when the write's turn has come; if it refuses, the write fails
-   * @param onResult receives {@link SendOutcome.Dropped} if the record was read before, and its
-   *     series has started. A late repeat of the first occurrence would skip those that are due
-   *     meanwhile.
+   * @param onFirst receives the first occurrence to schedule, before a successful result
+   * @param onResult receives {@link SendOutcome.Dropped} if the series has no occurrence, or if the
+   *     record was read before and its series has started. A late repeat of the first occurrence
+   *     would skip those that are due meanwhile.
    */
   public void write(
-      DelayedMessage first,
+      DelayedMessage asRead,
       Duration shift,
       BooleanSupplier mayStart,
+      Consumer<DelayedMessage> onFirst,
       Consumer<SendOutcome> onResult) {
     Instant now = wall.instant();
-    Instant deadline = Collections.min(List.of(first.due(), now.plus(MAX_WAIT)));
+    boolean lacksStart = SeriesHeaderParser.lacksStart(asRead.source().headers());
+    Instant deadline =
+        Collections.min(List.of(lacksStart ? now : asRead.due(), now.plus(MAX_WAIT)));
     var calls = executor.dueAt(deadline.plus(shift), now);
     var once = new OnceOnlyCallback(onResult);
-    once.runGuarded(
-        () -> calls.execute(() -> once.runGuarded(() -> once.accept(tryWrite(first, mayStart)))));
+    Runnable write = () -> once.accept(tryWrite(asRead, lacksStart, mayStart, onFirst));
+    once.runGuarded(() -> calls.execute(() -> once.runGuarded(write)));
   }
 
-  private SendOutcome tryWrite(DelayedMessage first, BooleanSupplier mayStart) {
+  private SendOutcome tryWrite(
+      DelayedMessage asRead,
+      boolean lacksStart,
+      BooleanSupplier mayStart,
+      Consumer<DelayedMessage> onFirst) {
     if (!mayStart.getAsBoolean()) {
       return SendOutcome.notApplied("the partition is revoked");
     }
     try {
-      boolean hasStarted =
-          store
-              .putDefinition(first)
-              .filter(state -> !state.claimed().isBefore(first.due()))
-              .isPresent();
-      return hasStarted ? SendOutcome.Dropped.DUPLICATE : SendOutcome.ACKNOWLEDGED;
+      Optional<DelayedMessage> first = lacksStart ? inPhase(asRead) : Optional.of(asRead);
+      if (first.isEmpty()
+          || store
+              .putDefinition(first.get())
+              .filter(state -> !state.claimed().isBefore(first.get().due()))
+              .isPresent()) {
+        return SendOutcome.Dropped.DUPLICATE;
+      }
+      onFirst.accept(first.get());
+      return SendOutcome.ACKNOWLEDGED;
     } catch (ServiceUnavailableException e) {
       return SendOutcome.notApplied(e);
     }
+  }
+
+  private Optional<DelayedMessage> inPhase(DelayedMessage asRead) {
+    var copy = new Occurrence(asRead);
+    return store.state(copy.definition()).map(state -> copy.firstOf(state.definition()));
   }
 }

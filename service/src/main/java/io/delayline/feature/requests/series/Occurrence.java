@@ -35,13 +35,29 @@ public record Occurrence(DelayedMessage message) {
 
   /** Returns the due times of an indexed definition; empty for any other entry. */
   public static Optional<Recurrence> recurrenceOf(IndexEntry definition) {
-    return SeriesHeaderParser.recurrenceOf(
-        definition.schedule().entrySet().stream()
-            .map(each -> Header.of(each.getKey(), each.getValue()))
-            .toList(),
-        definition.position().timestamp(),
-        definition.key().topic(),
-        definition.key().delayId());
+    return ScheduleComparison.asWritten(definition)
+        .map(times ->
+            definition.lacksStart() && definition.isSeries()
+                ? times.startingAt(definition.due())
+                : times);
+  }
+
+  /** Returns this copy with headers that state the {@link IntervalPhase} of its stored entry. */
+  public Occurrence inPhaseWith(IndexEntry stored) {
+    if (!stored.lacksStart()) {
+      return this;
+    }
+    List<Header> headers = new ArrayList<>(message.source().headers());
+    headers.removeIf(header ->
+        HeaderNormalizer.normalize(List.of(header)).getFirst().name().equals(HeaderNames.UNTIL));
+    IntervalPhase.inheritedStart(stored)
+        .ifPresent(start -> headers.add(Header.of(HeaderNames.UNTIL, start)));
+    return new Occurrence(with(headers, message.due()));
+  }
+
+  /** Returns the first occurrence of a stored definition, given this copy from its record. */
+  DelayedMessage firstOf(IndexEntry stored) {
+    return with(inPhaseWith(stored).message().source().headers(), stored.due());
   }
 
   /** Returns the key and position of the definition's index entry. */

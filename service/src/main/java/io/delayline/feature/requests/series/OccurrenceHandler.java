@@ -183,18 +183,20 @@ public final class OccurrenceHandler {
       callback.accept(SendOutcome.Dropped.DUPLICATE);
       return;
     }
+    // A replica of 0.8.0 that reads a definition again makes a copy with another phase.
+    Occurrence inPhase = occurrence.inPhaseWith(claim.get().definition());
     if (!claim.get().continuation().definitionStored() && !claim.get().hasEnded()) {
       // Release 0.3.0 stored no definitions, and the sweep needs one to continue the series.
-      writeInBackground(message, () -> store.putDefinition(message));
+      writeInBackground(message, () -> store.putDefinition(inPhase.message()));
     }
-    var step = OccurrenceStep.of(message, claim.get());
+    var step = OccurrenceStep.of(inPhase.message(), claim.get());
     if (!step.delivers() && now.isAfter(message.due())) {
       // Claims again, with the due time as the time of the claim. This copy skips no occurrence,
       // but the time stored with its first claim could cause its successor's claim to be refused.
       store.claim(occurrence.definition(), message.due(), occurrence.token());
     }
     InstantSource steadyTime = () -> now.plusNanos(host.nanos().getAsLong() - nowNanos);
-    var claimed = new ClaimedOccurrence(occurrence, step, steadyTime, callback);
+    var claimed = new ClaimedOccurrence(inPhase, step, steadyTime, callback);
     if (step.delivers() && !wasDelivered(message)) {
       delivery.accept(occurrence.asSingleMessage(), claimed::onDelivery);
     } else {

@@ -1,5 +1,6 @@
 package io.delayline.feature.requests.series;
 
+import java.time.Instant;
 import io.delayline.feature.requests.cancel.CancelDecider;
 import io.delayline.feature.requests.index.CancelRules;
 import io.delayline.feature.requests.index.Decision;
@@ -17,7 +18,7 @@ import java.util.function.Function;
 /**
  * The rules by which the definitions, moves and cancels of one id affect each other. A request
  * stops the series before it. A definition with an unchanged schedule cancels no message, and skips
- * the occurrences that were moved. A request therefore reads all messages of its id, and asks the
+ * the occurrences that were moved or skipped. A request therefore reads all messages of its id, and asks the
  * {@link RequestHistory} about each.
  */
 public final class Redefinition implements CancelRules {
@@ -29,11 +30,13 @@ public final class Redefinition implements CancelRules {
 
   private final IndexEntry entry;
   private final SeriesStore store;
+  private final IntervalPhase phase;
   private final SeriesDecisions decisions;
 
-  private Redefinition(IndexEntry entry, SeriesStore store, SeriesDecisions decisions) {
+  private Redefinition(IndexEntry entry, IntervalPhase phase, SeriesDecisions decisions) {
     this.entry = entry;
-    this.store = store;
+    this.store = phase.store();
+    this.phase = phase;
     this.decisions = decisions;
   }
 
@@ -43,9 +46,19 @@ public final class Redefinition implements CancelRules {
    * @param retention how long an entry is kept after it is written and its message is due
    */
   public static Function<IndexEntry, CancelRules> rules(
-      SeriesStore store, CancelDecider decider, InstantSource wall, Duration retention) {
+      SeriesStore store,
+      IntervalPhase.Purges purges,
+      CancelDecider decider,
+      InstantSource wall,
+      Duration retention) {
+    var phase = new IntervalPhase(store, purges);
     return entry ->
-        new Redefinition(entry, store, new SeriesDecisions(entry, store, decider, wall, retention));
+        new Redefinition(entry, phase, new SeriesDecisions(entry, store, decider, wall, retention));
+  }
+
+  @Override
+  public IndexEntry entryToStore() {
+    return phase.resolve(entry);
   }
 
   @Override
@@ -119,6 +132,7 @@ public final class Redefinition implements CancelRules {
         (page, lookup) -> {
           var history = new RequestHistory(entry.key(), lookup);
           return page.stream()
+              .filter(message -> message.scheduled().isPresent() || message.movedFrom().isPresent())
               .flatMap(message -> onMessage(message, unchanged, history, lookup).stream())
               .toList();
         });
@@ -139,7 +153,7 @@ public final class Redefinition implements CancelRules {
     return canceller.flatMap(request -> {
       if (request.position().equals(end.position())) {
         return Optional.of(decisions.cancel(entry, message));
-      } else if (unchanged || message.due().isBefore(end.position().timestamp())) {
+      } else if (unchanged || lastTimeOf(message).isBefore(end.position().timestamp())) {
         return Optional.empty();
       } else if (order.isBefore(request, end)) {
         // The earlier request may have missed the message, because an older release handled the
@@ -153,7 +167,11 @@ public final class Redefinition implements CancelRules {
     });
   }
 
-  /** Returns whether the definition has an occurrence that the earlier message has moved. */
+  private static Instant lastTimeOf(IndexEntry message) {
+    return message.scheduled().isPresent() ? message.due() : message.movedFrom().orElseThrow();
+  }
+
+  /** Returns whether the definition has an occurrence that the earlier entry moves or skips. */
   private static boolean wouldRepeat(IndexEntry definition, IndexEntry message) {
     return definition.isSeries()
         && message.movedFrom().filter(due -> !due.isBefore(definition.due())).isPresent()

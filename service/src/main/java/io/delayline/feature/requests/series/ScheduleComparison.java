@@ -1,5 +1,8 @@
 package io.delayline.feature.requests.series;
 
+import java.util.Optional;
+import io.delayline.model.Header;
+import io.delayline.feature.requests.headers.SeriesHeaderParser;
 import static io.delayline.feature.requests.series.Occurrence.recurrenceOf;
 
 import io.delayline.feature.requests.index.IndexEntry;
@@ -34,9 +37,18 @@ final class ScheduleComparison {
     var resent =
         new IndexEntry(
             later.key(), later.kind(), later.position(), later.scheduled(), later.upTo(), schedule);
-    return recurrenceOf(resent)
-        .flatMap(old -> recurrenceOf(later).filter(old::hasSameTimes))
-        .isPresent();
+    return asWritten(resent).flatMap(old -> asWritten(later).filter(old::hasSameTimes)).isPresent();
+  }
+
+  /** Returns the due times that follow from the record alone, without an {@link IntervalPhase}. */
+  static Optional<Recurrence> asWritten(IndexEntry definition) {
+    return SeriesHeaderParser.recurrenceOf(
+        definition.schedule().entrySet().stream()
+            .map(each -> Header.of(each.getKey(), each.getValue()))
+            .toList(),
+        definition.position().timestamp(),
+        definition.key().topic(),
+        definition.key().delayId());
   }
 
   /** A region can have several names. */
@@ -46,7 +58,7 @@ final class ScheduleComparison {
         && first.zone().getRules().equals(second.zone().getRules());
   }
 
-  /** Returns whether a message was moved away from a time that is in this request's schedule. */
+  /** Returns whether an entry moves or skips a time that is in this request's schedule. */
   static boolean isMovedOccurrence(IndexEntry message, IndexEntry request) {
     return message
         .movedFrom()

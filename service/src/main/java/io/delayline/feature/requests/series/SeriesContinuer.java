@@ -62,10 +62,9 @@ public record SeriesContinuer(
       if (state.filter(found -> !found.needsSweep(now)).isPresent()) {
         return unlist(state.get());
       }
-      Optional<Recurrence> times = Occurrence.recurrenceOf(listed);
-      return state.isPresent() && times.isPresent()
-          ? check(state.get(), times.get(), now)
-          : CHECK_AGAIN;
+      Optional<Recurrence> times =
+          state.map(SeriesState::definition).flatMap(Occurrence::recurrenceOf);
+      return times.isPresent() ? check(state.orElseThrow(), times.get(), now) : CHECK_AGAIN;
     } catch (ServiceUnavailableException e) {
       return CHECK_AGAIN; // The store's decorator reports the failure.
     }
@@ -85,7 +84,7 @@ public record SeriesContinuer(
         store()
             .definition(state.definition())
             .map(stored ->
-                new Occurrence(stored).newCopy(next.orElse(state.lastClaimed()), host.random()));
+                new Occurrence(stored).inPhaseWith(state.definition()).newCopy(next.orElse(state.lastClaimed()), host.random()));
     long bytes = copy.map(message -> message.source().footprint()).orElse(0L);
     if (bytes <= LARGE_BYTES) {
       return continueWith(copy, state, next.isEmpty(), now);

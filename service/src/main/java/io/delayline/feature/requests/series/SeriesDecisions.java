@@ -51,6 +51,9 @@ final class SeriesDecisions {
 
   /** Stops a series or cancels a message, and reports the result to the request. */
   Decision cancel(IndexEntry request, IndexEntry target) {
+    if (target.scheduled().isEmpty()) {
+      return cancelSilently(request, target); // A skip has no message to report.
+    }
     return new Decision(
         Optional.of(request), target.isSeries() ? stop(request, target) : mark(request, target));
   }
@@ -62,7 +65,7 @@ final class SeriesDecisions {
         target.kind() == EntryKind.REQUEST ? stop(request, target) : mark(request, target));
   }
 
-  /** Keeps a later definition from delivering the occurrence that the message has moved. */
+  /** Keeps a later definition from delivering the occurrence that the entry moves or skips. */
   Decision skip(IndexEntry definition, IndexEntry moved) {
     return new Decision(
         Optional.empty(), callback -> callback.accept(() -> skipNow(definition, moved)));
@@ -83,12 +86,15 @@ final class SeriesDecisions {
   }
 
   private Decision.Action mark(IndexEntry request, IndexEntry message) {
+    if (message.scheduled().isEmpty()) {
+      return callback -> callback.accept(() -> undoMove(message, Optional.empty()));
+    }
     var marker = new MessageCancel(request, message, entry, decider, wall);
     return callback -> marker.start(rest -> callback.accept(() -> undoMove(message, rest.get())));
   }
 
   /**
-   * Removes the move from the message's index entry. The entry of the request that cancelled the
+   * Removes the move or the skip from the message's index entry. The entry of the request that cancelled the
    * message can expire first, and the move must not take effect again when it does.
    */
   private Optional<LifecycleEvent> undoMove(IndexEntry message, Optional<LifecycleEvent> result) {

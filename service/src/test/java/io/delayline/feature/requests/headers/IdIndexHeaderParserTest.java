@@ -1,5 +1,6 @@
 package io.delayline.feature.requests.headers;
 
+import io.delayline.feature.requests.cancel.CancelRequest;
 import static io.delayline.relay.headers.RecordDecoderFixture.NOW;
 import static io.delayline.relay.headers.RecordDecoderFixture.TIMESTAMP;
 import static io.delayline.relay.headers.RecordDecoderFixture.headers;
@@ -94,6 +95,9 @@ class IdIndexHeaderParserTest {
             toOrders("delay-id", "a", "delay-for", "1h", "delay-replaces", "2026-02-01T00:00:00Z"));
     var indexed = (IndexedRecord) DECODER.decode(record, NOW);
     assertThat(indexed.entry().kind()).isEqualTo(IndexEntry.EntryKind.MESSAGE);
-    assertThat(indexed.next()).contains(RecordDecoderFixture.CANCELLING.decode(record, NOW));
+    var plain = (CancelRecord) RecordDecoderFixture.CANCELLING.decode(record, NOW);
+    CancelRequest cancel = plain.cancel();
+    var withIndex = new CancelRequest(cancel.subject(), cancel.position(), cancel.replacement(), true);
+    assertThat(indexed.next()).contains(new CancelRecord(withIndex, plain.replacement()));
   }
 }

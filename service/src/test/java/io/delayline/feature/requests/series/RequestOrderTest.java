@@ -41,8 +41,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Applies the records of one series in any order. A history has a letter for each record: A and B
- * are definitions with two schedules, S is a stop, P a replacement by id, m a moved occurrence and
- * r a retry.
+ * are definitions with two schedules, S is a stop, P a replacement by id, m a moved occurrence, k
+ * a skipped one and r a retry.
  */
 class RequestOrderTest {
   private static final IndexKey KEY = new IndexKey("reports", new ApplicationId("daily"));
@@ -68,7 +68,7 @@ class RequestOrderTest {
             table.idIndex(),
             cancels.service.handler(),
             Redefinition.rules(
-                table.idIndex(), cancels.service.handler().decider(), clock, RETENTION),
+                table.idIndex(), (_, _) -> false, cancels.service.handler().decider(), clock, RETENTION),
             clock,
             RETENTION,
             new BoundedExecutor(Runnable::run, Integer.MAX_VALUE),
@@ -77,9 +77,12 @@ class RequestOrderTest {
 
     void apply(IndexEntry entry) {
       List<SendOutcome> outcomes = new ArrayList<>();
+      if (entry.equals(IndexEntry.skip(MOVED_OCCURRENCE, entry.position()))) {
+        assertThat(cancels.service.handler().decider().cancel(MOVED_OCCURRENCE, entry.position())).isPresent();
+      }
       indexer.submit(indexer.newOperation(entry, () -> {}), () -> true, outcomes::add);
       assertThat(outcomes).containsExactly(SendOutcome.ACKNOWLEDGED);
-      if (entry.movedFrom().isPresent()) {
+      if (entry.movedFrom().isPresent() && entry.scheduled().isPresent()) {
         var move = new CancelRequest(MOVED_OCCURRENCE, entry.position(), entry.scheduled());
         cancels.service.handler().handle(move, () -> true, _ -> {}, () -> {});
       }
@@ -114,6 +117,58 @@ class RequestOrderTest {
       assertThat(replica.isCancelled(history.get(1))).as("seed %d", seed).isFalse();
       assertThat(history.subList(2, 4)).allMatch(replica::skipsTheMovedOccurrence);
     }
+  }
+
+  @Test
+  void aSkipSurvivesUnchangedDefinitionsInAnyOrder() {
+    List<IndexEntry> history = history("AkAA");
+    for (int seed = 0; seed < 100; seed++) {
+      var replica = new Replica();
+      shuffled(history, seed).forEach(replica::apply);
+
+      assertThat(history.subList(2, 4)).allMatch(replica::skipsTheMovedOccurrence);
+    }
+  }
+
+  /** Replicas of 0.8.0 compare the schedules of entries, and sweep by that of the list item. */
+  @Test
+  void anInheritedPhaseIsStoredOnceAndListedAsAStart() {
+    var replica = new Replica();
+    IndexEntry first = hourly(0);
+    IndexEntry second = hourly(1);
+    replica.apply(first);
+    replica.apply(second);
+    replica.table.editor().expire(ItemKind.INDEX, NOW.plus(Duration.ofDays(30)));
+    replica.apply(second);
+
+    assertThat(replica.table.idIndex().state(second).map(SeriesState::definition))
+        .contains(second.withScheduled(first.scheduled()));
+    assertThat(replica.table.idIndex().list(Optional.empty(), Optional.empty(), 9))
+        .singleElement()
+        .extracting(IndexEntry::schedule)
+        .isEqualTo(Map.of("delay-every", "1h", "delay-until", "" + first.due().toEpochMilli()));
+  }
+
+  @Test
+  void anIntervalStartsAnewAfterAStopThatIsNotWrittenYet() {
+    var replica = new Replica();
+    replica.apply(hourly(0));
+    var _ = replica.indexer.newOperation(entry('S', 1, 60_000, 1), () -> {});
+    replica.apply(hourly(2));
+
+    assertThat(replica.table.idIndex().state(hourly(2)).map(SeriesState::definition))
+        .contains(hourly(2));
+  }
+
+  private static IndexEntry hourly(int minute) {
+    Instant written = NOW.plusSeconds(60L * minute);
+    return new IndexEntry(
+        KEY,
+        EntryKind.REQUEST,
+        new RecordPosition(written, new RecordOrigin("delay", 0, minute)),
+        Optional.of(new MessageId(KEY.delayId(), written.plusSeconds(3_600))),
+        Optional.empty(),
+        Map.of("delay-every", "1h"));
   }
 
   @Test
@@ -387,6 +442,7 @@ class RequestOrderTest {
       case 'm' ->
           new IndexEntry(KEY, EntryKind.MESSAGE, position, soon)
               .withMovedFrom(Optional.of(MOVED_FROM));
+      case 'k' -> IndexEntry.skip(MOVED_OCCURRENCE, position);
       case 'r' ->
           new IndexEntry(
               KEY,

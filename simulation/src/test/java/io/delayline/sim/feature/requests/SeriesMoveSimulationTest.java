@@ -1,5 +1,6 @@
 package io.delayline.sim.feature.requests;
 
+import java.util.stream.Stream;
 import static io.delayline.sim.harness.workload.IdIndexWorkload.Placement.on;
 import static io.delayline.sim.harness.workload.SeriesWorkload.Timetable.every;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -115,14 +116,68 @@ class SeriesMoveSimulationTest {
     assertOccurrences(10.0, 70.0, 190.0, 250.0, 310.0);
   }
 
+  @ParameterizedTest
+  @CsvSource({"on, 40, 0", "on, 184, 0", "on, 40, 100", "packed, 40, 100"})
+  void aSkippedOccurrenceStaysSkipped(String cancelMode, double defined, double lagOfCancel) {
+    s = scenario(cancelMode);
+    s.env().series().cancel(defineAt(5), new Placement(1, 20, lagOfCancel), 190);
+    defineAt(defined);
+
+    assertOccurrences(10.0, 70.0, 250.0, 310.0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anIntervalKeepsItsPhaseAndItsSkipThroughRestartsAndALoss(boolean losesQueue) {
+    List<Request> definitions =
+        Stream.of(10, 40, 40, 60, 100, 110, 280)
+            .map(at -> s.env().series().defineWithoutStart("a", "t0", on(0, at), every(60, 70)))
+            .toList();
+    stopBetween(5, 50);
+    s.env().series().cancel(definitions.getFirst(), on(0, 80), 250);
+    if (losesQueue) {
+      s.at(120, s.env().queue()::purge);
+    }
+
+    SimulationRunner.withoutLogs(() -> s.run(380));
+
+    assertThat(definitions)
+        .flatMap(Request::delivered)
+        .contains(70.0, 130.0, 310.0, 370.0)
+        .isSubsetOf(70.0, 130.0, 190.0, 310.0, 370.0)
+        .doesNotHaveDuplicates();
+  }
+
   @Test
-  void aDefinitionBringsACancelledOccurrenceBack() {
-    s.env().series().cancel(defineAt(5), on(0, 20), 70);
-    Request again = defineAt(64);
+  void aDefinitionThatIsReadAfterItsSeriesHasFinishedKeepsThePhase() {
+    var times = every(60, 70).until(200);
+    s.env().series().defineWithoutStart("a", "t0", on(0, 10), times);
+    stopBetween(30, 210);
+    Request late = s.env().series().defineWithoutStart("a", "t0", new Placement(0, 100, 200), times);
 
-    SimulationRunner.withoutLogs(() -> s.run(80));
+    SimulationRunner.withoutLogs(() -> s.run(320));
 
-    assertThat(again.delivered()).containsOnly(70.0);
+    assertThat(late.delivered()).containsOnly(130.0);
+  }
+
+  /** The queue loses the occurrence of 130 before a request withdraws it. */
+  @ParameterizedTest
+  @ValueSource(strings = {"skip", "move", "stop", "replacement"})
+  void theSweepRevivesNoWithdrawnOccurrence(String request) {
+    Request series = defineAt(5);
+    s.at(80, s.env().queue()::purge);
+    switch (request) {
+      case "skip" -> s.env().series().cancel(series, on(0, 90), 130);
+      case "move" -> move(90, 130, 140);
+      case "stop" -> s.env().series().stop("a", "t0", on(0, 90));
+      default -> s.env().series().define("a", "t0", on(0, 90), every(600, 600));
+    }
+
+    SimulationRunner.withoutLogs(() -> s.run(380));
+
+    assertThat(series.delivered()).doesNotContain(130.0);
+    assertThat(series.delivered().contains(370.0))
+        .isEqualTo(List.of("skip", "move").contains(request));
   }
 
   /** The move has its index entry when its partition is revoked, and is read again very late. */

@@ -1,6 +1,9 @@
 package io.delayline.sim.harness.oracle;
 
 import io.delayline.sim.harness.workload.SeriesWorkload;
+import java.util.Objects;
+import java.util.Comparator;
+import java.util.TreeMap;
 import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.feature.events.LifecycleEvent.EventType;
 import io.delayline.model.MessageId;
@@ -53,8 +56,10 @@ public final class CancelResultChecker {
     }
     String id = String.valueOf(event.properties().get("id"));
     results.computeIfAbsent(id, any -> new ArrayList<>()).add(event);
-    int number = env.catalog().number(id);
-    env.ledger().addTrace(List.of(number), by, "cancel result: " + event.kind());
+    if (event.kind() != EventType.NOT_FOUND) {
+      int number = env.catalog().number(id);
+      env.ledger().addTrace(List.of(number), by, "cancel result: " + event.kind());
+    }
   }
 
   private List<LifecycleEvent> resultsOf(SimLedger.TrackedRecord message) {
@@ -99,6 +104,38 @@ public final class CancelResultChecker {
                 .filter(record -> record.created.equals(upTo))
                 .allMatch(record ->
                     WriteOrder.BY_TIMESTAMP.isAfter(position(message), position(record))));
+  }
+
+  /**
+   * Checks the results of requests by due time for targets that have always had the id index.
+   * Covers the messages whose requests all follow them in their partition.
+   */
+  public List<String> violationsWithIndex() {
+    Map<Integer, List<SimLedger.TrackedRecord>> requests = new TreeMap<>();
+    for (SimLedger.TrackedRecord record : env.ledger().entries()) {
+      if (record.cancelIntent != null) {
+        requests.computeIfAbsent(record.cancelIntent.original().number, _ -> new ArrayList<>()).add(record);
+      }
+    }
+    List<String> violations = new ArrayList<>();
+    for (List<SimLedger.TrackedRecord> ofMessage : requests.values()) {
+      ofMessage.sort(Comparator.comparingLong(request -> request.offset));
+      CancelIntent first = Objects.requireNonNull(ofMessage.getFirst().cancelIntent);
+      SimLedger.TrackedRecord message = first.original();
+      if (message.rejectedBy.isEmpty()
+          && !message.due.isBefore(message.created.plusSeconds(5))
+          && ofMessage.stream()
+              .allMatch(request ->
+                  request.rejectedBy.isEmpty()
+                      && request.partition.equals(message.partition)
+                      && request.created.isAfter(message.created))) {
+        EventType wrong = first.replaces() ? EventType.CANCELLED : EventType.NOT_FOUND;
+        if (resultsOf(message).stream().anyMatch(result -> result.kind() == wrong)) {
+          violations.add("cancel result: %s was wrongly reported as %s".formatted(message, wrong));
+        }
+      }
+    }
+    return violations;
   }
 
   /**

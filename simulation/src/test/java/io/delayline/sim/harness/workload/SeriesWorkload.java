@@ -156,8 +156,18 @@ public final class SeriesWorkload {
 
   public Request define(String id, String target, Placement at, Timetable times, Header... more) {
     List<Header> headers = new ArrayList<>(List.of(more));
-    headers.add(Header.of(HeaderNames.EVERY, times.period() + "s"));
     headers.add(millis(HeaderNames.UNTIL, times.start()));
+    return define(id, target, at, times, headers);
+  }
+
+  /** Defines an interval without a start, which must get these times. */
+  public Request defineWithoutStart(String id, String target, Placement at, Timetable times) {
+    return define(id, target, at, times, new ArrayList<>());
+  }
+
+  private Request define(
+      String id, String target, Placement at, Timetable times, List<Header> headers) {
+    headers.add(Header.of(HeaderNames.EVERY, times.period() + "s"));
     if (times.spread() > 0) {
       headers.add(Header.of(HeaderNames.SPREAD, times.spread() + "s"));
     }
@@ -187,6 +197,11 @@ public final class SeriesWorkload {
   /** Cancels one occurrence by its due time, early enough for the cancel to succeed. */
   public void cancel(Request definition, Placement at, double due) {
     cancelled.add(definition.id + SimEnvironment.instant(due));
+    tryToCancel(definition, at, due);
+  }
+
+  /** Like {@link #cancel}, but the result of the cancel says whether the occurrence must arrive. */
+  public void tryToCancel(Request definition, Placement at, double due) {
     List<Header> headers =
         List.of(Header.of(HeaderNames.CANCEL, "true"), millis(HeaderNames.UNTIL, due));
     requests.remove(plan(definition.id, definition.tracked.target, at, null, headers));
@@ -275,7 +290,7 @@ public final class SeriesWorkload {
     if (event.kind() == LifecycleEvent.EventType.STOPPED
         || event.kind() == LifecycleEvent.EventType.ENDED) {
       events.add(event);
-    } else if (event.kind() == LifecycleEvent.EventType.MOVED
+    } else if (event.properties().containsKey(LifecycleEvent.CREATED_UP_TO) // The marker is in effect.
         && !event.properties().containsKey(LifecycleEvent.REQUEST)) {
       cancelled.add(event.delayId() + event.time("due").orElseThrow());
     }
