@@ -291,8 +291,8 @@ public final class DelayedRecordFactory {
           .log(
               System.Logger.Level.WARNING,
               "A record has a delay-id, but a null key. Such records go to any partition and lose"
-                  + " their order, so a cancel or a replacement can hit a newer message or miss an"
-                  + " older one. Give all records of an id the same key, such as the id.");
+                  + " their order, so a message that is sent together with a cancel or a replacement"
+                  + " becomes a dead letter. Give all records of an id the same key, such as the id.");
     }
   }
 

@@ -82,7 +82,6 @@ final class RequestsFactory {
         .gauge(MeterNames.CANCEL_WAIT, limit, each -> (double) each.waited().toSeconds());
     service = wiring.newService(context.clock(), host.random(), limit);
     context.lifecycle().addProblemCheck(reporter::problem);
-    context.lifecycle().addProblemCheck(reporter.uncertainOrder()::problem);
     context.lifecycle().addProblemCheck(service.log()::problem);
     isOn = config.cancellation().mode().honoursMarkers();
     var definitions = new DefinitionWriter(wiring.index(), wiring.indexCalls(), context.wall());

@@ -35,5 +35,7 @@ public enum RejectReason {
   /** Data that cannot be read or decoded, or that SQS or DynamoDB permanently rejects. */
   UNREADABLE,
   /** More overdue than its {@code delay-expires-after} allows. */
-  EXPIRED
+  EXPIRED,
+  /** A request of the same id was written to another partition at nearly the same time. */
+  ORDER_UNKNOWN
 }

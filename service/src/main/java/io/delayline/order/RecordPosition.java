@@ -2,7 +2,6 @@ package io.delayline.order;
 
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
-import java.time.Duration;
 import java.time.Instant;
 
 /**
@@ -48,15 +47,7 @@ public record RecordPosition(Instant timestamp, RecordOrigin origin) {
     return sharesPartition(other) && origin.offset() > other.origin.offset();
   }
 
-  /**
-   * Returns whether the records are in different partitions, and their timestamps are this close.
-   */
-  public boolean isInOtherPartitionWithin(Duration distance, RecordPosition other) {
-    return !sharesPartition(other)
-        && Duration.between(timestamp, other.timestamp).abs().compareTo(distance) <= 0;
-  }
-
-  boolean sharesPartition(RecordPosition other) {
+  public boolean sharesPartition(RecordPosition other) {
     return origin.topic().equals(other.origin.topic())
         && origin.partition() == other.origin.partition();
   }

@@ -1,5 +1,6 @@
 package io.delayline.order;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
@@ -12,6 +13,16 @@ public record WriteOrder(List<DelayTopicLog> logs) {
 
   /** The order while no log is known. */
   public static final WriteOrder BY_TIMESTAMP = new WriteOrder(List.of());
+
+  /** The batches of one producer can reach their partitions this far apart, in either order. */
+  public static final Duration UNKNOWN_WITHIN = Duration.ofMillis(100);
+
+  /** Returns whether nothing shows which of two records the application sent first. */
+  public static boolean isUnknown(RecordPosition one, RecordPosition other) {
+    return !one.sharesPartition(other)
+        && Duration.between(one.timestamp(), other.timestamp()).abs().compareTo(UNKNOWN_WITHIN)
+            <= 0;
+  }
 
   /** Returns whether the record is known to come from the current log of its topic. */
   public boolean includes(RecordPosition record) {

@@ -101,7 +101,7 @@ public final class ArrivalQuery {
         snapshot.map(each -> each.verdict(message)).orElse(CancelVerdict.UNKNOWN);
     return verdict == CancelVerdict.UNKNOWN
         ? message.isCancelled(markers)
-        : verdict == CancelVerdict.CANCELLED;
+        : verdict.preventsDelivery();
   }
 
   private Optional<SeriesState> seriesOf(IndexedMessage occurrence) {

@@ -98,9 +98,7 @@ public final class MarkerSnapshot {
       }
       if (!index.equals(noMarkers)) {
         markers.addAll(index.get().markersOf(subject));
-        if (!message.series()
-            && markers.stream()
-                .anyMatch(own -> !own.isByDueTime() && own.position().equals(position))) {
+        if (!message.series() && markers.stream().anyMatch(own -> isFinal(own, position))) {
           break; // No other marker can change the verdict.
         }
       }
@@ -108,6 +106,12 @@ public final class MarkerSnapshot {
     WriteOrder known = markers.isEmpty() ? WriteOrder.BY_TIMESTAMP : order();
     return CancelVerdict.of(
         position, message.series(), new CancelledMessages(subject, markers, known), null);
+  }
+
+  private static boolean isFinal(CancelMarker marker, RecordPosition message) {
+    return !marker.isByDueTime()
+        && !(marker.scope() instanceof CancelMarker.Scope.UnknownOrder)
+        && marker.position().equals(message);
   }
 
   public WriteOrder order() {

@@ -1,5 +1,6 @@
 package io.delayline.ops.testrelay;
 
+import io.delayline.model.Rejection;
 import io.delayline.config.Config;
 import io.delayline.feature.purge.PurgeStore;
 import io.delayline.feature.requests.intake.UnreadRequestHold;
@@ -303,6 +304,12 @@ final class MessageScheduler {
     }
     series.remove(running);
     Occurrence occurrence = running.next();
+    Optional<Rejection> rejection = replica.rejectionOfDefinition(occurrence);
+    if (rejection.isPresent()) {
+      running.end(rejection.get().reason().name());
+      reject(record, DeadLetter.of(record.source(), rejection.get()));
+      return;
+    }
     if (replica.purges().mayDrop(occurrence.message())) {
       replica
           .purges()

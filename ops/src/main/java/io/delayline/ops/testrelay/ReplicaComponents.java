@@ -1,6 +1,9 @@
 package io.delayline.ops.testrelay;
 
 import io.delayline.feature.requests.series.DefinitionWriter;
+import io.delayline.feature.requests.series.Occurrence;
+import io.delayline.model.Rejection;
+import java.util.ArrayList;
 import io.delayline.app.CancellationWiring;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
@@ -176,6 +179,17 @@ final class ReplicaComponents {
 
   DeliveryGate occurrenceGate() {
     return cancellation.check()::checkOccurrence;
+  }
+
+  /** Returns why the definition of a series becomes a dead letter at this occurrence. */
+  Optional<Rejection> rejectionOfDefinition(Occurrence occurrence) {
+    List<DeliveryGate.Verdict> verdicts = new ArrayList<>();
+    if (occurrence.isFirst()) {
+      cancellation.check().checkDefinition(occurrence.message(), verdicts::add);
+    }
+    return !verdicts.isEmpty() && verdicts.getFirst() instanceof DeliveryGate.Verdict.Reject(var why)
+        ? Optional.of(why)
+        : Optional.empty();
   }
 
   InMemoryPurgeStore purges() {

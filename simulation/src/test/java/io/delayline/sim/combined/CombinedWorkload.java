@@ -59,7 +59,8 @@ final class CombinedWorkload {
     CANCEL_BY_ID(Feature.ID_INDEX),
     REPLACEMENT_BY_ID(Feature.ID_INDEX),
     RESTARTS_WITHOUT_A_START(Feature.ID_INDEX),
-    REPEATED_CANCEL_BY_ID(Feature.ID_INDEX);
+    REPEATED_CANCEL_BY_ID(Feature.ID_INDEX),
+    WITHOUT_KEYS(Feature.ID_INDEX);
 
     private final @Nullable Feature needs;
 
@@ -92,6 +93,7 @@ final class CombinedWorkload {
   private final CombinedSettings settings;
   private final Random random;
   private final int partitions;
+  private final boolean isLogReported;
   private final IdIndexWorkload ids;
   private final IdIndexWorkload skewedIds;
   private final RetryingConsumer consumer;
@@ -113,7 +115,8 @@ final class CombinedWorkload {
     this.bulk = new BulkLoads(scenario, settings);
     env.targetTopics().create("refusing", 1);
     env.targetFaults().add(0, 1e6, "refusing", TargetFaultSchedule.TargetFault.PERMANENT, 1);
-    if (settings.has(Feature.PRODUCER_CLOCKS) || random.nextBoolean()) {
+    this.isLogReported = settings.has(Feature.PRODUCER_CLOCKS) || random.nextBoolean();
+    if (isLogReported) {
       env.topics()
           .reportLog(
               new SourceLog(
@@ -292,6 +295,17 @@ final class CombinedWorkload {
         cancelRequests.put(ids.message(id, anywhere(at), cancellable), ids.cancel(id, cancel));
         ids.message(id, anywhere(later + 0.5), 20);
         ids.cancel(id, new Placement(cancel.partition(), later, 2));
+      }
+      case WITHOUT_KEYS -> {
+        // A request can have the earlier timestamp, and only a known log makes lookups find it.
+        Placement message = anywhere(at);
+        Placement request =
+            on(
+                (message.partition() + 1) % partitions,
+                at + scenario.between(isLogReported && partitions > 1 ? -0.09 : 0.01, 0.09));
+        cancelRequests.put(
+            ids.message(id, message, cancellable),
+            random.nextBoolean() ? ids.cancel(id, request) : ids.replace(id, request, 20));
       }
     }
   }

@@ -111,7 +111,8 @@ public final class CancelDecider {
   }
 
   /**
-   * Cancels a known message, and none that was written after the request.
+   * Cancels a known message, and none that was written after the request. If the order of the two
+   * {@link WriteOrder#isUnknown is unknown}, the message becomes a dead letter.
    *
    * @param message the position of the message
    * @param request the position of the cancelling record
@@ -191,6 +192,9 @@ public final class CancelDecider {
   /** A marker for the request's own millisecond could cancel the replacement itself. */
   private static CancelMarker markerFor(
       CancelKey subject, RecordPosition message, RecordPosition request) {
+    if (WriteOrder.isUnknown(message, request)) {
+      return new CancelMarker(subject, CancelMarker.Scope.UNKNOWN_ORDER, message);
+    }
     return WriteOrder.limitExcludes(message, request)
         ? new CancelMarker(subject, CancelMarker.Scope.UP_TO_MILLISECOND, message)
         : CancelMarker.forSingleMessage(subject, message);

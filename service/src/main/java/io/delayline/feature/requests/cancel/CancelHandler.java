@@ -143,10 +143,6 @@ public final class CancelHandler {
     return decider;
   }
 
-  public UncertainOrderReporter uncertainOrder() {
-    return reporter.uncertainOrder();
-  }
-
   public TopicLogTracker topicLogs() {
     return topicLogs;
   }

@@ -30,7 +30,6 @@ public final class CancelReporter {
   private final EventPublisher events;
   private final RateLimitedLogger warnings;
   private final InstantSource wall;
-  private final UncertainOrderReporter uncertainOrder;
   private final Consumer<Instant> onCancelled;
   private volatile @Nullable Problem problem;
 
@@ -48,7 +47,6 @@ public final class CancelReporter {
     this.events = events;
     this.warnings = warnings;
     this.wall = wall;
-    this.uncertainOrder = new UncertainOrderReporter(warnings, wall);
     this.onCancelled = onCancelled;
   }
 
@@ -80,10 +78,6 @@ public final class CancelReporter {
     missed.increment();
     warnings.log("missed", message);
     problem = new Problem(message, wall.instant().plus(REPORTED_FOR));
-  }
-
-  public UncertainOrderReporter uncertainOrder() {
-    return uncertainOrder;
   }
 
   /** Describes the last cancel that has recently missed its message. */

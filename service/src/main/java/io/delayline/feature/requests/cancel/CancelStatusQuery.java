@@ -126,7 +126,7 @@ public final class CancelStatusQuery {
     List<CancelMarker> inAnyState = new ArrayList<>();
     return CancelVerdict.needsMarkers(subject, position, isOccurrence)
         && CancelVerdict.of(position, isOccurrence, read(subject, inAnyState), inAnyState)
-            == CancelVerdict.CANCELLED;
+            .preventsDelivery();
   }
 
   /**

@@ -14,7 +14,14 @@ public enum CancelVerdict {
   CANCELLED,
   NOT_CANCELLED,
   /** The answer depends on markers that were not read. */
-  UNKNOWN;
+  UNKNOWN,
+  /** The message becomes a dead letter, because its request may have been sent before it. */
+  ORDER_UNKNOWN;
+
+  /** Returns whether the message is known not to arrive. */
+  public boolean preventsDelivery() {
+    return this == CANCELLED || this == ORDER_UNKNOWN;
+  }
 
   /** Returns false if the message is not cancelled whatever its markers are. */
   public static boolean needsMarkers(
@@ -36,20 +43,30 @@ public enum CancelVerdict {
       CancelledMessages effective,
       @Nullable Collection<CancelMarker> inAnyState) {
     CancelKey subject = effective.subject();
-    // A later definition's marker can be written before the move is refused, so it counts only
-    // beside the marker of the move.
-    if (!needsMarkers(subject, position, isOccurrence)
-        || (isOccurrence && effective.upTo().isEmpty())) {
+    if (!needsMarkers(subject, position, isOccurrence)) {
+      return NOT_CANCELLED;
+    } else if (!isOccurrence) {
+      return ofMessage(position, effective);
+    } else if (effective.hasUnknownOrderById(position)) {
+      return ORDER_UNKNOWN;
+    } else if (effective.upTo().isEmpty()) {
+      // A later definition's marker can be written before the move is refused, so it counts only
+      // beside the marker of the move.
       return NOT_CANCELLED;
     } else if (effective.contains(position)) {
       return CANCELLED;
-    } else if (!isOccurrence) {
-      return NOT_CANCELLED;
     } else if (inAnyState == null) {
       return UNKNOWN;
     }
     return inAnyState.contains(CancelMarker.forSingleMessage(subject, position))
         ? CANCELLED
         : NOT_CANCELLED;
+  }
+
+  private static CancelVerdict ofMessage(RecordPosition position, CancelledMessages effective) {
+    if (effective.containsForCertain(position)) {
+      return CANCELLED;
+    }
+    return effective.hasUnknownOrder(position) ? ORDER_UNKNOWN : NOT_CANCELLED;
   }
 }

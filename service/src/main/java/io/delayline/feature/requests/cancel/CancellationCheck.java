@@ -42,6 +42,14 @@ public interface CancellationCheck extends DeliveryGate {
     check(occurrence, callback);
   }
 
+  /**
+   * Rejects the definition of a series if it may have been sent before a request or after it. Call
+   * it for the first occurrence, before the claim, which a stopped series does not get.
+   */
+  default void checkDefinition(DelayedMessage first, Consumer<Verdict> callback) {
+    callback.accept(Verdict.DELIVER);
+  }
+
   /** Starts the reads of {@link #checkOccurrence}, so that they overlap with the claim. */
   default void prepare(DelayedMessage occurrence) {}
 }

@@ -48,7 +48,6 @@ public final class CancellationService {
             reads,
             resolver,
             new MissedCancelDetector(shards, reads, reporter),
-            reporter.uncertainOrder(),
             suppressed);
     this.check = new HeldMessageCheck(usual, limit.partitions(), reads, resolver, suppressed);
     BoundedExecutor writes = executors.writes();

@@ -33,12 +33,35 @@ public record CancelledMessages(CancelKey subject, List<CancelMarker> markers, W
     return switch (marker.scope()) {
       case Scope.BeforeCancel _ -> order.covers(marker.position(), message, cancelRecords());
       case Scope.UpToMillisecond _ -> order.isUpToMillisecondOf(marker.position(), message);
-      case Scope.SingleMessage _ -> marker.position().equals(message);
+      case Scope.SingleMessage _, Scope.UnknownOrder _ -> marker.position().equals(message);
     };
   }
 
+  /** Like {@link #contains}, without the requests that may have been sent before the message. */
+  public boolean containsForCertain(RecordPosition message) {
+    return markers.stream()
+        .anyMatch(marker -> covers(marker, message) && !hasUnknownOrder(marker, message));
+  }
+
+  /** Returns whether a request may have been sent before the message or after it. */
+  boolean hasUnknownOrder(RecordPosition message) {
+    return markers.stream().anyMatch(marker -> hasUnknownOrder(marker, message));
+  }
+
+  private static boolean hasUnknownOrder(CancelMarker marker, RecordPosition message) {
+    return marker.isByDueTime()
+        ? WriteOrder.isUnknown(marker.position(), message)
+        : marker.scope() instanceof Scope.UnknownOrder && marker.position().equals(message);
+  }
+
+  /** Like {@link #hasUnknownOrder}, for the requests by id alone. */
+  boolean hasUnknownOrderById(RecordPosition message) {
+    return markers.stream()
+        .anyMatch(marker -> !marker.isByDueTime() && hasUnknownOrder(marker, message));
+  }
+
   /** Returns the positions of the cancels by due time. */
-  List<RecordPosition> cancelRecords() {
+  private List<RecordPosition> cancelRecords() {
     return markers.stream().filter(CancelMarker::isByDueTime).map(CancelMarker::position).toList();
   }
 

@@ -1,5 +1,8 @@
 package io.delayline.feature.requests.cancel;
 
+import io.delayline.order.WriteOrder;
+import io.delayline.model.RejectReason;
+import io.delayline.model.Rejection;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.model.DelayedMessage;
 import io.delayline.order.RecordPosition;
@@ -19,9 +22,14 @@ record MarkerCheck(
     MarkerReadScheduler reads,
     CancelMarkerResolver resolver,
     MissedCancelDetector missed,
-    UncertainOrderReporter uncertainOrder,
     Counter suppressed)
     implements CancellationCheck {
+  private static final Verdict ORDER_UNKNOWN =
+      new Verdict.Reject(
+          new Rejection(
+              RejectReason.ORDER_UNKNOWN,
+              "A request with this delay-id was written to another partition within %d ms of this record, so it is unknown which was sent first. Give all records of an id the same key, and never a null key. Resend this record if it was the later one, and otherwise dismiss it."
+                  .formatted(WriteOrder.UNKNOWN_WITHIN.toMillis())));
 
   @Override
   public void check(DelayedMessage message, Consumer<Verdict> callback) {
@@ -38,9 +46,6 @@ record MarkerCheck(
     reads.lookUp(
         subject,
         cancels -> {
-          if (!isOccurrence && !cancels.markers().isEmpty()) {
-            reportUncertainOrder(cancels, position);
-          }
           CancelVerdict verdict = CancelVerdict.of(position, isOccurrence, cancels, null);
           if (verdict == CancelVerdict.UNKNOWN) {
             reads.readAlone(
@@ -57,16 +62,14 @@ record MarkerCheck(
         failing(callback));
   }
 
-  private void reportUncertainOrder(CancelledMessages cancels, RecordPosition message) {
-    CancelKey subject = cancels.subject();
-    for (RecordPosition cancel : cancels.cancelRecords()) {
-      uncertainOrder.check(
-          subject.topic(),
-          subject.id().delayId(),
-          cancel,
-          message,
-          !cancels.order().isAfter(message, cancel));
-    }
+  @Override
+  public void checkDefinition(DelayedMessage first, Consumer<Verdict> callback) {
+    RecordPosition position = RecordPosition.of(first.source());
+    reads.lookUp(
+        CancelKey.of(first),
+        cancels ->
+            callback.accept(cancels.hasUnknownOrderById(position) ? ORDER_UNKNOWN : Verdict.DELIVER),
+        failing(callback));
   }
 
   @Override
@@ -84,6 +87,10 @@ record MarkerCheck(
       RecordPosition position,
       CancelVerdict verdict,
       Consumer<Verdict> callback) {
+    if (verdict == CancelVerdict.ORDER_UNKNOWN) {
+      callback.accept(ORDER_UNKNOWN);
+      return;
+    }
     boolean cancelled = verdict == CancelVerdict.CANCELLED;
     suppressed.increment(cancelled ? 1 : 0);
     callback.accept(cancelled ? CancellationCheck.CANCELLED : Verdict.DELIVER);

@@ -1,5 +1,7 @@
 package io.delayline.feature.requests.index;
 
+import io.delayline.order.WriteOrder;
+import io.delayline.model.RejectReason;
 import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.feature.events.LifecycleEvent.EventType;
 import io.delayline.model.MessageId;
@@ -23,6 +25,9 @@ public final class CancelResultEvents {
                 cancelled
                     ? Optional.of(request.tombstone().position().timestamp())
                     : Optional.empty());
+    if (cancelled && WriteOrder.isUnknown(request.tombstone().position(), message.position())) {
+      event = event.with("reason", RejectReason.ORDER_UNKNOWN.name());
+    }
     return withRequest(
         new LifecycleEvent(kind, request.key().delayId(), event.properties()), request);
   }

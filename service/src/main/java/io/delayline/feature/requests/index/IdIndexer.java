@@ -427,7 +427,6 @@ public final class IdIndexer {
                 store,
                 cancels.decider(),
                 cancels.topicLogs(),
-                cancels.uncertainOrder(),
                 calls,
                 () -> endBatch(scheduled.key(), batch)));
   }

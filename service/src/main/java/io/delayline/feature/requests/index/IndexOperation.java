@@ -1,6 +1,7 @@
 package io.delayline.feature.requests.index;
 
 import java.util.function.Function;
+import java.util.function.Supplier;
 import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.feature.requests.cancel.CancelDecider;
 import io.delayline.feature.requests.index.CancelRules.Lookup;
@@ -36,6 +37,7 @@ public final class IndexOperation {
   private final IndexEntry entry;
   private final IdIndexStore store;
   private final UnwrittenEntries unwritten;
+  private final CancelDecider decider;
   private final CancelRules plainRules;
   private final Function<IndexEntry, CancelRules> seriesRules;
   private final CancelResults results;
@@ -71,6 +73,7 @@ public final class IndexOperation {
     this.stored = entry;
     this.store = store;
     this.unwritten = unwritten;
+    this.decider = decider;
     this.plainRules = new CancelById(entry, decider, wall);
     this.seriesRules = seriesRules;
     this.results = results;
@@ -152,11 +155,16 @@ public final class IndexOperation {
     return progress != Progress.REQUESTS_READ;
   }
 
-  /** Finds further decisions. */
-  void lookUp(Lookup lookup) {
+  /**
+   * Finds further decisions.
+   *
+   * @param read returns the entries that the lookup's reader has read so far
+   */
+  void lookUp(Lookup lookup, Supplier<List<IndexEntry>> read) {
     if (isBeforeLookup()) {
       precedingMessage = null; // A chain of replacements would otherwise stay in memory.
       readAdjacentRequests(lookup);
+      add(new OrderConflicts(read.get(), lookup.order(), decider, wall).decisionsFor(entry));
       scanLookup = lookup;
       progress = Progress.REQUESTS_READ;
     }

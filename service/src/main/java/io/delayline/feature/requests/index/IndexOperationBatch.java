@@ -3,7 +3,6 @@ package io.delayline.feature.requests.index;
 import java.util.Comparator;
 import io.delayline.feature.requests.cancel.CancelDecider;
 import io.delayline.feature.requests.cancel.TopicLogTracker;
-import io.delayline.feature.requests.cancel.UncertainOrderReporter;
 import io.delayline.order.WriteOrder;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -25,7 +24,6 @@ record IndexOperationBatch(
     IdIndexStore table,
     CancelDecider decider,
     TopicLogTracker offsets,
-    UncertainOrderReporter uncertainOrder,
     Executor executor,
     Runnable onDone) {
   /** An id with this many decisions is busy, and a linger would delay its next batch. */
@@ -133,10 +131,9 @@ record IndexOperationBatch(
     }
     IdIndexReader reader =
         known.isEmpty() ? prefetch(lookingUp) : PrefetchedIndexReader.ofAll(table, key(), known);
-    var checking = new OrderCheckingReader(reader, lookingUp, uncertainOrder);
-    known.forEach(checking::check);
-    var lookup = ordered(checking, lookingUp, known);
-    runPhase(_ -> true, operation -> operation.lookUp(lookup), this::decide);
+    var recording = new RecordingIndexReader(reader, known);
+    var lookup = ordered(recording, lookingUp, known);
+    runPhase(_ -> true, operation -> operation.lookUp(lookup, recording::entries), this::decide);
   }
 
   /**

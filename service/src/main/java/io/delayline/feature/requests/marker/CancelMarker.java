@@ -30,6 +30,13 @@ public record CancelMarker(
     /** Only the message at the marker's position. */
     record SingleMessage() implements Scope {}
 
+    /**
+     * Only the message at the marker's position, which may have been sent after the request. It
+     * becomes a dead letter, unless another marker cancels it.
+     */
+    record UnknownOrder() implements Scope {}
+
+    Scope UNKNOWN_ORDER = new UnknownOrder();
     Scope BEFORE_CANCEL = new BeforeCancel();
     Scope UP_TO_MILLISECOND = new UpToMillisecond("");
     Scope SINGLE_MESSAGE = new SingleMessage();
@@ -62,7 +69,7 @@ public record CancelMarker(
   }
 
   public boolean isForSingleMessage() {
-    return scope instanceof Scope.SingleMessage;
+    return scope instanceof Scope.SingleMessage || scope instanceof Scope.UnknownOrder;
   }
 
   /** Returns the TTL for a retention that counts from the due second. */

@@ -12,7 +12,8 @@ import java.util.Optional;
  * that does not know the scope cancels no additional messages.
  *
  * @param subject the due time, the target and the id, with a suffix for a single message
- * @param upTo the position, with a tag after its topic if the marker covers its whole millisecond
+ * @param upTo the position, with a tag after its topic if the marker covers its whole millisecond,
+ *     or if the order is unknown
  */
 public record StoredMarker(String subject, RecordPosition upTo) {
 
@@ -21,12 +22,19 @@ public record StoredMarker(String subject, RecordPosition upTo) {
   /** Starts a tag. This character is illegal in topic names, and sorts after every legal one. */
   private static final char TAG = '~';
 
+  /** Earlier releases take such a marker for that of a message from another topic. */
+  private static final String UNKNOWN_ORDER_TAG = TAG + "order1";
+
   public static StoredMarker of(CancelMarker marker) {
     String subject = subjectOf(marker.subject());
     RecordPosition position = marker.position();
     return switch (marker.scope()) {
       case Scope.BeforeCancel _ -> new StoredMarker(subject, position);
       case Scope.SingleMessage _ -> new StoredMarker(subject + SINGLE_MESSAGE_SUFFIX, position);
+      case Scope.UnknownOrder _ ->
+          new StoredMarker(
+              subject + SINGLE_MESSAGE_SUFFIX,
+              withTopic(position, position.origin().topic() + UNKNOWN_ORDER_TAG));
       case Scope.UpToMillisecond(String tag) ->
           new StoredMarker(subject, withTopic(position, position.origin().topic() + TAG + tag));
     };
@@ -57,12 +65,20 @@ public record StoredMarker(String subject, RecordPosition upTo) {
       var key = new CancelKey(subject.substring(topicStart, lengthStart - 1), id);
       return switch (subject.substring(idEnd)) {
         case "" -> Optional.of(withTagAsScope(key));
-        case SINGLE_MESSAGE_SUFFIX -> Optional.of(CancelMarker.forSingleMessage(key, upTo));
+        case SINGLE_MESSAGE_SUFFIX -> Optional.of(forSingleMessage(key));
         default -> Optional.empty();
       };
     } catch (NumberFormatException | IndexOutOfBoundsException _) {
       return Optional.empty();
     }
+  }
+
+  private CancelMarker forSingleMessage(CancelKey key) {
+    String topic = upTo.origin().topic();
+    return topic.endsWith(UNKNOWN_ORDER_TAG)
+        ? new CancelMarker(
+            key, Scope.UNKNOWN_ORDER, withTopic(upTo, topic.substring(0, topic.indexOf(TAG))))
+        : CancelMarker.forSingleMessage(key, upTo);
   }
 
   private CancelMarker withTagAsScope(CancelKey key) {

@@ -73,6 +73,11 @@ public record Occurrence(DelayedMessage message) {
         .orElse(FIRST_TOKEN);
   }
 
+  /** Returns whether this is the copy that intake has made, whose record is the definition. */
+  public boolean isFirst() {
+    return token().equals(FIRST_TOKEN);
+  }
+
   /** Returns a copy of another occurrence with a new token. */
   public DelayedMessage newCopy(Instant due, RandomGenerator random) {
     return successor(due, Long.toUnsignedString(random.nextLong(), Character.MAX_RADIX));

@@ -131,6 +131,17 @@ public final class OccurrenceHandler {
             callback));
   }
 
+  /** Like {@link #deadLetter}, for a first occurrence. A resend starts its series again. */
+  void deadLetterDefinition(
+      DelayedMessage first, Rejection rejection, Consumer<SendOutcome> callback) {
+    deliverer.reject(
+        DeadLetter.of(first.source(), rejection),
+        afterDrop(
+            first,
+            definition -> ender.endBefore(definition, first.due(), rejection.reason().name()),
+            callback));
+  }
+
   /**
    * Ends the series if the dropped copy was its next occurrence. A copy of an earlier one says
    * nothing about the next, but it may still owe the series a successor.

@@ -36,6 +36,22 @@ public record SeriesMessageHandler(
       callback.accept(SendOutcome.notApplied("intake may not have read the stop of the series"));
       return;
     }
+    if (!new Occurrence(message).isFirst() || !CancellationCheck.canBeCancelled(message)) {
+      claim(message, delivery, callback);
+      return;
+    }
+    DeliveryGate definitions = cancellation::checkDefinition;
+    definitions.admit(
+        message,
+        rejection ->
+            rejection.ifPresentOrElse(
+                cause -> occurrences.deadLetterDefinition(message, cause, callback),
+                () -> claim(message, delivery, callback)),
+        callback);
+  }
+
+  private void claim(
+      DelayedMessage message, MessageHandler.Delivery delivery, Consumer<SendOutcome> callback) {
     cancellation.prepare(new Occurrence(message).asSingleMessage());
     occurrences.handle(
         message,

@@ -8,14 +8,20 @@ import io.delayline.sim.harness.MutedLogs;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.engine.Seeds;
+import io.delayline.sim.harness.oracle.SeriesOracle;
+import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
+import io.delayline.sim.harness.workload.IdIndexWorkload;
 import io.delayline.sim.harness.workload.IdIndexWorkload.Placement;
+import io.delayline.sim.harness.workload.SeriesWorkload.Timetable;
 import io.delayline.sim.harness.workload.ShopLoad;
-import java.util.stream.Collectors;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Records without a key reach any partition, and a request must never lose its order silently. */
+/** Records without a key reach any partition, and the relay must never guess their order. */
 @ExtendWith(MutedLogs.class)
 class UncertainOrderSimulationTest {
   enum Request {
@@ -24,48 +30,109 @@ class UncertainOrderSimulationTest {
     CANCEL_BY_DUE_TIME
   }
 
-  @ParameterizedTest
-  @EnumSource
-  void aProblemNamesExactlyTheIdsWithEqualTimestampsInDifferentPartitions(Request request) {
-    Scenario s = new Scenario(Seeds.exploredOr(0), ShopLoad.CONFIG).withSteadyServices();
+  private final Scenario s =
+      new Scenario(Seeds.exploredOr(0), ShopLoad.CONFIG).withSteadyServices();
+  private final IdIndexWorkload ids = new ShopLoad(s).ids;
+
+  UncertainOrderSimulationTest() {
     s.env()
         .topics()
         .reportLog(new SourceLog(SimEnvironment.DELAY_TOPIC, "log", s.random().nextBoolean()));
-    var ids = new ShopLoad(s).ids;
-    for (int i = 0; i < 32; i++) {
+  }
+
+  /** Either of two records can be read first. */
+  private Placement anyLag(int partition, double created) {
+    return new Placement(partition % 4, created, s.random().nextInt(2));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aMessageWithin100MsOfARequestInAnotherPartitionIsADeadLetter(Request request) {
+    List<TrackedRecord> close = new ArrayList<>();
+    List<TrackedRecord> cancelled = new ArrayList<>();
+    List<TrackedRecord> arriving = new ArrayList<>();
+    List<Integer> distances = List.of(-101, -100, -3, 0, 3, 100, 101);
+    for (int i = 0; i < 140; i++) {
       String id = "order-" + i;
-      double start = 10 + 40 * i;
-      // Either record can be read first, alone or in a read that other ids share.
-      var message = new Placement(i % 4, start + 2, s.random().nextInt(2));
-      var other = new Placement(i / 4 % 4, start + (i < 16 ? 2 : 2 + i % 2), s.random().nextInt(2));
-      for (int earlier = s.random().nextBoolean() ? 25 : 0; earlier > 0; earlier--) {
-        ids.cancel(id, on(0, start));
+      int millis = distances.get(i % distances.size());
+      double start = 12 + i % 5;
+      for (int earlier = i % 9 == 0 ? 25 : 0; earlier > 0; earlier--) {
+        ids.cancel(id, on(0, 8));
       }
-      for (int shared = s.random().nextInt(2) * 8; shared > 0; shared--) {
-        ids.cancel(id + "-" + shared, shared % 2 == 0 ? message : other);
-      }
-      var sent = ids.messageUntil(id, message, start + 35);
+      TrackedRecord message = ids.messageUntil(id, anyLag(i, start), 50 + 200 * (i % 2));
+      (Math.abs(millis) <= 100 ? close : millis > 0 ? cancelled : arriving).add(message);
+      Placement other = anyLag(i + 1 + i % 3, start + millis / 1000.0);
       switch (request) {
         case CANCEL -> ids.cancel(id, other);
-        case REPLACEMENT -> ids.replace(id, other, 30);
-        case CANCEL_BY_DUE_TIME -> ids.cancelByDueTime(id, other, start + 35);
-      }
-
-      s.run(start + 39);
-
-      String problems =
-          s.env().fleet().all().stream()
-              .flatMap(each -> each.replica().problems().stream())
-              .collect(Collectors.joining());
-      boolean isTie =
-          message.partition() != other.partition() && message.created() == other.created();
-      if (isTie) {
-        assertThat(problems)
-            .containsPattern(
-                "Last %s:[^.]*'%s'".formatted(sent.delivered() ? "missed" : "cancelled", id));
-      } else {
-        assertThat(problems).doesNotContain("'" + id + "'");
+        case REPLACEMENT -> arriving.add(ids.replace(id, other, 30));
+        case CANCEL_BY_DUE_TIME -> ids.cancelByDueTime(id, other, 50 + 200 * (i % 2));
       }
     }
+
+    s.run(260);
+
+    assertThat(close).hasSize(100).allMatch(each -> each.hasUnknownOrder && !each.delivered());
+    assertThat(cancelled).allMatch(each -> each.rejectedBy.isEmpty() && !each.delivered());
+    assertThat(arriving).allMatch(each -> each.rejectedBy.isEmpty() && each.delivered());
+    assertThat(s.violations()).isEmpty();
+  }
+
+  @Test
+  void ofCloseReplacementsOneArrives() {
+    List<List<TrackedRecord>> groups = new ArrayList<>();
+    for (int i = 0; i < 30; i++) {
+      List<TrackedRecord> group = new ArrayList<>();
+      for (int instance = 0; instance < 2 + i % 2; instance++) {
+        double created = 10 + s.random().nextInt(3) * 0.02;
+        group.add(ids.replace("id" + i, anyLag(i + instance, created), 50 - created));
+      }
+      groups.add(group);
+    }
+
+    s.run(60);
+
+    for (List<TrackedRecord> group : groups) {
+      assertThat(group).filteredOn(TrackedRecord::delivered).hasSize(1);
+      assertThat(group).filteredOn(each -> each.hasUnknownOrder).hasSize(group.size() - 1);
+    }
+  }
+
+  @Test
+  void aClearlyLaterCancelLeavesNoDeadLetter() {
+    for (double distance : List.of(-0.05, 0.05)) {
+      String id = "id" + distance;
+      ids.message(id, on(0, 10), 40);
+      ids.cancel(id, on(1, 10 + distance));
+      ids.cancel(id, on(2, 15));
+    }
+
+    s.run(60);
+
+    assertThat(s.env().ledger().entries())
+        .allMatch(each -> each.rejectedBy.isEmpty() && !each.delivered());
+  }
+
+  @Test
+  void aDefinitionCloseToAStopOrAnotherScheduleIsADeadLetter() {
+    var series = s.env().series();
+    Timetable times = Timetable.every(20, 45).until(80);
+    var beforeStop = series.define("a", "t0", anyLag(0, 10), times);
+    series.stop("a", "t0", anyLag(1, 10.05));
+    series.stop("b", "t0", anyLag(1, 10));
+    var afterStop = series.define("b", "t0", anyLag(0, 10.05), times);
+    var replaced = series.define("c", "t0", anyLag(0, 10), Timetable.every(30, 45));
+    var replacing = series.define("c", "t0", anyLag(1, 10.05), times);
+    var equal = series.define("d", "t0", anyLag(0, 10), times);
+    var again = series.define("d", "t0", anyLag(1, 10.05), times);
+
+    s.run(90);
+
+    assertThat(List.of(beforeStop, afterStop, replaced))
+        .allMatch(each -> each.tracked.hasUnknownOrder && each.outputs.isEmpty());
+    assertThat(List.of(replacing, equal, again)).noneMatch(each -> each.tracked.hasUnknownOrder);
+    assertThat(replacing.delivered()).containsExactly(45.0, 65.0);
+    assertThat(equal.outputs.size() + again.outputs.size()).isEqualTo(2);
+    assertThat(new SeriesOracle(s.env()).violations()).isEmpty();
+    assertThat(new SeriesOracle(s.env()).wrongCopyCounts()).isEmpty();
   }
 }

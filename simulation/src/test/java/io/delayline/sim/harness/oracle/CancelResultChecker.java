@@ -146,7 +146,7 @@ public final class CancelResultChecker {
   public List<String> violations() {
     List<String> violations = new ArrayList<>();
     for (SimLedger.TrackedRecord entry : env.ledger().entries()) {
-      boolean emitted = entry.delivered() || !entry.rejectedBy.isEmpty();
+      boolean emitted = entry.delivered() || (!entry.rejectedBy.isEmpty() && !entry.hasUnknownOrder);
       for (LifecycleEvent result : resultsOf(entry)) {
         boolean late = result.kind() == EventType.TOO_LATE;
         boolean applies =

@@ -59,6 +59,7 @@ public final class DeadLetterOracle {
           // RetryingConsumer checks the number of retries.
           case RETRIES_EXHAUSTED ->
               Header.lastText(letter.headers(), HeaderNames.RETRY).isPresent();
+          case ORDER_UNKNOWN -> env.requests().hasCloseRequest(letter);
           default -> false;
         };
   }

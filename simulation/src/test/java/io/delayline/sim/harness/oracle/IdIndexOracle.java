@@ -40,7 +40,7 @@ public record IdIndexOracle(
     Map<String, Map<Object, IdRecord>> laterRequests = new HashMap<>();
     List<String> violations = new ArrayList<>();
     records.stream()
-        .filter(record -> record.tracked().rejectedBy.isEmpty())
+        .filter(record -> record.tracked().rejectedBy.isEmpty() || record.tracked().hasUnknownOrder)
         .sorted(Comparator.comparing(IdRecord::tracked, writeOrder).reversed())
         .forEachOrdered(record -> {
           var later = laterRequests.computeIfAbsent(record.id(), _ -> new HashMap<>());
@@ -70,7 +70,8 @@ public record IdIndexOracle(
     boolean indexed =
         !message.created.isBefore(indexedFrom)
             && (record.isRequest() || !message.due.isBefore(message.created.plusSeconds(5)));
-    if (events.isEmpty() && (!message.delivered() || (indexed && !laterRequests.isEmpty()))) {
+    boolean isDropped = !message.delivered() && !message.hasUnknownOrder;
+    if (events.isEmpty() && (isDropped || (indexed && !laterRequests.isEmpty()))) {
       violations.add("no result for " + message);
     }
     for (LifecycleEvent event : events) {

@@ -1,5 +1,6 @@
 package io.delayline.sim.harness.oracle;
 
+import io.delayline.model.RejectReason;
 import io.delayline.model.Bundle;
 import io.delayline.model.DeadLetter;
 import io.delayline.model.DelayedMessage;
@@ -51,6 +52,9 @@ public final class SimLedger {
     public final String target;
     public final List<TargetAppend> appends = new ArrayList<>(1);
     public final List<SimProcess> rejectedBy = new ArrayList<>(0);
+
+    /** Whether it is a dead letter because a request may have been sent before or after it. */
+    public boolean hasUnknownOrder;
 
     /** Whether its first outcome was a dead letter, so that any delivery is a duplicate. */
     boolean wasRejectedFirst;
@@ -194,6 +198,7 @@ public final class SimLedger {
     for (int number : numbers) {
       TrackedRecord entry = entries.get(number);
       entry.rejectedBy.add(by);
+      entry.hasUnknownOrder |= letter.rejection().reason() == RejectReason.ORDER_UNKNOWN;
       entry.wasRejectedFirst |= !entry.delivered();
       updateDigest(number, 2);
       if (listener != null) {

@@ -109,6 +109,7 @@ public final class TableWriteObserver implements TableItems.ChangeListener {
   /** Returns whether a marker that has taken effect cancels the message. */
   public boolean cancels(String topic, MessageId id, RecordPosition message) {
     return effectiveMarkers.getOrDefault(new CancelKey(topic, id), Set.of()).stream()
+        .filter(marker -> !marker.scope().equals(CancelMarker.Scope.UNKNOWN_ORDER))
         .anyMatch(marker ->
             marker.isForSingleMessage()
                 ? marker.position().equals(message)

@@ -1,5 +1,9 @@
 package io.delayline.sim.harness.oracle;
 
+import java.util.Objects;
+import io.delayline.relay.intake.SourcePartition;
+import io.delayline.model.RecordOrigin;
+import io.delayline.model.DeadLetter;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
@@ -70,6 +74,21 @@ public final class WrittenRequests {
             !request.created.isBefore(message.created)
                 || (request.partition.equals(message.partition)
                     && request.offset > message.offset));
+  }
+
+  /** Whether another partition has a request of the same id within 100 ms of the record. */
+  boolean hasCloseRequest(DeadLetter letter) {
+    var subject =
+        new Subject(
+            Header.lastText(letter.headers(), HeaderNames.TOPIC).orElse(""),
+            withoutAttempt(Header.lastText(letter.headers(), HeaderNames.ID).orElse("")));
+    var partition = SourcePartition.of(RecordOrigin.parse(letter.origin()).orElseThrow());
+    Instant created = Objects.requireNonNull(letter.created());
+    return requests.getOrDefault(subject, List.of()).stream()
+        .map(WrittenRequest::record)
+        .anyMatch(request ->
+            !request.partition.equals(partition)
+                && Math.abs(request.created.toEpochMilli() - created.toEpochMilli()) <= 100);
   }
 
   private static String withoutAttempt(String id) {

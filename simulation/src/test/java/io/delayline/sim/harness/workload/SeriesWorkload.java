@@ -1,5 +1,6 @@
 package io.delayline.sim.harness.workload;
 
+import io.delayline.model.RejectReason;
 import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.model.DeadLetter;
 import io.delayline.model.DelayedMessage;
@@ -86,7 +87,7 @@ public final class SeriesWorkload {
     /** Returns the due times from the record's timestamp up to a limit, ignoring later requests. */
     public List<Instant> dueBefore(Instant limit) {
       Timetable times = timetable;
-      if (times == null) {
+      if (times == null || tracked.hasUnknownOrder) {
         return List.of();
       }
       Duration offset =
@@ -112,6 +113,7 @@ public final class SeriesWorkload {
     public boolean startsSeries() {
       return timetable != null
           && (timetable.ends() == Timetable.NEVER
+              || tracked.hasUnknownOrder
               || !dueBefore(SimEnvironment.instant(timetable.ends())).isEmpty());
     }
 
@@ -255,7 +257,9 @@ public final class SeriesWorkload {
   /** Like {@link #onDelivery}, for a dead letter. */
   public boolean onDeadLetter(DeadLetter letter) {
     Request definition = definitions.get(letter.origin());
-    if (definition != null) {
+    if (definition != null && letter.rejection().reason() == RejectReason.ORDER_UNKNOWN) {
+      definition.tracked.hasUnknownOrder = true; // The dead letter is the definition itself.
+    } else if (definition != null) {
       String due =
           letter.headers().stream()
               .filter(header -> header.name().equals(HeaderNames.UNTIL))

@@ -1,0 +1,88 @@
+package io.delayline.feature.requests.index;
+
+import io.delayline.feature.requests.cancel.CancelDecider;
+import io.delayline.feature.requests.index.IndexEntry.EntryKind;
+import io.delayline.order.WriteOrder;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds the messages whose order relative to a request {@link WriteOrder#isUnknown is unknown}. A
+ * {@link MessageCancel} makes dead letters of them. Of two such records, the one that is indexed
+ * second finds the other among the id's latest entries, which its batch reads anyway.
+ *
+ * <p>The decisions publish no result, so a request reports the messages that precede it in the
+ * {@link IndexOrder}, as it does without a conflict.
+ *
+ * @param read the entries of the id that the batch has read
+ */
+record OrderConflicts(
+    List<IndexEntry> read, IndexOrder order, CancelDecider decider, InstantSource wall) {
+
+  /** Returns the decisions for a record that is being indexed. */
+  List<Decision> decisionsFor(IndexEntry entry) {
+    List<Decision> found = new ArrayList<>();
+    for (IndexEntry own : entry.stored()) {
+      for (IndexEntry other : read) {
+        if (conflicts(own, other)) {
+          found.add(cancel(own, other));
+        }
+        if (conflicts(other, own)) {
+          found.add(cancel(other, own));
+        }
+      }
+    }
+    if (entry.kind() == EntryKind.REQUEST && !entry.isDefinition()) {
+      found.addAll(resolveEarlierConflicts(entry.tombstone()));
+    }
+    return found;
+  }
+
+  /** A request reads no message before the previous one, which may not have cancelled them all. */
+  private List<Decision> resolveEarlierConflicts(IndexEntry request) {
+    if (read.stream().allMatch(each -> each.position().sharesPartition(request.position()))) {
+      return List.of(); // Saves the sorting for an id with a key.
+    }
+    return previousRequest(request).stream()
+        .flatMap(previous ->
+            read.stream()
+                .filter(message -> conflicts(previous, message) && !message.isSeries())
+                .filter(message -> order.isBefore(message, previous)))
+        .filter(message -> message.due().isAfter(request.position().timestamp()))
+        .map(message -> cancel(request, message))
+        .toList();
+  }
+
+  private boolean conflicts(IndexEntry request, IndexEntry message) {
+    if (request.kind() != EntryKind.REQUEST
+        || message.scheduled().isEmpty()
+        || !WriteOrder.isUnknown(request.position(), message.position())) {
+      return false;
+    }
+    if (message.kind() == EntryKind.REQUEST) {
+      // Of two replacements, the later one in the order of the index arrives.
+      return !hasSameSchedule(request, message)
+          && (request.scheduled().isEmpty() || order.isBefore(message, request));
+    }
+    // A definition keeps the moves of its occurrences, and an unchanged one keeps all messages.
+    return !request.isDefinition()
+        || (message.movedFrom().isEmpty()
+            && previousRequest(request).filter(each -> hasSameSchedule(each, request)).isEmpty());
+  }
+
+  private static boolean hasSameSchedule(IndexEntry one, IndexEntry other) {
+    return one.isDefinition() && one.schedule().equals(other.schedule());
+  }
+
+  private Optional<IndexEntry> previousRequest(IndexEntry request) {
+    return read.stream()
+        .filter(each -> each.kind() == EntryKind.REQUEST && order.isBefore(each, request))
+        .max(order);
+  }
+
+  private Decision cancel(IndexEntry request, IndexEntry message) {
+    return new Decision(Optional.empty(), new MessageCancel(request, message, decider, wall));
+  }
+}
