@@ -72,13 +72,13 @@ test('a group shows all its causes, and is dismissed and reopened', async ({ pag
   await expectWellFormed(page);
 });
 
-test('a resend warns of a newer message with the same id, and leaves it pending', async ({ page, environment }) => {
+test('a resent replacement leaves a newer message with the same id pending', async ({ page, environment }) => {
   await environment.send('orders', '--for=600d', '--id=reused', '--header=delay-replaces=any');
   await waitForApi(page, '/api/dead-letters', '"id":"reused"');
   const newer = await park(page, 'reused');
   await page.goto('/dead-letters');
   await page.getByRole('row').filter({ hasText: 'reused' }).getByRole('button', { name: 'Resend…' }).click();
-  await expect(page.getByRole('dialog')).toContainText(`a newer message with the id 'reused'`);
+  await expect(page.getByRole('dialog')).toContainText('Without a change');
   await expectWellFormed(page);
   await page.getByLabel('New due time').fill('0s');
   await press(page, 'Resend');

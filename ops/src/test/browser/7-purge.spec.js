@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
 import { expectWellFormed, panel, park, test, waitForApi } from './fixtures.js';
 
-test('a purge is listed in the overview, its message is shown as purged, and a resend warns of it', async ({
+test('a purge is listed in the overview, its message is shown as purged, and a resend leaves it out', async ({
   page,
   environment,
 }) => {
@@ -24,5 +24,5 @@ test('a purge is listed in the overview, its message is shown as purged, and a r
 
   await page.goto('/dead-letters');
   await page.getByRole('row').filter({ hasText: 'too-far' }).getByRole('button', { name: 'Resend…' }).click();
-  await expect(page.getByRole('dialog')).toContainText('of orders covers the originals');
+  await expect(page.getByRole('dialog')).toContainText('was withdrawn by the purge');
 });

@@ -202,7 +202,7 @@ paths:
   /api/dead-letters/warnings:
     get:
       operationId: getResendWarnings
-      summary: A dry run of a resend, with warnings of purges and of ids that were used again
+      summary: A dry run of a resend, whose warnings name the withdrawn messages
       parameters:
         - { name: code, in: query, schema: { type: string } }
         - { name: target, in: query, schema: { type: string } }

@@ -33,7 +33,7 @@ export function useResend(onFinished) {
         label: 'Resend',
         content: html`
           ${selectionFacts(filter)}
-          <p>Each record goes back to its delay topic, at most once, unless the relay would reject it again.</p>
+          <p>Each record goes back to its delay topic, at most once, unless it was withdrawn or would be rejected again.</p>
           ${h(Warnings, { filter })}
           <div class="row fields">
             ${field('New target topic', 'newTarget', { placeholder: 'Unchanged', pattern: '[\\w.\\-]+', list: 'topics' })}

@@ -131,10 +131,6 @@ class ResendIT {
     var overrides = new HeaderOverrides(set, Set.of());
     var query = new DeadLetterQuery(client);
     DeadLetterFilter letter = awaitDeadLetter(origin);
-    assertThat(query.resendWarnings(query.newest(letter), overrides))
-        .singleElement()
-        .asString()
-        .contains("a newer message with the id");
     assertThat(query.resend(letter, overrides, _ -> {}))
         .extracting(
             ResendResult::selected,
@@ -207,7 +203,7 @@ class ResendIT {
     String stale = send(topic, missing, "r", "delay-for", "0s", "delay-replaces", "any");
     awaitDeadLetter(stale);
     site.target(topic, 1);
-    send(topic, missing, "r", "delay-for", "2d", "delay-replaces", "any");
+    send(topic, missing, "r", "delay-for", "2d");
     resendDespiteNewerMessage(stale, Map.of("delay-for", "1d"));
     awaitPending(missing, "r", 1L, 2L);
   }
@@ -228,7 +224,7 @@ class ResendIT {
   }
 
   @Test
-  void warnsOfALaterCancelWithAnEarlierTimestamp() {
+  void aLaterCancelWithAnEarlierTimestampWithdrawsADeadLetter() {
     var records = new DelayedRecordFactory(CREATE_TIME);
     var message = new ProducerRecord<>(orders, "skewed".getBytes(UTF_8), new byte[0]);
     long now = System.currentTimeMillis();
@@ -240,10 +236,49 @@ class ResendIT {
     send(stamped(records.cancel(orders, message.key(), "skewed"), now));
     var query = new DeadLetterQuery(client);
     var overrides = new HeaderOverrides(Map.of("delay-for", "1d"), Set.of());
-    assertThat(query.resendWarnings(query.newest(awaitDeadLetter(rejected)), overrides))
+    assertThat(query.resend(awaitDeadLetter(rejected), overrides, _ -> {}).warnings())
         .singleElement()
         .asString()
-        .contains("a newer cancel with the id");
+        .contains("was withdrawn by the cancel");
+  }
+
+  private static String resendCommand(String origin) {
+    return "dead-letters resend --yes --unset delay-typo "
+        + awaitDeadLetter(origin).positions().iterator().next();
+  }
+
+  @Test
+  void aMessageWithAnUnreadCancelIsDismissed() {
+    String resend =
+        resendCommand(send(APPEND_TIME, orders, "gone", "delay-for", "1d", "delay-typo", "x"));
+    relay.pause();
+    try {
+      String cancel = send(APPEND_TIME, orders, "gone", "delay-cancel", "true");
+      assertThat(cli.run(0, resend))
+          .contains("withdrawn by the cancel " + cancel, "0 sent, 0 failed, 1 withdrawn");
+    } finally {
+      relay.resume();
+    }
+    assertThat(cli.run(0, resend)).contains("Dismissed dead letters are not resent");
+  }
+
+  @Test
+  void aCancelInAnOpenTransactionKeepsTheDeadLetterOpenUntilItIsAborted() {
+    String resend =
+        resendCommand(send(APPEND_TIME, orders, "open", "delay-for", "1d", "delay-typo", "x"));
+    var cancel = new ProducerRecord<>(APPEND_TIME, "open".getBytes(UTF_8), new byte[0]);
+    OpsFixtures.headers("delay-topic", orders, "delay-id", "open", "delay-cancel", "true")
+        .forEach(each -> cancel.headers().add(each.name(), each.value()));
+    try (var producer = site.kafka().producer(Map.of("transactional.id", "resend-open"))) {
+      producer.initTransactions();
+      producer.beginTransaction();
+      var _ = producer.send(cancel);
+      producer.flush();
+      assertThat(cli.run(1, resend)).contains("Repeat the resend");
+      producer.abortTransaction();
+    }
+    assertThat(cli.run(0, resend)).contains("1 sent, 0 failed");
+    awaitPending(orders, "open", 1L);
   }
 
   private static ProducerRecord<byte[], byte[]> stamped(

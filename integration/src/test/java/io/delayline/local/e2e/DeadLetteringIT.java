@@ -108,9 +108,9 @@ class DeadLetteringIT {
     assertThat(letter.record().key()).isEqualTo(sent.key());
     assertThat(letter.record().value()).isEqualTo(sent.value());
     assertThat(List.of(letter.record().headers().toArray()))
-        .as("the original headers followed by three added headers")
+        .as("the original headers followed by four added headers")
         .startsWith(sent.headers().toArray())
-        .hasSize(sent.headers().toArray().length + 3);
+        .hasSize(sent.headers().toArray().length + 4);
     return letter;
   }
 

@@ -137,13 +137,15 @@ public final class DeadLettersCommand {
             + " follows from the settings that the replicas have recorded in the table, and"
             + " from the topics and topic configs that this command may describe. If it cannot"
             + " read the table, a rejection that depends on the settings is only a warning.%n",
-        "A resent cancel or replacement affects only messages that were written before its"
-            + " original. The command warns if a purge covers an original, or if a newer message or"
-            + " cancel has the same id. It looks for those in the id index and in the newest 50,000"
-            + " records of each delay partition, for 4 s each. --dry-run shows the warnings too.%n",
+        "A message that was cancelled, replaced, stopped or purged after it was written is"
+            + " dismissed instead, even if the request is unread or was too late. To find requests,"
+            + " the command reads the delay topics since the oldest selected record with an id."
+            + " With --unset delay-id, a copy is a new message, to which no request applies."
+            + " A resent cancel or replacement affects only messages that were written before its"
+            + " original.%n",
         "An occurrence is resent as one message, and its series is not changed. A definition starts"
             + " its series from now, unless its id was used again. An UNREADABLE bundle that can"
-            + " now be decoded yields its messages, except the cancelled ones.%n",
+            + " now be decoded yields its messages, except the withdrawn ones.%n",
         "Each dead letter is resent once: the same Kafka transaction writes a marker to "
             + "the dead-letter topic, so the command is safe to interrupt and repeat. If it is "
             + "killed, its open transaction can block replicas for up to 20 s. Requires write "
@@ -166,14 +168,11 @@ public final class DeadLettersCommand {
     DeadLetterFilter filter = options.toRequiredFilter();
     try (DeploymentClient client = connection.createClient()) {
       DeadLetterListing selection;
-      List<String> warnings;
       try (var _ = ProgressReporter.start("Reading dead letters")) {
         selection = DeadLetterListing.find(client, filter);
-        warnings = new DeadLetterQuery(client).resendWarnings(selection, overrides);
       }
       output.printText(
           DeadLetterText.selection(DeadLetterPage.of(selection, null, 0, Instant.now()), "resend"));
-      output.printText(DeadLetterText.warnings(warnings));
       if (dryRun || !confirmed || selection.open().isEmpty()) {
         ResendResult expected;
         try (var _ = ProgressReporter.start("Checking")) {
@@ -183,12 +182,12 @@ public final class DeadLettersCommand {
         if (dryRun
             || expected.failures().size() == expected.selected()
             || !Confirmation.ask("Send them?", "Add --yes or --dry-run.")) {
-          output.print(expected.withWarnings(warnings), List.of());
+          output.print(expected, List.of());
           return expected.failures().isEmpty() ? 0 : 1;
         }
       }
       ResendResult result = send(client, filter.limitedTo(selection), overrides);
-      output.print(result.withWarnings(warnings), DeadLetterText.result(result));
+      output.print(result, DeadLetterText.result(result));
       return result.failures().isEmpty() ? 0 : 1;
     }
   }

@@ -70,18 +70,21 @@ public record ReplicaRules(
     return new ReplicaRules(own.withRulesOf(replicas), replicas.recordDecoder(), Optional.empty());
   }
 
-  private static ReplicaRules unknown(DeploymentClient own, String cause) {
-    Config config = own.config();
+  /** Returns a decoder that has every feature on, and allows any target and delay. */
+  public static RequestDecoder lenientDecoder(Config config) {
     var targets =
         new TargetRules(config.topics().delayTopics(), config.deadLetterTopics(), List.of("*"));
-    var lenient =
-        new RequestDecoder(
-            new MessageDecoder(
-                targets, config.rules().levels(), DurationFormat.LONGEST, config.rules().retries()),
-            true);
+    var messages =
+        new MessageDecoder(
+            targets, config.rules().levels(), DurationFormat.LONGEST, config.rules().retries());
+    return new RequestDecoder(messages, true).withIdIndex(TopicPatterns.ALL);
+  }
+
+  private static ReplicaRules unknown(DeploymentClient own, String cause) {
+    Config config = own.config();
     return new ReplicaRules(
         own.withRulesOf(config),
-        lenient.withIdIndex(TopicPatterns.ALL),
+        lenientDecoder(config),
         Optional.of(
             "The replicas' settings are unknown, so not every rejection can be predicted. "
                 + cause));

@@ -88,10 +88,7 @@ final class DeadLetterApi {
   ResendWarnings warnings(ApiRequest request) {
     HeaderOverrides overrides = overrides(request);
     DeadLetterListing listing = query.newest(filter(request));
-    ResendResult expected =
-        query
-            .dryRun(listing, overrides, DRY_RUN_TIME)
-            .withWarnings(query.resendWarnings(listing, overrides));
+    ResendResult expected = query.dryRun(listing, overrides, DRY_RUN_TIME);
     return new ResendWarnings(
         expected.warnings(),
         expected.failures().size(),
@@ -142,11 +139,7 @@ final class DeadLetterApi {
           changes.run(
               "resend",
               request,
-              () -> {
-                List<String> warnings = query.resendWarnings(query.newest(filter), overrides);
-                return ResendStatus.finished(
-                    query.resend(filter, overrides, this::report).withWarnings(warnings));
-              });
+              () -> ResendStatus.finished(query.resend(filter, overrides, this::report)));
     } catch (RuntimeException e) {
       status =
           new ResendStatus(

@@ -1,6 +1,5 @@
 package io.delayline.ops.deadletter;
 
-import io.delayline.adapter.kafka.OperatorClients;
 import io.delayline.adapter.kafka.consumer.KafkaRecordReader;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
@@ -11,7 +10,7 @@ import io.delayline.ops.client.TopicScanner.ScanLimit;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +46,7 @@ public record DeadLetterQuery(DeploymentClient client) {
 
   /**
    * Resends the matching dead letters that are open, and fences any other resend. Those that the
-   * relay would reject again stay open.
+   * relay would reject again stay open, and the withdrawn ones are dismissed.
    */
   public ResendResult resend(
       DeadLetterFilter filter, HeaderOverrides overrides, Consumer<ResendProgress> progress) {
@@ -57,7 +56,19 @@ public record DeadLetterQuery(DeploymentClient client) {
       try (var resender = DeadLetterResender.open(client, reader, resend.builder())) {
         // Listing after fencing sees the markers of every earlier resend.
         DeadLetterListing listing = DeadLetterListing.find(client, filter);
-        return resend.run(listing, Deadline.UNLIMITED, plan -> resender.send(plan, progress));
+        return resend.run(
+            listing,
+            Deadline.UNLIMITED,
+            (plan, precondition) -> {
+              // The withdrawn ones go first, so that the progress counts only those that arrive.
+              Map<RecordOrigin, String> errors = new LinkedHashMap<>();
+              List<PlannedResend> withdrawn =
+                  plan.stream().filter(PlannedResend::isWithdrawn).toList();
+              errors.putAll(resender.send(withdrawn, precondition, _ -> {}));
+              List<PlannedResend> others = plan.stream().filter(each -> !each.isWithdrawn()).toList();
+              errors.putAll(resender.send(others, precondition, progress));
+              return errors;
+            });
       }
     }
   }
@@ -71,34 +82,12 @@ public record DeadLetterQuery(DeploymentClient client) {
     try (var reader = KafkaRecordReader.open(client.kafka());
         var rules = ReplicaRules.read(client)) {
       return new ResendOperation(rules, reader, overrides)
-          .run(listing, limit, _ -> Map.of())
+          .run(listing, limit, (_, _) -> Map.of())
           .withNothingSent();
     } catch (ConfigurationException | ServiceUnavailableException e) {
       return ResendResult.unchecked(listing)
           .withWarnings(
               List.of("It is not known whether the relay would reject them. " + e.getMessage()));
-    }
-  }
-
-  /**
-   * Returns what an operator should know before resending a listing: purges that cover an original,
-   * and ids that were used again.
-   */
-  public List<String> resendWarnings(DeadLetterListing listing, HeaderOverrides overrides) {
-    List<DeadLetterMetadata> open = listing.open();
-    if (open.isEmpty() && !listing.dismissed().isEmpty()) {
-      return List.of(
-          "Dismissed dead letters are not resent. Undo the dismissal first, with dismiss --undo or"
-              + " Reopen in the console.");
-    }
-    try (var consumer = OperatorClients.consumer(client.kafka());
-        var rules = ReplicaRules.read(client)) {
-      var positions = PositionLookup.of(consumer, client.config().topics().delayTopics());
-      var warnings =
-          new ArrayList<>(
-              PurgedOriginalCheck.warnings(open, () -> client.table().purges().read(), positions));
-      warnings.addAll(new NewerRecordCheck(rules.client(), overrides).warnings(open, positions));
-      return warnings;
     }
   }
 

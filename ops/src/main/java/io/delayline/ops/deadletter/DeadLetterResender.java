@@ -15,6 +15,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -35,6 +37,13 @@ public final class DeadLetterResender implements AutoCloseable {
   private static final int MAX_COMMIT_ATTEMPTS = 5;
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
+  /** See {@link WithdrawalCheck#requireNoNewRequest}. */
+  interface Precondition {
+    void check(List<PlannedResend> batch, Set<RecordOrigin> own)
+        throws ResendRecordBuilder.NotResendableException;
+  }
+
+  private final Set<RecordOrigin> written = ConcurrentHashMap.newKeySet();
   private final Producer<byte[], byte[]> producer;
   private final RecordReader reader;
   private final ResendRecordBuilder recordBuilder;
@@ -65,20 +74,22 @@ public final class DeadLetterResender implements AutoCloseable {
   }
 
   /**
-   * Resends dead letters in order.
+   * Resends dead letters in order, and dismisses the withdrawn ones.
    *
+   * @param precondition must hold when the copies have their offsets
    * @return the error for each dead letter that was not resent
    * @throws ConfigurationException if another resender has fenced this one
    * @throws ServiceUnavailableException if the outcome of the last transaction is unknown
    */
-  Map<RecordOrigin, String> send(List<PlannedResend> letters, Consumer<ResendProgress> progress) {
+  Map<RecordOrigin, String> send(
+      List<PlannedResend> letters, Precondition precondition, Consumer<ResendProgress> progress) {
     progress.accept(new ResendProgress(letters.size(), 0, 0));
     int handled = 0;
     Map<RecordOrigin, String> failed = new LinkedHashMap<>();
     for (List<PlannedResend> batch : batches(letters)) {
-      if (sendTransaction(batch).isPresent()) { // retry individually to isolate the failure
+      if (sendTransaction(batch, precondition).isPresent()) { // retry individually to isolate the failure
         batch.forEach(resend ->
-            sendTransaction(List.of(resend))
+            sendTransaction(List.of(resend), precondition)
                 .ifPresent(error -> failed.put(resend.letter().position(), error)));
       }
       handled += batch.size();
@@ -102,22 +113,29 @@ public final class DeadLetterResender implements AutoCloseable {
   }
 
   /** Sends a batch atomically; returns the error if it failed. */
-  private Optional<String> sendTransaction(List<PlannedResend> batch) {
+  private Optional<String> sendTransaction(List<PlannedResend> batch, Precondition precondition) {
+    boolean isOpen = false;
     try {
       List<ProducerRecord<byte[], byte[]>> records = new ArrayList<>();
       for (PlannedResend resend : batch) {
         recordBuilder.build(read(reader, resend), resend, Instant.now()).stream()
             .map(DeadLetterResender::toProducerRecord)
             .forEach(records::add);
-        records.add(ResendMarkers.markerOf(resend.letter()));
+        records.add(
+            resend.isWithdrawn()
+                ? ResendMarkers.dismissalOf(resend.letter(), /* undo= */ false)
+                : ResendMarkers.markerOf(resend.letter()));
       }
+      precondition.check(batch, written); // Leaves little to read while the transaction is open.
       producer.beginTransaction();
-      records.forEach(record -> {
-        var _ = producer.send(record); // a failed send fails the commit
-      });
+      isOpen = true;
+      records.forEach(this::write);
+      producer.flush();
+      precondition.check(batch, written);
       commit();
       return Optional.empty();
     } catch (ResendRecordBuilder.NotResendableException e) {
+      abortIf(isOpen);
       return Optional.of(String.valueOf(e.getMessage()));
     } catch (ProducerFencedException | InvalidProducerEpochException e) {
       throw new ConfigurationException(
@@ -125,9 +143,27 @@ public final class DeadLetterResender implements AutoCloseable {
               + "command again after it ends; records already resent are skipped.",
           e);
     } catch (KafkaException e) {
-      producer.abortTransaction();
+      abortIf(isOpen);
       return Optional.of(KafkaProblems.explain(e).orElseGet(() -> describeRootCause(e)));
     }
+  }
+
+  private void abortIf(boolean isOpen) {
+    if (isOpen) {
+      producer.abortTransaction();
+    }
+  }
+
+  /** A failed send fails the commit. */
+  private void write(ProducerRecord<byte[], byte[]> record) {
+    var _ =
+        producer.send(
+            record,
+            (at, failure) -> {
+              if (failure == null) {
+                written.add(new RecordOrigin(at.topic(), at.partition(), at.offset()));
+              }
+            });
   }
 
   @SuppressWarnings("NullAway") // Kafka takes null for the key and the value

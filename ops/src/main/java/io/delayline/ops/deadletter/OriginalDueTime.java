@@ -28,7 +28,7 @@ record OriginalDueTime(RecordDecoder decoder, HeaderOverrides overrides) {
    * Returns whether the due time depends on the record's timestamp or position. This is false for a
    * series, because a resent definition starts anew.
    */
-  static boolean isRelative(List<Header> normalized) {
+  private static boolean isRelative(List<Header> normalized) {
     return !SeriesHeaderParser.isSeries(normalized)
         && Stream.of(HeaderNames.FOR, HeaderNames.LEVEL, HeaderNames.RETRY, HeaderNames.SPREAD)
             .anyMatch(name -> HeaderNormalizer.contains(normalized, name));

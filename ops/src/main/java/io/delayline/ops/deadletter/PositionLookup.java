@@ -4,12 +4,9 @@ import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.Deadline;
-import io.delayline.ops.client.TopicScanner;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.intake.RecordReader;
-import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,9 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.AuthorizationException;
 
 /**
  * Finds out when the record in a dead letter was written.
@@ -34,19 +29,6 @@ record PositionLookup(RecordReader originals) {
 
   /** The relay accepts a request with a timestamp this far in the future. */
   private static final Duration MAX_TIMESTAMP_AHEAD = Duration.ofMinutes(1);
-
-  static PositionLookup of(Consumer<byte[], byte[]> consumer, Set<String> delayTopics) {
-    return new PositionLookup(origin -> {
-      try {
-        consumer.unsubscribe(); // The previous read left its partition paused.
-        return delayTopics.contains(origin.topic())
-            ? new TopicScanner(consumer, origin.topic()).readAt(origin.partition(), origin.offset())
-            : Optional.empty();
-      } catch (AuthorizationException | ConfigurationException unreadable) {
-        return Optional.empty(); // A resend needs only the permission to write to the delay topic.
-      }
-    });
-  }
 
   /**
    * Returns a lookup that skips the partitions that it cannot read. It is fastest if records are
@@ -74,20 +56,16 @@ record PositionLookup(RecordReader originals) {
         origin -> deadline.hasPassed() ? Optional.empty() : originals.read(origin));
   }
 
-  /** Returns the timestamps that relative due times count from, by the dead letters' positions. */
-  Map<RecordOrigin, Instant> timestamps(List<DeadLetterMetadata> letters) {
-    Map<RecordOrigin, Instant> timestamps = new HashMap<>();
+  /** Returns the results of {@link #find} by the dead letters' positions. */
+  Map<RecordOrigin, RecordPosition> findAll(List<DeadLetterMetadata> letters) {
+    Map<RecordOrigin, RecordPosition> found = new HashMap<>();
     letters.stream()
-        .filter(letter -> letter.record().isRelative())
         .flatMap(
             letter -> RecordOrigin.parse(letter.origin()).map(at -> Map.entry(at, letter)).stream())
         .sorted(Map.Entry.comparingByKey(OFFSET_ORDER))
-        .forEach(each ->
-            find(each.getValue())
-                // Excludes a position that is a request's limit rather than the record's own.
-                .filter(order -> order.origin().equals(each.getKey()))
-                .ifPresent(order -> timestamps.put(each.getValue().position(), order.timestamp())));
-    return timestamps;
+        .map(Map.Entry::getValue)
+        .forEach(letter -> find(letter).ifPresent(at -> found.put(letter.position(), at)));
+    return found;
   }
 
   /** Returns empty if the original is gone, or if its timestamp cannot be the time of writing. */

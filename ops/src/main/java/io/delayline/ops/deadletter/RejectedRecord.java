@@ -37,7 +37,6 @@ import org.jspecify.annotations.Nullable;
  * @param isRequest whether the record cancels or replaces messages
  * @param isCancel whether the record only cancels, and so has no message
  * @param isDefinition whether the record defines a series, and so is a request too
- * @param isRelative whether {@link OriginalDueTime} needs the record's timestamp
  */
 public record RejectedRecord(
     String hash,
@@ -45,8 +44,7 @@ public record RejectedRecord(
     Optional<IndexKey> key,
     boolean isRequest,
     boolean isCancel,
-    boolean isDefinition,
-    boolean isRelative) {
+    boolean isDefinition) {
   private static final String HASH_VERSION = "v1:";
   private static final int HASH_BYTES = 16;
 
@@ -63,16 +61,20 @@ public record RejectedRecord(
         hash(origin, created, letter, own),
         request
             .flatMap(text -> UpToParameter.parse(text).upTo())
-            .or(() ->
-                RecordOrigin.parse(origin)
-                    .filter(_ -> created.isPresent())
-                    .map(position ->
-                        new RecordPosition(Instant.ofEpochMilli(created.getAsLong()), position))),
+            .or(() -> position(letter)),
         keyOf(normalized),
         request.isPresent() || isDefinition,
         HeaderNormalizer.contains(normalized, HeaderNames.CANCEL),
-        isDefinition,
-        OriginalDueTime.isRelative(normalized));
+        isDefinition);
+  }
+
+  /** Returns the record's own position; empty if the dead letter has no timestamp. */
+  static Optional<RecordPosition> position(SourceRecord letter) {
+    OptionalLong created = created(letter.headers());
+    return Header.lastText(letter.headers(), HeaderNames.DELAYED_ORIGIN)
+        .flatMap(RecordOrigin::parse)
+        .filter(_ -> created.isPresent())
+        .map(origin -> new RecordPosition(Instant.ofEpochMilli(created.getAsLong()), origin));
   }
 
   /** Returns the key that a copy with these changes has. */

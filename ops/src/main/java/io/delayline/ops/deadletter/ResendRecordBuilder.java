@@ -4,7 +4,6 @@ import io.delayline.codec.BundleBase64;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.NewerBundleVersionException;
 import io.delayline.codec.UnreadableBundleException;
-import io.delayline.feature.requests.cancel.CancellationCheck;
 import io.delayline.model.ApplicationId;
 import io.delayline.model.Bundle;
 import io.delayline.model.DelayedMessage;
@@ -29,8 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,15 +39,9 @@ import org.jspecify.annotations.Nullable;
  * written before its original, and gets the {@link OriginalDueTime} in place of a relative one.
  *
  * @param topics the dead-letter topic of each delay topic
- * @param cancels returns, for each bundle, a test for the messages that are cancelled by now
- * @param laggingPartition returns a partition whose requests that test may not know yet
  */
 public record ResendRecordBuilder(
-    Map<String, String> topics,
-    HeaderOverrides overrides,
-    RecordDecoder decoder,
-    Supplier<Predicate<DelayedMessage>> cancels,
-    Supplier<Optional<String>> laggingPartition) {
+    Map<String, String> topics, HeaderOverrides overrides, RecordDecoder decoder) {
   private static final String TABLE_ORIGIN_PREFIX = "table-";
 
   /** A dead letter cannot be resent. The message is shown to the operator. */
@@ -62,7 +53,7 @@ public record ResendRecordBuilder(
     }
   }
 
-  /** Returns the copies as a replica would read them; none if every message is cancelled. */
+  /** Returns the copies as a replica would read them; none if every message is withdrawn. */
   List<SourceRecord> build(SourceRecord letter, PlannedResend plan, Instant time)
       throws NotResendableException {
     Instant now = time.truncatedTo(ChronoUnit.MILLIS); // like a record's timestamp
@@ -77,13 +68,20 @@ public record ResendRecordBuilder(
       throw new NotResendableException(
           "The dead letter has no content. Recover the original from " + origin + ".");
     }
-    if (isStillExpired(letter)) {
+    for (Withdrawal withdrawal : plan.withdrawals()) {
+      if (withdrawal instanceof Withdrawal.Unknown(String cause)
+          && !overrides.unset().contains(HeaderNames.ID)) {
+        throw new NotResendableException(
+            cause + " If the message is still wanted, resend it with --unset delay-id.");
+      }
+    }
+    if (isStillExpired(letter) && !plan.isWithdrawn()) {
       throw new NotResendableException(
           "The record has expired. To deliver it anyway, resend it with the header delay-for=0s, as"
               + " 'delayline dead-letters resend --set delay-for=0s' does.");
     }
     if (original.isEmpty()) {
-      return unpackBundle(origin, letter, now);
+      return unpackBundle(origin, letter, plan, now);
     }
     List<Header> own = RejectedRecord.ownHeaders(letter);
     List<Header> headers =
@@ -96,21 +94,12 @@ public record ResendRecordBuilder(
         isApplied(plan.letter()) && !HeaderNormalizer.contains(headers, HeaderNames.CANCEL);
     headers = limitRequest(headers, applied ? Optional.empty() : plan.upTo());
     var at = new RecordOrigin(original.get().topic(), 0, 0);
-    return plan.superseded()
+    return plan.isWithdrawn()
         ? cancelOf(headers)
             .map(cancel -> new SourceRecord(at, now, letter.key(), null, cancel))
             .stream()
             .toList()
         : List.of(new SourceRecord(at, now, letter.key(), letter.value(), headers));
-  }
-
-  /** Returns the first copy; empty if the dead letter cannot be resent. */
-  Optional<SourceRecord> draft(SourceRecord letter, PlannedResend plan, Instant now) {
-    try {
-      return build(letter, plan, now).stream().findFirst();
-    } catch (NotResendableException e) {
-      return Optional.empty(); // The later check of this dead letter reports the cause.
-    }
   }
 
   /** Returns whether the original was a replacement that has done what its copy would do. */
@@ -183,24 +172,39 @@ public record ResendRecordBuilder(
   /** Resending such a dead letter would deliver a tombstone or a reference to chunks. */
   private static boolean hasNoContent(SourceRecord letter) {
     String code = TerminalText.header(letter.headers(), HeaderNames.DELAYED_ERROR);
-    return letter.headers().stream().map(Header::name).allMatch(HeaderNames.ON_REJECTION::contains)
-        && !code.equals(RejectReason.MISSING_TARGET.name());
+    return RejectedRecord.ownHeaders(letter).isEmpty() && !code.equals(RejectReason.MISSING_TARGET.name());
   }
 
-  private List<SourceRecord> unpackBundle(String origin, SourceRecord letter, Instant now)
-      throws NotResendableException {
-    // A bundle names the delay topic of its records, so a producer's value must not pass for one.
+  /** A bundle names the delay topic of its records, so a producer's value must not pass for one. */
+  private static boolean isBundle(SourceRecord letter) {
     String code = TerminalText.header(letter.headers(), HeaderNames.DELAYED_ERROR);
-    if (!hasNoContent(letter) || !code.equals(RejectReason.UNREADABLE.name())) {
+    return hasNoContent(letter)
+        && RejectedRecord.position(letter).isEmpty()
+        && code.equals(RejectReason.UNREADABLE.name());
+  }
+
+  /** Returns none unless the dead letter is a bundle that can be decoded. */
+  static List<DelayedMessage> messagesOfBundle(SourceRecord letter) {
+    String origin = TerminalText.header(letter.headers(), HeaderNames.DELAYED_ORIGIN);
+    try {
+      return isBundle(letter) ? decodeBundle(origin, letter.value()) : List.of();
+    } catch (NotResendableException e) {
+      return List.of(); // Building the copies reports the cause.
+    }
+  }
+
+  private List<SourceRecord> unpackBundle(
+      String origin, SourceRecord letter, PlannedResend plan, Instant now)
+      throws NotResendableException {
+    if (!isBundle(letter)) {
       throw new NotResendableException(
           "The record comes from %s, which is not in a delay topic of DELAYLINE_TOPIC. Add its delay topic to that setting, or send the record again yourself."
               .formatted(origin));
     }
     List<SourceRecord> records = new ArrayList<>();
     List<DelayedMessage> messages = decodeBundle(origin, letter.value());
-    requireAppliedRequests(messages);
-    Predicate<DelayedMessage> isCancelled = cancels.get();
-    for (DelayedMessage message : messages) {
+    for (int i = 0; i < messages.size(); i++) {
+      DelayedMessage message = messages.get(i);
       String topic = message.source().origin().topic();
       if (message.chunks().isPresent() || !topics.containsKey(topic)) {
         throw new NotResendableException(
@@ -209,7 +213,7 @@ public record ResendRecordBuilder(
                 + message.source().origin()
                 + ".");
       }
-      if (!isCancelled.test(message)) {
+      if (!plan.isWithdrawn(i)) {
         // A stored replacement has already cancelled its original, so the copy must cancel nothing.
         var headers = limitRequest(overrides.applyTo(pinnedHeaders(message)), Optional.empty());
         records.add(
@@ -222,18 +226,6 @@ public record ResendRecordBuilder(
       }
     }
     return records;
-  }
-
-  private void requireAppliedRequests(List<DelayedMessage> messages) throws NotResendableException {
-    Optional<String> lagging =
-        messages.stream().anyMatch(CancellationCheck::canBeCancelled)
-            ? laggingPartition.get()
-            : Optional.empty();
-    if (lagging.isPresent()) {
-      throw new NotResendableException(
-          "The replicas have not read partition %s to its end, and it may have cancels for the messages of this bundle. Resend it when they have caught up."
-              .formatted(lagging.get()));
-    }
   }
 
   private static List<DelayedMessage> decodeBundle(String origin, byte @Nullable [] stored)

@@ -15,14 +15,16 @@ import java.util.stream.Stream;
  * @param selected the matching dead letters that were neither resent nor dismissed, without
  *     duplicates
  * @param sent how many of them are now marked as resent
+ * @param withdrawn how many of them were cancelled, replaced, stopped or purged, and are dismissed
  * @param failures those that were not sent, or that would not be
  * @param due when the others arrive
- * @param warnings what the operator may not expect, such as a newer message with the same id
+ * @param warnings what the operator may not expect, such as the cause of a withdrawal
  */
 public record ResendResult(
     int selected,
     int alreadyResent,
     int sent,
+    int withdrawn,
     List<ResendFailure> failures,
     ResendDueTimes due,
     List<String> warnings) {
@@ -35,11 +37,11 @@ public record ResendResult(
   static ResendResult unchecked(DeadLetterListing listing) {
     int selected = ResendMarkers.withoutDuplicates(listing.open()).size();
     var due = new ResendDueTimes(0, 0, null, null);
-    return new ResendResult(selected, listing.resent().size(), 0, List.of(), due, List.of());
+    return new ResendResult(selected, listing.resent().size(), 0, 0, List.of(), due, List.of());
   }
 
   ResendResult withNothingSent() {
-    return new ResendResult(selected, alreadyResent, 0, failures, due, warnings);
+    return new ResendResult(selected, alreadyResent, 0, withdrawn, failures, due, warnings);
   }
 
   static ResendResult of(
@@ -48,19 +50,19 @@ public record ResendResult(
       ResendRecordBuilder builder,
       Map<RecordOrigin, String> errors,
       Map<RecordOrigin, List<Instant>> dueTimes) {
-    List<PlannedResend> sent =
+    List<PlannedResend> done =
         plan.stream().filter(resend -> !errors.containsKey(resend.letter().position())).toList();
-    List<String> warnings = new ArrayList<>();
+    List<PlannedResend> sent = done.stream().filter(resend -> !resend.isWithdrawn()).toList();
+    List<String> warnings = describeWithdrawals(done);
+    if (listing.open().isEmpty() && !listing.dismissed().isEmpty()) {
+      warnings.add(
+          "Dismissed dead letters are not resent. Undo the dismissal first, with dismiss --undo or"
+              + " Reopen in the console.");
+    }
     int duplicates = listing.open().size() - plan.size();
     if (duplicates > 0) {
       warnings.add("Duplicates of other dead letters, which are sent once: " + duplicates + ".");
     }
-    warn(
-        "The resend only marks these as resent, because a later dead letter in it cancels or"
-            + " replaces them",
-        sent,
-        PlannedResend::superseded,
-        warnings);
     warn(
         "The resend turns these into ordinary messages that replace nothing, because it is not"
             + " known when they were written",
@@ -75,6 +77,7 @@ public record ResendResult(
         plan.size(),
         listing.resent().size(),
         sent.size(),
+        done.size() - sent.size(),
         errors.entrySet().stream()
             .map(error -> new ResendFailure(error.getKey(), error.getValue()))
             .toList(),
@@ -87,6 +90,26 @@ public record ResendResult(
         warnings);
   }
 
+  private static List<String> describeWithdrawals(List<PlannedResend> plan) {
+    List<String> lines = new ArrayList<>();
+    int count = 0;
+    for (PlannedResend resend : plan) {
+      RecordOrigin at = resend.letter().position();
+      for (Withdrawal withdrawal : resend.withdrawals()) {
+        if (withdrawal instanceof Withdrawal.Found(String cause) && ++count <= MAX_LISTED_POSITIONS) {
+          lines.add(
+              resend.isWithdrawn()
+                  ? "%s was withdrawn by %s, so the resend dismisses it.".formatted(at, cause)
+                  : "A message in %s was withdrawn by %s, and is left out.".formatted(at, cause));
+        }
+      }
+    }
+    if (count > MAX_LISTED_POSITIONS) {
+      lines.add("%,d more messages were withdrawn.".formatted(count - MAX_LISTED_POSITIONS));
+    }
+    return lines;
+  }
+
   private static void warn(
       String text, List<PlannedResend> sent, Predicate<PlannedResend> applies, List<String> to) {
     warning(text, sent.stream().filter(applies).map(PlannedResend::letter).toList())
@@ -94,7 +117,7 @@ public record ResendResult(
   }
 
   /** Appends the first positions to a text; empty if there are no dead letters. */
-  static Optional<String> warning(String text, List<DeadLetterMetadata> letters) {
+  private static Optional<String> warning(String text, List<DeadLetterMetadata> letters) {
     int more = letters.size() - MAX_LISTED_POSITIONS;
     return letters.stream()
         .limit(MAX_LISTED_POSITIONS)
@@ -104,8 +127,8 @@ public record ResendResult(
   }
 
   /** Returns this result with further warnings in front. */
-  public ResendResult withWarnings(List<String> earlier) {
+  ResendResult withWarnings(List<String> earlier) {
     List<String> all = Stream.concat(earlier.stream(), warnings.stream()).toList();
-    return new ResendResult(selected, alreadyResent, sent, failures, due, all);
+    return new ResendResult(selected, alreadyResent, sent, withdrawn, failures, due, all);
   }
 }

@@ -100,7 +100,7 @@ public final class DeadLetterText {
     return lines;
   }
 
-  public static List<String> warnings(List<String> warnings) {
+  private static List<String> warnings(List<String> warnings) {
     return warnings.stream().map("Warning: "::concat).toList();
   }
 
@@ -125,7 +125,9 @@ public final class DeadLetterText {
               + " --unset. Check also that this command has the relay's settings.");
     }
     lines.add(result.due().describe());
-    lines.add(result.selected() == 0 ? "" : (result.selected() - failed) + good + failed + bad);
+    int sent = result.selected() - failed - result.withdrawn();
+    String withdrawn = result.withdrawn() == 0 ? "" : ", " + result.withdrawn() + " withdrawn";
+    lines.add(result.selected() == 0 ? "" : sent + good + failed + bad + withdrawn);
     lines.removeIf(String::isEmpty);
     return lines;
   }

@@ -29,7 +29,7 @@ class DeadLetterPageTest {
         "id" + offset,
         Optional.empty(),
         0,
-        new RejectedRecord("", Optional.empty(), Optional.empty(), false, false, false, false));
+        new RejectedRecord("", Optional.empty(), Optional.empty(), false, false, false));
   }
 
   private static DeadLetterPage page(int letters, @Nullable String cursor, int limit) {

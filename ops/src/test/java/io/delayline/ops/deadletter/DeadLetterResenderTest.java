@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.delayline.model.RecordOrigin;
 import io.delayline.ops.OpsFixtures;
+import io.delayline.ops.deadletter.ResendRecordBuilder.NotResendableException;
 import io.delayline.runtime.ConfigurationException;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,8 @@ class DeadLetterResenderTest {
   private final List<ResendProgress> progress = new ArrayList<>();
 
   private final List<RuntimeException> failures = new ArrayList<>();
+
+  private DeadLetterResender.Precondition precondition = (_, _) -> {};
 
   private Predicate<RecordOrigin> refused = at -> false;
 
@@ -53,9 +56,7 @@ class DeadLetterResenderTest {
         new ResendRecordBuilder(
             Map.of("delay", "delay.dlt"),
             new HeaderOverrides(Map.of(), Set.of()),
-            OpsFixtures.decoder(),
-            () -> _ -> false,
-            Optional::empty));
+            OpsFixtures.decoder()));
   }
 
   private static List<PlannedResend> letters(int... offsets) {
@@ -63,7 +64,7 @@ class DeadLetterResenderTest {
         .mapToObj(offset -> OpsFixtures.deadLetter(new RecordOrigin("delay.dlt", 0, offset)))
         .map(letter ->
             new PlannedResend(
-                OpsFixtures.metadata(letter), Optional.empty(), Optional.empty(), false))
+                OpsFixtures.metadata(letter), Optional.empty(), Optional.empty(), List.of()))
         .toList();
   }
 
@@ -90,7 +91,7 @@ class DeadLetterResenderTest {
 
   @Test
   void sendsRecordsAndMarkersInOneTransaction() {
-    assertThat(resender().send(letters(1, 2, 3), progress::add)).isEmpty();
+    assertThat(resender().send(letters(1, 2, 3), precondition, progress::add)).isEmpty();
     assertSent(1, 2, 3);
     assertThat(producer.commitCount()).isEqualTo(1);
   }
@@ -98,7 +99,7 @@ class DeadLetterResenderTest {
   @Test
   void isolatesRejectedAndMissingRecordsWithoutDuplicates() {
     refused = at -> at.offset() == 2;
-    Map<RecordOrigin, String> failed = resender().send(letters(1, 2, 3, 404), progress::add);
+    Map<RecordOrigin, String> failed = resender().send(letters(1, 2, 3, 404), precondition, progress::add);
     assertThat(progress).containsExactly(new ResendProgress(4, 0, 0), new ResendProgress(4, 2, 2));
     assertSent(1, 3);
     assertThat(failed)
@@ -112,10 +113,38 @@ class DeadLetterResenderTest {
   }
 
   @Test
+  void abortsTheCopyThatANewRequestPrecedes() {
+    precondition =
+        (batch, own) -> {
+          boolean hasOffsets = !own.isEmpty();
+          if (hasOffsets && batch.stream().anyMatch(each -> each.letter().position().offset() == 2)) {
+            throw new NotResendableException("a new cancel");
+          }
+        };
+    assertThat(resender().send(letters(1, 2, 3), precondition, progress::add))
+        .containsOnlyKeys(new RecordOrigin("delay.dlt", 0, 2));
+    assertSent(1, 3);
+  }
+
+  @Test
+  void dismissesAWithdrawnDeadLetter() {
+    var withdrawn =
+        new PlannedResend(
+            letters(1).getFirst().letter(),
+            Optional.empty(),
+            Optional.empty(),
+            List.of(new Withdrawal.Found("a cancel")));
+    assertThat(resender().send(List.of(withdrawn), precondition, progress::add)).isEmpty();
+    assertThat(producer.history())
+        .singleElement()
+        .matches(record -> record.headers().lastHeader("delayed-dismissed") != null);
+  }
+
+  @Test
   void retriesCommitAfterTimeout() {
     failures.add(new TimeoutException("no response"));
     failures.add(new TimeoutException("no response"));
-    assertThat(resender().send(letters(1), progress::add)).isEmpty();
+    assertThat(resender().send(letters(1), precondition, progress::add)).isEmpty();
     assertSent(1);
   }
 
@@ -123,7 +152,7 @@ class DeadLetterResenderTest {
   void stopsWhenFenced() {
     failures.add(new ProducerFencedException("another one"));
     assertThatExceptionOfType(ConfigurationException.class)
-        .isThrownBy(() -> resender().send(letters(1), progress::add))
+        .isThrownBy(() -> resender().send(letters(1), precondition, progress::add))
         .withMessageContaining("has fenced this one");
     assertSent();
   }

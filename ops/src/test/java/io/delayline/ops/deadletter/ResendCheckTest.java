@@ -16,6 +16,7 @@ import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.deadletter.ResendRecordBuilder.NotResendableException;
 import io.delayline.ops.send.RejectionForecast;
 import io.delayline.ops.send.TopicFacts;
+import io.delayline.order.RecordPosition;
 import io.delayline.relay.delivery.OutgoingHeaders;
 import java.time.Duration;
 import java.time.Instant;
@@ -82,6 +83,9 @@ class ResendCheckTest {
       throws NotResendableException {
     SourceRecord original = original(headers);
     var rejected = OutgoingHeaders.rejected(DeadLetter.of(original, new Rejection(code, "No.")));
+    if (!originalIsReadable) {
+      rejected.removeLast(); // Up to 0.8.0, a message's dead letter has no timestamp.
+    }
     var letter =
         new SourceRecord(
             new RecordOrigin("delay.dlt", 0, 0), REJECTED, null, original.value(), rejected);
@@ -95,22 +99,23 @@ class ResendCheckTest {
               return Optional.of(original);
             },
             Set.of("delay"));
-    var timestamp = originals.timestamps(List.of(metadata)).values().stream().findFirst();
+    var timestamp = 
+        originals.findAll(List.of(metadata)).values().stream()
+            .map(RecordPosition::timestamp)
+            .findFirst();
     var check =
         new ResendCheck(
             _ -> Optional.of(letter),
             new ResendRecordBuilder(
                 Map.of("delay", "delay.dlt"),
                 overrides(changes),
-                client.config().recordDecoder(),
-                () -> _ -> false,
-                Optional::empty),
+                client.config().recordDecoder()),
             new RejectionForecast(
                 OpsFixtures.rulesOf(client),
                 name -> topics.getOrDefault(name, new TopicFacts(false, 2, Map.of()))),
             _ -> {});
     return check
-        .dueTimes(new PlannedResend(metadata, Optional.empty(), timestamp, false), NOW.plusNanos(1))
+        .dueTimes(new PlannedResend(metadata, Optional.empty(), timestamp, List.of()), NOW.plusNanos(1))
         .getFirst();
   }
 

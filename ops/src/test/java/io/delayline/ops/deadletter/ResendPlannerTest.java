@@ -78,26 +78,20 @@ class ResendPlannerTest {
 
   /** Returns the headers of each record that is sent, without the target and the id. */
   private List<String> resend() throws NotResendableException {
-    var builder =
-        new ResendRecordBuilder(
-            Map.of("delay", "delay.dlt"),
-            new HeaderOverrides(overrides, Set.of()),
-            DECODER,
-            () -> _ -> false,
-            Optional::empty);
+    var changes = new HeaderOverrides(overrides, Set.of());
+    var builder = new ResendRecordBuilder(Map.of("delay", "delay.dlt"), changes, DECODER);
     var positions = new PositionLookup(origin -> Optional.ofNullable(delayTopic.get(origin)));
+    var sources = new FakeWithdrawalSources(); // The requests are only in the dead letters.
+    sources.order = offsets;
     var planner =
         new ResendPlanner(
+            at -> Optional.of(letters.get((int) at.offset())),
             positions,
-            () -> offsets,
-            resend ->
-                builder
-                    .draft(content(resend), resend, NOW)
-                    .map(draft -> DECODER.decode(draft, NOW)),
-            Duration.ofSeconds(10));
+            changes,
+            sources.newCheck(Map.of()));
     var selected = letters.stream().map(OpsFixtures::metadata).toList();
     List<String> sent = new ArrayList<>();
-    for (var resend : planner.plan(selected, positions.timestamps(selected), false)) {
+    for (var resend : planner.plan(selected)) {
       for (var record : builder.build(content(resend), resend, NOW)) {
         sent.add(
             record.headers().stream()
@@ -115,7 +109,7 @@ class ResendPlannerTest {
     reject("TARGET_REFUSED", "delay-for", "2h", "delay-replaces", "1780400000000");
     reject("EXPIRED", "delay-for", "3h", "delay-replaces", "any", "Delay-Replaces", "any");
     overrides.put("delay-for", "1m");
-    assertThat(resend()).hasSize(3).containsOnly("delay-for=1m");
+    assertThat(resend()).containsExactly("delay-for=1m"); // The last has replaced the others.
   }
 
   @Test
@@ -195,15 +189,14 @@ class ResendPlannerTest {
   }
 
   @Test
-  void aRequestThatIsStillInvalidOrTooLateHoldsNothingBack() throws Exception {
+  void aRequestThatWasTooLateHoldsAMessageBackButAnInvalidOneDoesNot() throws Exception {
     reject("TARGET_NOT_ALLOWED", "delay-for", "1s");
     reject("TARGET_NOT_ALLOWED", "delay-for", "1h", "delay-replaces", "any");
-    reject("TOO_FAR", "delay-for", "900d", "delay-replaces", "any");
+    reject("BAD_TIME", "delay-for", "soon", "delay-replaces", "any");
     assertThat(resend())
         .containsExactly(
-            until(0, 1),
             "delay-replaces=any" + upTo(1) + ", " + until(1, 3_600),
-            "delay-for=900d, delay-replaces=any" + upTo(2));
+            "delay-for=soon, delay-replaces=any" + upTo(2));
   }
 
   @Test

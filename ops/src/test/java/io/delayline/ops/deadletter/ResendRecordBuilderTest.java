@@ -12,7 +12,6 @@ import io.delayline.model.Bundle;
 import io.delayline.model.DeadLetter;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryTarget;
-import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
@@ -38,18 +37,16 @@ class ResendRecordBuilderTest {
   private static final Map<String, String> TOPICS = Map.of("delay", "delay.dlt");
   private static final RecordOrigin POSITION = new RecordOrigin("delay.dlt", 0, 5);
 
-  private Optional<String> laggingPartition = Optional.empty();
+  private List<Withdrawal> withdrawals = List.of();
 
   private List<SourceRecord> build(SourceRecord letter, Map<String, String> overrides)
       throws ResendRecordBuilder.NotResendableException {
     var plan =
-        new PlannedResend(OpsFixtures.metadata(letter), Optional.empty(), Optional.empty(), false);
+        new PlannedResend(OpsFixtures.metadata(letter), Optional.empty(), Optional.empty(), withdrawals);
     return new ResendRecordBuilder(
             TOPICS,
             new HeaderOverrides(overrides, Set.of()),
-            OpsFixtures.decoder(),
-            () -> message -> message.id().delayId().equals("cancelled"),
-            () -> laggingPartition)
+            OpsFixtures.decoder())
         .build(letter, plan, OpsFixtures.NOON);
   }
 
@@ -142,6 +139,7 @@ class ResendRecordBuilderTest {
   @Test
   void omitsTheCancelledMessagesOfABundle() throws Exception {
     byte[] bytes = OpsFixtures.bundle("cancelled", "b").bytes();
+    withdrawals = List.of(new Withdrawal.Found("a cancel"), Withdrawal.NONE);
     assertThat(build(stored("table-1780315200#0-k", bytes), Map.of()))
         .map(record -> headers(record).getLast())
         .containsExactly("delay-id=b");
@@ -193,12 +191,10 @@ class ResendRecordBuilderTest {
         new ResendRecordBuilder(
             Map.of("other", "delay.dlt", "delay", "delay.dlt"),
             new HeaderOverrides(Map.of(), Set.of()),
-            OpsFixtures.decoder(),
-            () -> _ -> false,
-            Optional::empty);
+            OpsFixtures.decoder());
 
     var plan =
-        new PlannedResend(OpsFixtures.metadata(letter), Optional.empty(), Optional.empty(), false);
+        new PlannedResend(OpsFixtures.metadata(letter), Optional.empty(), Optional.empty(), List.of());
     assertThat(builder.build(letter, plan, OpsFixtures.NOON))
         .map(copy -> copy.origin().topic())
         .containsExactly("delay");
@@ -233,37 +229,6 @@ class ResendRecordBuilderTest {
             "Delay-Every=mine",
             "delay-until=" + OpsFixtures.NOON.toEpochMilli(),
             "delay-id=a");
-  }
-
-  @Test
-  void refusesABundleWhoseCancelsMayBeUnread() throws Exception {
-    SourceRecord withId = bundleWith("delay-topic", "orders", "delay-id", "a");
-    assertThat(build(withId, Map.of())).hasSize(1);
-
-    laggingPartition = Optional.of("delay-2");
-
-    assertThatExceptionOfType(ResendRecordBuilder.NotResendableException.class)
-        .isThrownBy(() -> build(withId, Map.of()))
-        .withMessageContaining("partition delay-2");
-    assertThat(build(bundleWith("delay-topic", "orders"), Map.of())).hasSize(1);
-  }
-
-  private static SourceRecord bundleWith(String... headers) {
-    var source =
-        new SourceRecord(
-            new RecordOrigin("delay", 3, 17),
-            OpsFixtures.NOON,
-            null,
-            null,
-            OpsFixtures.headers(headers));
-    var id =
-        new MessageId(
-            Header.lastText(source.headers(), "delay-id").orElse("delay-3-17"),
-            OpsFixtures.NOON.plusSeconds(60));
-    var message = new DelayedMessage(source, new DeliveryTarget("orders", null), id);
-    Bundle bundle =
-        new BundlePacker(new BundleCodec(), 61_440).pack(List.of(message)).getFirst().bundle();
-    return stored("delay-queue", BundleBase64.of(bundle).getBytes(UTF_8));
   }
 
   @Test
@@ -313,16 +278,15 @@ class ResendRecordBuilderTest {
     var written = new RecordPosition(OpsFixtures.NOON, new RecordOrigin("delay", 3, 17));
     var plan =
         new PlannedResend(
-            OpsFixtures.metadata(letter), Optional.of(written), Optional.empty(), superseded);
+            OpsFixtures.metadata(letter), Optional.of(written), Optional.empty(),
+            List.of(superseded ? new Withdrawal.Found("a cancel") : Withdrawal.NONE));
     RecordDecoder decoder =
         DeploymentClient.readConfig(Map.of("DELAYLINE_ID_INDEX", "off")).recordDecoder();
     var builder =
         new ResendRecordBuilder(
             TOPICS,
             new HeaderOverrides(Map.of(), Set.of()),
-            decoder,
-            () -> _ -> false,
-            Optional::empty);
+            decoder);
     SourceRecord copy = builder.build(letter, plan, OpsFixtures.NOON).getFirst();
     assertThat(decoder.decode(copy, OpsFixtures.NOON).delayId()).contains("a#1");
   }

@@ -1,5 +1,7 @@
 package io.delayline.ops.testrelay;
 
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -37,6 +39,7 @@ class MessageSchedulerTest {
           "DELAYLINE_ID_INDEX", "on",
           "DELAYLINE_EVENTS_TOPIC", "events",
           "DELAYLINE_HISTORY", "on",
+          "DELAYLINE_RETRY_SLOW", "3d",
           "DELAYLINE_MAX_IN_FLIGHT_BYTES", "8000000");
 
   private Instant now = START;
@@ -417,6 +420,78 @@ class MessageSchedulerTest {
   }
 
   /** Takes the headers as {@code name=value}, without the prefix {@code delay-}. */
+  enum Withdrawal {
+    CANCEL_BY_ID,
+    CANCEL_BY_DUE_TIME,
+    REPLACEMENT_BY_ID,
+    REPLACEMENT_BY_DUE_TIME,
+    STOP,
+    PURGE
+  }
+
+  /** Withdraws what has the id "a". A request by due time names the given id instead. */
+  private void withdraw(Withdrawal way, Instant at, String id) {
+    switch (way) {
+      case CANCEL_BY_ID, STOP -> send(at, "", "topic=orders", "id=a", "cancel=true");
+      case CANCEL_BY_DUE_TIME -> send(at, "", "topic=orders", "id=" + id, "cancel=true", "until=" + DUE);
+      case REPLACEMENT_BY_ID -> send(at, "new", "topic=orders", "id=a", "replaces=any", "for=9d");
+      case REPLACEMENT_BY_DUE_TIME ->
+          send(at, "new", "topic=orders", "id=" + id, "replaces=" + DUE, "for=9d");
+      case PURGE ->
+          new PurgeEditor(scheduler.purges(), () -> now, Duration.ofDays(400))
+              .add(PurgeRange.parse("orders", "1h", "1s", now));
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aWaitingRetryStaysWithdrawn(Withdrawal way) {
+    if (way == Withdrawal.STOP) {
+      send("series", "topic=orders", "id=a", "every=1d");
+    }
+    send("retry", "topic=orders", "id=a", "retry=slow");
+    runUntil(START.plusSeconds(60));
+    withdraw(way, now, "a#1");
+    runUntil(DUE);
+
+    assertThat(delivered()).isEmpty();
+    assertThat(rejected()).isEmpty();
+  }
+
+  /** A producer repeats a record at once, and a mirror repeats all records from some offset. */
+  @ParameterizedTest
+  @EnumSource
+  void aDuplicateStaysWithdrawn(Withdrawal way) {
+    String time = way == Withdrawal.STOP ? "every=1d" : "for=3d";
+    send(START, "old", "topic=orders", "id=a", time);
+    send(START, "old", "topic=orders", "id=a", time);
+    runUntil(START.plusSeconds(60));
+    withdraw(way, now, "a");
+    runUntil(START.plusSeconds(120));
+    send(START, "old", "topic=orders", "id=a", time);
+    if (way == Withdrawal.CANCEL_BY_DUE_TIME || way == Withdrawal.REPLACEMENT_BY_DUE_TIME) {
+      withdraw(way, START.plusSeconds(60), "a");
+    }
+    runUntil(DUE);
+
+    assertThat(delivered()).isEmpty();
+    assertThat(rejected()).isEmpty();
+  }
+
+  @Test
+  void aRecordCloseToARequestInAnotherPartitionIsADeadLetter() {
+    send("message", "topic=orders", "id=a", "for=1h");
+    send("series", "topic=orders", "id=b", "every=1h");
+    partition = 1;
+    send(now.minusMillis(5), "replacement", "topic=orders", "id=a", "for=1h", "replaces=any");
+    send(now.minusMillis(5), "", "topic=orders", "id=b", "cancel=true");
+    runUntil(DUE);
+
+    assertThat(delivered()).containsExactly("replacement");
+    assertThat(rejected()).containsExactly("message ORDER_UNKNOWN", "series ORDER_UNKNOWN");
+    assertThat(deadLetters.letters().getLast().headers()).map(Header::name).contains("delay-every");
+  }
+
   private void send(String value, String... headers) {
     send(now, value, headers);
   }

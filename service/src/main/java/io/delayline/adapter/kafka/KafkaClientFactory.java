@@ -1,5 +1,6 @@
 package io.delayline.adapter.kafka;
 
+import org.apache.kafka.clients.consumer.ConsumerConfig;
 import io.delayline.adapter.kafka.internals.AuthenticationRetrier;
 import io.delayline.adapter.kafka.internals.NoAutoCreateProducerFactory;
 import io.delayline.adapter.kafka.internals.ProducerWithMetadata;
@@ -63,6 +64,12 @@ public final class KafkaClientFactory {
   Consumer<byte[], byte[]> toolConsumer() {
     return open(
         "consumer", settings.consumer(), () -> new KafkaConsumer<>(settings.forToolConsumer()));
+  }
+
+  Consumer<byte[], byte[]> uncommittedToolConsumer() {
+    Map<String, Object> config = settings.forToolConsumer();
+    config.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_uncommitted");
+    return open("consumer", settings.consumer(), () -> new KafkaConsumer<>(config));
   }
 
   Producer<byte[], byte[]> transactionalProducer(String id) {

@@ -51,6 +51,13 @@ public final class OperatorClients {
     return consumer;
   }
 
+  /** Like {@link #consumer}, but also reads open and aborted transactions. */
+  public static Consumer<byte[], byte[]> uncommittedConsumer(KafkaSettings settings) {
+    Consumer<byte[], byte[]> consumer = new KafkaClientFactory(settings).uncommittedToolConsumer();
+    ClassicConsumerInternals.install(consumer, KafkaSettings.maxToolRecordBytes());
+    return consumer;
+  }
+
   /** Creates a non-transactional producer that never creates topics. */
   public static Producer<byte[], byte[]> producer(KafkaSettings settings) {
     requireReachable(settings, settings.producer());

@@ -52,8 +52,8 @@ public final class OutgoingHeaders {
 
   /**
    * Returns the original headers, including control headers, followed by one each of the error and
-   * origin headers. A cancel or a replacement also gets its timestamp, which limits what its resend
-   * may cancel. That header comes last, which tells it from a forwarded {@code delayed-created}.
+   * origin headers, and by the record's timestamp, with which a resend orders it against requests
+   * and purges. That header comes last, which tells it from a forwarded {@code delayed-created}.
    */
   public static List<Header> rejected(DeadLetter letter) {
     List<Header> headers = without(letter.headers(), HeaderNames.ON_REJECTION::contains);
@@ -61,9 +61,7 @@ public final class OutgoingHeaders {
     headers.add(Header.of(HeaderNames.DELAYED_ERROR_DETAIL, letter.rejection().detail()));
     headers.add(Header.of(HeaderNames.DELAYED_ORIGIN, letter.origin()));
     Instant created = letter.created();
-    if (created != null
-        && HeaderNames.CANCELLING.stream()
-            .anyMatch(name -> HeaderNormalizer.contains(letter.headers(), name))) {
+    if (created != null && !created.isBefore(Instant.EPOCH)) {
       headers.removeIf(header -> header.name().equals(HeaderNames.DELAYED_CREATED));
       headers.add(Header.of(HeaderNames.DELAYED_CREATED, Long.toString(created.toEpochMilli())));
     }

@@ -55,7 +55,7 @@ public abstract class DeadLetterSinkContract {
             "mine=null",
             "mine=",
             "delayed-id=6f6620616e206561726c69657220726f756e64")
-        .hasSize(7);
+        .hasSize(8);
     assertThat(letter.header(HeaderNames.DELAYED_ERROR)).isEqualTo("BAD_TIME");
     assertThat(letter.header(HeaderNames.DELAYED_ERROR_DETAIL)).isEqualTo(REJECTION.detail());
     assertThat(letter.header(HeaderNames.DELAYED_ORIGIN)).isEqualTo(delayTopic(1) + "-7-42");

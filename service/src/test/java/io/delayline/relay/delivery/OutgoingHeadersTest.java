@@ -39,8 +39,8 @@ class OutgoingHeadersTest {
   }
 
   @Test
-  void endsTheDeadLetterOfARequestWithItsTimestamp() {
-    List<Header> headers = List.of(header("delayed-created"), header("Delay_Replaces"));
+  void endsADeadLetterWithTheRecordsTimestamp() {
+    List<Header> headers = List.of(header("delayed-created"), header("mine"));
     var source = new SourceRecord(new RecordOrigin("delay", 1, 7), NOON, null, null, headers);
     List<Header> rejected =
         OutgoingHeaders.rejected(DeadLetter.of(source, new Rejection(RejectReason.BAD_ID, "Why.")));

@@ -16,14 +16,14 @@ import java.util.Map;
  * Compares the schedules of definitions by their meaning. The results follow from the entries
  * alone.
  */
-final class ScheduleComparison {
+public final class ScheduleComparison {
   private ScheduleComparison() {}
 
   /**
    * Returns whether both entries are definitions, and the earlier one would have the same due times
    * if it had been written in place of the later one.
    */
-  static boolean isUnchanged(IndexEntry earlier, IndexEntry later) {
+  public static boolean isUnchanged(IndexEntry earlier, IndexEntry later) {
     if (!earlier.isDefinition() || !later.isDefinition()) {
       return false;
     }

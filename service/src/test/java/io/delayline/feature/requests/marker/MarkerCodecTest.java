@@ -47,6 +47,16 @@ class MarkerCodecTest {
         .isEqualTo(Set.copyOf(markers));
   }
 
+  @Test
+  void anUnknownOrderIsStoredAsASingleMessageOfATopicThatCannotExist() {
+    var subject = new CancelKey("orders", new MessageId("a", DUE));
+    var marker = new CancelMarker(subject, CancelMarker.Scope.UNKNOWN_ORDER, REQUEST);
+
+    assertThat(marker.sortKey())
+        .isEqualTo("1780318800000 orders 1:a only 1780315200000 delay~order1-0-8");
+    assertThat(StoredMarker.of(marker).decode()).contains(marker);
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
