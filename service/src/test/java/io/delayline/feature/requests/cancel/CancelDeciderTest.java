@@ -1,5 +1,6 @@
 package io.delayline.feature.requests.cancel;
 
+import io.delayline.model.RejectReason;
 import static io.delayline.feature.requests.cancel.CancellationFixture.message;
 import static io.delayline.feature.requests.cancel.CancellationFixture.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -114,11 +115,15 @@ class CancelDeciderTest {
     assertVerdict(CancellationCheck.CANCELLED);
   }
 
-  /** Their order is unknown, and a confirmed cancel must hold. */
-  @Test
-  void cancelsOtherPartitionWithSameTimestamp() {
-    fixture.cancel(message, new RecordPosition(NOON, new RecordOrigin("delay", 1, 0)));
-    assertVerdict(CancellationCheck.CANCELLED);
+  @ParameterizedTest
+  @CsvSource({"-100", "0", "100"})
+  void rejectsAMessageWithin100MsOfACancelInAnotherPartition(long skew) {
+    fixture.cancel(message, at(skew, 1, 0));
+    advanceTo(BEFORE_DELIVERY);
+    assertThat(verdict(fixture.service, message))
+        .isInstanceOfSatisfying(
+            Verdict.Reject.class,
+            reject -> assertThat(reject.rejection().reason()).isEqualTo(RejectReason.ORDER_UNKNOWN));
   }
 
   @Test
@@ -254,8 +259,8 @@ class CancelDeciderTest {
     "0, 8, -7200000, true",
     "0, 6, 1, false",
     "0, 6, 50000, false",
-    "1, 8, -1, false",
-    "1, 6, 1, true"
+    "1, 8, -101, false",
+    "1, 6, 101, true"
   })
   void offsetsDecideWithinAPartition(int partition, long offset, long skew, boolean cancelled) {
     fixture.table.markers().putTopicLog(new DelayTopicLog("delay", "log", Instant.EPOCH));
