@@ -1,5 +1,6 @@
 package io.delayline.sim.recovery;
 
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.model.SourceLog;
@@ -36,5 +37,25 @@ class RecoveryProducerClockTest extends IncidentTestBase {
         .filteredOn(TrackedRecord::delivered)
         .extracting(record -> record.id)
         .containsExactly("kept80", "kept300");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"QUEUES_PURGED", "TABLE_DELETED"})
+  void aMessageWithAnUnknownOrderStillBecomesADeadLetter(Damage damage) {
+    prepare(SETUP, 200, damage);
+    s.env().topics().reportLog(new SourceLog(SimEnvironment.DELAY_TOPIC, "log", true));
+    var ids = new IdIndexWorkload(s.env());
+    List<TrackedRecord> messages = new ArrayList<>();
+    for (double at : List.of(49.95, 50.05)) {
+      messages.add(ids.messageUntil("byId" + at, Placement.on(0, 50), 300));
+      messages.add(ids.messageUntil("byDue" + at, Placement.on(0, 50), 300));
+      ids.cancel("byId" + at, Placement.on(1, at));
+      ids.cancelByDueTime("byDue" + at, Placement.on(1, at), 300);
+    }
+
+    incident.run();
+    s.run(650);
+
+    assertThat(messages).allMatch(message -> message.hasUnknownOrder && !message.delivered());
   }
 }
