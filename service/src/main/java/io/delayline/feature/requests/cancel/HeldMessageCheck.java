@@ -37,9 +37,12 @@ record HeldMessageCheck(
           message.due(),
           () -> resolver.readCancelled(CancelKey.of(message)),
           cancels -> {
-            if (cancels.contains(RecordPosition.of(message.source()))) {
+            RecordPosition position = RecordPosition.of(message.source());
+            if (cancels.containsForCertain(position)) {
               suppressed.increment();
               callback.accept(CANCELLED);
+            } else if (cancels.hasUnknownOrder(position)) {
+              callback.accept(MarkerCheck.ORDER_UNKNOWN);
             } else {
               otherwise.run();
             }
@@ -53,6 +56,11 @@ record HeldMessageCheck(
   @Override
   public void checkOccurrence(DelayedMessage occurrence, Consumer<Verdict> callback) {
     check(occurrence, callback, () -> usual.checkOccurrence(occurrence, callback));
+  }
+
+  @Override
+  public void checkDefinition(DelayedMessage first, Consumer<Verdict> callback) {
+    usual.checkDefinition(first, callback);
   }
 
   @Override

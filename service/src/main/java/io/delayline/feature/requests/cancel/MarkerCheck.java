@@ -24,7 +24,7 @@ record MarkerCheck(
     MissedCancelDetector missed,
     Counter suppressed)
     implements CancellationCheck {
-  private static final Verdict ORDER_UNKNOWN =
+  static final Verdict ORDER_UNKNOWN =
       new Verdict.Reject(
           new Rejection(
               RejectReason.ORDER_UNKNOWN,

@@ -27,10 +27,10 @@ record OrderConflicts(
     for (IndexEntry own : entry.stored()) {
       for (IndexEntry other : read) {
         if (conflicts(own, other)) {
-          found.add(cancel(own, other));
+          found.add(cancel(own, other, entry));
         }
         if (conflicts(other, own)) {
-          found.add(cancel(other, own));
+          found.add(cancel(other, own, entry));
         }
       }
     }
@@ -51,7 +51,7 @@ record OrderConflicts(
                 .filter(message -> conflicts(previous, message) && !message.isSeries())
                 .filter(message -> order.isBefore(message, previous)))
         .filter(message -> message.due().isAfter(request.position().timestamp()))
-        .map(message -> cancel(request, message))
+        .map(message -> cancel(request, message, request))
         .toList();
   }
 
@@ -82,7 +82,7 @@ record OrderConflicts(
         .max(order);
   }
 
-  private Decision cancel(IndexEntry request, IndexEntry message) {
-    return new Decision(Optional.empty(), new MessageCancel(request, message, decider, wall));
+  private Decision cancel(IndexEntry request, IndexEntry message, IndexEntry cause) {
+    return new Decision(Optional.empty(), new MessageCancel(request, message, cause, decider, wall));
   }
 }

@@ -64,8 +64,7 @@ public final class WaitProblems {
       case NO_COMMITS ->
           "No replica commits offsets in "
               + partition
-              + ". Check that a replica owns it and may read it, and that the dead-letter topic is"
-              + " writable.";
+              + ". Check that a replica owns it and may read it.";
       case BACKLOG ->
           "Intake is working through a backlog in "
               + partition
