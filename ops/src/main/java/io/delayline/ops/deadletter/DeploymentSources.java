@@ -53,7 +53,6 @@ final class DeploymentSources implements WithdrawalSources, AutoCloseable {
   private final Map<TopicPartition, Long> scannedUpTo = new HashMap<>();
   private org.apache.kafka.clients.consumer.@Nullable Consumer<byte[], byte[]> uncommitted;
   private @Nullable Table table;
-  private boolean isTableOpened;
 
   /**
    * @param limit the time after which a preview stops reading
@@ -71,20 +70,20 @@ final class DeploymentSources implements WithdrawalSources, AutoCloseable {
   }
 
   @Override
-  public synchronized Optional<Table> table() {
-    if (!isTableOpened) {
-      isTableOpened = true;
+  public synchronized Table table() {
+    if (table == null) {
       try {
         if (!AwsClientFactory.hasConfiguredRegion()) {
-          throw new ConfigurationException("No AWS region is set.");
+          throw new ConfigurationException("No AWS region is set. Set AWS_REGION.");
         }
         CancelStatusQuery markers = client.arrivals().markers();
         table = new StoredRequests(client.table().purges().read(), markers.writeOrder(), markers);
-      } catch (ConfigurationException e) { // The test relay has no table.
-        warnings.add("Without the table, a purged message is sent too. " + e.getMessage());
+      } catch (ConfigurationException e) {
+        throw new ConfigurationException(
+            "A resend needs the table, to leave out the purged messages. " + e.getMessage(), e);
       }
     }
-    return Optional.ofNullable(table);
+    return table;
   }
 
   @Override
@@ -95,7 +94,7 @@ final class DeploymentSources implements WithdrawalSources, AutoCloseable {
                 .apply(delayTopic)
                 .configs()
                 .getOrDefault(TopicConfig.RETENTION_MS_CONFIG, DEFAULT_RETENTION_MS));
-    long inTable = table().isPresent() ? client.config().parking().ttlGrace().toMillis() : 0;
+    long inTable = client.config().parking().ttlGrace().toMillis();
     return retention < 0 ? Instant.MIN : Instant.now().minusMillis(Math.max(retention, inTable));
   }
 

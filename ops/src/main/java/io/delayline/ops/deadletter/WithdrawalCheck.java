@@ -83,7 +83,7 @@ final class WithdrawalCheck {
           .add(message);
       message.names().forEach(name -> requests.putIfAbsent(name, new Requests()));
     }
-    sources.table().ifPresent(table -> readIndex(table, named));
+    readIndex(sources.table(), named);
     Instant since = named.stream().map(this::earliestRequest).min(Instant::compareTo).orElseThrow();
     sources.scan(since, this::add);
     resent.forEach(this::add);
@@ -103,7 +103,7 @@ final class WithdrawalCheck {
   private Instant earliestRequest(RejectedMessage message) {
     Instant written = message.written().timestamp().minus(WriteOrder.UNKNOWN_WITHIN);
     return message.dueTimes().stream()
-        .filter(_ -> message.letter().passedCancelCheck() && sources.table().isPresent())
+        .filter(_ -> message.letter().passedCancelCheck())
         .map(key -> Collections.min(List.of(key.due(), message.letter().time())))
         .min(Instant::compareTo)
         .map(due -> due.minus(config.cancelPolicy().guaranteedMargin().multipliedBy(2)))
@@ -166,7 +166,7 @@ final class WithdrawalCheck {
 
   /** The time of the rejection stands in for the due time, which may be invalid. */
   private Withdrawal byPurge(RejectedMessage message) {
-    PurgeRules rules = sources.table().map(WithdrawalSources.Table::purges).orElse(PurgeRules.NONE);
+    PurgeRules rules = sources.table().purges();
     Instant rejected = message.letter().time();
     for (PurgeRule rule : rules.rules()) {
       if (!message.targets().contains(rule.target())) {
@@ -213,8 +213,8 @@ final class WithdrawalCheck {
 
   private boolean hasMarker(RejectedMessage message) {
     return !message.letter().passedCancelCheck()
-        && sources.table().stream()
-            .flatMap(table -> message.dueTimes().stream().map(table::markers))
+        && message.dueTimes().stream()
+            .map(sources.table()::markers)
             .anyMatch(markers -> markers.containsForCertain(message.written()));
   }
 

@@ -26,8 +26,8 @@ interface WithdrawalSources {
     CancelledMessages markers(CancelKey subject);
   }
 
-  /** Returns empty if the command has no access to the table. */
-  Optional<Table> table();
+  /** Throws a {@code ConfigurationException} if the command has no access to the table. */
+  Table table();
 
   /** Returns the time since which the requests of a delay topic, or their effects, are kept. */
   Instant keptSince(String delayTopic);

@@ -37,8 +37,8 @@ final class FakeWithdrawalSources implements WithdrawalSources, WithdrawalSource
   }
 
   @Override
-  public Optional<Table> table() {
-    return Optional.of(this);
+  public Table table() {
+    return this;
   }
 
   @Override
