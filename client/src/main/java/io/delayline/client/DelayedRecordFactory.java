@@ -209,8 +209,8 @@ public final class DelayedRecordFactory {
 
   /**
    * Like {@link #cancel(String, Object, String)}, but only for the message that is due at exactly
-   * this time. The relay needs no id index for it, but only with one can it report a miss. For
-   * a series, it skips that one occurrence. The time must include any {@linkplain
+   * this time. The relay needs no id index for it, but only with one can it report a miss. For a
+   * series, it skips that one occurrence. The time must include any {@linkplain
    * Schedule#spreadOffset spread}. If it is wrong by a millisecond, the message is delivered, so
    * prefer {@link #cancel(MessageHandle)}.
    */
@@ -291,8 +291,9 @@ public final class DelayedRecordFactory {
           .log(
               System.Logger.Level.WARNING,
               "A record has a delay-id, but a null key. Such records go to any partition and lose"
-                  + " their order, so a message that is sent together with a cancel or a replacement"
-                  + " becomes a dead letter. Give all records of an id the same key, such as the id.");
+                  + " their order, so a message that is sent together with a cancel or a"
+                  + " replacement becomes a dead letter. Give all records of an id the same key,"
+                  + " such as the id.");
     }
   }
 

@@ -1,6 +1,5 @@
 package io.delayline.app;
 
-import io.delayline.feature.requests.series.IntervalPhase;
 import io.delayline.config.Config;
 import io.delayline.feature.requests.cancel.CancelExecutors;
 import io.delayline.feature.requests.cancel.CancelHandler;
@@ -10,6 +9,7 @@ import io.delayline.feature.requests.cancel.MarkerWriter;
 import io.delayline.feature.requests.cancel.WatermarkLimit;
 import io.delayline.feature.requests.index.IdIndexer;
 import io.delayline.feature.requests.marker.MarkerStore;
+import io.delayline.feature.requests.series.IntervalPhase;
 import io.delayline.feature.requests.series.Redefinition;
 import io.delayline.feature.requests.series.SeriesStore;
 import io.delayline.runtime.BoundedExecutor;

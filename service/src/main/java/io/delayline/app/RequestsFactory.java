@@ -1,6 +1,5 @@
 package io.delayline.app;
 
-import io.delayline.relay.DeliveryGate;
 import io.delayline.config.Config;
 import io.delayline.feature.backlog.BacklogCounter;
 import io.delayline.feature.requests.cancel.CancelExecutors;
@@ -16,6 +15,7 @@ import io.delayline.feature.requests.intake.TableAccess;
 import io.delayline.feature.requests.intake.TransactionWaits;
 import io.delayline.feature.requests.intake.UnreadRequestHold;
 import io.delayline.feature.requests.series.DefinitionWriter;
+import io.delayline.relay.DeliveryGate;
 import io.delayline.relay.DeliveryHold;
 import io.delayline.relay.RelayListener;
 import io.delayline.relay.intake.IntakeExtension;
@@ -87,7 +87,9 @@ final class RequestsFactory {
     var definitions = new DefinitionWriter(wiring.index(), wiring.indexCalls(), context.wall());
     steps =
         new RequestSteps(
-            service.handler(), wiring.newIndexer(service.handler(), (occurrence, _) -> purges.mayDrop(occurrence)), Optional.of(definitions));
+            service.handler(),
+            wiring.newIndexer(service.handler(), (occurrence, _) -> purges.mayDrop(occurrence)),
+            Optional.of(definitions));
   }
 
   CancellationCheck check() {

@@ -324,8 +324,8 @@ public record Config(
    * new table until {@link #withCancellation} replaces them.
    *
    * @param window cancellation closes this long before a message is due
-   * @param maxWait the longest that a message waits for intake to read its cancel; empty
-   *     if there is no limit
+   * @param maxWait the longest that a message waits for intake to read its cancel; empty if there
+   *     is no limit
    * @param eventsTopic receives cancel results and, with {@code history}, all lifecycle events
    * @param idIndex the targets whose messages are indexed by id
    */

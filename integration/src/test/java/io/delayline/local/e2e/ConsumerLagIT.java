@@ -1,17 +1,16 @@
 package io.delayline.local.e2e;
 
-import io.delayline.local.e2e.TestRecordBuilder;
-import io.delayline.local.drill.Faults;
-import io.delayline.local.drill.Fault;
-import io.delayline.local.drill.AwsProxy;
-import java.util.HashMap;
 import static io.delayline.local.e2e.DelayTopicFixture.awaitMetric;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.local.RelayProcess;
 import io.delayline.local.World;
+import io.delayline.local.drill.AwsProxy;
+import io.delayline.local.drill.Fault;
+import io.delayline.local.drill.Faults;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -65,7 +64,8 @@ class ConsumerLagIT {
       RelayProcess relay = test.start(settings);
       // While SQS takes no messages, a record with a short delay cannot be settled.
       sqs.fault(Faults.unavailable().of("SendMessageBatch"));
-      var headers = TestRecordBuilder.to(test.target, "delay-for", "10m").build(test.topic).headers();
+      var headers =
+          TestRecordBuilder.to(test.target, "delay-for", "10m").build(test.topic).headers();
       producer.send(new ProducerRecord<>(test.topic, 0, new byte[1], new byte[1], headers)).get();
       test.send(Map.of(), 0, Collections.nCopies(99, new byte[1]));
       awaitMetric(relay, "delayline_partitions_paused", 1);

@@ -221,7 +221,11 @@ record ChangeRequestSender(DeploymentClient client, Duration timeout, Consumer<S
         ? " A message that is due at least %s after the request waits for it%s."
             .formatted(
                 DurationFormat.of(config.cancelPolicy().guaranteedMargin()),
-                config.cancellation().maxWait().map(max -> ", up to " + DurationFormat.of(max)).orElse(""))
+                config
+                    .cancellation()
+                    .maxWait()
+                    .map(max -> ", up to " + DurationFormat.of(max))
+                    .orElse(""))
         : "";
   }
 }

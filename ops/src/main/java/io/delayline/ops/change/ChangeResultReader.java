@@ -1,12 +1,12 @@
 package io.delayline.ops.change;
 
-import io.delayline.model.MessageId;
-import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.cancel.CancelRequest;
 import io.delayline.feature.requests.index.DueTimeReader;
-import io.delayline.feature.requests.series.DueTimeMatch;
 import io.delayline.feature.requests.index.IndexedMessage;
+import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.feature.requests.series.DueTimeMatch;
 import io.delayline.model.ApplicationId;
+import io.delayline.model.MessageId;
 import io.delayline.ops.change.ChangeResult.AffectedMessage;
 import io.delayline.ops.client.ConcurrentReads;
 import io.delayline.ops.client.DeploymentClient;
@@ -39,7 +39,10 @@ record ChangeResultReader(ChangeCandidates before) {
       RecordPosition request, RecordPosition upTo, @Nullable Instant movedTo) {
     if (!before.byId()) {
       return ofMessages(before.active(), request, upTo, movedTo)
-          .map(result -> result.outcome().isSuccess() && wasMoved(upTo, movedTo) ? missed(request, movedTo) : result);
+          .map(result ->
+              result.outcome().isSuccess() && wasMoved(upTo, movedTo)
+                  ? missed(request, movedTo)
+                  : result);
     }
     DeploymentClient client = before.client();
     List<IndexedMessage> indexed =

@@ -1,13 +1,13 @@
 package io.delayline.ops.change;
 
-import io.delayline.ops.change.ChangeResult.AffectedMessage;
-import io.delayline.feature.requests.series.DueTimeMatch;
 import io.delayline.client.DelayedRecordFactory;
 import io.delayline.feature.requests.cancel.CancelledMessages;
 import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.feature.requests.series.DueTimeMatch;
 import io.delayline.model.ApplicationId;
 import io.delayline.model.MessageId;
+import io.delayline.ops.change.ChangeResult.AffectedMessage;
 import io.delayline.ops.client.OperatorRecords;
 import io.delayline.ops.find.IdSummary;
 import io.delayline.order.RecordPosition;

@@ -65,7 +65,8 @@ public record DeadLetterQuery(DeploymentClient client) {
               List<PlannedResend> withdrawn =
                   plan.stream().filter(PlannedResend::isWithdrawn).toList();
               errors.putAll(resender.send(withdrawn, precondition, _ -> {}));
-              List<PlannedResend> others = plan.stream().filter(each -> !each.isWithdrawn()).toList();
+              List<PlannedResend> others =
+                  plan.stream().filter(each -> !each.isWithdrawn()).toList();
               errors.putAll(resender.send(others, precondition, progress));
               return errors;
             });

@@ -87,7 +87,8 @@ public final class DeadLetterResender implements AutoCloseable {
     int handled = 0;
     Map<RecordOrigin, String> failed = new LinkedHashMap<>();
     for (List<PlannedResend> batch : batches(letters)) {
-      if (sendTransaction(batch, precondition).isPresent()) { // retry individually to isolate the failure
+      if (sendTransaction(batch, precondition)
+          .isPresent()) { // retry individually to isolate the failure
         batch.forEach(resend ->
             sendTransaction(List.of(resend), precondition)
                 .ifPresent(error -> failed.put(resend.letter().position(), error)));

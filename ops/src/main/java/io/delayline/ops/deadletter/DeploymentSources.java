@@ -37,8 +37,10 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.TopicConfig;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the requests and the purges of a deployment, for one resend. Only its scans are not
- * thread-safe. */
+/**
+ * Reads the requests and the purges of a deployment, for one resend. Only its scans are not
+ * thread-safe.
+ */
 final class DeploymentSources implements WithdrawalSources, AutoCloseable {
   private static final int LATEST_REQUESTS = 100;
 

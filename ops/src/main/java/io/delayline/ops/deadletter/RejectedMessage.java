@@ -43,14 +43,15 @@ record RejectedMessage(
       HeaderOverrides overrides,
       RecordDecoder decoder) {
     RecordPosition written =
-        position.orElseGet(
-            () -> new RecordPosition(letter.time(), RecordOrigin.parse(letter.origin()).orElseThrow()));
+        position.orElseGet(() ->
+            new RecordPosition(letter.time(), RecordOrigin.parse(letter.origin()).orElseThrow()));
     List<Header> copy = overrides.applyTo(own);
     List<List<Header>> forms = List.of(HeaderNormalizer.effective(own), copy);
     Set<String> targets = valuesOf(HeaderNames.TOPIC, forms);
     Set<IndexKey> ids = new LinkedHashSet<>();
     Set<CancelKey> dueTimes = new LinkedHashSet<>();
-    for (String target : HeaderNormalizer.contains(copy, HeaderNames.ID) ? targets : Set.<String>of()) {
+    for (String target :
+        HeaderNormalizer.contains(copy, HeaderNames.ID) ? targets : Set.<String>of()) {
       for (List<Header> form : forms) {
         List<Header> headers = new ArrayList<>(form);
         headers.removeIf(header -> !decidesDueTime(header.name(), form));

@@ -59,9 +59,7 @@ public record RejectedRecord(
     boolean isDefinition = SeriesHeaderParser.isSeries(normalized);
     return new RejectedRecord(
         hash(origin, created, letter, own),
-        request
-            .flatMap(text -> UpToParameter.parse(text).upTo())
-            .or(() -> position(letter)),
+        request.flatMap(text -> UpToParameter.parse(text).upTo()).or(() -> position(letter)),
         keyOf(normalized),
         request.isPresent() || isDefinition,
         HeaderNormalizer.contains(normalized, HeaderNames.CANCEL),

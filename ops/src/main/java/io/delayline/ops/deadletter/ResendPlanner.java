@@ -74,14 +74,17 @@ record ResendPlanner(
       List<SourceRecord> requests) {
     List<DelayedMessage> stored = ResendRecordBuilder.messagesOfBundle(content);
     if (!stored.isEmpty() || RecordOrigin.parse(letter.origin()).isEmpty()) {
-      return stored.stream().map(each -> RejectedMessage.ofStored(letter, each, overrides)).toList();
+      return stored.stream()
+          .map(each -> RejectedMessage.ofStored(letter, each, overrides))
+          .toList();
     }
     List<Header> own = RejectedRecord.ownHeaders(content);
     List<Header> copy = overrides.applyTo(own);
     Optional<RecordPosition> written =
         position.flatMap(
             each -> isOwn(each, letter) ? Optional.of(each) : RejectedRecord.position(content));
-    if (letter.record().isRequest() || HeaderNames.CANCELLING.stream().anyMatch(overrides::changes)) {
+    if (letter.record().isRequest()
+        || HeaderNames.CANCELLING.stream().anyMatch(overrides::changes)) {
       position.ifPresent(
           at -> requests.add(new SourceRecord(at.origin(), at.timestamp(), null, null, copy)));
     }

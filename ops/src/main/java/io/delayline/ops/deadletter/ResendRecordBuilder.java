@@ -172,7 +172,8 @@ public record ResendRecordBuilder(
   /** Resending such a dead letter would deliver a tombstone or a reference to chunks. */
   private static boolean hasNoContent(SourceRecord letter) {
     String code = TerminalText.header(letter.headers(), HeaderNames.DELAYED_ERROR);
-    return RejectedRecord.ownHeaders(letter).isEmpty() && !code.equals(RejectReason.MISSING_TARGET.name());
+    return RejectedRecord.ownHeaders(letter).isEmpty()
+        && !code.equals(RejectReason.MISSING_TARGET.name());
   }
 
   /** A bundle names the delay topic of its records, so a producer's value must not pass for one. */

@@ -96,7 +96,8 @@ public record ResendResult(
     for (PlannedResend resend : plan) {
       RecordOrigin at = resend.letter().position();
       for (Withdrawal withdrawal : resend.withdrawals()) {
-        if (withdrawal instanceof Withdrawal.Found(String cause) && ++count <= MAX_LISTED_POSITIONS) {
+        if (withdrawal instanceof Withdrawal.Found(String cause)
+            && ++count <= MAX_LISTED_POSITIONS) {
           lines.add(
               resend.isWithdrawn()
                   ? "%s was withdrawn by %s, so the resend dismisses it.".formatted(at, cause)

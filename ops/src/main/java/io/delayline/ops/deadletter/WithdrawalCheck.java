@@ -137,7 +137,8 @@ final class WithdrawalCheck {
 
   private Withdrawal byRequest(RejectedMessage message) {
     Optional<WrittenRequest> doubt = Optional.empty();
-    for (WrittenRequest request : message.names().flatMap(name -> affecting(message, name)).toList()) {
+    for (WrittenRequest request :
+        message.names().flatMap(name -> affecting(message, name)).toList()) {
       boolean isLater = order.isAfter(request.position(), message.written());
       if (!WriteOrder.isUnknown(request.position(), message.written())
           || message.letter().passedCancelCheck()) {

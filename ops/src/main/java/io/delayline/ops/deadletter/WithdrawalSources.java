@@ -9,7 +9,6 @@ import io.delayline.model.SourceRecord;
 import io.delayline.order.WriteOrder;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Where a resend finds requests and purges. */

@@ -69,7 +69,11 @@ record WrittenRequest(
           .map(id -> new CancelKey(named.topic(), new MessageId(id, named.due())))
           .map(key ->
               new WrittenRequest(
-                  key, record.origin(), cancel.position(), replacement.isPresent(), Optional.empty()))
+                  key,
+                  record.origin(),
+                  cancel.position(),
+                  replacement.isPresent(),
+                  Optional.empty()))
           .forEach(found::add);
     }
     return found;

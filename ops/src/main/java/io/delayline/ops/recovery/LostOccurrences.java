@@ -199,7 +199,9 @@ final class LostOccurrences {
               index
                   .definition(next.definition())
                   .or(() -> Optional.ofNullable(contents.get(DefinitionId.of(next.definition()))))
-                  .ifPresent(stored -> copies.add(() -> copyOf(new Occurrence(stored).inPhaseWith(next.definition()), next))));
+                  .ifPresent(stored ->
+                      copies.add(() ->
+                          copyOf(new Occurrence(stored).inPhaseWith(next.definition()), next))));
           BulkRetrier.SHARED.run(() -> send(queue, packer, copies));
         });
   }

@@ -1,13 +1,13 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.relay.headers.DecodedRecord;
-import io.delayline.model.SourceRecord;
-import io.delayline.codec.WaitingDeadLetter;
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
+import io.delayline.codec.WaitingDeadLetter;
 import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RowPartitionKey;
+import io.delayline.model.SourceRecord;
 import io.delayline.order.RecordPosition;
+import io.delayline.relay.headers.DecodedRecord;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Instant;
 import java.util.Collection;

@@ -1,20 +1,11 @@
 package io.delayline.ops.recovery;
 
-import java.util.stream.Stream;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Collection;
-import java.util.Queue;
-import java.util.Map;
-import io.delayline.model.DelayedMessage;
-import io.delayline.feature.requests.series.IntervalPhase;
-import io.delayline.feature.requests.index.IndexKey;
-import io.delayline.feature.purge.PurgeRules;
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
 import io.delayline.app.CancellationWiring;
 import io.delayline.config.Config;
 import io.delayline.feature.events.EventPublisher;
 import io.delayline.feature.events.EventSink;
+import io.delayline.feature.purge.PurgeRules;
 import io.delayline.feature.requests.cancel.CancelReporter;
 import io.delayline.feature.requests.cancel.CancelRequest;
 import io.delayline.feature.requests.cancel.CancelStatusQuery;
@@ -22,14 +13,17 @@ import io.delayline.feature.requests.headers.CancelRecord;
 import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.index.IdIndexer;
 import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.index.IndexOperation;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.Lane;
 import io.delayline.feature.requests.marker.MarkerState;
 import io.delayline.feature.requests.marker.MarkerStore;
+import io.delayline.feature.requests.series.IntervalPhase;
 import io.delayline.feature.requests.series.SeriesState;
 import io.delayline.feature.requests.series.SeriesStopper;
 import io.delayline.feature.requests.series.SeriesStore;
+import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
 import io.delayline.model.SendOutcome;
 import io.delayline.ops.marker.MarkerRestorer;
@@ -44,12 +38,18 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Restores the id index and the cancel markers, and then applies the requests by id again with the
@@ -272,7 +272,8 @@ final class RequestReplay {
   }
 
   private boolean hasExpired(IndexEntry message) {
-    Instant due = message.scheduled().map(MessageId::due).or(message::movedFrom).orElse(Instant.MAX);
+    Instant due =
+        message.scheduled().map(MessageId::due).or(message::movedFrom).orElse(Instant.MAX);
     return due.isBefore(context.cutoff().minus(context.config().parking().ttlGrace()));
   }
 

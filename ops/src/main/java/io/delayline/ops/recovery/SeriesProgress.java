@@ -1,7 +1,5 @@
 package io.delayline.ops.recovery;
 
-import java.util.Comparator;
-import java.util.Optional;
 import io.delayline.feature.purge.PurgeMonitor;
 import io.delayline.feature.purge.PurgeRules;
 import io.delayline.feature.requests.cancel.CancelStatusQuery;
@@ -15,7 +13,9 @@ import io.delayline.feature.requests.series.SeriesStore;
 import io.delayline.model.MessageId;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 

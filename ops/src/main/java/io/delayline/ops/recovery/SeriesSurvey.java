@@ -1,6 +1,5 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.relay.headers.DecodedRecord;
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
 import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.index.IndexEntry;
@@ -10,6 +9,7 @@ import io.delayline.model.DelayedMessage;
 import io.delayline.model.PrintableText;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
+import io.delayline.relay.headers.DecodedRecord;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.feature.purge.PurgeRules;
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
 import io.delayline.feature.journal.JournalEntry;
+import io.delayline.feature.purge.PurgeRules;
 import io.delayline.model.DelayedMessage;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;

@@ -1,6 +1,5 @@
 package io.delayline.ops.testrelay;
 
-import io.delayline.model.Rejection;
 import io.delayline.config.Config;
 import io.delayline.feature.purge.PurgeStore;
 import io.delayline.feature.requests.intake.UnreadRequestHold;
@@ -12,6 +11,7 @@ import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryPath;
 import io.delayline.model.MessageId;
 import io.delayline.model.PrintableText;
+import io.delayline.model.Rejection;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.SourceRecord;
 import io.delayline.relay.DeliveryGate;

@@ -1,9 +1,5 @@
 package io.delayline.ops.testrelay;
 
-import io.delayline.feature.requests.series.DefinitionWriter;
-import io.delayline.feature.requests.series.Occurrence;
-import io.delayline.model.Rejection;
-import java.util.ArrayList;
 import io.delayline.app.CancellationWiring;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
@@ -17,12 +13,15 @@ import io.delayline.feature.requests.cancel.TopicLogTracker;
 import io.delayline.feature.requests.cancel.WatermarkLimit;
 import io.delayline.feature.requests.intake.RequestSteps;
 import io.delayline.feature.requests.marker.InMemoryMarkerStore;
+import io.delayline.feature.requests.series.DefinitionWriter;
 import io.delayline.feature.requests.series.InMemoryIdIndexStore;
+import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.feature.requests.series.SeriesEnder;
 import io.delayline.feature.requests.series.SeriesReporter;
 import io.delayline.feature.requests.series.SeriesStopper;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RecordOrigin;
+import io.delayline.model.Rejection;
 import io.delayline.model.SourceLog;
 import io.delayline.model.SourceRecord;
 import io.delayline.relay.DeliveryGate;
@@ -46,6 +45,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -118,7 +118,8 @@ final class ReplicaComponents {
             .newService(trustedClock, new Random(), WatermarkLimit.none());
     requests =
         new RequestSteps(
-            cancellation.handler(), wiring.newIndexer(cancellation.handler(), (next, _) -> purges.mayDrop(next)),
+            cancellation.handler(),
+            wiring.newIndexer(cancellation.handler(), (next, _) -> purges.mayDrop(next)),
             Optional.of(new DefinitionWriter(index, wiring.indexCalls(), clock)));
     seriesReporter = new SeriesReporter(registry, events, warnings, clock);
   }
@@ -187,7 +188,8 @@ final class ReplicaComponents {
     if (occurrence.isFirst()) {
       cancellation.check().checkDefinition(occurrence.message(), verdicts::add);
     }
-    return !verdicts.isEmpty() && verdicts.getFirst() instanceof DeliveryGate.Verdict.Reject(var why)
+    return !verdicts.isEmpty()
+            && verdicts.getFirst() instanceof DeliveryGate.Verdict.Reject(var why)
         ? Optional.of(why)
         : Optional.empty();
   }

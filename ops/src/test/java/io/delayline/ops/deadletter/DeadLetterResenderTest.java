@@ -99,7 +99,8 @@ class DeadLetterResenderTest {
   @Test
   void isolatesRejectedAndMissingRecordsWithoutDuplicates() {
     refused = at -> at.offset() == 2;
-    Map<RecordOrigin, String> failed = resender().send(letters(1, 2, 3, 404), precondition, progress::add);
+    Map<RecordOrigin, String> failed =
+        resender().send(letters(1, 2, 3, 404), precondition, progress::add);
     assertThat(progress).containsExactly(new ResendProgress(4, 0, 0), new ResendProgress(4, 2, 2));
     assertSent(1, 3);
     assertThat(failed)
@@ -117,7 +118,8 @@ class DeadLetterResenderTest {
     precondition =
         (batch, own) -> {
           boolean hasOffsets = !own.isEmpty();
-          if (hasOffsets && batch.stream().anyMatch(each -> each.letter().position().offset() == 2)) {
+          if (hasOffsets
+              && batch.stream().anyMatch(each -> each.letter().position().offset() == 2)) {
             throw new NotResendableException("a new cancel");
           }
         };

@@ -99,7 +99,7 @@ class ResendCheckTest {
               return Optional.of(original);
             },
             Set.of("delay"));
-    var timestamp = 
+    var timestamp =
         originals.findAll(List.of(metadata)).values().stream()
             .map(RecordPosition::timestamp)
             .findFirst();
@@ -107,15 +107,14 @@ class ResendCheckTest {
         new ResendCheck(
             _ -> Optional.of(letter),
             new ResendRecordBuilder(
-                Map.of("delay", "delay.dlt"),
-                overrides(changes),
-                client.config().recordDecoder()),
+                Map.of("delay", "delay.dlt"), overrides(changes), client.config().recordDecoder()),
             new RejectionForecast(
                 OpsFixtures.rulesOf(client),
                 name -> topics.getOrDefault(name, new TopicFacts(false, 2, Map.of()))),
             _ -> {});
     return check
-        .dueTimes(new PlannedResend(metadata, Optional.empty(), timestamp, List.of()), NOW.plusNanos(1))
+        .dueTimes(
+            new PlannedResend(metadata, Optional.empty(), timestamp, List.of()), NOW.plusNanos(1))
         .getFirst();
   }
 

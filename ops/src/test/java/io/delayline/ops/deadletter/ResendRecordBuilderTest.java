@@ -42,11 +42,10 @@ class ResendRecordBuilderTest {
   private List<SourceRecord> build(SourceRecord letter, Map<String, String> overrides)
       throws ResendRecordBuilder.NotResendableException {
     var plan =
-        new PlannedResend(OpsFixtures.metadata(letter), Optional.empty(), Optional.empty(), withdrawals);
+        new PlannedResend(
+            OpsFixtures.metadata(letter), Optional.empty(), Optional.empty(), withdrawals);
     return new ResendRecordBuilder(
-            TOPICS,
-            new HeaderOverrides(overrides, Set.of()),
-            OpsFixtures.decoder())
+            TOPICS, new HeaderOverrides(overrides, Set.of()), OpsFixtures.decoder())
         .build(letter, plan, OpsFixtures.NOON);
   }
 
@@ -194,7 +193,8 @@ class ResendRecordBuilderTest {
             OpsFixtures.decoder());
 
     var plan =
-        new PlannedResend(OpsFixtures.metadata(letter), Optional.empty(), Optional.empty(), List.of());
+        new PlannedResend(
+            OpsFixtures.metadata(letter), Optional.empty(), Optional.empty(), List.of());
     assertThat(builder.build(letter, plan, OpsFixtures.NOON))
         .map(copy -> copy.origin().topic())
         .containsExactly("delay");
@@ -278,15 +278,13 @@ class ResendRecordBuilderTest {
     var written = new RecordPosition(OpsFixtures.NOON, new RecordOrigin("delay", 3, 17));
     var plan =
         new PlannedResend(
-            OpsFixtures.metadata(letter), Optional.of(written), Optional.empty(),
+            OpsFixtures.metadata(letter),
+            Optional.of(written),
+            Optional.empty(),
             List.of(superseded ? new Withdrawal.Found("a cancel") : Withdrawal.NONE));
     RecordDecoder decoder =
         DeploymentClient.readConfig(Map.of("DELAYLINE_ID_INDEX", "off")).recordDecoder();
-    var builder =
-        new ResendRecordBuilder(
-            TOPICS,
-            new HeaderOverrides(Map.of(), Set.of()),
-            decoder);
+    var builder = new ResendRecordBuilder(TOPICS, new HeaderOverrides(Map.of(), Set.of()), decoder);
     SourceRecord copy = builder.build(letter, plan, OpsFixtures.NOON).getFirst();
     assertThat(decoder.decode(copy, OpsFixtures.NOON).delayId()).contains("a#1");
   }

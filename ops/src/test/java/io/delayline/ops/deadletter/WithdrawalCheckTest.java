@@ -90,7 +90,8 @@ class WithdrawalCheckTest {
     }
     List<Header> list = new ArrayList<>();
     values.forEach((name, value) -> list.add(Header.of(name, value)));
-    var record = new SourceRecord(new RecordOrigin(topic, partition, offset++), at, null, null, list);
+    var record =
+        new SourceRecord(new RecordOrigin(topic, partition, offset++), at, null, null, list);
     sources.records.add(record);
     return record;
   }
@@ -165,7 +166,9 @@ class WithdrawalCheckTest {
         reject(write(NOON, "until=" + DUE + " typo=x replaces=any"), RejectReason.BAD_HEADER);
     var overrides = new HeaderOverrides(Map.of(), Set.of("delay-typo"));
     SourceRecord copy = build(letter, overrides).getFirst();
-    var resent = new SourceRecord(new RecordOrigin("delay", 0, offset++), copy.timestamp(), null, null, copy.headers());
+    var resent =
+        new SourceRecord(
+            new RecordOrigin("delay", 0, offset++), copy.timestamp(), null, null, copy.headers());
     sources.records.add(resent);
     SourceRecord again = reject(resent, RejectReason.TARGET_REFUSED);
     assertThat(judge(again)).isEqualTo(Withdrawal.NONE);
@@ -210,7 +213,8 @@ class WithdrawalCheckTest {
   void anOccurrenceOutlastsItsDefinitionBeingSentAgainButNotAStop() {
     SourceRecord definition = write(NOON, "every=1h");
     List<Header> single =
-        OpsFixtures.headers("delay-topic", "orders", "delay-id", "a", "delay-until", DUE.toString());
+        OpsFixtures.headers(
+            "delay-topic", "orders", "delay-id", "a", "delay-until", DUE.toString());
     SourceRecord letter =
         reject(
             new SourceRecord(definition.origin(), NOON, null, null, single),

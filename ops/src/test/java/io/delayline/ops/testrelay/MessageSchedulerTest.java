@@ -1,7 +1,5 @@
 package io.delayline.ops.testrelay;
 
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -28,6 +26,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class MessageSchedulerTest {
   private static final Instant START = Instant.parse("2026-03-01T10:00:00.400Z");
@@ -433,7 +433,8 @@ class MessageSchedulerTest {
   private void withdraw(Withdrawal way, Instant at, String id) {
     switch (way) {
       case CANCEL_BY_ID, STOP -> send(at, "", "topic=orders", "id=a", "cancel=true");
-      case CANCEL_BY_DUE_TIME -> send(at, "", "topic=orders", "id=" + id, "cancel=true", "until=" + DUE);
+      case CANCEL_BY_DUE_TIME ->
+          send(at, "", "topic=orders", "id=" + id, "cancel=true", "until=" + DUE);
       case REPLACEMENT_BY_ID -> send(at, "new", "topic=orders", "id=a", "replaces=any", "for=9d");
       case REPLACEMENT_BY_DUE_TIME ->
           send(at, "new", "topic=orders", "id=" + id, "replaces=" + DUE, "for=9d");

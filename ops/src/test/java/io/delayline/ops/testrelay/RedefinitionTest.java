@@ -1,22 +1,22 @@
 package io.delayline.ops.testrelay;
 
-import io.delayline.model.Spread;
-import io.delayline.feature.purge.PurgeRules;
-import io.delayline.feature.purge.PurgeRule;
-import java.time.Duration;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.config.ConfigReader;
 import io.delayline.feature.events.FakeEventSink;
 import io.delayline.feature.events.LifecycleEvent;
+import io.delayline.feature.purge.PurgeRule;
+import io.delayline.feature.purge.PurgeRules;
 import io.delayline.model.Header;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
+import io.delayline.model.Spread;
 import io.delayline.relay.delivery.FakeDeadLetterSink;
 import io.delayline.relay.delivery.FakeEmitter;
 import io.delayline.relay.delivery.FakeTopicMetadata;
 import io.delayline.runtime.RateLimitedLogger;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -474,7 +474,9 @@ class RedefinitionTest {
   private void send(String time, String headers) {
     runUntil(at(time));
     List<Header> parsed =
-        Stream.of((headers + ";topic=reports" + (headers.contains(";id=") ? "" : ";id=daily")).split(";"))
+        Stream.of(
+                (headers + ";topic=reports" + (headers.contains(";id=") ? "" : ";id=daily"))
+                    .split(";"))
             .filter(header -> !header.startsWith("x="))
             .map(header -> header.split("=", 2))
             .map(parts -> Header.of("delay-" + parts[0], parts[1]))

@@ -1,6 +1,5 @@
 package io.delayline.adapter.kafka;
 
-import org.apache.kafka.clients.consumer.ConsumerConfig;
 import io.delayline.adapter.kafka.internals.AuthenticationRetrier;
 import io.delayline.adapter.kafka.internals.NoAutoCreateProducerFactory;
 import io.delayline.adapter.kafka.internals.ProducerWithMetadata;
@@ -22,6 +21,7 @@ import java.util.regex.Pattern;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;

@@ -83,7 +83,8 @@ public final class LeaseFinalizer {
   }
 
   private void requeueRemainder(BundleLease lease, Instant now) {
-    boolean needsRequeue = !lease.noneSettled() || !mayStayInFlight(lease) || postponed.needsCopy(lease, now);
+    boolean needsRequeue =
+        !lease.noneSettled() || !mayStayInFlight(lease) || postponed.needsCopy(lease, now);
     if (!(lease.contents() instanceof LeaseContents.Records)
         || !needsRequeue
         || lease.isPossiblyRequeued()
@@ -165,7 +166,10 @@ public final class LeaseFinalizer {
     Stream<QueueEntry> entries = packed.stream().map(QueueEntry::of);
     if (lease.noneSettled() && postponed.isHeldBack(lease)) {
       // Passed as due, or the writer would ignore the delay and the bundle would return at once.
-      int delay = mayStayInFlight(lease) ? 0 : (int) postponed.requeueDelay(lease, RETRY_BACKOFF.max()).toSeconds();
+      int delay =
+          mayStayInFlight(lease)
+              ? 0
+              : (int) postponed.requeueDelay(lease, RETRY_BACKOFF.max()).toSeconds();
       return entries
           .map(each -> new QueueEntry(each.bundle(), earlier(each.due(), now), each.counts()))
           .map(each -> each.asRequeue(delay))

@@ -1,11 +1,9 @@
 package io.delayline.relay.drain;
 
-import java.time.Instant;
-import io.delayline.relay.intake.SourcePartition;
-import io.delayline.model.DelayedMessage;
 import io.delayline.model.Route;
 import io.delayline.model.SendOutcome;
 import io.delayline.relay.DeliveryHold;
+import io.delayline.relay.intake.SourcePartition;
 import io.delayline.relay.queue.DelayQueue;
 import io.delayline.relay.queue.DelayQueue.ReceivedMessage;
 import io.delayline.runtime.ClockSkewMonitor;
@@ -15,6 +13,7 @@ import io.delayline.runtime.ParallelCalls;
 import io.delayline.runtime.Sleeper;
 import io.delayline.runtime.Tuning;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -192,7 +191,12 @@ public final class PostponedBundles implements LoopStep {
     long now = host.nanos().getAsLong();
     var bundle =
         new Postponed(
-            lease.incoming(), targetsOf(lease), heldPartitions(lease), dueSecondOf(lease), now, now);
+            lease.incoming(),
+            targetsOf(lease),
+            heldPartitions(lease),
+            dueSecondOf(lease),
+            now,
+            now);
     OptionalLong deadline = lease.detach(RENEW_BELOW);
     boolean wasIdle = bundles.isEmpty();
     deadline.ifPresent(time -> bundles.add(bundle.until(time)));
@@ -265,7 +269,11 @@ public final class PostponedBundles implements LoopStep {
   }
 
   private Duration renewalTimeout(List<Postponed> batch) {
-    long waited = batch.stream().mapToLong(each -> waitedSeconds(each.targets(), each.partitions())).min().orElse(0);
+    long waited =
+        batch.stream()
+            .mapToLong(each -> waitedSeconds(each.targets(), each.partitions()))
+            .min()
+            .orElse(0);
     return Duration.ofSeconds(Math.clamp(waited, MIN_VISIBILITY_SECONDS, MAX_VISIBILITY_SECONDS));
   }
 

@@ -1,6 +1,5 @@
 package io.delayline.relay.intake;
 
-import java.time.Instant;
 import io.delayline.codec.WaitingDeadLetter;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Rejection;
@@ -9,6 +8,7 @@ import io.delayline.model.SourceRecord;
 import io.delayline.relay.MessageHandler;
 import io.delayline.relay.headers.DecodedRecord;
 import io.delayline.runtime.InFlightBudget;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

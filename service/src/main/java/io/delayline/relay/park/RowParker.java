@@ -1,6 +1,5 @@
 package io.delayline.relay.park;
 
-import java.util.function.Predicate;
 import io.delayline.codec.BatchSplitter;
 import io.delayline.codec.SliceReferenceCodec;
 import io.delayline.codec.UnreadableBundleException;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,5 @@
 package io.delayline.relay.delivery;
 
-import io.delayline.relay.DeliveryGate;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryPath;
 import io.delayline.model.DeliveryTarget;
@@ -9,6 +8,7 @@ import io.delayline.model.RecordOrigin;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.SourceRecord;
 import io.delayline.model.TargetRules;
+import io.delayline.relay.DeliveryGate;
 import io.delayline.relay.DeliveryHold;
 import io.delayline.relay.RelayListener;
 import io.delayline.runtime.FakeSleeper;

@@ -188,7 +188,11 @@ public final class IntakeLoopFixture {
         table.idIndex(),
         cancels.service.handler(),
         Redefinition.rules(
-            table.idIndex(), (_, _) -> false, cancels.service.handler().decider(), clock, Duration.ofDays(7)),
+            table.idIndex(),
+            (_, _) -> false,
+            cancels.service.handler().decider(),
+            clock,
+            Duration.ofDays(7)),
         clock,
         Duration.ofDays(7),
         new BoundedExecutor(calls, Integer.MAX_VALUE),

@@ -1,23 +1,20 @@
 package io.delayline.relay.intake;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.stream.IntStream;
-import io.delayline.relay.payload.ChunkStore;
-import io.delayline.relay.payload.PayloadOffloader;
-import io.delayline.relay.payload.PayloadChunker;
-import io.delayline.model.ChunkReference;
-import io.delayline.model.DelayedMessage;
-import io.delayline.model.RejectReason;
-import io.delayline.codec.SampleMessages;
-import io.delayline.codec.BundleBase64;
-import io.delayline.codec.BundleCodec;
-import io.delayline.codec.WaitingDeadLetter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.aws.dynamodb.TableCall;
+import io.delayline.codec.BundleBase64;
+import io.delayline.codec.BundleCodec;
+import io.delayline.codec.SampleMessages;
+import io.delayline.codec.WaitingDeadLetter;
+import io.delayline.model.ChunkReference;
 import io.delayline.model.DeadLetter;
+import io.delayline.model.DelayedMessage;
+import io.delayline.model.RejectReason;
 import io.delayline.model.SendOutcome;
+import io.delayline.relay.payload.ChunkStore;
+import io.delayline.relay.payload.PayloadChunker;
+import io.delayline.relay.payload.PayloadOffloader;
 import io.delayline.relay.queue.FakeDelayQueue.CallFault;
 import io.delayline.runtime.MeterNames;
 import java.time.Duration;
@@ -25,8 +22,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Large records that exceed intake's memory while the table rejects writes. */
 @Timeout(120)
@@ -177,7 +177,8 @@ class PayloadRefetcherTest {
     List<RejectReason> reasons = new ArrayList<>();
     for (String body : fixture.queue.bodies()) {
       for (DelayedMessage queued : codec.decode(BundleBase64.parse(body))) {
-        DelayedMessage whole = queued.chunks().isEmpty() ? queued : chunker.join(queued, chunksOf(queued));
+        DelayedMessage whole =
+            queued.chunks().isEmpty() ? queued : chunker.join(queued, chunksOf(queued));
         reasons.add(WaitingDeadLetter.rejectionOf(whole).reason());
       }
     }

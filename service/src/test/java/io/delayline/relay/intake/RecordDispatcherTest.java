@@ -1,11 +1,11 @@
 package io.delayline.relay.intake;
 
-import io.delayline.model.RejectReason;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.delayline.codec.BundleBase64;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.WaitingDeadLetter;
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.delayline.model.RejectReason;
 import io.delayline.model.SendOutcome;
 import io.delayline.relay.queue.FakeDelayQueue.CallFault;
 import io.delayline.relay.queue.FakeDelayQueue.QueueCall;

@@ -1,6 +1,5 @@
 package io.delayline.relay.promote;
 
-import io.delayline.relay.DeliveryGate;
 import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.codec.BundleBase64;
 import io.delayline.codec.BundleCodec;
@@ -12,6 +11,7 @@ import io.delayline.model.DelayedMessage;
 import io.delayline.model.Route;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.model.TargetRules;
+import io.delayline.relay.DeliveryGate;
 import io.delayline.relay.DeliveryHold;
 import io.delayline.relay.RelayListener;
 import io.delayline.relay.checkpoint.Cursor;

@@ -80,7 +80,11 @@ public record CombinedSettings(Set<Feature> features, int inFlightRecords, Scena
     return has(Feature.CANCELLATION)
         && Collections.disjoint(
             features,
-            Set.of(Feature.BULK_LOAD, Feature.TINY_LIMITS, Feature.HUGE_RECORDS, Feature.LAGGING_BULK));
+            Set.of(
+                Feature.BULK_LOAD,
+                Feature.TINY_LIMITS,
+                Feature.HUGE_RECORDS,
+                Feature.LAGGING_BULK));
   }
 
   private CombinedSettings drawAlso(Feature feature, Random random) {

@@ -1,6 +1,5 @@
 package io.delayline.sim.combined;
 
-import io.delayline.sim.harness.fault.PartitionStall;
 import static io.delayline.Fuzz.pick;
 import static io.delayline.sim.harness.workload.IdIndexWorkload.Placement.on;
 
@@ -12,6 +11,7 @@ import io.delayline.relay.intake.SourcePartition;
 import io.delayline.sim.combined.CombinedSettings.Feature;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.SimEnvironment;
+import io.delayline.sim.harness.fault.PartitionStall;
 import io.delayline.sim.harness.fault.TargetFaultSchedule;
 import io.delayline.sim.harness.oracle.Guarantees;
 import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;

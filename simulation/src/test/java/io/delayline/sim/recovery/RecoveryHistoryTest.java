@@ -1,6 +1,5 @@
 package io.delayline.sim.recovery;
 
-import io.delayline.sim.harness.fault.TargetFaultSchedule.TargetFault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +11,7 @@ import io.delayline.relay.intake.SourcePartition;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.SimTimeScale;
+import io.delayline.sim.harness.fault.TargetFaultSchedule.TargetFault;
 import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
 import io.delayline.sim.harness.workload.IdIndexWorkload.Placement;
 import io.delayline.sim.harness.workload.SeriesWorkload.Timetable;

@@ -1,6 +1,5 @@
 package io.delayline.sim.recovery;
 
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.model.SourceLog;
@@ -9,6 +8,7 @@ import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
 import io.delayline.sim.harness.workload.IdIndexWorkload;
 import io.delayline.sim.harness.workload.IdIndexWorkload.Placement;
 import io.delayline.sim.recovery.Incident.Damage;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

@@ -1,10 +1,8 @@
 package io.delayline.sim.recovery;
 
-import io.delayline.adapter.aws.dynamodb.ItemKind;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.ItemKind;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.RejectReason;
@@ -16,9 +14,11 @@ import io.delayline.sim.harness.workload.SeriesWorkload.Request;
 import io.delayline.sim.harness.workload.SeriesWorkload.Timetable;
 import io.delayline.sim.recovery.Incident.Copy;
 import io.delayline.sim.recovery.Incident.Damage;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 

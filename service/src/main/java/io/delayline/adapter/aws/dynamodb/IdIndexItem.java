@@ -1,8 +1,5 @@
 package io.delayline.adapter.aws.dynamodb;
 
-import io.delayline.feature.requests.series.IntervalPhase;
-import io.delayline.model.HeaderNames;
-import java.util.HashMap;
 import static io.delayline.adapter.aws.dynamodb.StrictAttributeConverter.NUMBER;
 import static io.delayline.adapter.aws.dynamodb.StrictAttributeConverter.TEXT;
 import static io.delayline.adapter.aws.dynamodb.StrictAttributeConverter.TEXT_MAP;
@@ -11,13 +8,16 @@ import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexEntry.EntryKind;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.index.IndexRange;
+import io.delayline.feature.requests.series.IntervalPhase;
 import io.delayline.feature.requests.series.SeriesContinuation;
 import io.delayline.feature.requests.series.SeriesState;
 import io.delayline.model.ApplicationId;
+import io.delayline.model.HeaderNames;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.order.RecordPosition;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

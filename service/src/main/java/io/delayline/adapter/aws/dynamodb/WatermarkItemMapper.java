@@ -75,8 +75,7 @@ final class WatermarkItemMapper {
             .expressionAttributeValues(Map.of(":second", value))
         : update
             .updateExpression("SET #second = :second, #all = if_not_exists(#all, :zero)")
-            .expressionAttributeNames(
-                Map.of("#second", attribute, "#all", TableAttributes.SECOND))
+            .expressionAttributeNames(Map.of("#second", attribute, "#all", TableAttributes.SECOND))
             .expressionAttributeValues(
                 Map.of(":second", value, ":zero", TableAttributes.number(0)));
   }

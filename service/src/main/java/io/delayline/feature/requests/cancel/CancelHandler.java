@@ -119,7 +119,8 @@ public final class CancelHandler {
     }
   }
 
-  private void decide(CancelRequest cancel, Consumer<SendOutcome> onResult, Consumer<LifecycleEvent> onEvent) {
+  private void decide(
+      CancelRequest cancel, Consumer<SendOutcome> onResult, Consumer<LifecycleEvent> onEvent) {
     Optional<LifecycleEvent> result = Optional.empty();
     SendOutcome failure = ABORTED;
     try {

@@ -13,7 +13,10 @@ import java.util.Optional;
  * @param isIndexed whether the target has the id index, which then decides the result
  */
 public record CancelRequest(
-    CancelKey subject, RecordPosition position, Optional<MessageId> replacement, boolean isIndexed) {
+    CancelKey subject,
+    RecordPosition position,
+    Optional<MessageId> replacement,
+    boolean isIndexed) {
   /** Creates a request for a target without the id index. */
   public CancelRequest(
       CancelKey subject, RecordPosition position, Optional<MessageId> replacement) {

@@ -1,10 +1,10 @@
 package io.delayline.feature.requests.cancel;
 
-import io.micrometer.core.instrument.Counter;
 import io.delayline.feature.requests.marker.MarkerStore;
 import io.delayline.runtime.BoundedExecutor;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.MeterNames;
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import java.util.random.RandomGenerator;
@@ -45,10 +45,7 @@ public final class CancellationService {
     Counter suppressed = registry.counter(MeterNames.CANCELLED);
     var usual =
         new MarkerCheck(
-            reads,
-            resolver,
-            new MissedCancelDetector(shards, reads, reporter),
-            suppressed);
+            reads, resolver, new MissedCancelDetector(shards, reads, reporter), suppressed);
     this.check = new HeldMessageCheck(usual, limit.partitions(), reads, resolver, suppressed);
     BoundedExecutor writes = executors.writes();
     var paths =

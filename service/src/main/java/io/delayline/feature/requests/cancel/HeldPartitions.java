@@ -1,13 +1,13 @@
 package io.delayline.feature.requests.cancel;
 
-import java.util.stream.Collectors;
-import java.util.Set;
 import io.delayline.feature.requests.marker.Watermarks;
 import io.delayline.model.RecordOrigin;
 import io.delayline.relay.intake.SourcePartition;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Holds the messages of a stuck partition while their seconds are closed for the sake of all other

@@ -1,11 +1,11 @@
 package io.delayline.feature.requests.cancel;
 
-import io.delayline.order.WriteOrder;
-import io.delayline.model.RejectReason;
-import io.delayline.model.Rejection;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.model.DelayedMessage;
+import io.delayline.model.RejectReason;
+import io.delayline.model.Rejection;
 import io.delayline.order.RecordPosition;
+import io.delayline.order.WriteOrder;
 import io.delayline.relay.DeliveryGate.Verdict;
 import io.micrometer.core.instrument.Counter;
 import java.util.function.Consumer;
@@ -68,7 +68,8 @@ record MarkerCheck(
     reads.lookUp(
         CancelKey.of(first),
         cancels ->
-            callback.accept(cancels.hasUnknownOrderById(position) ? ORDER_UNKNOWN : Verdict.DELIVER),
+            callback.accept(
+                cancels.hasUnknownOrderById(position) ? ORDER_UNKNOWN : Verdict.DELIVER),
         failing(callback));
   }
 

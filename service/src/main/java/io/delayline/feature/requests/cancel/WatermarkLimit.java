@@ -1,16 +1,16 @@
 package io.delayline.feature.requests.cancel;
 
-import java.util.function.BiPredicate;
-import java.util.Set;
-import io.delayline.relay.intake.SourcePartition;
 import io.delayline.feature.requests.marker.Lane;
 import io.delayline.feature.requests.marker.Watermarks;
+import io.delayline.relay.intake.SourcePartition;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiPredicate;
 
 /**
  * The highest values to which this replica may raise the cancel watermarks. A request for a later

@@ -1,6 +1,5 @@
 package io.delayline.feature.requests.headers;
 
-import io.delayline.model.TopicPatterns;
 import io.delayline.feature.requests.cancel.CancelDecider;
 import io.delayline.feature.requests.cancel.CancelRequest;
 import io.delayline.feature.requests.marker.CancelKey;
@@ -14,6 +13,7 @@ import io.delayline.model.PrintableText;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.RejectReason;
 import io.delayline.model.SourceRecord;
+import io.delayline.model.TopicPatterns;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.headers.ControlHeaders;
 import io.delayline.relay.headers.DueTimeParser;
@@ -136,7 +136,10 @@ record CancelHeaderParser(DueTimeParser dueTime, TopicPatterns indexedTargets, I
         .flatMap(_ -> checkDeadline(record, subject))
         .map(position ->
             new CancelRequest(
-                subject, RequestHeaders.upTo(headers, record).orElse(position), replacement, indexedTargets.matches(subject.topic())));
+                subject,
+                RequestHeaders.upTo(headers, record).orElse(position),
+                replacement,
+                indexedTargets.matches(subject.topic())));
   }
 
   /**

@@ -91,7 +91,8 @@ record IdIndexHeaderParser(TopicPatterns targets) {
       ControlHeaders headers, DelayedMessage first, boolean hasOccurrence, Instant now) {
     String topic = first.target().topic();
     return targets.matches(topic)
-        ? request(headers, first.source(), topic, Optional.of(first).filter(_ -> hasOccurrence), now)
+        ? request(
+                headers, first.source(), topic, Optional.of(first).filter(_ -> hasOccurrence), now)
             .map(decoded ->
                 decoded instanceof IndexedRecord(IndexEntry entry, _) && entry.lacksStart()
                     ? new IndexedRecord(entry, Optional.of(new DecodedRecord.Accepted(first)))

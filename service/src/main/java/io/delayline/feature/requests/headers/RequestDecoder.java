@@ -128,7 +128,8 @@ public final class RequestDecoder implements RecordDecoder {
 
   private ParseResult<DecodedRecord> classify(
       ControlHeaders headers, DelayedMessage message, Instant now) {
-    CancelHeaderParser cancels = new CancelHeaderParser(earlierMessages.dueTime(), idIndex.targets(), now);
+    CancelHeaderParser cancels =
+        new CancelHeaderParser(earlierMessages.dueTime(), idIndex.targets(), now);
     return CancelHeaderParser.isCancel(headers)
         ? cancels
             .parseCancel(headers, message.source(), message.target(), message.id())

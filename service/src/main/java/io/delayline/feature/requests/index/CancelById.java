@@ -38,13 +38,15 @@ record CancelById(IndexEntry entry, CancelDecider decider, InstantSource wall)
     return new MessageScan(
         earlier.isEmpty() ? range : range.after(earlier.getFirst()),
         PAGE_SIZE,
-        (page, _) -> page.stream()
+        (page, _) ->
+            page.stream()
                 .filter(message -> message.scheduled().isPresent())
                 .map(message -> cancel(entry, message))
                 .toList());
   }
 
   private Decision cancel(IndexEntry request, IndexEntry target) {
-    return new Decision(Optional.of(request), new MessageCancel(request, target, entry, decider, wall));
+    return new Decision(
+        Optional.of(request), new MessageCancel(request, target, entry, decider, wall));
   }
 }

@@ -1,10 +1,10 @@
 package io.delayline.feature.requests.index;
 
-import io.delayline.order.WriteOrder;
-import io.delayline.model.RejectReason;
 import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.feature.events.LifecycleEvent.EventType;
 import io.delayline.model.MessageId;
+import io.delayline.model.RejectReason;
+import io.delayline.order.WriteOrder;
 import java.time.Instant;
 import java.util.Optional;
 

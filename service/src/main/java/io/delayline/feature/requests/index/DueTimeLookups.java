@@ -1,6 +1,5 @@
 package io.delayline.feature.requests.index;
 
-import java.util.function.BiConsumer;
 import io.delayline.feature.requests.cancel.CancelRequest;
 import io.delayline.feature.requests.cancel.TopicLogTracker;
 import io.delayline.model.SendOutcome;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -99,7 +99,8 @@ final class DueTimeLookups extends DeadlineBatcher<DueTimeLookups.Lookup> {
     List<SendOutcome> outcomes = new ArrayList<>();
     for (Lookup lookup : lookups) {
       // After a failure, each further read could take as long to fail.
-      boolean hasFailed = !outcomes.isEmpty() && outcomes.getLast() instanceof SendOutcome.Retriable;
+      boolean hasFailed =
+          !outcomes.isEmpty() && outcomes.getLast() instanceof SendOutcome.Retriable;
       outcomes.add(hasFailed ? outcomes.getLast() : read(lookup, known));
     }
     return outcomes;

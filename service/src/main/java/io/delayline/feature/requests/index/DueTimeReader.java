@@ -111,7 +111,8 @@ public record DueTimeReader(IdIndexStore store, WriteOrder order, CancelRequest 
             .filter(id -> meaningsOf(cancel.subject()).contains(id.delayId()))
             .filter(id -> !cancel.replacement().equals(Optional.of(id)))
             .filter(id ->
-                id.due().equals(named.due()) || message.movedFrom().equals(Optional.of(named.due())))
+                id.due().equals(named.due())
+                    || message.movedFrom().equals(Optional.of(named.due())))
             .isPresent();
   }
 }

@@ -1,9 +1,8 @@
 package io.delayline.feature.requests.index;
 
-import java.util.function.BiConsumer;
-import io.delayline.model.MessageId;
-import io.delayline.feature.requests.cancel.CancelRequest;
 import io.delayline.feature.requests.cancel.CancelHandler;
+import io.delayline.feature.requests.cancel.CancelRequest;
+import io.delayline.model.MessageId;
 import io.delayline.model.SendOutcome;
 import io.delayline.relay.queue.DeadlineBatcher;
 import io.delayline.relay.queue.LingeringBatcher.BatchEntry;
@@ -27,6 +26,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -158,7 +158,9 @@ public final class IdIndexer {
     this.executor = executor;
     this.starter = new BatchStarter(lingerTimer);
     this.sharedReads = new SharedIndexReads(store);
-    this.dueTimeLookups = new DueTimeLookups(store, unwritten, sharedReads, cancels.topicLogs(), executor, lingerTimer, wall);
+    this.dueTimeLookups =
+        new DueTimeLookups(
+            store, unwritten, sharedReads, cancels.topicLogs(), executor, lingerTimer, wall);
     this.indexed = registry.counter(MeterNames.INDEXED);
     this.unanswered =
         new UnansweredRequests(request ->
@@ -180,7 +182,10 @@ public final class IdIndexer {
         deadline.plus(shiftOf(target)),
         mayStart,
         onEntries,
-        countInLoad(IndexEntry.skip(cancel.subject(), cancel.position()), Duration.ZERO, countInBacklog(onResult)));
+        countInLoad(
+            IndexEntry.skip(cancel.subject(), cancel.position()),
+            Duration.ZERO,
+            countInBacklog(onResult)));
   }
 
   public UnansweredRequests unanswered() {
@@ -206,14 +211,7 @@ public final class IdIndexer {
     var results = new CancelResults(entry, cancels, unanswered, onEventsDone);
     var operation =
         new IndexOperation(
-            entry,
-            store,
-            unwritten,
-            cancels.decider(),
-            seriesRules,
-            wall,
-            retention,
-            results);
+            entry, store, unwritten, cancels.decider(), seriesRules, wall, retention, results);
     unwritten.add(operation);
     return operation;
   }

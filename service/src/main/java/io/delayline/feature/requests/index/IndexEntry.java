@@ -1,7 +1,7 @@
 package io.delayline.feature.requests.index;
 
-import io.delayline.model.HeaderNames;
 import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.model.HeaderNames;
 import io.delayline.model.MessageId;
 import io.delayline.order.RecordPosition;
 import java.time.Duration;

@@ -1,7 +1,5 @@
 package io.delayline.feature.requests.index;
 
-import java.util.function.Function;
-import java.util.function.Supplier;
 import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.feature.requests.cancel.CancelDecider;
 import io.delayline.feature.requests.index.CancelRules.Lookup;
@@ -14,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -124,7 +124,10 @@ public final class IndexOperation {
    * write is done, needs a condition or a read, or must follow the write of another request.
    */
   List<IdIndexStore.ExpiringEntry> batchableWrites() {
-    return progress != Progress.NEW || entry.isSeries() || entry.lacksStart() || unwritten.originalOf(entry).isPresent()
+    return progress != Progress.NEW
+            || entry.isSeries()
+            || entry.lacksStart()
+            || unwritten.originalOf(entry).isPresent()
         ? List.of()
         : entry.stored().stream()
             .map(each -> new IdIndexStore.ExpiringEntry(each, expiry()))

@@ -1,10 +1,10 @@
 package io.delayline.feature.requests.index;
 
-import java.util.Comparator;
 import io.delayline.feature.requests.cancel.CancelDecider;
 import io.delayline.feature.requests.cancel.TopicLogTracker;
 import io.delayline.order.WriteOrder;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.delayline.feature.requests.index;
 
-import io.delayline.relay.intake.SourcePartition;
 import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.feature.requests.cancel.CancelDecider;
+import io.delayline.relay.intake.SourcePartition;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -14,7 +14,11 @@ import java.util.function.Supplier;
  * @param cause the one of the two entries on whose record intake is working
  */
 public record MessageCancel(
-    IndexEntry request, IndexEntry target, IndexEntry cause, CancelDecider decider, InstantSource wall)
+    IndexEntry request,
+    IndexEntry target,
+    IndexEntry cause,
+    CancelDecider decider,
+    InstantSource wall)
     implements Decision.Action {
   @Override
   public void start(Consumer<Supplier<Optional<LifecycleEvent>>> callback) {
@@ -23,7 +27,9 @@ public record MessageCancel(
         message.subject(),
         message.position(),
         request.tombstone().position(),
-        rest -> callback.accept(() -> Optional.of(result(message, rest.getAsBoolean() || cancelHeld(message)))));
+        rest ->
+            callback.accept(
+                () -> Optional.of(result(message, rest.getAsBoolean() || cancelHeld(message)))));
   }
 
   private boolean cancelHeld(IndexedMessage message) {

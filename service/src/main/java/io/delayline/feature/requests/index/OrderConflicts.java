@@ -83,6 +83,7 @@ record OrderConflicts(
   }
 
   private Decision cancel(IndexEntry request, IndexEntry message, IndexEntry cause) {
-    return new Decision(Optional.empty(), new MessageCancel(request, message, cause, decider, wall));
+    return new Decision(
+        Optional.empty(), new MessageCancel(request, message, cause, decider, wall));
   }
 }

@@ -105,7 +105,8 @@ final class SharedIndexReads {
 
   /** Reads all entries of some of these ids on the calling thread, if that saves calls. */
   Map<IndexKey, List<IndexEntry>> readShared(List<IndexKey> keys) {
-    List<IndexKey> shortOnes = keys.stream().distinct().filter(key -> !hasLongHistory(key)).toList();
+    List<IndexKey> shortOnes =
+        keys.stream().distinct().filter(key -> !hasLongHistory(key)).toList();
     return isWorthSharing(shortOnes.size()) ? tryRead(shortOnes) : Map.of();
   }
 

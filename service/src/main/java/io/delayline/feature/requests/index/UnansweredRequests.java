@@ -1,7 +1,7 @@
 package io.delayline.feature.requests.index;
 
-import java.util.ArrayList;
 import io.delayline.model.RecordOrigin;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

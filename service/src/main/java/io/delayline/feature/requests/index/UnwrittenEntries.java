@@ -1,8 +1,8 @@
 package io.delayline.feature.requests.index;
 
 import io.delayline.order.RecordPosition;
-import java.util.List;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;

@@ -40,10 +40,7 @@ final class DueTimeResult {
    * @param ofMarker the result if the message exists
    */
   DueTimeResult(
-      RequestSteps steps,
-      RecordOrigin origin,
-      CancelRequest cancel,
-      LifecycleEvent ofMarker) {
+      RequestSteps steps, RecordOrigin origin, CancelRequest cancel, LifecycleEvent ofMarker) {
     this.steps = steps;
     this.origin = origin;
     this.cancel = cancel;
@@ -61,7 +58,9 @@ final class DueTimeResult {
           }
           onResult.accept(SendOutcome.ACKNOWLEDGED);
         };
-    lookUp(record::tryBegin, then(() -> storeSkip(record::tryBegin, then(finish, onResult)), onResult));
+    lookUp(
+        record::tryBegin,
+        then(() -> storeSkip(record::tryBegin, then(finish, onResult)), onResult));
   }
 
   private static Consumer<SendOutcome> then(Runnable next, Consumer<SendOutcome> onFailure) {
@@ -78,7 +77,10 @@ final class DueTimeResult {
     steps
         .indexer()
         .lookUp(
-            cancel, mayStart, (reader, entries) -> match = DueTimeMatch.of(reader, entries), onResult);
+            cancel,
+            mayStart,
+            (reader, entries) -> match = DueTimeMatch.of(reader, entries),
+            onResult);
   }
 
   /** A replacement has its own entry. Without a match, the definition may be unread. */

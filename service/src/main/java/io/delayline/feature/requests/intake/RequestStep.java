@@ -1,12 +1,12 @@
 package io.delayline.feature.requests.intake;
 
 import io.delayline.feature.events.LifecycleEvent;
-import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.cancel.CancelRequest;
 import io.delayline.feature.requests.headers.CancelRecord;
 import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexOperation;
+import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.SendOutcome;
@@ -218,7 +218,8 @@ final class RequestStep implements IntakeStep {
             inPhase -> firstOccurrence = inPhase,
             outcome -> {
               if (outcome instanceof SendOutcome.Acknowledged) {
-                record.proceed(Optional.ofNullable(firstOccurrence).map(DecodedRecord.Accepted::new));
+                record.proceed(
+                    Optional.ofNullable(firstOccurrence).map(DecodedRecord.Accepted::new));
               } else if (outcome instanceof SendOutcome.Dropped) {
                 record.proceed(Optional.empty());
               } else {

@@ -1,7 +1,6 @@
 package io.delayline.feature.requests.series;
 
 import io.delayline.feature.requests.headers.SeriesHeaderParser;
-import java.util.Optional;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.OnceOnlyCallback;
 import io.delayline.model.SendOutcome;
@@ -12,12 +11,13 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Gives the first occurrence of a series its {@link IntervalPhase}, and stores it as the definition,
- * so that the series can survive the loss of its occurrence. Thread-safe.
+ * Gives the first occurrence of a series its {@link IntervalPhase}, and stores it as the
+ * definition, so that the series can survive the loss of its occurrence. Thread-safe.
  *
  * @param executor runs the id index's calls
  */

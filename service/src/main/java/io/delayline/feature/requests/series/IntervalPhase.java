@@ -75,7 +75,8 @@ public record IntervalPhase(SeriesStore store, Purges purges) {
   }
 
   private static IndexEntry startingAt(IndexEntry definition, Optional<Instant> first) {
-    return definition.withScheduled(first.map(due -> new MessageId(definition.key().delayId(), due)));
+    return definition.withScheduled(
+        first.map(due -> new MessageId(definition.key().delayId(), due)));
   }
 
   private boolean isPurged(IndexEntry series, IndexEntry definition) {
@@ -95,7 +96,7 @@ public record IntervalPhase(SeriesStore store, Purges purges) {
    */
   public static IndexEntry inPhaseWith(IndexEntry definition, Instant occurrence) {
     if (!(ScheduleComparison.asWritten(definition).orElse(null) instanceof Recurrence times
-        && times.rule() instanceof Recurrence.Interval interval)
+            && times.rule() instanceof Recurrence.Interval interval)
         || times.matches(occurrence)) {
       return definition;
     }

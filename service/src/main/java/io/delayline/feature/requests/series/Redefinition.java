@@ -1,6 +1,5 @@
 package io.delayline.feature.requests.series;
 
-import java.time.Instant;
 import io.delayline.feature.requests.cancel.CancelDecider;
 import io.delayline.feature.requests.index.CancelRules;
 import io.delayline.feature.requests.index.Decision;
@@ -9,6 +8,7 @@ import io.delayline.feature.requests.index.IndexEntry.EntryKind;
 import io.delayline.feature.requests.index.IndexOrder;
 import io.delayline.feature.requests.index.IndexRange;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,8 +18,8 @@ import java.util.function.Function;
 /**
  * The rules by which the definitions, moves and cancels of one id affect each other. A request
  * stops the series before it. A definition with an unchanged schedule cancels no message, and skips
- * the occurrences that were moved or skipped. A request therefore reads all messages of its id, and asks the
- * {@link RequestHistory} about each.
+ * the occurrences that were moved or skipped. A request therefore reads all messages of its id, and
+ * asks the {@link RequestHistory} about each.
  */
 public final class Redefinition implements CancelRules {
   /** Fewer reads matter more than memory, because every definition reads all messages. */

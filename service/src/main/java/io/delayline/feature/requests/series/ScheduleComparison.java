@@ -1,16 +1,16 @@
 package io.delayline.feature.requests.series;
 
-import java.util.Optional;
-import io.delayline.model.Header;
-import io.delayline.feature.requests.headers.SeriesHeaderParser;
 import static io.delayline.feature.requests.series.Occurrence.recurrenceOf;
 
+import io.delayline.feature.requests.headers.SeriesHeaderParser;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.model.CronSchedule;
+import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.Recurrence;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Compares the schedules of definitions by their meaning. The results follow from the entries

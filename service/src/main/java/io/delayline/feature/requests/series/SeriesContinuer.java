@@ -84,7 +84,9 @@ public record SeriesContinuer(
         store()
             .definition(state.definition())
             .map(stored ->
-                new Occurrence(stored).inPhaseWith(state.definition()).newCopy(next.orElse(state.lastClaimed()), host.random()));
+                new Occurrence(stored)
+                    .inPhaseWith(state.definition())
+                    .newCopy(next.orElse(state.lastClaimed()), host.random()));
     long bytes = copy.map(message -> message.source().footprint()).orElse(0L);
     if (bytes <= LARGE_BYTES) {
       return continueWith(copy, state, next.isEmpty(), now);

@@ -94,8 +94,8 @@ final class SeriesDecisions {
   }
 
   /**
-   * Removes the move or the skip from the message's index entry. The entry of the request that cancelled the
-   * message can expire first, and the move must not take effect again when it does.
+   * Removes the move or the skip from the message's index entry. The entry of the request that
+   * cancelled the message can expire first, and the move must not take effect again when it does.
    */
   private Optional<LifecycleEvent> undoMove(IndexEntry message, Optional<LifecycleEvent> result) {
     Instant now = wall.instant();

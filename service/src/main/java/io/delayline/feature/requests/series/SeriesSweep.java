@@ -1,11 +1,11 @@
 package io.delayline.feature.requests.series;
 
-import io.delayline.relay.intake.SourcePartition;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.series.SeriesContinuer.Result;
 import io.delayline.model.MessageId;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.order.RecordPosition;
+import io.delayline.relay.intake.SourcePartition;
 import io.delayline.runtime.BoundedExecutor;
 import io.delayline.runtime.Host;
 import io.delayline.runtime.ParallelCalls;
@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -77,8 +77,8 @@ public final class SeriesSweep {
   /**
    * @param isDraining whether this replica delivers and keeps up with the delay queue. Otherwise,
    *     series are overdue although their occurrences are stored.
-   * @param waitingTargets finds the targets and partitions whose series are overdue at the moment because they
-   *     wait for cancels
+   * @param waitingTargets finds the targets and partitions whose series are overdue at the moment
+   *     because they wait for cancels
    */
   public SeriesSweep(
       SeriesContinuer continuer,
@@ -174,7 +174,10 @@ public final class SeriesSweep {
     BiPredicate<String, SourcePartition> isWaiting = hasWaited.or(waitingTargets.get());
     List<IndexEntry> candidates =
         page.stream()
-            .filter(entry -> mayBeOverdue(entry, now) && !isWaiting.test(entry.key().topic(), SourcePartition.of(entry.position().origin())))
+            .filter(entry ->
+                mayBeOverdue(entry, now)
+                    && !isWaiting.test(
+                        entry.key().topic(), SourcePartition.of(entry.position().origin())))
             .toList();
     List<Result> results =
         ParallelCalls.map(

@@ -1,6 +1,5 @@
 package io.delayline.feature.requests.cancel;
 
-import io.delayline.model.RejectReason;
 import static io.delayline.feature.requests.cancel.CancellationFixture.message;
 import static io.delayline.feature.requests.cancel.CancellationFixture.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,6 +11,7 @@ import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.MarkerState;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RecordOrigin;
+import io.delayline.model.RejectReason;
 import io.delayline.model.SendOutcome;
 import io.delayline.order.DelayTopicLog;
 import io.delayline.order.RecordPosition;
@@ -123,7 +123,8 @@ class CancelDeciderTest {
     assertThat(verdict(fixture.service, message))
         .isInstanceOfSatisfying(
             Verdict.Reject.class,
-            reject -> assertThat(reject.rejection().reason()).isEqualTo(RejectReason.ORDER_UNKNOWN));
+            reject ->
+                assertThat(reject.rejection().reason()).isEqualTo(RejectReason.ORDER_UNKNOWN));
   }
 
   @Test

@@ -1,6 +1,5 @@
 package io.delayline.feature.requests.headers;
 
-import io.delayline.feature.requests.cancel.CancelRequest;
 import static io.delayline.relay.headers.RecordDecoderFixture.NOW;
 import static io.delayline.relay.headers.RecordDecoderFixture.TIMESTAMP;
 import static io.delayline.relay.headers.RecordDecoderFixture.headers;
@@ -9,6 +8,7 @@ import static io.delayline.relay.headers.RecordDecoderFixture.rejected;
 import static io.delayline.relay.headers.RecordDecoderFixture.toOrders;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.feature.requests.cancel.CancelRequest;
 import io.delayline.feature.requests.cancel.CancellationCheck;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.model.ChunkReference;
@@ -97,7 +97,8 @@ class IdIndexHeaderParserTest {
     assertThat(indexed.entry().kind()).isEqualTo(IndexEntry.EntryKind.MESSAGE);
     var plain = (CancelRecord) RecordDecoderFixture.CANCELLING.decode(record, NOW);
     CancelRequest cancel = plain.cancel();
-    var withIndex = new CancelRequest(cancel.subject(), cancel.position(), cancel.replacement(), true);
+    var withIndex =
+        new CancelRequest(cancel.subject(), cancel.position(), cancel.replacement(), true);
     assertThat(indexed.next()).contains(new CancelRecord(withIndex, plain.replacement()));
   }
 }

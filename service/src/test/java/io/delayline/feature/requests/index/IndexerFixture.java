@@ -88,7 +88,11 @@ final class IndexerFixture {
         store,
         cancellation.service.handler(),
         Redefinition.rules(
-            store, (_, _) -> false, cancellation.service.handler().decider(), clock, Duration.ofDays(1)),
+            store,
+            (_, _) -> false,
+            cancellation.service.handler().decider(),
+            clock,
+            Duration.ofDays(1)),
         clock,
         Duration.ofDays(1),
         new BoundedExecutor(Runnable::run, maxCalls),

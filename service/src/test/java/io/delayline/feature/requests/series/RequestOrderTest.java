@@ -41,8 +41,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Applies the records of one series in any order. A history has a letter for each record: A and B
- * are definitions with two schedules, S is a stop, P a replacement by id, m a moved occurrence, k
- * a skipped one and r a retry.
+ * are definitions with two schedules, S is a stop, P a replacement by id, m a moved occurrence, k a
+ * skipped one and r a retry.
  */
 class RequestOrderTest {
   private static final IndexKey KEY = new IndexKey("reports", new ApplicationId("daily"));
@@ -68,7 +68,11 @@ class RequestOrderTest {
             table.idIndex(),
             cancels.service.handler(),
             Redefinition.rules(
-                table.idIndex(), (_, _) -> false, cancels.service.handler().decider(), clock, RETENTION),
+                table.idIndex(),
+                (_, _) -> false,
+                cancels.service.handler().decider(),
+                clock,
+                RETENTION),
             clock,
             RETENTION,
             new BoundedExecutor(Runnable::run, Integer.MAX_VALUE),
@@ -78,7 +82,8 @@ class RequestOrderTest {
     void apply(IndexEntry entry) {
       List<SendOutcome> outcomes = new ArrayList<>();
       if (entry.equals(IndexEntry.skip(MOVED_OCCURRENCE, entry.position()))) {
-        assertThat(cancels.service.handler().decider().cancel(MOVED_OCCURRENCE, entry.position())).isPresent();
+        assertThat(cancels.service.handler().decider().cancel(MOVED_OCCURRENCE, entry.position()))
+            .isPresent();
       }
       indexer.submit(indexer.newOperation(entry, () -> {}), () -> true, outcomes::add);
       assertThat(outcomes).containsExactly(SendOutcome.ACKNOWLEDGED);

@@ -65,7 +65,10 @@ class SeriesSweepTest {
     var host = new FakeHost(new ManualClock(SampleMessages.NOON));
     var ender = new SeriesEnder(SeriesStopper.of(store, host.wall(), Duration.ZERO), null);
     return new SeriesSweep(
-        new SeriesContinuer(ender, null, null, null, host), () -> true, () -> (_, _) -> false, host);
+        new SeriesContinuer(ender, null, null, null, host),
+        () -> true,
+        () -> (_, _) -> false,
+        host);
   }
 
   private long distinctChecked() {

@@ -7,9 +7,9 @@ import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.engine.Seeds;
 import io.delayline.sim.harness.engine.SimulationRunner;
+import io.delayline.sim.harness.fault.CallFaultSchedule.CallFault;
 import io.delayline.sim.harness.fault.RemoteOperation;
 import io.delayline.sim.harness.workload.IdIndexWorkload;
-import io.delayline.sim.harness.fault.CallFaultSchedule.CallFault;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,6 +1,5 @@
 package io.delayline.sim.feature.requests;
 
-import java.util.stream.Stream;
 import static io.delayline.sim.harness.workload.IdIndexWorkload.Placement.on;
 import static io.delayline.sim.harness.workload.SeriesWorkload.Timetable.every;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,6 +21,7 @@ import io.delayline.sim.harness.workload.IdIndexWorkload.Placement;
 import io.delayline.sim.harness.workload.SeriesWorkload.Request;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -153,7 +153,8 @@ class SeriesMoveSimulationTest {
     var times = every(60, 70).until(200);
     s.env().series().defineWithoutStart("a", "t0", on(0, 10), times);
     stopBetween(30, 210);
-    Request late = s.env().series().defineWithoutStart("a", "t0", new Placement(0, 100, 200), times);
+    Request late =
+        s.env().series().defineWithoutStart("a", "t0", new Placement(0, 100, 200), times);
 
     SimulationRunner.withoutLogs(() -> s.run(320));
 

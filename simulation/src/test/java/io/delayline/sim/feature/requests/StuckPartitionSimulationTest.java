@@ -1,18 +1,11 @@
 package io.delayline.sim.feature.requests;
 
-import java.util.stream.Stream;
-import java.time.Instant;
-import io.delayline.adapter.aws.dynamodb.ItemKind;
-import io.delayline.sim.harness.workload.SeriesWorkload.Timetable;
-import io.delayline.sim.harness.workload.CancelGenerator;
-import io.delayline.sim.harness.workload.CancelIntent;
-import java.time.Duration;
-import java.util.ArrayList;
 import static io.delayline.sim.harness.Scenario.maxLateness;
 import static io.delayline.sim.harness.workload.IdIndexWorkload.Placement.on;
 import static io.delayline.sim.harness.workload.ShopLoad.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.ItemKind;
 import io.delayline.relay.intake.FakeDelayTopics;
 import io.delayline.runtime.MeterNames;
 import io.delayline.sim.harness.MutedLogs;
@@ -24,10 +17,17 @@ import io.delayline.sim.harness.fault.CallPhase;
 import io.delayline.sim.harness.fault.RemoteOperation;
 import io.delayline.sim.harness.oracle.Guarantees;
 import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
+import io.delayline.sim.harness.workload.CancelGenerator;
+import io.delayline.sim.harness.workload.CancelIntent;
+import io.delayline.sim.harness.workload.SeriesWorkload.Timetable;
 import io.delayline.sim.harness.workload.ShopLoad;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -160,7 +160,8 @@ class StuckPartitionSimulationTest {
   /** SQS hides a message for at most 12 hours, and this queue's retention is even shorter. */
   @Test
   void aWaitOutlastsTheLimitsOfSqs() {
-    Scenario s = scenario(ShopLoad.CONFIG.replicas(1).partitions(1).shards(1).with("TTL_GRACE", "1d"));
+    Scenario s =
+        scenario(ShopLoad.CONFIG.replicas(1).partitions(1).shards(1).with("TTL_GRACE", "1d"));
     var shop = new ShopLoad(s);
     double end = 13 * 3_600;
     TrackedRecord kept = shop.ids.message("kept", on(0, 5), 1_000);

@@ -1,8 +1,5 @@
 package io.delayline.sim.harness.fake;
 
-import software.amazon.awssdk.services.dynamodb.model.ExecuteStatementRequest;
-import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
-import java.util.stream.Collectors;
 import io.delayline.adapter.aws.dynamodb.TableCall;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.fault.RemoteOperation;
@@ -10,11 +7,14 @@ import io.delayline.testkit.table.ItemKey;
 import io.delayline.testkit.table.RequestExecutor;
 import io.delayline.testkit.table.TableErrors;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
+import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.BatchWriteItemResponse;
 import software.amazon.awssdk.services.dynamodb.model.DynamoDbRequest;
 import software.amazon.awssdk.services.dynamodb.model.DynamoDbResponse;
+import software.amazon.awssdk.services.dynamodb.model.ExecuteStatementRequest;
 import software.amazon.awssdk.services.dynamodb.model.GetItemRequest;
 import software.amazon.awssdk.services.dynamodb.model.ProvisionedThroughputExceededException;
 import software.amazon.awssdk.services.dynamodb.model.QueryRequest;

@@ -1,9 +1,5 @@
 package io.delayline.sim.harness.oracle;
 
-import io.delayline.sim.harness.workload.SeriesWorkload;
-import java.util.Objects;
-import java.util.Comparator;
-import java.util.TreeMap;
 import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.feature.events.LifecycleEvent.EventType;
 import io.delayline.model.MessageId;
@@ -12,12 +8,16 @@ import io.delayline.order.WriteOrder;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.engine.SimProcess;
 import io.delayline.sim.harness.workload.CancelIntent;
+import io.delayline.sim.harness.workload.SeriesWorkload;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -90,7 +90,8 @@ public final class CancelResultChecker {
     return env.ledger().entries().stream()
         .filter(record -> record.cancelIntent != null && record.cancelIntent.original() == message)
         .filter(request -> !request.partition.equals(message.partition))
-        .filter(request -> SeriesWorkload.seconds(request.created) <= due - Guarantees.TIMELY_REQUEST)
+        .filter(
+            request -> SeriesWorkload.seconds(request.created) <= due - Guarantees.TIMELY_REQUEST)
         .anyMatch(request -> new StuckPartitions(env).excuses(request, due, env.now()));
   }
 
@@ -114,7 +115,9 @@ public final class CancelResultChecker {
     Map<Integer, List<SimLedger.TrackedRecord>> requests = new TreeMap<>();
     for (SimLedger.TrackedRecord record : env.ledger().entries()) {
       if (record.cancelIntent != null) {
-        requests.computeIfAbsent(record.cancelIntent.original().number, _ -> new ArrayList<>()).add(record);
+        requests
+            .computeIfAbsent(record.cancelIntent.original().number, _ -> new ArrayList<>())
+            .add(record);
       }
     }
     List<String> violations = new ArrayList<>();
@@ -146,7 +149,8 @@ public final class CancelResultChecker {
   public List<String> violations() {
     List<String> violations = new ArrayList<>();
     for (SimLedger.TrackedRecord entry : env.ledger().entries()) {
-      boolean emitted = entry.delivered() || (!entry.rejectedBy.isEmpty() && !entry.hasUnknownOrder);
+      boolean emitted =
+          entry.delivered() || (!entry.rejectedBy.isEmpty() && !entry.hasUnknownOrder);
       for (LifecycleEvent result : resultsOf(entry)) {
         boolean late = result.kind() == EventType.TOO_LATE;
         boolean applies =

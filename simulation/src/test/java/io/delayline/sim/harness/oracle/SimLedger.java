@@ -1,11 +1,11 @@
 package io.delayline.sim.harness.oracle;
 
-import io.delayline.model.RejectReason;
 import io.delayline.model.Bundle;
 import io.delayline.model.DeadLetter;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.RecordOrigin;
+import io.delayline.model.RejectReason;
 import io.delayline.relay.intake.SourcePartition;
 import io.delayline.sim.harness.engine.EventScheduler;
 import io.delayline.sim.harness.engine.SimProcess;

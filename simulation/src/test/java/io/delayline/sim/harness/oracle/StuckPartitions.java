@@ -1,6 +1,5 @@
 package io.delayline.sim.harness.oracle;
 
-import java.util.stream.Stream;
 import static io.delayline.sim.harness.SimEnvironment.seconds;
 
 import io.delayline.relay.intake.SourcePartition;
@@ -11,6 +10,7 @@ import io.delayline.sim.harness.fault.PartitionStall.Kind;
 import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The exception of docs/cancellation.md: only its own messages wait for a partition that is stuck

@@ -57,7 +57,8 @@ public record TimelyRequestOracle(SimEnvironment env, Map<TrackedRecord, Tracked
   private boolean mustPrevent(
       TrackedRecord request, TrackedRecord message, Instant due, Instant deliveredAt) {
     return seconds(request.written) <= seconds(due) - Guarantees.TIMELY_REQUEST
-        && (request.partition.equals(message.partition) || !new StuckPartitions(env).excuses(request, seconds(due), seconds(deliveredAt)));
+        && (request.partition.equals(message.partition)
+            || !new StuckPartitions(env).excuses(request, seconds(due), seconds(deliveredAt)));
   }
 
   private static boolean follows(TrackedRecord request, TrackedRecord message) {

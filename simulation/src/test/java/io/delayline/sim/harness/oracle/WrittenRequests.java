@@ -1,11 +1,10 @@
 package io.delayline.sim.harness.oracle;
 
-import java.util.Objects;
-import io.delayline.relay.intake.SourcePartition;
-import io.delayline.model.RecordOrigin;
 import io.delayline.model.DeadLetter;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
+import io.delayline.model.RecordOrigin;
+import io.delayline.relay.intake.SourcePartition;
 import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;

@@ -1,6 +1,5 @@
 package io.delayline.sim.harness.workload;
 
-import io.delayline.codec.WaitingDeadLetter;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.delayline.codec.BundleBase64;
@@ -9,6 +8,7 @@ import io.delayline.codec.NewerBundleVersionException;
 import io.delayline.codec.SampleMessages;
 import io.delayline.codec.SliceReferenceCodec;
 import io.delayline.codec.UnreadableBundleException;
+import io.delayline.codec.WaitingDeadLetter;
 import io.delayline.feature.tier.FakeObjectStore;
 import io.delayline.feature.tier.SliceReader;
 import io.delayline.model.Bundle;

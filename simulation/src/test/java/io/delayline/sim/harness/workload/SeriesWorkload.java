@@ -1,12 +1,12 @@
 package io.delayline.sim.harness.workload;
 
-import io.delayline.model.RejectReason;
 import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.model.DeadLetter;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.HeaderNormalizer;
+import io.delayline.model.RejectReason;
 import io.delayline.model.Spread;
 import io.delayline.relay.intake.SourcePartition;
 import io.delayline.sim.harness.SimEnvironment;
@@ -294,7 +294,9 @@ public final class SeriesWorkload {
     if (event.kind() == LifecycleEvent.EventType.STOPPED
         || event.kind() == LifecycleEvent.EventType.ENDED) {
       events.add(event);
-    } else if (event.properties().containsKey(LifecycleEvent.CREATED_UP_TO) // The marker is in effect.
+    } else if (event
+            .properties()
+            .containsKey(LifecycleEvent.CREATED_UP_TO) // The marker is in effect.
         && !event.properties().containsKey(LifecycleEvent.REQUEST)) {
       cancelled.add(event.delayId() + event.time("due").orElseThrow());
     }

@@ -1,15 +1,15 @@
 package io.delayline.sim.relay.intake;
 
-import io.delayline.adapter.aws.dynamodb.TableCall;
-import io.delayline.relay.queue.FakeDelayQueue;
 import static io.delayline.sim.harness.workload.IdIndexWorkload.Placement.on;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.TableCall;
 import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.feature.events.LifecycleEvent.EventType;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.relay.intake.SourcePartition;
+import io.delayline.relay.queue.FakeDelayQueue;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.SimEnvironment;
