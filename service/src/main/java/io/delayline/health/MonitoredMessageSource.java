@@ -1,13 +1,13 @@
 package io.delayline.health;
 
 import io.delayline.model.SourceLog;
+import io.delayline.model.SourcePartition;
 import io.delayline.model.SourceRecord;
 import io.delayline.relay.intake.MessageSource;
 import io.delayline.relay.intake.MessageSource.BackgroundCall;
 import io.delayline.relay.intake.MessageSource.PartitionProgress;
 import io.delayline.relay.intake.MessageSource.RebalanceListener;
 import io.delayline.relay.intake.PartitionOffsets;
-import io.delayline.relay.intake.SourcePartition;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

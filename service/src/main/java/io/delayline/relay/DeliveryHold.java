@@ -1,7 +1,7 @@
 package io.delayline.relay;
 
 import io.delayline.model.DelayedMessage;
-import io.delayline.relay.intake.SourcePartition;
+import io.delayline.model.SourcePartition;
 import java.time.Duration;
 
 /**

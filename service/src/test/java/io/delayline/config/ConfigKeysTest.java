@@ -23,6 +23,7 @@ class ConfigKeysTest {
           "RETRY_<NAME>",
           "S3_BUCKET",
           "CANCEL",
+          "CANCEL_MAX_WAIT",
           "ID_INDEX",
           "EVENTS_TOPIC");
 

@@ -1,10 +1,10 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.model.DelayedMessage;
+import io.delayline.model.SourcePartition;
 import io.delayline.model.SourceRecord;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.headers.DecodedRecord;
-import io.delayline.relay.intake.SourcePartition;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,7 +1,7 @@
 package io.delayline.ops.recovery;
 
+import io.delayline.model.SourcePartition;
 import io.delayline.model.SourceRecord;
-import io.delayline.relay.intake.SourcePartition;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;

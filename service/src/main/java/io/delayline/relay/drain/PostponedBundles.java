@@ -2,8 +2,8 @@ package io.delayline.relay.drain;
 
 import io.delayline.model.Route;
 import io.delayline.model.SendOutcome;
+import io.delayline.model.SourcePartition;
 import io.delayline.relay.DeliveryHold;
-import io.delayline.relay.intake.SourcePartition;
 import io.delayline.relay.queue.DelayQueue;
 import io.delayline.relay.queue.DelayQueue.ReceivedMessage;
 import io.delayline.runtime.ClockSkewMonitor;

@@ -1,6 +1,7 @@
 package io.delayline.relay.intake;
 
 import io.delayline.model.RecordOrigin;
+import io.delayline.model.SourcePartition;
 import io.micrometer.core.instrument.Counter;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,6 +4,7 @@ import io.delayline.codec.WaitingDeadLetter;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Rejection;
 import io.delayline.model.SendOutcome;
+import io.delayline.model.SourcePartition;
 import io.delayline.model.SourceRecord;
 import io.delayline.relay.MessageHandler;
 import io.delayline.relay.headers.DecodedRecord;

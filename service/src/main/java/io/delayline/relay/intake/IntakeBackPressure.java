@@ -1,5 +1,6 @@
 package io.delayline.relay.intake;
 
+import io.delayline.model.SourcePartition;
 import io.delayline.runtime.InFlightBudget;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package io.delayline.relay.intake;
 
 import io.delayline.model.DelayedMessage;
+import io.delayline.model.SourcePartition;
 import io.delayline.model.SourceRecord;
 import java.util.Collection;
 import java.util.function.BooleanSupplier;

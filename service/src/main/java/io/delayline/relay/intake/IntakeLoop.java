@@ -2,6 +2,7 @@ package io.delayline.relay.intake;
 
 import io.delayline.model.DurationFormat;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.model.SourcePartition;
 import io.delayline.model.SourceRecord;
 import io.delayline.relay.headers.DeferrableRecords;
 import io.delayline.runtime.ClockSkewMonitor;

@@ -1,6 +1,7 @@
 package io.delayline.relay.intake;
 
 import io.delayline.model.SourceLog;
+import io.delayline.model.SourcePartition;
 import io.delayline.model.SourceRecord;
 import io.delayline.relay.headers.DeferrableRecords;
 import java.time.Duration;

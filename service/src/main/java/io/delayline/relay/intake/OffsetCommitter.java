@@ -1,6 +1,7 @@
 package io.delayline.relay.intake;
 
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.model.SourcePartition;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;

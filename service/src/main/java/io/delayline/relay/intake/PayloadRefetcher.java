@@ -4,6 +4,7 @@ import io.delayline.model.DelayedMessage;
 import io.delayline.model.RejectReason;
 import io.delayline.model.Rejection;
 import io.delayline.model.Route;
+import io.delayline.model.SourcePartition;
 import io.delayline.runtime.RateLimitedLogger;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,6 +1,7 @@
 package io.delayline.relay.intake;
 
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.model.SourcePartition;
 import io.delayline.relay.intake.AssignedPartitions.AssignmentPhase;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.Host;

@@ -5,6 +5,7 @@ import io.delayline.model.DeliveryPath;
 import io.delayline.model.Rejection;
 import io.delayline.model.Route;
 import io.delayline.model.SendOutcome;
+import io.delayline.model.SourcePartition;
 import io.delayline.model.SourceRecord;
 import io.delayline.relay.MessageHandler;
 import io.delayline.relay.delivery.DeliveryTimer;

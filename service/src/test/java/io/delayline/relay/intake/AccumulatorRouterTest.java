@@ -3,6 +3,7 @@ package io.delayline.relay.intake;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.aws.dynamodb.TableCall;
+import io.delayline.model.SourcePartition;
 import io.delayline.relay.queue.FakeDelayQueue;
 import io.delayline.relay.queue.FakeDelayQueue.CallFault;
 import io.delayline.runtime.MeterNames;

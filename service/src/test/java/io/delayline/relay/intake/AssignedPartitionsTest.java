@@ -7,6 +7,7 @@ import static io.delayline.relay.intake.RecordState.WAITING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.model.RecordOrigin;
+import io.delayline.model.SourcePartition;
 import io.delayline.relay.intake.AssignedPartitions.AssignmentPhase;
 import io.delayline.relay.intake.AssignedPartitions.PartitionState;
 import io.delayline.runtime.ManualClock;

@@ -3,6 +3,7 @@ package io.delayline.relay.intake;
 import io.delayline.model.Header;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceLog;
+import io.delayline.model.SourcePartition;
 import io.delayline.model.SourceRecord;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package io.delayline.relay.intake;
 
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.model.SourcePartition;
 import io.delayline.model.SourceRecord;
 import io.delayline.relay.intake.MessageSource.PartitionProgress;
 import io.delayline.relay.intake.MessageSource.RebalanceListener;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.delayline.model.Header;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.model.SourcePartition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.delayline.relay.intake;
 
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.model.SourcePartition;
 import io.delayline.model.SourceRecord;
 import java.util.ArrayList;
 import java.util.List;

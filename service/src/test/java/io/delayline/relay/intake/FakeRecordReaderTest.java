@@ -3,6 +3,7 @@ package io.delayline.relay.intake;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.delayline.model.Header;
+import io.delayline.model.SourcePartition;
 import java.time.Instant;
 import java.util.List;
 

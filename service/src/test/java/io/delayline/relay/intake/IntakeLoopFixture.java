@@ -16,6 +16,7 @@ import io.delayline.feature.requests.series.Redefinition;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
 import io.delayline.model.Route;
+import io.delayline.model.SourcePartition;
 import io.delayline.model.TargetRules;
 import io.delayline.relay.DeliveryHold;
 import io.delayline.relay.RecoveryLog;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.delayline.model.Header;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.model.SourcePartition;
 import io.delayline.relay.queue.FakeDelayQueue.CallFault;
 import io.delayline.relay.queue.FakeDelayQueue.QueueCall;
 import io.delayline.runtime.MeterNames;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.aws.dynamodb.TableCall;
 import io.delayline.model.SendOutcome;
+import io.delayline.model.SourcePartition;
 import io.delayline.relay.payload.ChunkStore.Chunk;
 import io.delayline.relay.payload.ChunkStore.ChunkKey;
 import io.delayline.relay.queue.FakeDelayQueue;

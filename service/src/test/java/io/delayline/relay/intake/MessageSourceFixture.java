@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.model.Header;
+import io.delayline.model.SourcePartition;
 import io.delayline.model.SourceRecord;
 import java.time.Duration;
 import java.time.Instant;

@@ -12,6 +12,7 @@ import io.delayline.model.DeadLetter;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RejectReason;
 import io.delayline.model.SendOutcome;
+import io.delayline.model.SourcePartition;
 import io.delayline.relay.payload.ChunkStore;
 import io.delayline.relay.payload.PayloadChunker;
 import io.delayline.relay.payload.PayloadOffloader;

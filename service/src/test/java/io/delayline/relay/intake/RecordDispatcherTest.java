@@ -7,6 +7,7 @@ import io.delayline.codec.BundleCodec;
 import io.delayline.codec.WaitingDeadLetter;
 import io.delayline.model.RejectReason;
 import io.delayline.model.SendOutcome;
+import io.delayline.model.SourcePartition;
 import io.delayline.relay.queue.FakeDelayQueue.CallFault;
 import io.delayline.relay.queue.FakeDelayQueue.QueueCall;
 import io.delayline.runtime.MeterNames;

@@ -2,6 +2,7 @@ package io.delayline.relay.intake;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.model.SourcePartition;
 import io.delayline.model.SourceRecord;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -73,17 +73,7 @@ public final class CombinedRun {
             ? workload.bulk().start() + scenario.between(-2, 3)
             : scenario.between(0.5, settings.has(Feature.REAL_PERIODS) ? 125 : 50);
     faults.injectFrom(start);
-    if (random.nextInt(8) == 0) {
-      faults.injectOpenTransaction(start);
-    } else if (settings.hasRoomForAStuckPartition() && seeds.nextInt(3) == 0) {
-      faults.injectOfflinePartition();
-    }
-    if (settings.has(Feature.PRODUCER_CLOCKS) && seeds.nextInt(4) == 0) {
-      faults.holdBackTheLog();
-    }
-    if (seeds.nextInt(8) == 0) {
-      faults.failDeadLetterTopic(start);
-    }
+    injectIntakeFaults(start, seeds);
     workload.addLaggingTeams();
     workload.continueBeyond(faults.end());
     workload.writeTimeouts(start, faults.end());
@@ -95,6 +85,20 @@ public final class CombinedRun {
     }
     if (settings.has(Feature.EXPIRING_ITEMS)) {
       expireItems(retention(start));
+    }
+  }
+
+  private void injectIntakeFaults(double start, SplittableRandom seeds) {
+    if (random.nextInt(8) == 0) {
+      faults.injectOpenTransaction(start);
+    } else if (settings.hasRoomForAStuckPartition() && seeds.nextInt(3) == 0) {
+      faults.injectOfflinePartition();
+    }
+    if (settings.has(Feature.PRODUCER_CLOCKS) && seeds.nextInt(4) == 0) {
+      faults.holdBackTheLog();
+    }
+    if (seeds.nextInt(8) == 0) {
+      faults.failDeadLetterTopic(start);
     }
   }
 

@@ -6,8 +6,8 @@ import static io.delayline.sim.harness.workload.IdIndexWorkload.Placement.on;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.SourceLog;
+import io.delayline.model.SourcePartition;
 import io.delayline.model.Spread;
-import io.delayline.relay.intake.SourcePartition;
 import io.delayline.sim.combined.CombinedSettings.Feature;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.SimEnvironment;
@@ -296,18 +296,20 @@ final class CombinedWorkload {
         ids.message(id, anywhere(later + 0.5), 20);
         ids.cancel(id, new Placement(cancel.partition(), later, 2));
       }
-      case WITHOUT_KEYS -> {
-        // A request can have the earlier timestamp, and only a known log makes lookups find it.
-        Placement message = anywhere(at);
-        Placement request =
-            on(
-                (message.partition() + 1) % partitions,
-                at + scenario.between(isLogReported && partitions > 1 ? -0.09 : 0.01, 0.09));
-        cancelRequests.put(
-            ids.message(id, message, cancellable),
-            random.nextBoolean() ? ids.cancel(id, request) : ids.replace(id, request, 20));
-      }
+      case WITHOUT_KEYS -> writeWithoutKeys(id, at, cancellable);
     }
+  }
+
+  /** A request can have the earlier timestamp, and only a known log makes lookups find it. */
+  private void writeWithoutKeys(String id, double at, double delay) {
+    Placement message = anywhere(at);
+    Placement request =
+        on(
+            (message.partition() + 1) % partitions,
+            at + scenario.between(isLogReported && partitions > 1 ? -0.09 : 0.01, 0.09));
+    cancelRequests.put(
+        ids.message(id, message, delay),
+        random.nextBoolean() ? ids.cancel(id, request) : ids.replace(id, request, 20));
   }
 
   /**

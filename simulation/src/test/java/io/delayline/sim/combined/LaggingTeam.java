@@ -2,7 +2,7 @@ package io.delayline.sim.combined;
 
 import static io.delayline.sim.harness.SimEnvironment.seconds;
 
-import io.delayline.relay.intake.SourcePartition;
+import io.delayline.model.SourcePartition;
 import io.delayline.sim.combined.CombinedSettings.Feature;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.SimEnvironment;

@@ -2,10 +2,10 @@ package io.delayline.sim.harness;
 
 import io.delayline.config.Config;
 import io.delayline.feature.journal.SettingsRecorder;
+import io.delayline.model.SourcePartition;
 import io.delayline.relay.checkpoint.Cursor;
 import io.delayline.relay.checkpoint.Frontier;
 import io.delayline.relay.checkpoint.ShardExpander;
-import io.delayline.relay.intake.SourcePartition;
 import io.delayline.relay.promote.TickQueue.OutgoingTick;
 import io.delayline.sim.harness.engine.EventScheduler;
 import io.delayline.sim.harness.engine.SimProcess;

@@ -1,7 +1,7 @@
 package io.delayline.sim.harness;
 
 import io.delayline.config.Config;
-import io.delayline.relay.intake.SourcePartition;
+import io.delayline.model.SourcePartition;
 import io.delayline.sim.harness.engine.SimProcess;
 import io.delayline.sim.harness.engine.SimWallClock;
 import io.delayline.sim.harness.fault.Disruption;

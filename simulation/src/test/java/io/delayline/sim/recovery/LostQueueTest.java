@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.delayline.adapter.aws.dynamodb.ItemKind;
 import io.delayline.model.SourceLog;
+import io.delayline.model.SourcePartition;
 import io.delayline.ops.recovery.Recovery;
 import io.delayline.ops.recovery.RecoveryPlan;
-import io.delayline.relay.intake.SourcePartition;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.fault.CallFaultSchedule;

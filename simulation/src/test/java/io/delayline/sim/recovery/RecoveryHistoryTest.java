@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.delayline.feature.journal.JournalEntry;
+import io.delayline.model.SourcePartition;
 import io.delayline.ops.recovery.RecoveryOptions.Unverified;
 import io.delayline.ops.recovery.RecoveryPlan;
 import io.delayline.ops.text.RecoveryText;
-import io.delayline.relay.intake.SourcePartition;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.SimTimeScale;

@@ -1,9 +1,9 @@
 package io.delayline.adapter.kafka.consumer;
 
 import io.delayline.adapter.kafka.KafkaErrorClassifier;
+import io.delayline.model.SourcePartition;
 import io.delayline.relay.intake.MessageSource.PartitionProgress;
 import io.delayline.relay.intake.PartitionOffsets;
-import io.delayline.relay.intake.SourcePartition;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

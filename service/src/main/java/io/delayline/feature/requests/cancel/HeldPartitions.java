@@ -2,7 +2,7 @@ package io.delayline.feature.requests.cancel;
 
 import io.delayline.feature.requests.marker.Watermarks;
 import io.delayline.model.RecordOrigin;
-import io.delayline.relay.intake.SourcePartition;
+import io.delayline.model.SourcePartition;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

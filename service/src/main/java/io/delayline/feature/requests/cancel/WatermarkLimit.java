@@ -2,7 +2,7 @@ package io.delayline.feature.requests.cancel;
 
 import io.delayline.feature.requests.marker.Lane;
 import io.delayline.feature.requests.marker.Watermarks;
-import io.delayline.relay.intake.SourcePartition;
+import io.delayline.model.SourcePartition;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

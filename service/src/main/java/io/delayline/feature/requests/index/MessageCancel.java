@@ -2,7 +2,7 @@ package io.delayline.feature.requests.index;
 
 import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.feature.requests.cancel.CancelDecider;
-import io.delayline.relay.intake.SourcePartition;
+import io.delayline.model.SourcePartition;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Consumer;

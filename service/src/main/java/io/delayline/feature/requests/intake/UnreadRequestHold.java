@@ -4,8 +4,8 @@ import io.delayline.feature.requests.cancel.CancellationCheck;
 import io.delayline.feature.requests.cancel.WatermarkLimit;
 import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.model.DelayedMessage;
+import io.delayline.model.SourcePartition;
 import io.delayline.relay.DeliveryHold;
-import io.delayline.relay.intake.SourcePartition;
 import java.time.Duration;
 
 /** Holds messages back while a timely request for them may still be unread. */

@@ -1,7 +1,7 @@
 package io.delayline.feature.requests.intake;
 
 import io.delayline.feature.requests.marker.Lane;
-import io.delayline.relay.intake.SourcePartition;
+import io.delayline.model.SourcePartition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -95,8 +95,9 @@ public record IntervalPhase(SeriesStore store, Purges purges) {
    * that has lost its entry.
    */
   public static IndexEntry inPhaseWith(IndexEntry definition, Instant occurrence) {
-    if (!(ScheduleComparison.asWritten(definition).orElse(null) instanceof Recurrence times
-            && times.rule() instanceof Recurrence.Interval interval)
+    Recurrence times = ScheduleComparison.asWritten(definition).orElse(null);
+    if (times == null
+        || !(times.rule() instanceof Recurrence.Interval interval)
         || times.matches(occurrence)) {
       return definition;
     }

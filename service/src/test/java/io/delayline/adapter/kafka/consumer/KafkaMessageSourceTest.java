@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.model.SourcePartition;
 import io.delayline.relay.intake.MessageSource.BackgroundCall;
 import io.delayline.relay.intake.MessageSource.RebalanceListener;
 import io.delayline.relay.intake.PartitionOffsets;
 import io.delayline.relay.intake.RequestProgress;
 import io.delayline.relay.intake.SettledRanges;
-import io.delayline.relay.intake.SourcePartition;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package io.delayline.feature.requests.intake;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.feature.requests.marker.Lane;
-import io.delayline.relay.intake.SourcePartition;
+import io.delayline.model.SourcePartition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ class WaitProblemsTest {
     assertThat(waiting(Optional.empty(), true)).contains("cancels may fail");
     assertThat(WaitProblems.stuck(List.of(PARTITION)))
         .startsWith("Intake is stuck in delay-3.")
-        .contains("cancels may fail");
+        .doesNotContain("may fail");
   }
 
   private static String adviceFor(PartitionWatch.Cause cause) {

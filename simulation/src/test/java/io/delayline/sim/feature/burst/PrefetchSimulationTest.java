@@ -2,7 +2,7 @@ package io.delayline.sim.feature.burst;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.relay.intake.SourcePartition;
+import io.delayline.model.SourcePartition;
 import io.delayline.relay.queue.FakeDelayQueue.QueueCall;
 import io.delayline.relay.queue.FakeDelayQueue.ReceiveOrder;
 import io.delayline.runtime.MeterNames;

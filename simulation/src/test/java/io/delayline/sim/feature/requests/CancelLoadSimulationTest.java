@@ -12,7 +12,7 @@ import io.delayline.feature.requests.marker.MarkerPack;
 import io.delayline.feature.requests.marker.MarkerPlace;
 import io.delayline.feature.requests.marker.MarkerShard;
 import io.delayline.model.SourceLog;
-import io.delayline.relay.intake.SourcePartition;
+import io.delayline.model.SourcePartition;
 import io.delayline.sim.harness.MutedLogs;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.feature.backlog.BacklogMinute;
 import io.delayline.feature.events.LifecycleEvent.EventType;
-import io.delayline.relay.intake.SourcePartition;
+import io.delayline.model.SourcePartition;
 import io.delayline.runtime.MeterNames;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;

@@ -3,7 +3,7 @@ package io.delayline.sim.feature.requests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.feature.events.LifecycleEvent.EventType;
-import io.delayline.relay.intake.SourcePartition;
+import io.delayline.model.SourcePartition;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.SimEnvironment;

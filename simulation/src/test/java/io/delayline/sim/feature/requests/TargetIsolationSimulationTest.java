@@ -4,7 +4,7 @@ import static io.delayline.sim.harness.Scenario.maxLateness;
 import static io.delayline.sim.harness.SimEnvironment.DELAY_TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.relay.intake.SourcePartition;
+import io.delayline.model.SourcePartition;
 import io.delayline.sim.harness.MutedLogs;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;

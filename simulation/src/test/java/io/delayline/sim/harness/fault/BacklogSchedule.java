@@ -1,6 +1,6 @@
 package io.delayline.sim.harness.fault;
 
-import io.delayline.relay.intake.SourcePartition;
+import io.delayline.model.SourcePartition;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.engine.EventScheduler;
 import java.util.ArrayList;

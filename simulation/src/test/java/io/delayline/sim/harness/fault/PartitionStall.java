@@ -1,6 +1,6 @@
 package io.delayline.sim.harness.fault;
 
-import io.delayline.relay.intake.SourcePartition;
+import io.delayline.model.SourcePartition;
 import java.util.Set;
 
 /** A time in which no replica can read the new records of some partitions, in seconds. */

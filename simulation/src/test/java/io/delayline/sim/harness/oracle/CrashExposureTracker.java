@@ -1,11 +1,11 @@
 package io.delayline.sim.harness.oracle;
 
 import io.delayline.model.Bundle;
+import io.delayline.model.SourcePartition;
 import io.delayline.model.SourceRecord;
 import io.delayline.relay.checkpoint.Cursor;
 import io.delayline.relay.headers.DeferrableRecords;
 import io.delayline.relay.intake.PartitionOffsets;
-import io.delayline.relay.intake.SourcePartition;
 import io.delayline.relay.queue.DelayQueue.ReceivedMessage;
 import io.delayline.sim.harness.workload.RecordCatalog;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.delayline.sim.harness.oracle;
 
-import io.delayline.relay.intake.SourcePartition;
+import io.delayline.model.SourcePartition;
 import io.delayline.relay.payload.ChunkStore;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.workload.CancelIntent;

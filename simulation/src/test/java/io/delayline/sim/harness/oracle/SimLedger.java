@@ -6,7 +6,7 @@ import io.delayline.model.DelayedMessage;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.RejectReason;
-import io.delayline.relay.intake.SourcePartition;
+import io.delayline.model.SourcePartition;
 import io.delayline.sim.harness.engine.EventScheduler;
 import io.delayline.sim.harness.engine.SimProcess;
 import io.delayline.sim.harness.fault.SlowCallChains;

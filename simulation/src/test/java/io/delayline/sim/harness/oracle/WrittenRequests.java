@@ -4,7 +4,7 @@ import io.delayline.model.DeadLetter;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.RecordOrigin;
-import io.delayline.relay.intake.SourcePartition;
+import io.delayline.model.SourcePartition;
 import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
 import java.time.Instant;
 import java.util.ArrayList;

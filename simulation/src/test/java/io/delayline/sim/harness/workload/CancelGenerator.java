@@ -2,7 +2,7 @@ package io.delayline.sim.harness.workload;
 
 import static io.delayline.sim.harness.SimEnvironment.seconds;
 
-import io.delayline.relay.intake.SourcePartition;
+import io.delayline.model.SourcePartition;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.oracle.SimLedger;
 import java.time.Instant;

@@ -2,9 +2,9 @@ package io.delayline.sim.harness.workload;
 
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
+import io.delayline.model.SourcePartition;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.UpToParameter;
-import io.delayline.relay.intake.SourcePartition;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
 import java.time.Instant;

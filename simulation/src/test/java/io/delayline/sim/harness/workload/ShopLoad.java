@@ -2,7 +2,7 @@ package io.delayline.sim.harness.workload;
 
 import static io.delayline.sim.harness.workload.IdIndexWorkload.Placement.on;
 
-import io.delayline.relay.intake.SourcePartition;
+import io.delayline.model.SourcePartition;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.SimEnvironment;

@@ -1,6 +1,6 @@
 package io.delayline.sim.harness.workload;
 
-import io.delayline.relay.intake.SourcePartition;
+import io.delayline.model.SourcePartition;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.oracle.IdIndexOracle;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.RejectReason;
-import io.delayline.relay.intake.SourcePartition;
+import io.delayline.model.SourcePartition;
 import io.delayline.runtime.MeterNames;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioAssertions;

@@ -3,7 +3,7 @@ package io.delayline.sim.relay.delivery;
 import static io.delayline.sim.harness.workload.RetryingConsumer.EXHAUSTING_FAILURES;
 
 import io.delayline.model.Header;
-import io.delayline.relay.intake.SourcePartition;
+import io.delayline.model.SourcePartition;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.ScenarioRun;

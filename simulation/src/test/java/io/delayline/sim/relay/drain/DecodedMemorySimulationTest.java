@@ -3,7 +3,7 @@ package io.delayline.sim.relay.drain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.model.Header;
-import io.delayline.relay.intake.SourcePartition;
+import io.delayline.model.SourcePartition;
 import io.delayline.runtime.MeterNames;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;

@@ -2,7 +2,7 @@ package io.delayline.sim.relay.intake;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.relay.intake.SourcePartition;
+import io.delayline.model.SourcePartition;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioAssertions;
 import io.delayline.sim.harness.ScenarioConfig;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.RejectReason;
+import io.delayline.model.SourcePartition;
 import io.delayline.order.RecordPosition;
-import io.delayline.relay.intake.SourcePartition;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioAssertions;
 import io.delayline.sim.harness.ScenarioConfig;

@@ -1,6 +1,4 @@
-package io.delayline.relay.intake;
-
-import io.delayline.model.RecordOrigin;
+package io.delayline.model;
 
 /** A partition of a delay topic. */
 public record SourcePartition(String topic, int partition) {
