@@ -111,7 +111,7 @@ class DeliveryCallbackTest {
         .satisfies(letter -> {
           assertThat(letter.headers()).isEqualTo(headers);
           assertThat(OutgoingHeaders.rejected(letter))
-              .hasSize(28)
+              .hasSize(29)
               .startsWith(headers.toArray(Header[]::new));
         });
   }
