@@ -39,7 +39,7 @@ record ReplicaTelemetry(
     HeldMessageEndpoint held)
     implements AutoCloseable {
   /** The maximum length of a reason, in characters. */
-  private static final int MAX_REASON = 500;
+  private static final int MAX_REASON = 2_000;
 
   /**
    * Starts the HTTP server and, if configured, the CloudWatch publisher.
