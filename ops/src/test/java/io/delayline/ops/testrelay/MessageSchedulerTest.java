@@ -35,8 +35,7 @@ class MessageSchedulerTest {
   private static final Map<String, String> SETTINGS =
       Map.of(
           "DELAYLINE_KAFKA_BOOTSTRAP_SERVERS", "127.0.0.1:1",
-          "DELAYLINE_CANCEL", "on",
-          "DELAYLINE_ID_INDEX", "on",
+          "DELAYLINE_CANCEL_MAX_WAIT", "6h",
           "DELAYLINE_EVENTS_TOPIC", "events",
           "DELAYLINE_HISTORY", "on",
           "DELAYLINE_RETRY_SLOW", "3d",
