@@ -37,6 +37,7 @@ final class IdIndexItem extends AbstractKeyedItem {
           .add(NUMBER, TableAttributes.CREATED, it -> it.created, (it, v) -> it.created = v)
           .add(NUMBER, TableAttributes.DUE, it -> it.due, (it, v) -> it.due = v)
           .add(NUMBER, TableAttributes.MOVED_FROM, it -> it.movedFrom, (it, v) -> it.movedFrom = v)
+          .add(NUMBER, TableAttributes.SKIP, it -> it.skip, (it, v) -> it.skip = v)
           .add(TEXT, TableAttributes.ID_SUFFIX, it -> it.idSuffix, (it, v) -> it.idSuffix = v)
           .add(NUMBER, TableAttributes.EXPIRES_AT, it -> it.expiresAt, (it, v) -> it.expiresAt = v)
           .add(TEXT_MAP, TableAttributes.SCHEDULE, it -> it.schedule, (it, v) -> it.schedule = v)
@@ -62,6 +63,7 @@ final class IdIndexItem extends AbstractKeyedItem {
   private @Nullable Long created;
   private @Nullable Long due;
   private @Nullable Long movedFrom;
+  private @Nullable Long skip;
   private @Nullable String idSuffix;
   private @Nullable Long expiresAt;
   private @Nullable Map<String, String> schedule;
@@ -110,6 +112,10 @@ final class IdIndexItem extends AbstractKeyedItem {
           item.due = id.due().toEpochMilli();
         });
     item.movedFrom = entry.movedFrom().map(Instant::toEpochMilli).orElse(null);
+    if (entry.kind() == EntryKind.MESSAGE && entry.scheduled().isEmpty()) {
+      item.skip = 1L;
+      item.due = Objects.requireNonNullElse(item.movedFrom, item.created); // 0.8.0 needs a time.
+    }
     item.schedule = entry.isDefinition() ? entry.schedule() : null;
     return item;
   }
@@ -160,7 +166,7 @@ final class IdIndexItem extends AbstractKeyedItem {
     Instant timestamp = Instant.ofEpochMilli(created);
     String delayId = key.delayId() + Objects.requireNonNullElse(idSuffix, "");
     Optional<MessageId> scheduled =
-        Optional.ofNullable(due)
+        Optional.ofNullable(skip == null ? due : null)
             .map(millis -> new MessageId(delayId, Instant.ofEpochMilli(millis)));
     return RecordOrigin.parse(by)
         .map(origin -> new RecordPosition(timestamp, origin))
