@@ -1,5 +1,6 @@
 package io.delayline.app;
 
+import io.delayline.feature.requests.index.DueTimeReader;
 import io.delayline.config.Config;
 import io.delayline.feature.requests.cancel.CancelExecutors;
 import io.delayline.feature.requests.cancel.CancelHandler;
@@ -57,7 +58,7 @@ public record CancellationWiring(
   public CancellationService newService(
       ClockSkewMonitor clock, RandomGenerator random, WatermarkLimit limit) {
     return new CancellationService(
-        markers, wall, clock, executors, random, registry, config.cancelPolicy(), limit, reporter);
+        markers, wall, clock, executors, random, registry, config.cancelPolicy(), limit, marker -> DueTimeReader.namesAnotherPartition(index, marker), reporter);
   }
 
   /** Builds a handler that leaves the decisions to a writer, for cancels of the past. */

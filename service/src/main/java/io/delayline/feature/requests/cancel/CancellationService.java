@@ -1,5 +1,7 @@
 package io.delayline.feature.requests.cancel;
 
+import io.delayline.feature.requests.marker.CancelMarker;
+import java.util.function.Predicate;
 import io.delayline.feature.requests.marker.MarkerStore;
 import io.delayline.runtime.BoundedExecutor;
 import io.delayline.runtime.ClockSkewMonitor;
@@ -26,6 +28,7 @@ public final class CancellationService {
       MeterRegistry registry,
       CancelPolicy policy,
       WatermarkLimit limit,
+      Predicate<CancelMarker> namesAnotherPartition,
       CancelReporter reporter) {
     this.log = new CancelLog(store, wall, executors.sleepers(), executors.moves(), policy);
     var topicLogs = new TopicLogTracker(store, wall);
@@ -55,7 +58,7 @@ public final class CancellationService {
             limit,
             wall,
             policy);
-    var writer = new ReplicaMarkerWriter(store, watermark, limit, reads, wall, policy);
+    var writer = new ReplicaMarkerWriter(store, watermark, limit, namesAnotherPartition, reads, wall, policy);
     this.handler =
         new CancelHandler(
             new CancelDecider(store, writer, paths), topicLogs, reporter, writes, wall);

@@ -1,5 +1,6 @@
 package io.delayline.feature.requests.cancel;
 
+import java.util.function.Predicate;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.MarkerState;
@@ -14,11 +15,14 @@ import java.time.InstantSource;
  * Decides by the clock and the cancel watermark whether a cancel is in time. For a second that the
  * {@link WatermarkLimit} holds back, the watermark alone decides. A refusal would have to wait
  * until that second is closed, and the closing waits for intake to finish this cancel. Thread-safe.
+ *
+ * @param namesAnotherPartition asks the id index about the message of a request by due time
  */
 record ReplicaMarkerWriter(
     MarkerStore store,
     CancelWatermark watermark,
     WatermarkLimit limit,
+    Predicate<CancelMarker> namesAnotherPartition,
     MarkerReadScheduler reads,
     InstantSource wall,
     CancelPolicy policy)
@@ -52,7 +56,7 @@ record ReplicaMarkerWriter(
     if (second >= limit.skippedBefore()) {
       var _ = watermark.read(); // Another replica may have closed the second.
     }
-    boolean isHeld = limit.partitions().holds(marker.position().origin(), subject.topic(), second);
+    boolean isHeld = limit.partitions().holds(marker.position().origin(), subject.topic(), second) && !(marker.isByDueTime() && namesAnotherPartition.test(marker));
     if (isHeld) {
       store.putCancelled(marker, subject.due().plus(policy.markerRetention()));
     }

@@ -1,5 +1,6 @@
 package io.delayline.feature.requests.index;
 
+import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.cancel.CancelRequest;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.model.ApplicationId;
@@ -35,6 +36,15 @@ public record DueTimeReader(IdIndexStore store, WriteOrder order, CancelRequest 
                 DerivedIds.parseRetryId(id).map(RetryId::application).stream()))
         .map(id -> new IndexKey(subject.topic(), id))
         .toList();
+  }
+
+  /** Returns whether the marker of a request by due time can name a record in another partition. */
+  public static boolean namesAnotherPartition(IdIndexStore store, CancelMarker marker) {
+    CancelKey subject = marker.subject();
+    return keysOf(subject).stream()
+        .flatMap(key -> store.entriesOf(key, FIRST_PAGE_SIZE).stream())
+        .filter(entry -> entry.isSeries() || entry.scheduled().equals(Optional.of(subject.id())))
+        .anyMatch(entry -> !entry.position().sharesPartition(marker.position()));
   }
 
   /** Like {@link #read(Map, List)}, from the table alone. */

@@ -94,7 +94,7 @@ public final class CancellationFixture {
         registry,
         new CancelPolicy(
             WINDOW, Duration.ofSeconds(2), Duration.ofDays(22), Duration.ofMinutes(1), limits),
-        limit,
+        limit, _ -> false,
         reporters.getLast());
   }
 

@@ -1,5 +1,7 @@
 package io.delayline.sim.feature.requests;
 
+import io.delayline.feature.events.LifecycleEvent.EventType;
+import io.delayline.feature.events.LifecycleEvent;
 import static io.delayline.sim.harness.Scenario.maxLateness;
 import static io.delayline.sim.harness.workload.IdIndexWorkload.Placement.on;
 import static io.delayline.sim.harness.workload.ShopLoad.partition;
@@ -141,6 +143,25 @@ class StuckPartitionSimulationTest {
     assertThat(shop.requests.keySet()).noneMatch(TrackedRecord::delivered);
     assertThat(shop.violationsOfResults()).isEmpty();
     assertThat(s.env().cancelResults().violations()).isEmpty();
+  }
+
+  @Test
+  void aRequestInAStuckPartitionIsTooLateForTheMessageOfAnother() {
+    Scenario s = scenario(ShopLoad.CONFIG);
+    var shop = new ShopLoad(s);
+    TrackedRecord byId = shop.ids.message("a", on(1, 5), 115);
+    shop.ids.cancel("a", on(2, 30));
+    TrackedRecord byDueTime = s.env().produce(partition(1), 5, 115, "t0");
+    var intent = new CancelIntent(byDueTime, false);
+    CancelGenerator.write(s.env(), partition(2), 30, byDueTime.due, intent);
+    s.env().stalls().offline(List.of(partition(2)), START, 150);
+
+    s.run(160);
+
+    assertThat(maxLateness(List.of(byId, byDueTime))).isLessThan(Guarantees.ON_TIME);
+    assertThat(s.env().cancelResults().allResults())
+        .map(LifecycleEvent::kind)
+        .containsExactly(EventType.TOO_LATE, EventType.TOO_LATE);
   }
 
   @Test

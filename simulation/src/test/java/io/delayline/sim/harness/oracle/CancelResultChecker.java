@@ -84,7 +84,7 @@ public final class CancelResultChecker {
     return new RecordPosition(record.created, record.origin());
   }
 
-  /** A request by due time assumes that its message waits in the same partition. */
+  /** Without the id index, a request by due time assumes that its message waits in the same partition. */
   private boolean hasRequestInAnotherStuckPartition(SimLedger.TrackedRecord message) {
     double due = SeriesWorkload.seconds(message.due);
     return env.ledger().entries().stream()
