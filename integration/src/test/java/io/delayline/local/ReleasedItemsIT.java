@@ -1,6 +1,5 @@
 package io.delayline.local;
 
-import java.util.function.UnaryOperator;
 import static io.delayline.compat.FixtureMessages.CREATED;
 import static io.delayline.compat.FixtureMessages.DUE;
 import static io.delayline.compat.FixtureMessages.EXPIRES_AT;
@@ -63,6 +62,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -677,7 +677,9 @@ class ReleasedItemsIT {
     assertWrites(kind, item -> item, writes);
   }
 
-  private static void assertWrites(String kind, UnaryOperator<String> withoutAdditions, Consumer<DynamoStores> writes) throws IOException {
+  private static void assertWrites(
+      String kind, UnaryOperator<String> withoutAdditions, Consumer<DynamoStores> writes)
+      throws IOException {
     TABLE.reset();
     writes.accept(TABLE.stores());
     List<String> written = TABLE.lines().stream().map(withoutAdditions).toList();

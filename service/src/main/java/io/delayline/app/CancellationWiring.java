@@ -1,6 +1,5 @@
 package io.delayline.app;
 
-import io.delayline.feature.requests.index.DueTimeReader;
 import io.delayline.config.Config;
 import io.delayline.feature.requests.cancel.CancelExecutors;
 import io.delayline.feature.requests.cancel.CancelHandler;
@@ -8,6 +7,7 @@ import io.delayline.feature.requests.cancel.CancelReporter;
 import io.delayline.feature.requests.cancel.CancellationService;
 import io.delayline.feature.requests.cancel.MarkerWriter;
 import io.delayline.feature.requests.cancel.WatermarkLimit;
+import io.delayline.feature.requests.index.DueTimeReader;
 import io.delayline.feature.requests.index.IdIndexer;
 import io.delayline.feature.requests.marker.MarkerStore;
 import io.delayline.feature.requests.series.IntervalPhase;
@@ -58,7 +58,16 @@ public record CancellationWiring(
   public CancellationService newService(
       ClockSkewMonitor clock, RandomGenerator random, WatermarkLimit limit) {
     return new CancellationService(
-        markers, wall, clock, executors, random, registry, config.cancelPolicy(), limit, marker -> DueTimeReader.namesAnotherPartition(index, marker), reporter);
+        markers,
+        wall,
+        clock,
+        executors,
+        random,
+        registry,
+        config.cancelPolicy(),
+        limit,
+        marker -> DueTimeReader.namesAnotherPartition(index, marker),
+        reporter);
   }
 
   /** Builds a handler that leaves the decisions to a writer, for cancels of the past. */

@@ -85,7 +85,7 @@ record ChangeResultReader(ChangeCandidates before) {
         new DueTimeReader(
             client.table().idIndex(),
             client.arrivals().writeOrder(),
-            new CancelRequest(subject, request, replacement, true));
+            new CancelRequest(subject, request, replacement, true, true));
     return Optional.of(DueTimeMatch.of(reader, reader.read()));
   }
 

@@ -42,7 +42,7 @@ public final class MarkerRestorer implements MarkerWriter {
 
   /** Stores the marker of a cancel that was in time, unless it is already decided. */
   public void cancel(CancelRequest request) {
-    new CancelDecider(singles.store(), this).cancel(request.subject(), request.position());
+    new CancelDecider(singles.store(), this).cancel(request);
   }
 
   @Override

@@ -104,7 +104,11 @@ class ReleasedHeadersTest {
       String entry = "indexes a " + indexed.entry().kind().name().toLowerCase(Locale.ROOT);
       return entry
           + indexed.entry().upTo().map(order -> " up to " + describe(order)).orElse("")
-          + indexed.next().filter(next -> next.messageToDeliver().equals(indexed.messageToDeliver())).map(next -> ", " + describe(next, headers)).orElse("")
+          + indexed
+              .next()
+              .filter(next -> next.messageToDeliver().equals(indexed.messageToDeliver()))
+              .map(next -> ", " + describe(next, headers))
+              .orElse("")
           + Occurrence.recurrenceOf(indexed.entry())
               .map(series -> ", due at " + series.allAfter(Instant.EPOCH).limit(4).toList())
               .orElse("");

@@ -382,7 +382,12 @@ public final class SimEnvironment {
   /** Writes a planned record to the delay topic now. */
   public SourceRecord write(SimLedger.TrackedRecord entry, List<Header> headers) {
     byte[] value = catalog.value(entry.number);
-    SourceRecord record = topics.add(entry.partition, entry.created, null, value, headers);
+    // A request by due time has a key if it is in its message's partition, and none otherwise.
+    boolean hasKey =
+        entry.cancelIntent != null
+            && entry.cancelIntent.original().partition.equals(entry.partition);
+    byte[] key = hasKey ? new byte[] {'k'} : null;
+    SourceRecord record = topics.add(entry.partition, entry.created, key, value, headers);
     catalog.written(record.origin(), entry.number);
     entry.offset = record.origin().offset();
     entry.written = instant(now());

@@ -19,6 +19,7 @@ public final class TableAttributes {
 
   /** Index attribute (N): the due time that a message replaces, in epoch milliseconds. */
   static final String MOVED_FROM = "movedFrom";
+
   static final String SKIP = "skip1";
 
   /** Row attribute (N): the number of records. */

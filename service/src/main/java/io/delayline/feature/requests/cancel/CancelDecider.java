@@ -44,14 +44,14 @@ public final class CancelDecider {
   /**
    * Cancels a message. An id in JSON quotes can mean a message with the quotes or without them.
    *
-   * @param position the position of the cancel record
    * @return the timestamp up to which messages with this key are cancelled; empty if it is too late
    *     to cancel any of them
    * @throws ServiceUnavailableException if the cancel cannot be decided yet
    */
-  public Optional<Instant> cancel(CancelKey subject, RecordPosition position) {
-    Optional<Instant> unquoted = unquoted(subject).flatMap(plain -> cancelExactly(plain, position));
-    Optional<Instant> exact = cancelExactly(subject, position);
+  public Optional<Instant> cancel(CancelRequest request) {
+    Optional<Instant> unquoted =
+        unquoted(request.subject()).flatMap(plain -> cancelExactly(plain, request));
+    Optional<Instant> exact = cancelExactly(request.subject(), request);
     return unquoted.or(() -> exact);
   }
 
@@ -76,11 +76,14 @@ public final class CancelDecider {
     }
   }
 
-  private Optional<Instant> cancelExactly(CancelKey subject, RecordPosition position) {
+  private Optional<Instant> cancelExactly(CancelKey subject, CancelRequest request) {
+    RecordPosition position = request.position();
+    // Only the id index or a key can show that the message waits in the request's partition.
+    boolean mayBeHeld = request.isIndexed() || request.hasKey();
     CancelMarker marker = markerOf(subject, position);
     boolean effective =
         writer.tryWrite(marker, position.timestamp())
-            || writer.tryWriteForHeld(marker, position.timestamp());
+            || (mayBeHeld && writer.tryWriteForHeld(marker, position.timestamp()));
     // An earlier cancel may have been in time.
     return effective
         ? Optional.of(marker.position().timestamp())

@@ -125,7 +125,7 @@ public final class CancelHandler {
     SendOutcome failure = ABORTED;
     try {
       topicLogs.storeObserved();
-      result = Optional.of(event(cancel, decider.cancel(cancel.subject(), cancel.position())));
+      result = Optional.of(event(cancel, decider.cancel(cancel)));
     } catch (RuntimeException e) {
       failure = SendOutcome.notApplied(e);
     } finally { // Report the outcome even after an Error.

@@ -1,7 +1,6 @@
 package io.delayline.feature.requests.cancel;
 
 import io.delayline.feature.requests.marker.CancelMarker;
-import java.util.function.Predicate;
 import io.delayline.feature.requests.marker.MarkerStore;
 import io.delayline.runtime.BoundedExecutor;
 import io.delayline.runtime.ClockSkewMonitor;
@@ -9,6 +8,7 @@ import io.delayline.runtime.MeterNames;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /** The read side and the write side of one replica's cancellation, which share a watermark. */
@@ -58,7 +58,9 @@ public final class CancellationService {
             limit,
             wall,
             policy);
-    var writer = new ReplicaMarkerWriter(store, watermark, limit, namesAnotherPartition, reads, wall, policy);
+    var writer =
+        new ReplicaMarkerWriter(
+            store, watermark, limit, namesAnotherPartition, reads, wall, policy);
     this.handler =
         new CancelHandler(
             new CancelDecider(store, writer, paths), topicLogs, reporter, writes, wall);

@@ -1,6 +1,5 @@
 package io.delayline.feature.requests.cancel;
 
-import java.util.function.Predicate;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.MarkerState;
@@ -10,6 +9,7 @@ import io.delayline.model.ShortWaitException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.function.Predicate;
 
 /**
  * Decides by the clock and the cancel watermark whether a cancel is in time. For a second that the
@@ -56,7 +56,9 @@ record ReplicaMarkerWriter(
     if (second >= limit.skippedBefore()) {
       var _ = watermark.read(); // Another replica may have closed the second.
     }
-    boolean isHeld = limit.partitions().holds(marker.position().origin(), subject.topic(), second) && !(marker.isByDueTime() && namesAnotherPartition.test(marker));
+    boolean isHeld =
+        limit.partitions().holds(marker.position().origin(), subject.topic(), second)
+            && !(marker.isByDueTime() && namesAnotherPartition.test(marker));
     if (isHeld) {
       store.putCancelled(marker, subject.due().plus(policy.markerRetention()));
     }

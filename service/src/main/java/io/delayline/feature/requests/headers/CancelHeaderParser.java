@@ -139,7 +139,8 @@ record CancelHeaderParser(DueTimeParser dueTime, TopicPatterns indexedTargets, I
                 subject,
                 RequestHeaders.upTo(headers, record).orElse(position),
                 replacement,
-                indexedTargets.matches(subject.topic())));
+                indexedTargets.matches(subject.topic()),
+                record.key() != null));
   }
 
   /**

@@ -1,8 +1,8 @@
 package io.delayline.feature.requests.index;
 
-import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.cancel.CancelRequest;
 import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.model.ApplicationId;
 import io.delayline.model.DerivedIds;
 import io.delayline.model.MessageId;

@@ -94,7 +94,8 @@ public final class CancellationFixture {
         registry,
         new CancelPolicy(
             WINDOW, Duration.ofSeconds(2), Duration.ofDays(22), Duration.ofMinutes(1), limits),
-        limit, _ -> false,
+        limit,
+        _ -> false,
         reporters.getLast());
   }
 

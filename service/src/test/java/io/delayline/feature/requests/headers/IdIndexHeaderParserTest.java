@@ -98,7 +98,8 @@ class IdIndexHeaderParserTest {
     var plain = (CancelRecord) RecordDecoderFixture.CANCELLING.decode(record, NOW);
     CancelRequest cancel = plain.cancel();
     var withIndex =
-        new CancelRequest(cancel.subject(), cancel.position(), cancel.replacement(), true);
+        new CancelRequest(
+            cancel.subject(), cancel.position(), cancel.replacement(), true, cancel.hasKey());
     assertThat(indexed.next()).contains(new CancelRecord(withIndex, plain.replacement()));
   }
 }

@@ -82,7 +82,13 @@ class RequestOrderTest {
     void apply(IndexEntry entry) {
       List<SendOutcome> outcomes = new ArrayList<>();
       if (entry.equals(IndexEntry.skip(MOVED_OCCURRENCE, entry.position()))) {
-        assertThat(cancels.service.handler().decider().cancel(MOVED_OCCURRENCE, entry.position()))
+        assertThat(
+                cancels
+                    .service
+                    .handler()
+                    .decider()
+                    .cancel(
+                        new CancelRequest(MOVED_OCCURRENCE, entry.position(), Optional.empty())))
             .isPresent();
       }
       indexer.submit(indexer.newOperation(entry, () -> {}), () -> true, outcomes::add);

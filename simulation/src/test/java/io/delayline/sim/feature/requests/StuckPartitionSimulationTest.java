@@ -1,13 +1,13 @@
 package io.delayline.sim.feature.requests;
 
-import io.delayline.feature.events.LifecycleEvent.EventType;
-import io.delayline.feature.events.LifecycleEvent;
 import static io.delayline.sim.harness.Scenario.maxLateness;
 import static io.delayline.sim.harness.workload.IdIndexWorkload.Placement.on;
 import static io.delayline.sim.harness.workload.ShopLoad.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.aws.dynamodb.ItemKind;
+import io.delayline.feature.events.LifecycleEvent;
+import io.delayline.feature.events.LifecycleEvent.EventType;
 import io.delayline.relay.intake.FakeDelayTopics;
 import io.delayline.runtime.MeterNames;
 import io.delayline.sim.harness.MutedLogs;
@@ -162,6 +162,30 @@ class StuckPartitionSimulationTest {
     assertThat(s.env().cancelResults().allResults())
         .map(LifecycleEvent::kind)
         .containsExactly(EventType.TOO_LATE, EventType.TOO_LATE);
+  }
+
+  @Test
+  void withoutTheIdIndexTheKeyDecidesWhetherARequestInAStuckPartitionIsInTime() {
+    Scenario s = scenario(ShopLoad.CONFIG.with("ID_INDEX", "off"));
+    for (int at = 1; at < 150; at++) {
+      s.env().produce(partition(at % 2), at, 1, "t1");
+    }
+    TrackedRecord held = s.env().produce(partition(2), 5, 115, "t0");
+    TrackedRecord elsewhere = s.env().produce(partition(1), 5, 115, "t0");
+    for (TrackedRecord message : List.of(held, elsewhere)) {
+      CancelGenerator.write(
+          s.env(), partition(2), 30, message.due, new CancelIntent(message, false));
+    }
+    s.env().stalls().offline(List.of(partition(2)), START, 150);
+
+    s.run(170);
+
+    assertThat(List.of(held, elsewhere))
+        .filteredOn(TrackedRecord::delivered)
+        .containsExactly(elsewhere);
+    assertThat(s.env().cancelResults().allResults())
+        .map(LifecycleEvent::kind)
+        .containsExactlyInAnyOrder(EventType.CANCELLED, EventType.TOO_LATE);
   }
 
   @Test

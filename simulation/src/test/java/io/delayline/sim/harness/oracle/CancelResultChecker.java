@@ -8,7 +8,6 @@ import io.delayline.order.WriteOrder;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.engine.SimProcess;
 import io.delayline.sim.harness.workload.CancelIntent;
-import io.delayline.sim.harness.workload.SeriesWorkload;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -84,17 +83,6 @@ public final class CancelResultChecker {
     return new RecordPosition(record.created, record.origin());
   }
 
-  /** Without the id index, a request by due time assumes that its message waits in the same partition. */
-  private boolean hasRequestInAnotherStuckPartition(SimLedger.TrackedRecord message) {
-    double due = SeriesWorkload.seconds(message.due);
-    return env.ledger().entries().stream()
-        .filter(record -> record.cancelIntent != null && record.cancelIntent.original() == message)
-        .filter(request -> !request.partition.equals(message.partition))
-        .filter(
-            request -> SeriesWorkload.seconds(request.created) <= due - Guarantees.TIMELY_REQUEST)
-        .anyMatch(request -> new StuckPartitions(env).excuses(request, due, env.now()));
-  }
-
   /** Whether the message was written after all its cancel records created up to the given time. */
   private boolean isAfter(SimLedger.TrackedRecord message, Instant upTo) {
     return message.created.isAfter(upTo)
@@ -157,9 +145,7 @@ public final class CancelResultChecker {
             late
                 || result.time(LifecycleEvent.CREATED_UP_TO).stream()
                     .noneMatch(upTo -> isAfter(entry, upTo));
-        if (applies
-            && late != emitted
-            && !(late ? env.purges().mayDrop(entry) : hasRequestInAnotherStuckPartition(entry))) {
+        if (applies && late != emitted && !(late && env.purges().mayDrop(entry))) {
           violations.add(
               "cancel result: %s was wrongly reported as %s".formatted(entry, result.kind()));
         }

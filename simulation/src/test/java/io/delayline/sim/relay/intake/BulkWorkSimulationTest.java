@@ -93,13 +93,13 @@ class BulkWorkSimulationTest {
       byId.add(load.message("urgent" + i, on(i % 2, at), keepsOrder ? 30.1 : 14));
       var _ =
           i % 2 == 0
-              ? load.cancel("urgent" + i, on(0, at + 0.01))
-              : load.replace("urgent" + i, on(0, at + 0.01), DAY);
+              ? load.cancel("urgent" + i, on(0, at + 0.11))
+              : load.replace("urgent" + i, on(0, at + 0.11), DAY);
       cancelled.add(otherTeam.message("other" + i, on(i % 2, at), 14));
       var _ =
           i % 2 == 0
-              ? otherTeam.cancel("other" + i, on(0, at + 0.01))
-              : otherTeam.replace("other" + i, on(0, at + 0.01), DAY);
+              ? otherTeam.cancel("other" + i, on(0, at + 0.11))
+              : otherTeam.replace("other" + i, on(0, at + 0.11), DAY);
       TrackedRecord byDueTime = s.env().produce(at, 14, "t1");
       cancelled.add(byDueTime);
       CancelGenerator.write(
@@ -141,7 +141,7 @@ class BulkWorkSimulationTest {
     var otherTeam = new IdIndexWorkload(s.env(), SimEnvironment.DELAY_TOPIC, "t1");
     bulk(s, new IdIndexWorkload(s.env()), BulkKind.CANCELS_BY_ID, BULK);
     TrackedRecord message = otherTeam.message("a", new Placement(0, START + 0.4, 1.5), 16);
-    otherTeam.cancel("a", on(1, START + 0.45));
+    otherTeam.cancel("a", on(1, START + 0.55));
 
     run(s, START + 6.5);
 
