@@ -133,6 +133,18 @@ class ChangeCommandsIT {
     assertThat(cli.run(1, "cancel --json " + message + "7")).contains("\"alreadyCancelled\":false");
   }
 
+  @Test
+  void aCancelByTheOldDueTimeOfAMovedMessageDoesNotSucceed() {
+    Instant due = send(indexed, "moved-7", Duration.ofDays(30), new byte[0]);
+    String message = indexed + " --id moved-7";
+    await("find --json " + message, "\"state\":\"PARKED\"");
+    cli.run(0, "reschedule --for 40d " + message);
+
+    assertThat(cli.run(1, "cancel --json " + message + " --due " + due))
+        .contains("\"outcome\":\"NOT_FOUND\"", "\"alreadyCancelled\":false");
+    assertThat(cli.run(0, "cancel " + message)).contains("cancelled  moved-7");
+  }
+
   /** Only the marker is left to find once the record is too old for a search of the delay topic. */
   @Test
   void reportsARepeatedCancelWithoutTheIndex() {

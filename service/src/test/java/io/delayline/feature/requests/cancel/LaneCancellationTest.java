@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -193,7 +194,8 @@ class LaneCancellationTest {
   }
 
   private static boolean cancel(CancellationService replica, DelayedMessage message) {
-    return replica.handler().decider().cancel(CancelKey.of(message), CANCEL).isPresent();
+    var request = new CancelRequest(CancelKey.of(message), CANCEL, Optional.empty());
+    return replica.handler().decider().cancel(request).isPresent();
   }
 
   private MarkerPack appendPack(DelayedMessage... messages) {
