@@ -137,7 +137,8 @@ class RecoveryScenarioTest extends IncidentTestBase {
   @Test
   void deliversAMessageWhoseCancelWasReportedAsTooLate() {
     prepare(SETUP, 600, Damage.QUEUES_PURGED);
-    TrackedRecord message = workload.message(10, 620);
+    var healthy = new SourcePartition(SimEnvironment.DELAY_TOPIC, 1);
+    TrackedRecord message = s.env().produce(healthy, 10, 620, "t0");
     var lagging = new SourcePartition(SimEnvironment.DELAY_TOPIC, 0);
     CancelGenerator.write(s.env(), lagging, 500, message.due, new CancelIntent(message, false));
     s.at(400, () -> s.env().topics().withhold(lagging));

@@ -40,7 +40,8 @@ public record IdIndexOracle(
     Map<String, Map<Object, IdRecord>> laterRequests = new HashMap<>();
     List<String> violations = new ArrayList<>();
     records.stream()
-        .filter(record -> record.tracked().rejectedBy.isEmpty() || record.tracked().hasUnknownOrder)
+        // After a crash, a replica with other settings can apply a request that was rejected.
+        .filter(record -> record.tracked().rejectedBy.isEmpty() || record.tracked().hasUnknownOrder || byRequest.containsKey(record.origin()))
         .sorted(Comparator.comparing(IdRecord::tracked, writeOrder).reversed())
         .forEachOrdered(record -> {
           var later = laterRequests.computeIfAbsent(record.id(), _ -> new HashMap<>());
