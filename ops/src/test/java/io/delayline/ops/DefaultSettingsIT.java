@@ -40,11 +40,10 @@ class DefaultSettingsIT {
   void aNewInstallationCancelsAndReschedules() {
     install("defaults", UNSET);
     cli(0, "send %s --key paid --id paid --for 40s --value paid");
-    cli(0, "send %s --key moved --id moved --for 41s --value moved");
-    cli(0, "send %s --key last --for 50s");
-
     cli(0, "cancel %s --id paid");
+    cli(0, "send %s --key moved --id moved --for 40s --value moved");
     cli(0, "reschedule %s --id moved --for 15s");
+    cli(0, "send %s --key last --for 41s");
 
     assertThat(deliveredUntilLast()).containsExactly("moved", "last");
     assertThat(cli(0, "find %s --id paid")).contains("CANCELLED");

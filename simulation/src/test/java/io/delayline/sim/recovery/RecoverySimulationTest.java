@@ -90,6 +90,12 @@ class RecoverySimulationTest {
     run(724_217_803, false);
   }
 
+  /** The replica has read a closed second before it froze, and gets a restored message of it. */
+  @Test
+  void aFrozenReplicaForgetsTheMarkersThatItHasCached() {
+    run(266_505_769, false);
+  }
+
   /** The last messages with ids before the cutoff are in a partition that no replica reads. */
   @Test
   void warnsOfOverdueMessagesInALaggingPartition() {

@@ -43,7 +43,7 @@ public final class CancellationService {
             executors.longReads(),
             executors.sleepers(),
             random);
-    var shards = new ShardCache(source, watermark);
+    var shards = new ShardCache(source, watermark, wall);
     var reads = new MarkerReadScheduler(shards, watermark, log, executors);
     Counter suppressed = registry.counter(MeterNames.CANCELLED);
     var usual =

@@ -4,6 +4,9 @@ import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.Lane;
 import io.delayline.feature.requests.marker.MarkerPlace;
 import io.delayline.feature.requests.marker.MarkerShard;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
@@ -16,17 +19,24 @@ import java.util.SequencedMap;
 final class ShardCache {
   static final int MAX_SHARDS = 10_000;
 
+  /** While a replica is frozen, it counts as stopped, so a recovery can add to closed seconds. */
+  private static final Duration MAX_IDLE = Duration.ofSeconds(30);
+
   private record ShardKey(Lane lane, MarkerShard shard) {}
 
   private record WindowKey(Lane lane, long start) {}
 
   private final MarkerSource source;
   private final CancelWatermark watermark;
+  private final InstantSource wall;
   private final SequencedMap<ShardKey, CachedShard> shards = new LinkedHashMap<>(16, 0.75f, true);
   private final SequencedMap<WindowKey, UnmovedMarkers> windows =
       new LinkedHashMap<>(16, 0.75f, true);
 
-  ShardCache(MarkerSource source, CancelWatermark watermark) {
+  private Instant lastUse = Instant.EPOCH;
+
+  ShardCache(MarkerSource source, CancelWatermark watermark, InstantSource wall) {
+    this.wall = wall;
     this.source = source;
     this.watermark = watermark;
   }
@@ -45,6 +55,13 @@ final class ShardCache {
   }
 
   synchronized CachedShard get(Lane lane, MarkerShard shard) {
+    Instant now = wall.instant();
+    if (now.isAfter(lastUse.plus(MAX_IDLE))) {
+      shards.clear();
+      windows.clear();
+    }
+    lastUse = now;
+
     var key = new ShardKey(lane, shard);
     CachedShard cached = shards.get(key);
     return cached == null || cached.shouldBeReplaced()
