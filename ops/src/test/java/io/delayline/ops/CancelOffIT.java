@@ -63,9 +63,9 @@ class CancelOffIT {
       assertThat(TestRelayFixture.read(site.kafka(), indexed)).isEmpty();
       assertThat(run.apply("find %s --id soon".formatted(indexed))).startsWith("CANCELLED");
       String preview = "purge %s --written-from 1h --written-to now --dry-run".formatted(plain);
-      // The copy that a move wrote, whose headers the replicas now reject.
+      // Two messages and the copy that a move wrote, whose headers this shell would reject.
       assertThat(new InProcessCli(site.environment()).json(preview).at("/preview/pending").asInt())
-          .isOne();
+          .isEqualTo(3);
     }
   }
 

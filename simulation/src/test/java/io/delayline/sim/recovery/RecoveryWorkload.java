@@ -269,7 +269,8 @@ final class RecoveryWorkload {
     Map<String, Boolean> reportedInTime = new HashMap<>();
     for (LifecycleEvent result : env.cancelResults().allResults()) {
       // A request by due time takes effect even if a damaged index lacks its message.
-      if (result.kind() != LifecycleEvent.EventType.NOT_FOUND || result.time(LifecycleEvent.CREATED_UP_TO).isPresent()) {
+      if (result.kind() != LifecycleEvent.EventType.NOT_FOUND
+          || result.time(LifecycleEvent.CREATED_UP_TO).isPresent()) {
         reportedInTime.merge(
             String.valueOf(result.properties().get("id")),
             result.kind() != LifecycleEvent.EventType.TOO_LATE,

@@ -17,6 +17,9 @@ public final class TransactionWaits {
 
   private static final Duration SPACING = Duration.ofSeconds(2);
 
+  /** Another replica may have held a message by an older commit than this one has seen. */
+  private static final long EARLIER_SECONDS = 10;
+
   private record Wait(List<TopicPatterns> lists, long fromSecond, long atNanos) {}
 
   private final Deque<Wait> recent = new ConcurrentLinkedDeque<>();
@@ -37,7 +40,7 @@ public final class TransactionWaits {
 
   boolean includes(DelayedMessage message) {
     return recent.stream()
-        .filter(wait -> message.dueSecond() >= wait.fromSecond())
+        .filter(wait -> message.dueSecond() >= wait.fromSecond() - EARLIER_SECONDS)
         .flatMap(wait -> wait.lists().stream())
         .anyMatch(list -> list.matches(message.target().topic()));
   }

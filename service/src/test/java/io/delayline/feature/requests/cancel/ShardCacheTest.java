@@ -39,7 +39,8 @@ class ShardCacheTest {
     var cache =
         new ShardCache(
             source,
-            new CancelWatermark(table.markers(), clock, skew, policy, WatermarkLimit.none()), clock);
+            new CancelWatermark(table.markers(), clock, skew, policy, WatermarkLimit.none()),
+            clock);
     var first = cache.get(Lane.ALL, new MarkerShard(0, 0));
     assertThat(cache.get(Lane.ALL, new MarkerShard(0, 0))).isSameAs(first);
 

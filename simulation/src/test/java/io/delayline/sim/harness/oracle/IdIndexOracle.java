@@ -41,7 +41,10 @@ public record IdIndexOracle(
     List<String> violations = new ArrayList<>();
     records.stream()
         // After a crash, a replica with other settings can apply a request that was rejected.
-        .filter(record -> record.tracked().rejectedBy.isEmpty() || record.tracked().hasUnknownOrder || byRequest.containsKey(record.origin()))
+        .filter(record ->
+            record.tracked().rejectedBy.isEmpty()
+                || record.tracked().hasUnknownOrder
+                || byRequest.containsKey(record.origin()))
         .sorted(Comparator.comparing(IdRecord::tracked, writeOrder).reversed())
         .forEachOrdered(record -> {
           var later = laterRequests.computeIfAbsent(record.id(), _ -> new HashMap<>());
