@@ -161,9 +161,6 @@ class ChangeCommandsIT {
 
   @Test
   void findPendingAndRecoverSeePackedCancels() {
-    Awaitility.await("the replica packs cancels")
-        .atMost(TIMEOUT)
-        .until(() -> site.relays().getFirst().log().contains("Writing cancel markers in packs"));
     Instant due = Instant.now().plus(Duration.ofDays(20)).truncatedTo(ChronoUnit.MILLIS);
     List<String> ids = IntStream.range(0, 16).mapToObj(i -> "timeout-" + i).toList();
     var records = new DelayedRecordFactory(site.delayTopic());

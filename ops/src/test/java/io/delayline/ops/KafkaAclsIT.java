@@ -249,7 +249,7 @@ class KafkaAclsIT {
       softly.assertThat(replica.isAlive()).isFalse();
       softly
           .assertThat(replica.log())
-          .contains("The delay topic 'delay.shop' is used by another running installation");
+          .contains("The consumer group 'acls' is reading the delay topic 'delay.shop'");
     }
   }
 

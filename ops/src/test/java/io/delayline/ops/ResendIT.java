@@ -158,7 +158,9 @@ class ResendIT {
 
   @Test
   void aShellThatCannotReadTheSettingsWarnsAndResends() {
-    InProcessCli shell = shellWithoutFeatures().with(Map.of("DELAYLINE_TABLE", "missing"));
+    InProcessCli shell =
+        shellWithoutFeatures()
+            .with(Map.of("DELAYLINE_TABLE", "missing", "DELAYLINE_CANCEL", "off"));
     String resend = "dead-letters resend --yes --unset delay-typo " + rejectedCancel("unread");
 
     assertThat(shell.run(0, resend))
