@@ -380,8 +380,7 @@ class ChangeCommandsIT {
   }
 
   @Test
-  void backlogCountsNoCancelsWhileTheReplicasIgnoreThem(OpsTestDeployment deployment)
-      throws Exception {
+  void backlogCountsCancelsWhileCancellationIsOff(OpsTestDeployment deployment) throws Exception {
     try (Site off = PromotedSite.in(deployment.world(), "cancels-off");
         var client = DeploymentClient.create(null, off.environment())) {
       long hour = BacklogMinute.hour(Instant.now().plus(Duration.ofDays(20)).getEpochSecond());
@@ -392,10 +391,7 @@ class ChangeCommandsIT {
           .containsPattern("later +20 +1 +5 +15");
 
       off.awaitServing(List.of(off.start(Map.of("DELAYLINE_CANCEL", "off"))));
-      Awaitility.await()
-          .atMost(TIMEOUT)
-          .untilAsserted(
-              () -> assertThat(command.run(0, "backlog")).containsPattern("later +20 +1 +0 +20"));
+      assertThat(command.run(0, "backlog")).containsPattern("later +20 +1 +5 +15");
     }
   }
 
