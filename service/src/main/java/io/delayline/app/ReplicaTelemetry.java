@@ -39,7 +39,10 @@ record ReplicaTelemetry(
     HeldMessageEndpoint held)
     implements AutoCloseable {
   /** The maximum length of a reason, in characters. */
-  private static final int MAX_REASON = 2_000;
+  private static final int MAX_REASON = 500;
+
+  /** A problem also says how to go on. */
+  private static final int MAX_PROBLEM = 1_400;
 
   /**
    * Starts the HTTP server and, if configured, the CloudWatch publisher.
@@ -62,7 +65,7 @@ record ReplicaTelemetry(
     AtomicReference<Optional<Replica>> replica = new AtomicReference<>(Optional.empty());
     HeldMessageEndpoint held = new HeldMessageEndpoint();
     Supplier<List<String>> whyNotReady = () -> sanitize(whyNotReady(lifecycle, connector));
-    Supplier<List<String>> problems = () -> sanitize(lifecycle.problems());
+    Supplier<List<String>> problems = () -> sanitize(lifecycle.problems(), MAX_PROBLEM);
     var status =
         new StatusEndpoint(
             metrics.registry(),
@@ -135,7 +138,11 @@ record ReplicaTelemetry(
 
   /** Truncates and sanitizes reasons, because they may quote a remote service. */
   private static List<String> sanitize(List<String> reasons) {
-    return reasons.stream().map(reason -> PrintableText.sanitize(reason, MAX_REASON)).toList();
+    return sanitize(reasons, MAX_REASON);
+  }
+
+  private static List<String> sanitize(List<String> reasons, int length) {
+    return reasons.stream().map(reason -> PrintableText.sanitize(reason, length)).toList();
   }
 
   private static List<String> whyNotStarted(

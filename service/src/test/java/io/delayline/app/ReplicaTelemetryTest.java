@@ -82,7 +82,7 @@ class ReplicaTelemetryTest {
     assertThat(status.body()).hasSizeLessThan(5_000);
     JsonNode json = new ObjectMapper().readTree(status.body());
     assertThat(json.path("problems").path(0).asText())
-        .hasSize(501)
+        .hasSize(1_401)
         .doesNotContainPattern("\\p{Cntrl}");
   }
 
