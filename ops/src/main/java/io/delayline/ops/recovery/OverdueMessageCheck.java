@@ -9,16 +9,17 @@ import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
+import io.delayline.model.SourcePartition;
 import io.delayline.model.SourceRecord;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -27,36 +28,41 @@ import java.util.stream.Stream;
  * cancelled may have been waiting for intake while all others were punctual, which an operator can
  * overlook.
  *
- * <p>Such a wait holds back all due times of a target from some second on, while other targets can
- * be punctual. The check therefore goes back through a sample of each target's messages until it
- * finds one that had arrived by the cutoff. Thread-safe.
+ * <p>Such a wait holds back all due times of a target or of a stuck partition from some second on,
+ * while the others can be punctual. The check therefore goes back through a sample of each target's
+ * messages in each partition until it finds one that had arrived by the cutoff. Thread-safe.
  */
 final class OverdueMessageCheck {
 
   private static final int SAMPLES_PER_MINUTE = 100;
 
-  /**
-   * Each target gets this many even in a full minute, so that a busy one cannot hide the others.
-   */
-  private static final int SAMPLES_PER_TARGET = 10;
+  /** Each group gets this many even in a full minute, so that a busy one cannot hide the others. */
+  private static final int SAMPLES_PER_GROUP = 10;
 
   /** Bounds the memory, because senders choose the targets. */
   private static final int MAX_SAMPLES_PER_MINUTE = 2_000;
 
+  /** The messages that wait together. */
+  private record Group(String target, SourcePartition partition) {
+    static Group of(DelayedMessage message) {
+      return new Group(message.target().topic(), SourcePartition.of(message.source().origin()));
+    }
+  }
+
   /** The sample of the messages that were due in one minute. */
   private static final class Minute {
     private final List<DelayedMessage> messages = new ArrayList<>();
-    private final Map<String, Integer> countByTarget = new HashMap<>();
+    private final Map<Group, Integer> countByGroup = new HashMap<>();
 
-    boolean hasRoomFor(String target) {
+    boolean hasRoomFor(Group group) {
       return messages.size() < SAMPLES_PER_MINUTE
           || (messages.size() < MAX_SAMPLES_PER_MINUTE
-              && countByTarget.getOrDefault(target, 0) < SAMPLES_PER_TARGET);
+              && countByGroup.getOrDefault(group, 0) < SAMPLES_PER_GROUP);
     }
 
     void add(DelayedMessage message) {
       messages.add(message);
-      countByTarget.merge(message.target().topic(), 1, Integer::sum);
+      countByGroup.merge(Group.of(message), 1, Integer::sum);
     }
   }
 
@@ -91,7 +97,7 @@ final class OverdueMessageCheck {
   synchronized void add(DelayedMessage message) {
     Minute minute =
         samples.computeIfAbsent(message.due().truncatedTo(ChronoUnit.MINUTES), _ -> new Minute());
-    if (minute.hasRoomFor(message.target().topic())) {
+    if (minute.hasRoomFor(Group.of(message))) {
       SourceRecord source = message.source();
       List<Header> id = List.of(Header.of(HeaderNames.ID, message.id().delayId()));
       var empty = new SourceRecord(source.origin(), source.timestamp(), null, null, id);
@@ -105,11 +111,11 @@ final class OverdueMessageCheck {
    * @param isSafe whether a message is still stored, or must not arrive
    */
   synchronized Optional<Instant> firstMissing(Predicate<DelayedMessage> isSafe) {
-    Map<String, List<DelayedMessage>> byTarget =
+    Map<Group, List<DelayedMessage>> byGroup =
         samples.values().stream()
             .flatMap(minute -> minute.messages.stream())
-            .collect(groupingBy(message -> message.target().topic(), TreeMap::new, toList()));
-    return byTarget.values().stream()
+            .collect(groupingBy(Group::of, LinkedHashMap::new, toList()));
+    return byGroup.values().stream()
         .flatMap(this::afterLastArrival)
         .filter(message -> targets.wasNeverDelivered(message) && !hasRequest(message))
         .filter(isSafe.negate())
@@ -117,8 +123,8 @@ final class OverdueMessageCheck {
         .min(Comparator.naturalOrder());
   }
 
-  private Stream<DelayedMessage> afterLastArrival(List<DelayedMessage> ofOneTarget) {
-    return ofOneTarget.stream()
+  private Stream<DelayedMessage> afterLastArrival(List<DelayedMessage> ofOneGroup) {
+    return ofOneGroup.stream()
         .sorted(Comparator.comparing(DelayedMessage::due).reversed())
         .takeWhile(message -> !targets.wasDeliveredBeforeCutoff(message));
   }

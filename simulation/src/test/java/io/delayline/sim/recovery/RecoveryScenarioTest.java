@@ -152,6 +152,22 @@ class RecoveryScenarioTest extends IncidentTestBase {
   }
 
   @Test
+  void reportsTheMessagesThatAStuckPartitionHeldInALostQueue() {
+    prepare(SETUP, 600, Damage.QUEUES_PURGED);
+    var healthy = new SourcePartition(SimEnvironment.DELAY_TOPIC, 1);
+    TrackedRecord held = s.env().produce(new SourcePartition(healthy.topic(), 0), 10, 190, "t0");
+    for (int at = 5; at < 560; at += 5) {
+      s.env().produce(healthy, at, 20, "t0");
+    }
+    s.env().stalls().offline(List.of(held.partition), 50, 2_000);
+
+    assertThat(incident.run().gaps())
+        .singleElement()
+        .asString()
+        .contains("--damaged-at " + held.due);
+  }
+
+  @Test
   void ignoresACancelThatWasRejectedForItsFutureTimestamp() {
     prepare(SETUP, 600, Damage.QUEUES_PURGED);
     TrackedRecord message = workload.message(10, 700);

@@ -424,16 +424,15 @@ final class RecoveryWorkload {
   }
 
   /**
-   * While the replicas run, a recovery cannot tell whether an overdue record of the lagging
-   * partition is still unread, or was in the lost queue.
+   * A recovery cannot tell whether an overdue record of the lagging partition is still unread or
+   * held, or was in a lost queue.
    */
   boolean namesLaggingMessage(String gap) {
-    return !incident.stopsReplicas
-        && env.ledger().entries().stream()
-            .filter(this::wasMadeOverdueByTheLag)
-            .filter(record ->
-                !record.delivered() || seconds(record.firstDeliveredAt()) > incident.recoveredAt)
-            .anyMatch(record -> names(gap, record));
+    return env.ledger().entries().stream()
+        .filter(this::wasMadeOverdueByTheLag)
+        .filter(record ->
+            !record.delivered() || seconds(record.firstDeliveredAt()) > incident.recoveredAt)
+        .anyMatch(record -> names(gap, record));
   }
 
   private static boolean names(String gap, TrackedRecord record) {
