@@ -253,7 +253,8 @@ class ClientContractTest {
 
     assertThat(List.of(ended, ended.withStart(DUE), ended.withStart(DUE.plusSeconds(1))))
         .map(schedule -> (IndexedRecord) decode(records.delay(order, schedule)))
-        .allMatch(request -> request.next().isEmpty() && request.entry().isDefinition());
+        .allMatch(request -> request.messageToDeliver().isEmpty())
+        .allMatch(request -> request.entry().isDefinition() && !request.entry().isSeries());
   }
 
   @Test
