@@ -1,4 +1,4 @@
-"""Schedules the timeouts of two orders, then moves one and cancels the other."""
+"""Schedules two orders' timeouts, then moves one and cancels the other."""
 
 import os
 

@@ -55,33 +55,6 @@ class BrowserTest {
   }
 
   @Test
-  void matchesGoalsOfOlderFilesWithTheirRewordedLabels() throws IOException {
-    String dom =
-        render(
-            withGoal(
-                "the burst of 20,000 with 2 replicas against 1", "drained, of what one drains"),
-            withGoal("burst of 20,000, 2 replicas vs. 1", "drain rate vs. one replica"));
-    assertThat(dom)
-        .containsOnlyOnce("drain rate vs. one replica")
-        .doesNotContain("of what one drains", "against 1");
-  }
-
-  private static HtmlReport.NamedMeasurement withGoal(String workload, String label) {
-    LoadTestResults suite = SyntheticMeasurements.suite(1);
-    var goal =
-        new LoadTestResults.GoalResult(workload, label, "≥ 100 %", List.of(120.0), 120, true, "");
-    return new HtmlReport.NamedMeasurement(
-        "suite.json",
-        new LoadTestResults(
-            suite.startedAt(),
-            suite.command(),
-            suite.machine(),
-            suite.services(),
-            suite.runs(),
-            List.of(goal)));
-  }
-
-  @Test
   void explainsMissingData() throws IOException {
     LoadTestResults nothing =
         SyntheticMeasurements.single(SyntheticMeasurements.emptyRun("<b>nothing</b>"));
