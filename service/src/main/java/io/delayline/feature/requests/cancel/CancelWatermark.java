@@ -58,7 +58,7 @@ public final class CancelWatermark {
     return known.get().of(lane);
   }
 
-  /** Whoever reads a watermark must learn with it that a partition was skipped. */
+  /** A reader of a watermark must also see that a partition was skipped. */
   private void noteSkipped() {
     long skippedBefore = limit.skippedBefore();
     if (skippedBefore > known.get().skippedBefore()) {

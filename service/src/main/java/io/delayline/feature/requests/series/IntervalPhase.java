@@ -14,7 +14,7 @@ import java.util.Optional;
 /**
  * Lets an interval without a start keep the phase of the running series, if their schedules are the
  * same. The phase is decided once, and stored as the first due time in the definition's index
- * entry. That entry then overrules the record, whoever reads it again.
+ * entry. That entry then overrides the record on every replica that reads it again.
  *
  * <p>Replicas of 0.8.0 derive due times from headers alone. The occurrences and the list item
  * therefore state an inherited phase as {@code delay-until}. The entry does not, or those replicas
