@@ -44,6 +44,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -240,6 +242,14 @@ final class Incident {
     }
     recoverUntilInterrupted(-1);
     return plan;
+  }
+
+  /** Returns the earlier {@code --damaged-at} with which the last run asks to be repeated. */
+  Optional<Instant> advisedTime() {
+    return plans.getLast().gaps().stream()
+        .flatMap(gap -> Pattern.compile("--damaged-at (\\S+Z)").matcher(gap).results())
+        .map(advice -> Instant.parse(advice.group(1)))
+        .min(Comparator.naturalOrder());
   }
 
   RecoveryPlan dryRun() {

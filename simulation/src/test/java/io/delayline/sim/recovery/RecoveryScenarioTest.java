@@ -152,7 +152,7 @@ class RecoveryScenarioTest extends IncidentTestBase {
   }
 
   @Test
-  void reportsTheMessagesThatAStuckPartitionHeldInALostQueue() {
+  void advisesHowToRestoreWhatAStuckPartitionHeldInALostQueue() {
     prepare(SETUP, 600, Damage.QUEUES_PURGED);
     var healthy = new SourcePartition(SimEnvironment.DELAY_TOPIC, 1);
     TrackedRecord held = s.env().produce(new SourcePartition(healthy.topic(), 0), 10, 190, "t0");
@@ -165,6 +165,13 @@ class RecoveryScenarioTest extends IncidentTestBase {
         .singleElement()
         .asString()
         .contains("--damaged-at " + held.due);
+
+    incident.punctualAt = SimEnvironment.seconds(incident.advisedTime().orElseThrow());
+    incident.recoverUntilInterrupted(-1);
+    s.run(2_100);
+
+    assertThat(incident.advisedTime()).isEmpty();
+    assertThat(held.appends).hasSize(1);
   }
 
   @Test

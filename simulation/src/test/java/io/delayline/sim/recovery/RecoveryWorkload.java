@@ -441,16 +441,19 @@ final class RecoveryWorkload {
 
   private boolean mayBeMissing(TrackedRecord record) {
     return env.purges().mayDrop(record)
-        || wasOverdueAtTheGivenTime(record)
+        || needsAnEarlierRecovery(record)
         || mayHaveLostItsResult(record);
   }
 
   /**
-   * The manual's limit for a {@code --damaged-at} that is too late. A lagging partition has made
-   * the message overdue, and a fault has then kept it in the queue until the loss.
+   * The operator has overlooked a lag, and passed a {@code --damaged-at} that is too late for a
+   * message in the lost queue. If the command can read the target, it must advise an earlier one.
    */
-  private boolean wasOverdueAtTheGivenTime(TrackedRecord record) {
-    return wasMadeOverdueByTheLag(record) && incident.queuedAtDamage.contains(record.number);
+  private boolean needsAnEarlierRecovery(TrackedRecord record) {
+    return wasMadeOverdueByTheLag(record)
+        && incident.queuedAtDamage.contains(record.number)
+        && (!incident.kafka.showsAllRecordsOf(record.target)
+            || incident.advisedTime().filter(time -> !time.isAfter(record.due)).isPresent());
   }
 
   private boolean wasMadeOverdueByTheLag(TrackedRecord record) {
