@@ -48,7 +48,7 @@ class IdIndexStoreContractIT extends IdIndexStoreContract {
     ENTRIES.forEach(entry -> store().put(entry, DUE));
     var subject = new CancelKey(KEY.topic(), new MessageId(KEY.delayId(), DUE));
     CancelMarker marker = FixtureMarkers.cancellingOnly(subject, ENTRIES.getFirst().position());
-    markers().createIfAbsent(marker, DUE);
+    markers().createIfAbsent(marker, MarkerState.ASKED, DUE);
     markers().decide(marker, MarkerState.CANCELLED);
 
     assertStoredAs("id-index-v1.jsonl");

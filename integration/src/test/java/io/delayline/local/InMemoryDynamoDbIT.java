@@ -152,7 +152,7 @@ class InMemoryDynamoDbIT {
     var range = new MarkerRange(shard, oneOf("", bound()), maybe(bound()), Optional.empty());
     Lane lane = oneOf(Lane.ALL, Lane.except(List.of("a*")));
     callSome(
-        () -> markers.createIfAbsent(marker(), time()),
+        () -> markers.createIfAbsent(marker(), MarkerState.ASKED, time()),
         () -> markers.putAll(some(this::marker), RETENTION),
         () -> markers.decide(marker(), oneOf(MarkerState.CANCELLED, MarkerState.TOO_LATE)),
         () -> markers.putPacks(List.of(pack), RETENTION),

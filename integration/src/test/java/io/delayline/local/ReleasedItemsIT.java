@@ -217,7 +217,7 @@ class ReleasedItemsIT {
         table -> {
           table.markerStore().raiseWatermark(Lane.ALL, SECOND - 60);
           states.forEach((marker, state) -> {
-            table.markerStore().createIfAbsent(marker, EXPIRES_AT);
+            table.markerStore().createIfAbsent(marker, MarkerState.ASKED, EXPIRES_AT);
             if (state != MarkerState.ASKED) {
               table.markerStore().decide(marker, state);
             }
@@ -231,7 +231,7 @@ class ReleasedItemsIT {
           .containsEntry(marker, state);
       assertThat(FixtureMarkers.read(released, MarkerRange.ofSubject(marker.subject())))
           .isEqualTo(Map.of(marker, state));
-      assertThat(released.createIfAbsent(marker, EXPIRES_AT)).isEqualTo(state);
+      assertThat(released.createIfAbsent(marker, MarkerState.ASKED, EXPIRES_AT)).isEqualTo(state);
     });
     assertThat(released.decide(undecided, MarkerState.CANCELLED)).isEqualTo(MarkerState.CANCELLED);
   }
@@ -338,7 +338,7 @@ class ReleasedItemsIT {
         table -> {
           List.of(message, retry, cancel, replacement)
               .forEach(entry -> table.idIndex().put(entry, EXPIRES_AT));
-          table.markerStore().createIfAbsent(marker, EXPIRES_AT);
+          table.markerStore().createIfAbsent(marker, MarkerState.ASKED, EXPIRES_AT);
         });
 
     DynamoStores released = load("0.2.0/id-index");

@@ -32,8 +32,9 @@ public final class ResilientMarkerStore implements MarkerStore {
   }
 
   @Override
-  public MarkerState createIfAbsent(CancelMarker marker, Instant expiresAt) {
-    return table.get(ExternalCall.WRITE_MARKER, () -> delegate.createIfAbsent(marker, expiresAt));
+  public MarkerState createIfAbsent(CancelMarker marker, MarkerState state, Instant expiresAt) {
+    return table.get(
+        ExternalCall.WRITE_MARKER, () -> delegate.createIfAbsent(marker, state, expiresAt));
   }
 
   @Override

@@ -43,7 +43,8 @@ public record ReplayedMarkerWriter(
 
   /** Stores a marker with this state, unless it is already decided. Returns its final state. */
   public MarkerState write(CancelMarker marker, MarkerState decision) {
-    MarkerState state = store.createIfAbsent(marker, marker.expiry(policy.markerRetention()));
+    MarkerState state =
+        store.createIfAbsent(marker, MarkerState.ASKED, marker.expiry(policy.markerRetention()));
     return state == MarkerState.ASKED ? store.decide(marker, decision) : state;
   }
 }

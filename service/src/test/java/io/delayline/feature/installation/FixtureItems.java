@@ -36,7 +36,7 @@ final class FixtureItems {
     var subject = CancelKey.of(message);
     var position = new RecordPosition(WRITTEN.plusSeconds(1), new RecordOrigin("delay", 0, 2));
     var marker = FixtureMarkers.inShard(subject.shard(), subject, position);
-    installation.table().markers().createIfAbsent(marker, Instant.MAX);
+    installation.table().markers().createIfAbsent(marker, MarkerState.ASKED, Instant.MAX);
     installation.table().markers().decide(marker, MarkerState.CANCELLED);
   }
 

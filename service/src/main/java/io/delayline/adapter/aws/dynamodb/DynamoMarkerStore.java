@@ -42,11 +42,11 @@ final class DynamoMarkerStore implements MarkerStore {
   }
 
   @Override
-  public MarkerState createIfAbsent(CancelMarker marker, Instant expiresAt) {
-    var item = CancelMarkerItemMapper.item(marker, MarkerState.ASKED, expiresAt);
+  public MarkerState createIfAbsent(CancelMarker marker, MarkerState state, Instant expiresAt) {
+    var item = CancelMarkerItemMapper.item(marker, state, expiresAt);
     boolean written = calls.put(PUT, markers, item, WriteConditions.ABSENT);
     return written
-        ? MarkerState.ASKED
+        ? state
         : stateOf(CancelMarkerItemMapper.key(marker)).orElseThrow(() -> markerMissing(marker));
   }
 

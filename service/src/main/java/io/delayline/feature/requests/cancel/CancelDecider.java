@@ -6,6 +6,7 @@ import io.delayline.feature.requests.marker.MarkerState;
 import io.delayline.feature.requests.marker.MarkerStore;
 import io.delayline.model.MessageId;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.model.SourcePartition;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
 import io.delayline.text.QuotedText;
@@ -133,12 +134,21 @@ public final class CancelDecider {
 
   /**
    * Cancels a message for which {@link #cancelMessage} came too late, if a stuck partition still
-   * holds it. Call it only while intake works on a record of the message's partition.
+   * holds it. That is certain only while intake works on a record of the message's partition.
+   *
+   * @param working the partition of the record on which intake is working
    */
   public boolean cancelHeldMessage(
-      CancelKey subject, RecordPosition message, RecordPosition request) {
+      CancelKey subject, RecordPosition message, RecordPosition request, SourcePartition working) {
     CancelMarker marker = markerFor(subject, message, request);
-    return !isPastDeadline(marker) && writer.tryWriteForHeld(marker, request.timestamp());
+    if (isPastDeadline(marker)) {
+      return false;
+    }
+    SourcePartition ofMessage = SourcePartition.of(message.origin());
+    boolean mayCancel = ofMessage.equals(working);
+    return ofMessage.equals(SourcePartition.of(request.origin()))
+        ? mayCancel && writer.tryWriteForHeld(marker, request.timestamp())
+        : writer.decideForHeld(marker, request.timestamp(), mayCancel);
   }
 
   /**
@@ -151,7 +161,7 @@ public final class CancelDecider {
   public void extendToDefinition(
       CancelKey occurrence, RecordPosition definition, Instant expiresAt) {
     CancelMarker marker = CancelMarker.forSingleMessage(occurrence, definition);
-    if (store.createIfAbsent(marker, expiresAt) == MarkerState.ASKED) {
+    if (store.createIfAbsent(marker, MarkerState.ASKED, expiresAt) == MarkerState.ASKED) {
       store.decide(marker, MarkerState.CANCELLED);
     }
   }

@@ -24,6 +24,16 @@ public interface MarkerWriter {
   }
 
   /**
+   * Like {@link #tryWriteForHeld}, for a request in another partition than its message. Intake can
+   * work on both records at once, so the first call decides for both.
+   *
+   * @param mayCancel whether intake is working on the message's partition
+   */
+  default boolean decideForHeld(CancelMarker marker, Instant requested, boolean mayCancel) {
+    return false;
+  }
+
+  /**
    * Returns the effective markers of a subject. Call it after {@link #tryWrite} has returned false
    * for that subject.
    */

@@ -27,6 +27,8 @@ record ReplicaMarkerWriter(
     InstantSource wall,
     CancelPolicy policy)
     implements MarkerWriter {
+  /** The marker without this tag may have been refused when its second was closed. */
+  private static final CancelMarker.Scope HELD = new CancelMarker.Scope.UpToMillisecond("held");
 
   @Override
   public boolean tryWrite(CancelMarker marker, Instant requested) {
@@ -39,7 +41,7 @@ record ReplicaMarkerWriter(
       closeDueSecond(subject, now);
       return false;
     }
-    return writeAndDecide(marker, subject.due().plus(policy.markerRetention()));
+    return writeAndDecide(marker);
   }
 
   /**
@@ -48,21 +50,46 @@ record ReplicaMarkerWriter(
    */
   @Override
   public boolean tryWriteForHeld(CancelMarker marker, Instant requested) {
-    CancelKey subject = marker.subject();
-    if (requested.isAfter(subject.due().minus(policy.guaranteedMargin()))) {
+    boolean isHeld =
+        wasSkipped(marker, requested)
+            && isHeld(marker)
+            && !(marker.isByDueTime() && namesAnotherPartition.test(marker));
+    if (isHeld) {
+      store.putCancelled(marker, expiry(marker));
+    }
+    return isHeld;
+  }
+
+  @Override
+  public boolean decideForHeld(CancelMarker marker, Instant requested, boolean mayCancel) {
+    if (!wasSkipped(marker, requested)) {
+      return false;
+    }
+    CancelMarker shared = marker.isForSingleMessage() ? marker : marker.withScope(HELD);
+    MarkerState state = mayCancel && isHeld(marker) ? MarkerState.CANCELLED : MarkerState.TOO_LATE;
+    return store.createIfAbsent(shared, state, expiry(marker)) == MarkerState.CANCELLED;
+  }
+
+  /** Returns whether a request is timely, and its second was closed beside a stuck partition. */
+  private boolean wasSkipped(CancelMarker marker, Instant requested) {
+    if (requested.isAfter(marker.subject().due().minus(policy.guaranteedMargin()))) {
       return false;
     }
     long second = marker.shard().second();
     if (second >= limit.skippedBefore()) {
       var _ = watermark.read(); // Another replica may have closed the second.
     }
-    boolean isHeld =
-        limit.partitions().holds(marker.position().origin(), subject.topic(), second)
-            && !(marker.isByDueTime() && namesAnotherPartition.test(marker));
-    if (isHeld) {
-      store.putCancelled(marker, subject.due().plus(policy.markerRetention()));
-    }
-    return isHeld;
+    return second < limit.skippedBefore();
+  }
+
+  private boolean isHeld(CancelMarker marker) {
+    return limit
+        .partitions()
+        .holds(marker.position().origin(), marker.subject().topic(), marker.shard().second());
+  }
+
+  private Instant expiry(CancelMarker marker) {
+    return marker.subject().due().plus(policy.markerRetention());
   }
 
   @Override
@@ -91,8 +118,8 @@ record ReplicaMarkerWriter(
    * <p>This takes two writes even long before the due time. A single one could arrive after the
    * delivery, and a repeated request would then report a delivered message as cancelled.
    */
-  private boolean writeAndDecide(CancelMarker marker, Instant expiresAt) {
-    MarkerState state = store.createIfAbsent(marker, expiresAt);
+  private boolean writeAndDecide(CancelMarker marker) {
+    MarkerState state = store.createIfAbsent(marker, MarkerState.ASKED, expiry(marker));
     if (state == MarkerState.ASKED) {
       boolean open = !watermark.read().isClosedFor(marker.subject());
       state = store.decide(marker, open ? MarkerState.CANCELLED : MarkerState.TOO_LATE);

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.SequencedMap;
 
 /**
- * Keeps the most recently used shards and windows. They never go stale, because a second is closed
- * before it is read. It is closed only for the targets of one lane, so each lane has its own.
- * {@link MarkerMemory} limits the size of their markers. Thread-safe.
+ * Keeps the most recently used shards and windows. They stay valid while the replica runs, because
+ * a second is closed before it is read. It is closed only for the targets of one lane, so each lane
+ * has its own. {@link MarkerMemory} limits the size of their markers. Thread-safe.
  */
 final class ShardCache {
   static final int MAX_SHARDS = 10_000;

@@ -33,10 +33,11 @@ public record MessageCancel(
   }
 
   private boolean cancelHeld(IndexedMessage message) {
-    return SourcePartition.of(cause.position().origin())
-            .equals(SourcePartition.of(message.position().origin()))
-        && decider.cancelHeldMessage(
-            message.subject(), message.position(), request.tombstone().position());
+    return decider.cancelHeldMessage(
+        message.subject(),
+        message.position(),
+        request.tombstone().position(),
+        SourcePartition.of(cause.position().origin()));
   }
 
   @Override

@@ -25,8 +25,9 @@ public class InMemoryMarkerStore implements MarkerStore {
   private Watermarks watermarks = Watermarks.NONE;
 
   @Override
-  public synchronized MarkerState createIfAbsent(CancelMarker marker, Instant expiresAt) {
-    return items.computeIfAbsent(keyOf(marker), _ -> new Item(marker, MarkerState.ASKED)).state();
+  public synchronized MarkerState createIfAbsent(
+      CancelMarker marker, MarkerState state, Instant expiresAt) {
+    return items.computeIfAbsent(keyOf(marker), _ -> new Item(marker, state)).state();
   }
 
   @Override

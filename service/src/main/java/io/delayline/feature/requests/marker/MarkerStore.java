@@ -14,12 +14,12 @@ import java.util.List;
  */
 public interface MarkerStore {
   /**
-   * Writes a marker as {@link MarkerState#ASKED} unless it exists.
+   * Writes a marker unless it exists.
    *
    * @param expiresAt the TTL, truncated to seconds
    * @return the marker's current state
    */
-  MarkerState createIfAbsent(CancelMarker marker, Instant expiresAt);
+  MarkerState createIfAbsent(CancelMarker marker, MarkerState state, Instant expiresAt);
 
   /**
    * Writes up to 25 markers as {@link MarkerState#ASKED}, and returns their outcomes in order

@@ -42,7 +42,7 @@ class CancelStatusQueryTest {
         CancelMarker.of(
             CancelKey.of(message("a", NOON, DUE)),
             new RecordPosition(NOON, new RecordOrigin("delay", 0, 8)));
-    fixture.table.markers().createIfAbsent(asked, DUE);
+    fixture.table.markers().createIfAbsent(asked, MarkerState.ASKED, DUE);
     assertThat(query.latestCancel("orders", new MessageId("a", DUE))).isEmpty();
     assertThat(fixture.table.contents().markers()).containsEntry(asked, MarkerState.ASKED);
   }

@@ -60,8 +60,14 @@ class LaneCancellationTest {
 
   @Test
   void aLaneLeavesTheUndecidedMarkersOfOtherTargetsToTheirWriters() {
-    fixture.table.markers().createIfAbsent(markerOf(invoice), NOON.plusSeconds(600));
-    fixture.table.markers().createIfAbsent(markerOf(order), NOON.plusSeconds(600));
+    fixture
+        .table
+        .markers()
+        .createIfAbsent(markerOf(invoice), MarkerState.ASKED, NOON.plusSeconds(600));
+    fixture
+        .table
+        .markers()
+        .createIfAbsent(markerOf(order), MarkerState.ASKED, NOON.plusSeconds(600));
     MarkerPack ofInvoice = appendPack(invoice);
     MarkerPack mixed = appendPack(invoice, order);
 
@@ -77,7 +83,10 @@ class LaneCancellationTest {
 
   @Test
   void aRefusalInALaneLetsNoOtherTargetPass() {
-    fixture.table.markers().createIfAbsent(markerOf(order), NOON.plusSeconds(600));
+    fixture
+        .table
+        .markers()
+        .createIfAbsent(markerOf(order), MarkerState.ASKED, NOON.plusSeconds(600));
     verdict(reader, order);
     CancellationService writer = replica(false);
 

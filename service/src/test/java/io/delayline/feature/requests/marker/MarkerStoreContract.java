@@ -41,11 +41,22 @@ public abstract class MarkerStoreContract {
   @Test
   protected void createsAndDecidesMarkerOnlyOnce() {
     CancelMarker marker = marker("a");
-    assertThat(store().createIfAbsent(marker, EXPIRES)).isEqualTo(MarkerState.ASKED);
-    assertThat(store().createIfAbsent(marker, EXPIRES)).isEqualTo(MarkerState.ASKED);
+    assertThat(store().createIfAbsent(marker, MarkerState.ASKED, EXPIRES))
+        .isEqualTo(MarkerState.ASKED);
+    assertThat(store().createIfAbsent(marker, MarkerState.ASKED, EXPIRES))
+        .isEqualTo(MarkerState.ASKED);
     assertThat(store().decide(marker, MarkerState.CANCELLED)).isEqualTo(MarkerState.CANCELLED);
     assertThat(store().decide(marker, MarkerState.TOO_LATE)).isEqualTo(MarkerState.CANCELLED);
-    assertThat(store().createIfAbsent(marker, EXPIRES)).isEqualTo(MarkerState.CANCELLED);
+    assertThat(store().createIfAbsent(marker, MarkerState.ASKED, EXPIRES))
+        .isEqualTo(MarkerState.CANCELLED);
+  }
+
+  @Test
+  protected void keepsTheFirstOfTwoDecidedMarkers() {
+    CancelMarker marker = marker("a").withScope(new CancelMarker.Scope.UpToMillisecond("held"));
+    for (MarkerState state : List.of(MarkerState.TOO_LATE, MarkerState.CANCELLED)) {
+      assertThat(store().createIfAbsent(marker, state, EXPIRES)).isEqualTo(MarkerState.TOO_LATE);
+    }
   }
 
   @Test
@@ -77,7 +88,7 @@ public abstract class MarkerStoreContract {
             new RecordPosition(WRITTEN.timestamp(), new RecordOrigin("delay", 0, 0)));
     CancelMarker other = FixtureMarkers.inShard(key, subject("a 1780315140250"), WRITTEN);
     for (CancelMarker marker : new CancelMarker[] {marker("a"), again, other}) {
-      store().createIfAbsent(marker, EXPIRES);
+      store().createIfAbsent(marker, MarkerState.ASKED, EXPIRES);
     }
     store().decide(again, MarkerState.TOO_LATE);
     assertThat(FixtureMarkers.read(store(), MarkerRange.ofSubject(subject("a"))))
@@ -113,7 +124,7 @@ public abstract class MarkerStoreContract {
   protected void roundTripsArbitraryIds() {
     for (String id : new String[] {"two\nlines", "日本", "😀", "a\0b", " ", "é".repeat(128)}) {
       CancelMarker marker = marker(id);
-      store().createIfAbsent(marker, EXPIRES);
+      store().createIfAbsent(marker, MarkerState.ASKED, EXPIRES);
       assertThat(FixtureMarkers.read(store(), MarkerRange.ofSubject(marker.subject())))
           .containsOnlyKeys(marker);
     }
@@ -145,7 +156,7 @@ public abstract class MarkerStoreContract {
     CancelMarker packed = single.withScope(CancelMarker.Scope.UP_TO_MILLISECOND);
     List<MarkerPack> packs = new ArrayList<>(MarkerPack.copies(single.shard(), List.of(packed)));
     packs.addAll(MarkerPack.copies(new MarkerPlace.Window(300, 0), List.of(marker("b"))));
-    store().createIfAbsent(single, EXPIRES);
+    store().createIfAbsent(single, MarkerState.ASKED, EXPIRES);
 
     for (int i = 0; i < 2; i++) {
       assertThat(store().putPacks(packs, Duration.ofDays(22)))

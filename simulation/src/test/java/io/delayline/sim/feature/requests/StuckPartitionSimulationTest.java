@@ -164,6 +164,31 @@ class StuckPartitionSimulationTest {
         .containsExactly(EventType.TOO_LATE, EventType.TOO_LATE);
   }
 
+  /** Intake works on each message and on its request at the same time. */
+  @Test
+  void twoStuckPartitionsThatAreReadAtOnceGiveTrueResults() {
+    Scenario s = scenario(ShopLoad.CONFIG.partitions(8));
+    var shop = new ShopLoad(s);
+    List<TrackedRecord> messages = new ArrayList<>();
+    for (int i = 0; i < 40; i++) {
+      String id = shop.newId();
+      messages.add(shop.ids.message(id, on(1, 25), 95 + i));
+      shop.ids.cancel(id, on(2, 30));
+    }
+    s.env().stalls().offline(List.of(partition(1), partition(2)), START, 200);
+
+    s.run(200 + Guarantees.AFTER_OUTAGE);
+
+    for (TrackedRecord message : messages) {
+      assertThat(s.env().cancelResults().resultsById())
+          .filteredOn(result -> result.delayId().equals(message.id))
+          .map(LifecycleEvent::kind)
+          .filteredOn(kind -> kind != EventType.NOT_FOUND)
+          .as("results of %s", message)
+          .containsOnly(message.delivered() ? EventType.TOO_LATE : EventType.CANCELLED);
+    }
+  }
+
   @Test
   void withoutTheIdIndexTheKeyDecidesWhetherARequestInAStuckPartitionIsInTime() {
     Scenario s = scenario(ShopLoad.CONFIG.with("ID_INDEX", "off"));
