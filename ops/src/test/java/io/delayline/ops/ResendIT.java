@@ -396,4 +396,51 @@ class ResendIT {
     awaitPending(orders, "moved", 2L, 3L);
     awaitPending(orders, "replaced", 2L);
   }
+
+  /** Aborted records fill the partition without work for the relay. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRescheduleFindsACancelInALongLagOrBehindAnOpenTransaction(boolean isOpen) {
+    String id = "unread-" + isOpen;
+    send(APPEND_TIME, orders, id, "delay-for", "1d");
+    awaitPending(orders, id, 1L);
+    relay.pause();
+    try (var producer = site.kafka().producer(Map.of("transactional.id", id))) {
+      var filler = new ProducerRecord<>(APPEND_TIME, id.getBytes(UTF_8), new byte[0]);
+      producer.initTransactions();
+      producer.beginTransaction();
+      var _ = producer.send(filler);
+      producer.flush();
+      String cancel = send(APPEND_TIME, orders, id, "delay-cancel", "true");
+      if (!isOpen) {
+        for (int i = 0; i < 10_000; i++) {
+          var _ = producer.send(filler);
+        }
+        producer.flush();
+        producer.abortTransaction();
+      }
+      assertThat(cli.run(1, "reschedule %s --id %s --for 3d --timeout 1s".formatted(orders, id)))
+          .contains("REJECTED", cancel);
+      if (isOpen) {
+        producer.abortTransaction();
+      }
+    } finally {
+      relay.resume();
+    }
+    awaitPending(orders, id);
+  }
+
+  @Test
+  void aRescheduleRefusesAPurgedMessage() {
+    String target = site.target("unmoved", 1);
+    Instant from = Instant.now().minusSeconds(60);
+    send(APPEND_TIME, target, "purged", "delay-for", "1d");
+    awaitPending(target, "purged", 1L);
+    cli.run(
+        0,
+        "purge %s --written-from %s --written-to %s --yes".formatted(target, from, Instant.now()));
+
+    assertThat(cli.run(1, "reschedule %s --id purged --for 3d".formatted(target)))
+        .contains("REJECTED", "Undo");
+  }
 }

@@ -58,14 +58,6 @@ record MessageRescheduler(ChangeRequestSender sender) {
       return ChangeResult.of(
           ChangeOutcome.TOO_LATE, null, ChangeResult.LATE_TIMESTAMP + " Nothing was changed.");
     }
-    Instant written = pending.position().timestamp();
-    if (sender.client().table().purges().read().find(topic, written, pending.due()).isPresent()) {
-      return ChangeResult.of(
-          ChangeOutcome.REJECTED,
-          null,
-          "The message is purged, but its copy would be delivered, so nothing was changed. Undo the"
-              + " purge first, or send the message again.");
-    }
     Optional<DelayedMessage> original = new MessageContentReader(sender.client()).read(pending);
     if (original.isEmpty()) {
       return ChangeResult.of(
@@ -79,6 +71,7 @@ record MessageRescheduler(ChangeRequestSender sender) {
     }
     return replace(
         found.byId() ? found : found.only(pending.subject()),
+        pending,
         original.get(),
         newDue.plusNanos(999_999).truncatedTo(ChronoUnit.MILLIS));
   }
@@ -87,18 +80,16 @@ record MessageRescheduler(ChangeRequestSender sender) {
    * Sends the copy that replaces the message. The copy must neither cancel a newer record that the
    * table does not show yet, nor undo the effect of such a record.
    */
-  private ChangeResult replace(ChangeCandidates found, DelayedMessage original, Instant movedTo) {
+  private ChangeResult replace(
+      ChangeCandidates found, IndexedMessage pending, DelayedMessage original, Instant movedTo) {
     Instant searchedAt = Instant.now();
     IndexedMessage latest = found.active().getFirst();
     // The relay's parser rejects the request for a message with a generated id.
     ApplicationId id = ApplicationId.of(original.source()).orElse(found.selector().application());
-    var later = LaterRecords.after(latest, new IndexKey(found.topic(), id), sender.client());
-    if (later.unprocessedRequest().isPresent()) {
-      return ChangeResult.of(
-          ChangeOutcome.REJECTED,
-          null,
-          "The newer record %s cancels or replaces the message, but no replica has finished processing it. Nothing was changed. Try again when the consumer lag has passed."
-              .formatted(later.unprocessedRequest().get()));
+    var later = LaterRecords.after(latest, pending, new IndexKey(found.topic(), id), sender.client());
+    Optional<String> refusal = refusal(found.topic(), pending, later);
+    if (refusal.isPresent()) {
+      return ChangeResult.of(ChangeOutcome.REJECTED, null, refusal.get());
     }
     // A copy sent through another delay topic would bypass the allow-list of the original's topic.
     String origin = original.source().origin().topic();
@@ -120,6 +111,30 @@ record MessageRescheduler(ChangeRequestSender sender) {
         found.inSamePartition(record),
         found.requestTimestamp(searchedAt),
         request -> new ChangeResultReader(found).read(request, upTo.orElse(request), movedTo));
+  }
+
+  /** Says why the copy could revive a withdrawn message. Reads the table after the search. */
+  private Optional<String> refusal(String topic, IndexedMessage pending, LaterRecords later) {
+    if (later.unprocessedRequest().isPresent()) {
+      return Optional.of(
+          "The newer record %s cancels or replaces the message, but no replica has finished processing it. Nothing was changed. Try again when the consumer lag has passed."
+              .formatted(later.unprocessedRequest().get()));
+    }
+    if (later.isLagTooLong()) {
+      return Optional.of(
+          "The consumer lag is too long to search for a cancel of the message, so nothing was"
+              + " changed. Try again when the lag has passed.");
+    }
+    if (sender.client().arrivals().isCancelled(pending)) {
+      return Optional.of("The message has just been cancelled or replaced. Nothing was changed.");
+    }
+    Instant written = pending.position().timestamp();
+    if (sender.client().table().purges().read().find(topic, written, pending.due()).isPresent()) {
+      return Optional.of(
+          "The message is purged, but its copy would be delivered, so nothing was changed. Undo the"
+              + " purge first, or send the message again.");
+    }
+    return Optional.empty();
   }
 
   /**
