@@ -104,7 +104,11 @@ final class LaterRecords {
     offsets.forEach(each ->
         from.put(new TopicPartition(each.topic(), each.partition()), each.end() - each.lag()));
     List<String> lagging =
-        offsets.stream().filter(each -> each.lag() > 0).map(PartitionLag::topic).distinct().toList();
+        offsets.stream()
+            .filter(each -> each.lag() > 0)
+            .map(PartitionLag::topic)
+            .distinct()
+            .toList();
     for (String topic : lagging) {
       try (var consumer = OperatorClients.uncommittedConsumer(client.kafka())) {
         if (!new TopicScanner(consumer, topic).readFrom(from, LAG_SCAN_TIME, this::noteUnread)) {

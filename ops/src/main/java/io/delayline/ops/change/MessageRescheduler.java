@@ -86,7 +86,8 @@ record MessageRescheduler(ChangeRequestSender sender) {
     IndexedMessage latest = found.active().getFirst();
     // The relay's parser rejects the request for a message with a generated id.
     ApplicationId id = ApplicationId.of(original.source()).orElse(found.selector().application());
-    var later = LaterRecords.after(latest, pending, new IndexKey(found.topic(), id), sender.client());
+    var later =
+        LaterRecords.after(latest, pending, new IndexKey(found.topic(), id), sender.client());
     Optional<String> refusal = refusal(found.topic(), pending, later);
     if (refusal.isPresent()) {
       return ChangeResult.of(ChangeOutcome.REJECTED, null, refusal.get());
