@@ -102,6 +102,12 @@ class RecoverySimulationTest {
     run(814_839_201, false);
   }
 
+  /** A stuck partition holds an occurrence from before the loss until after the recovery. */
+  @Test
+  void aHeldOccurrenceTakesThePlaceOfTheMissedOnes() {
+    run(661_962_614, false);
+  }
+
   private static void run(long seed, boolean stopsReplicas) {
     var random = new Random(new SplittableRandom(seed).nextLong());
     boolean tier = random.nextBoolean();

@@ -615,10 +615,12 @@ final class RecoveryWorkload {
         history.getFirst().dueBefore(SimEnvironment.instant(end)).stream()
             .map(RecoveryWorkload::seconds)
             .toList();
+    boolean mayBeHeld =
+        history.stream().anyMatch(request -> request.tracked.partition.partition() == 0);
     List<Double> missed =
         due.stream()
             .filter(time -> time >= incident.punctualAt && time <= caughtUpAt())
-            .filter(time -> !wasSkippedBeforeDamage(time, deliveries))
+            .filter(time -> !wasSkipped(time, deliveries, mayBeHeld))
             .toList();
     if (!missed.isEmpty()
         && !startedLate(deliveries.getOrDefault(due.getFirst(), List.of(0.0)).getFirst(), missed)
@@ -656,13 +658,19 @@ final class RecoveryWorkload {
                     && due < incident.faultsEndAt + Guarantees.AFTER_OUTAGE);
   }
 
-  /** An overdue occurrence skips those that have become due meanwhile. */
-  private boolean wasSkippedBeforeDamage(double due, Map<Double, List<Double>> deliveries) {
+  /**
+   * An overdue occurrence skips those that have become due meanwhile. If the lagging partition has
+   * held it, it arrives only after the lag, even if that outlasts the damage.
+   */
+  private boolean wasSkipped(double due, Map<Double, List<Double>> deliveries, boolean mayBeHeld) {
     return !deliveries.containsKey(due)
         && deliveries.entrySet().stream()
             .filter(earlier -> earlier.getKey() < due)
-            .map(earlier -> earlier.getValue().getFirst())
-            .anyMatch(at -> at > due && at < incident.damagedAt);
+            .anyMatch(earlier -> {
+              double at = earlier.getValue().getFirst();
+              boolean wasHeld = mayBeHeld && earlier.getKey() < incident.lagEndsAt;
+              return at > due && (at < incident.damagedAt || wasHeld);
+            });
   }
 
   /**
