@@ -3,9 +3,12 @@ package io.delayline.ops;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.local.drill.AwsProxy;
+import io.delayline.local.drill.Faults;
 import io.delayline.local.drill.Site;
 import io.delayline.testkit.PromotedSite;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -18,17 +21,24 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A long delay that cannot be dead-lettered holds each committed offset, as a backfill does. */
+/**
+ * A long delay that can neither be dead-lettered nor wait in SQS holds each committed offset, as a
+ * backfill does.
+ */
 @Tag("slow")
 @ExtendWith(OpsTestDeployment.DeploymentResolver.class)
 class CancelBehindBackfillIT {
   @Test
   void reportsRequestsThatTheCommittedOffsetHasNotPassed(OpsTestDeployment deployment)
       throws Exception {
-    try (Site site = PromotedSite.in(deployment.world(), "backfill")) {
+    try (Site site = PromotedSite.in(deployment.world(), "backfill");
+        AwsProxy sqs = site.sqsProxy()) {
       String target = site.target("orders", 1);
       var settings = Map.of("DELAYLINE_CANCEL", "on", "DELAYLINE_ID_INDEX", "on");
-      site.awaitServing(List.of(site.start(settings)));
+      var environment = new HashMap<>(settings);
+      environment.putAll(sqs.environment());
+      site.awaitServing(List.of(site.start(environment)));
+      sqs.fault(Faults.unavailable().of("SendMessageBatch"));
       rejectLargeDeadLetters(site);
       try (var producer = site.kafka().producer(Map.of())) {
         for (int partition = 0; partition < Site.PARTITIONS; partition++) {
