@@ -184,7 +184,7 @@ public class PurgeSimulationTest {
     scenario.stream("t0", 20, 20, 0.1, () -> 1);
     scenario.stream("t1", 30, 4, 1, () -> scenario.between(0, 8));
     scenario.env().purges().add(7, "t0", 0, 25);
-    scenario.at(7, () -> scenario.env().table().editor().setPurgeVersion(2));
+    scenario.at(7.001, () -> scenario.env().table().editor().setPurgeVersion(2));
     scenario.at(40, () -> scenario.env().table().editor().setPurgeVersion(1));
     run.assertNoViolations(scenario.outageEndsAt(40).run(90).violations());
     assertThat(dropped(scenario)).hasSize(40);
