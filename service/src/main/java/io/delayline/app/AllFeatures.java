@@ -47,9 +47,9 @@ final class AllFeatures implements Features {
     history = EventsFactory.createHistory(context, timer::isInBurst);
     backlog = BacklogFactory.create(context);
     journal = new JournalFactory(context);
-    rollout = new RolloutFactory(context);
     purges = PurgeFactory.create(context, history);
     requests = new RequestsFactory(context, backlog, purges.monitor());
+    rollout = new RolloutFactory(context, requests.limit());
     tier = context.config().tier().bucket().map(_ -> TierFactory.of(context, shards, history));
   }
 

@@ -3,8 +3,10 @@ package io.delayline.app;
 import io.delayline.config.Config;
 import io.delayline.config.Config.CancelMode;
 import io.delayline.feature.journal.SettingsRecorder;
+import io.delayline.feature.requests.cancel.WatermarkLimit;
 import io.delayline.feature.requests.intake.CancelRollout;
 import io.delayline.feature.requests.marker.Lane;
+import io.delayline.model.ServiceUnavailableException;
 import io.delayline.relay.headers.RecordDecoder;
 import io.delayline.runtime.Host;
 import io.delayline.runtime.LoopStep;
@@ -12,6 +14,7 @@ import io.delayline.runtime.WorkerLoop;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Builds what a replica needs during the deployment that turns cancellation on. */
 final class RolloutFactory {
@@ -19,7 +22,10 @@ final class RolloutFactory {
   private final SettingsResolver table;
   private final Optional<CancelRollout> rollout;
 
-  RolloutFactory(ReplicaContext context) {
+  /** The former replicas may have delivered the messages of all earlier epoch seconds. */
+  private final AtomicLong deliveredBefore = new AtomicLong();
+
+  RolloutFactory(ReplicaContext context, WatermarkLimit limit) {
     this.context = context;
     ServicePorts ports = context.ports();
     table = new SettingsResolver(ports.journal(), ports.checkpoints(), ports.markers());
@@ -31,7 +37,8 @@ final class RolloutFactory {
                     config.recordDecoder(),
                     turnedOn().recordDecoder(),
                     () -> context.clock().isTrusted() && ports.source().membersHonourCancels(),
-                    this::turnOn,
+                    () -> closeSeconds(limit),
+                    this::store,
                     context.nanos()));
   }
 
@@ -41,21 +48,35 @@ final class RolloutFactory {
 
   /**
    * The former replicas have delivered messages without closing their seconds, and one that is
-   * stopping still delivers those that it holds. The first replica to turn on closes these seconds,
-   * so that their cancels are too late.
+   * stopping still delivers those that it holds. Unless another replica has done so, this one
+   * closes these seconds, so that their cancels are too late.
    */
-  private void turnOn() {
-    if (!table.isTurnedOn()) {
+  private void closeSeconds(WatermarkLimit limit) {
+    if (!isKnownToBeOn()) {
       Instant heldUntil = context.wall().instant().plus(context.config().cancellation().window());
-      context.ports().markers().raiseWatermark(Lane.ALL, heldUntil.getEpochSecond());
+      limit.raiseTo(deliveredBefore.accumulateAndGet(heldUntil.getEpochSecond(), Math::max));
+    }
+  }
+
+  private boolean isKnownToBeOn() {
+    try {
+      return table.isTurnedOn();
+    } catch (ServiceUnavailableException _) {
+      return false;
+    }
+  }
+
+  private void store() {
+    if (deliveredBefore.get() > 0) {
+      context.ports().markers().raiseWatermark(Lane.ALL, deliveredBefore.get());
     }
     new SettingsRecorder(table.journal(), context.wall())
         .record(turnedOn().recordedValues(), false);
   }
 
-  /** Returns the settings that the replica runs with at the moment. */
+  /** Returns the settings that the journal should have for this replica at the moment. */
   Config current() {
-    return rollout.filter(CancelRollout::isOn).isPresent() ? turnedOn() : context.config();
+    return rollout.filter(CancelRollout::isStored).isPresent() ? turnedOn() : context.config();
   }
 
   Optional<RecordDecoder> decoder() {
@@ -68,7 +89,7 @@ final class RolloutFactory {
     return rollout.map(each -> {
       LoopStep step =
           () -> {
-            each.tryToTurnOn();
+            each.advance();
             return false;
           };
       return new WorkerLoop("cancel-rollout", step, host.newSleeper(), host, Duration.ofSeconds(1));

@@ -3,6 +3,8 @@ package io.delayline.sim.feature;
 import static io.delayline.sim.harness.workload.IdIndexWorkload.Placement.on;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.feature.events.LifecycleEvent;
+import io.delayline.feature.events.LifecycleEvent.EventType;
 import io.delayline.model.RejectReason;
 import io.delayline.relay.queue.FakeDelayQueue.QueueCall;
 import io.delayline.sim.combined.CombinedSettings;
@@ -12,8 +14,11 @@ import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.ScenarioRun;
 import io.delayline.sim.harness.ScenarioTest;
+import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.SimTimeScale;
 import io.delayline.sim.harness.engine.Seeds;
+import io.delayline.sim.harness.fault.CallFaultSchedule.CallFault;
+import io.delayline.sim.harness.fault.RemoteOperation;
 import io.delayline.sim.harness.oracle.Guarantees;
 import io.delayline.sim.harness.oracle.IdIndexOracle;
 import io.delayline.sim.harness.oracle.InvariantChecker;
@@ -80,7 +85,12 @@ class RolloutSimulationTest {
   }
 
   private static List<String> wrongResults(Scenario s, IdIndexWorkload load) {
-    return new IdIndexOracle(load.records(), s.env().cancelResults().resultsById(), Instant.MIN)
+    return wrongResults(s, load, Instant.MIN);
+  }
+
+  /** A message that a former replica has read is not in the index, and so has no result. */
+  private static List<String> wrongResults(Scenario s, IdIndexWorkload load, Instant indexedFrom) {
+    return new IdIndexOracle(load.records(), s.env().cancelResults().resultsById(), indexedFrom)
         .violations();
   }
 
@@ -102,12 +112,31 @@ class RolloutSimulationTest {
     TrackedRecord moved = byDueTime.move("old", on(0, 75), 100, 110);
 
     assertThat(s.run(125).violations()).isEmpty();
-    assertThat(wrongResults(s, byId)).isEmpty();
+    assertThat(wrongResults(s, byId, SimEnvironment.instant(10 + MIXED + 1))).isEmpty();
     assertThat(meanwhile).map(TrackedRecord::delivered).contains(true, false);
     assertThat(afterwards).noneMatch(TrackedRecord::delivered);
     assertThat(List.of(unindexed, moved))
         .map(TrackedRecord::delivered)
         .containsExactly(false, true);
+  }
+
+  @Test
+  void aRequestAfterTheDeploymentWaitsForAnUnavailableTable() {
+    Scenario s = running(OFF);
+    var load = new IdIndexWorkload(s.env());
+    restart(s, "a", 10, INDEX_ON);
+    s.at(20, () -> s.env().fleet().stop("b", 1e6));
+    var calls = RemoteOperation.RemoteService.TABLE.operations();
+    s.env().faults().add(19, 40, calls, CallFault.THROTTLE, 1);
+    TrackedRecord message = load.message("a", on(0, 25), 60);
+    load.cancel("a", on(0, 26));
+
+    s.run(100);
+
+    assertThat(message.delivered()).isFalse();
+    assertThat(s.env().cancelResults().resultsById())
+        .map(LifecycleEvent::kind)
+        .containsExactly(EventType.CANCELLED);
   }
 
   /** A request is either rejected, or its result is true, whatever fails during the deployment. */

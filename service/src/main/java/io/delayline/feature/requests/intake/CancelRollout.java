@@ -31,27 +31,32 @@ public final class CancelRollout implements RecordDecoder {
   private final RecordDecoder rejecting;
   private final RecordDecoder accepting;
   private final BooleanSupplier membersHonourCancels;
-  private final Runnable turnOn;
+  private final Runnable closeSeconds;
+  private final Runnable store;
   private final LongSupplier nanos;
   private long nextAttemptNanos;
   private volatile boolean isOn;
+  private volatile boolean isStored;
 
   /**
    * Creates a decoder that rejects requests at first.
    *
-   * @param turnOn prepares the table for requests. It must be idempotent, and may throw {@link
-   *     ServiceUnavailableException}.
+   * @param closeSeconds prepares this replica for requests, even while the table is unavailable
+   * @param store then lets later replicas accept requests from their start. It must be idempotent,
+   *     and may throw {@link ServiceUnavailableException}.
    */
   public CancelRollout(
       RecordDecoder rejecting,
       RecordDecoder accepting,
       BooleanSupplier membersHonourCancels,
-      Runnable turnOn,
+      Runnable closeSeconds,
+      Runnable store,
       LongSupplier nanos) {
     this.rejecting = rejecting;
     this.accepting = accepting;
     this.membersHonourCancels = membersHonourCancels;
-    this.turnOn = turnOn;
+    this.closeSeconds = closeSeconds;
+    this.store = store;
     this.nanos = nanos;
     this.nextAttemptNanos = nanos.getAsLong();
     log.info(
@@ -74,21 +79,30 @@ public final class CancelRollout implements RecordDecoder {
     return isOn ? accepting.decode(record, now) : decoded;
   }
 
-  /** Starts to accept requests if every replica honours cancels. Blocks. */
-  public void tryToTurnOn() {
+  /** Starts to accept requests if every replica honours cancels, and stores that. Blocks. */
+  public void advance() {
+    tryToTurnOn();
     try {
-      if (!isOn && membersHonourCancels.getAsBoolean()) {
-        turnOn.run();
-        isOn = true;
-        log.info("Every replica honours cancels, so requests are now accepted");
+      if (isOn && !isStored) {
+        store.run();
+        isStored = true;
       }
     } catch (ServiceUnavailableException e) { // CallFailureMonitor reports a persistent failure.
-      log.debug("Turning cancellation on failed", e);
+      log.debug("Storing that cancellation is on failed", e);
     }
   }
 
-  public boolean isOn() {
-    return isOn;
+  private void tryToTurnOn() {
+    if (!isOn && membersHonourCancels.getAsBoolean()) {
+      closeSeconds.run();
+      isOn = true;
+      log.info("Every replica honours cancels, so requests are now accepted");
+    }
+  }
+
+  /** Returns whether the table knows that cancellation is on. */
+  public boolean isStored() {
+    return isStored;
   }
 
   @Override
