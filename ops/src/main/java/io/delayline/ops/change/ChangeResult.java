@@ -56,7 +56,7 @@ public record ChangeResult(
           null,
           "The id index has no pending message with this id. Check the topic and the id. The"
               + " request still cancels one that was written earlier and is read later, but none"
-              + " stored before the index was enabled.");
+              + " with a delay under 5 s or from before the index was enabled.");
     }
     ChangeOutcome outcome =
         messages.stream()
