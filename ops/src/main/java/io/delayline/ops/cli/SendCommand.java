@@ -3,8 +3,6 @@ package io.delayline.ops.cli;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.delayline.adapter.kafka.KafkaProblems;
 import io.delayline.adapter.kafka.OperatorClients;
-import io.delayline.model.HeaderNames;
-import io.delayline.model.HeaderNormalizer;
 import io.delayline.ops.client.DelayTopicSelector;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.ReplicaRules;
@@ -203,10 +201,6 @@ final class SendCommand implements Callable<Integer> {
         if (result.failure() == null) {
           summary.add(jsonl ? text.count() : text.withDueTimes(defaults.due()));
           text.firstOccurrences().ifPresent(summary::add);
-          if (defaults.due() == null
-              && HeaderNormalizer.contains(defaults.headers(), HeaderNames.EVERY)) {
-            summary.add("If the series already runs with this schedule, it keeps its own times.");
-          }
         }
         report(text, null, summary);
         return result.failure() == null && !checker.hasCertainRejection() ? 0 : 1;

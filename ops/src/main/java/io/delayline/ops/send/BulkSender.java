@@ -189,7 +189,14 @@ public final class BulkSender {
               .flatMap(series -> series.allAfter(Instant.MIN).limit(SHOWN_OCCURRENCES))
               .toList();
       return new SentRecord(
-          origin, written, record.id(), message.map(DelayedMessage::due).orElse(null), occurrences);
+          origin,
+          written,
+          record.id(),
+          message.map(DelayedMessage::due).orElse(null),
+          occurrences,
+          message
+              .filter(each -> SeriesHeaderParser.lacksStart(each.source().headers()))
+              .isPresent());
     }
   }
 }

@@ -27,13 +27,15 @@ public record SendResult(
    *
    * @param due null if the relay will reject its headers
    * @param occurrences the first due times of a series; empty for any other record
+   * @param mayKeepPhase whether those times apply only if the series is not running yet
    */
   public record SentRecord(
       RecordOrigin origin,
       Instant written,
       @Nullable String id,
       @Nullable Instant due,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Instant> occurrences) {}
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Instant> occurrences,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean mayKeepPhase) {}
 
   /**
    * The first record that was not sent.

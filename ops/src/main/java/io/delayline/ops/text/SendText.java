@@ -60,7 +60,10 @@ public record SendText(SendResult result, String delayTopic, String target) {
     return Optional.ofNullable(result.first())
         .filter(first -> !first.occurrences().isEmpty())
         .map(first ->
-            "The first occurrences of '%s' are due %s."
+            (first.mayKeepPhase()
+                    ? "If '%s' already runs with this schedule, it keeps its times. Otherwise its"
+                        + " first occurrences are due %s."
+                    : "The first occurrences of '%s' are due %s.")
                 .formatted(
                     TerminalText.line(String.valueOf(first.id()), 300),
                     first.occurrences().stream()

@@ -3,6 +3,7 @@ package io.delayline.ops.send;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.model.Header;
 import io.delayline.ops.OpsFixtures;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.ReplicaRules;
@@ -26,6 +27,7 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,6 +42,7 @@ class BulkSenderTest {
   private final List<String> warnings = new ArrayList<>();
   private Function<DeploymentClient, ReplicaRules> rules = OpsFixtures::rulesOf;
   private Map<String, String> settings = Map.of("DELAYLINE_CANCEL", "off");
+  private @Nullable Header defaultDue = DueHeaders.after("1s");
   private TopicFacts target = new TopicFacts(false, 4, Map.of("cleanup.policy", "compact"));
   private MockProducer<byte[], byte[]> producer =
       new MockProducer<>(true, null, new ByteArraySerializer(), new ByteArraySerializer());
@@ -97,6 +100,12 @@ class BulkSenderTest {
             "The first occurrences of 'daily' are due 2026-03-27T08:00:00Z, 2026-03-30T07:00:00Z,"
                 + " 2026-03-31T07:00:00Z.");
     assertThat(send(VALID).firstOccurrences()).isEmpty();
+
+    defaultDue = null;
+    assertThat(send("{\"value\":1,\"id\":\"hourly\",\"every\":\"1h\"}").firstOccurrences())
+        .get()
+        .asString()
+        .startsWith("If 'hourly' already runs with this schedule, it keeps its times. Otherwise");
   }
 
   @Test
@@ -194,8 +203,7 @@ class BulkSenderTest {
 
   private RecordSource source(String input) {
     var defaults =
-        new OutgoingRecord(
-            "orders", DueHeaders.after("1s"), null, null, new byte[1], null, List.of());
+        new OutgoingRecord("orders", defaultDue, null, null, new byte[1], null, List.of());
     return new LineRecords(
         new ByteArrayInputStream(input.getBytes(UTF_8)), defaults, true, 1, _ -> {});
   }
