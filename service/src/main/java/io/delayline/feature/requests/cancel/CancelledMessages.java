@@ -48,9 +48,11 @@ public record CancelledMessages(CancelKey subject, List<CancelMarker> markers, W
     return markers.stream().anyMatch(marker -> hasUnknownOrder(marker, message));
   }
 
+  /** The marker of a cancel after the deadline has that time, which is not the cancel's own. */
   private static boolean hasUnknownOrder(CancelMarker marker, RecordPosition message) {
     return marker.isByDueTime()
-        ? WriteOrder.isUnknown(marker.position(), message)
+        ? marker.position().timestamp().isBefore(CancelDecider.deadlineOf(marker.subject()))
+            && WriteOrder.isUnknown(marker.position(), message)
         : marker.scope() instanceof Scope.UnknownOrder && marker.position().equals(message);
   }
 

@@ -15,6 +15,7 @@ import io.delayline.model.RejectReason;
 import io.delayline.model.SendOutcome;
 import io.delayline.order.DelayTopicLog;
 import io.delayline.order.RecordPosition;
+import io.delayline.order.WriteOrder;
 import io.delayline.relay.DeliveryGate.Verdict;
 import io.delayline.relay.queue.FakeDelayQueue.CallFault;
 import io.delayline.runtime.ManualClock;
@@ -125,6 +126,20 @@ class CancelDeciderTest {
             Verdict.Reject.class,
             reject ->
                 assertThat(reject.rejection().reason()).isEqualTo(RejectReason.ORDER_UNKNOWN));
+  }
+
+  /** Such a cancel takes effect while its second is held open. */
+  @Test
+  void aCancelLongAfterTheDeadlineIsNotCloseToAMessageJustBeforeIt() {
+    var subject = CancelKey.of(message);
+    Instant deadline = CancelDecider.deadlineOf(subject);
+    var written = new RecordPosition(deadline.minusMillis(30), new RecordOrigin("delay", 0, 7));
+    var cancel = new RecordPosition(deadline.plusSeconds(1), new RecordOrigin("delay", 1, 0));
+    var markers = List.of(CancelDecider.markerOf(subject, cancel));
+    var effective = new CancelledMessages(subject, markers, WriteOrder.BY_TIMESTAMP);
+
+    assertThat(CancelVerdict.of(written, false, effective, null))
+        .isEqualTo(CancelVerdict.CANCELLED);
   }
 
   @Test
