@@ -139,7 +139,9 @@ final class MissingMessages {
     Optional<DelayedMessage> message = record.decoded().messageToDeliver();
     message.ifPresent(onSeen);
     coverage.onRecord(record.source());
-    overdue.onRecord(record);
+    if (scope instanceof SearchScope.Stopped) { // Otherwise the table has lost no marker.
+      overdue.onRecord(record);
+    }
     if (scope.holds(record)) {
       tally.markUnread(RecordPosition.of(record.source()));
     } else if (hasKnownDueTime(record)) {

@@ -108,6 +108,12 @@ class RecoverySimulationTest {
     run(661_962_614, false);
   }
 
+  /** The earliest message that a stuck partition held in the lost queue has a late cancel. */
+  @Test
+  void aFailedCancelDoesNotHideAnOverdueMessage() {
+    run(791_743_001, false);
+  }
+
   private static void run(long seed, boolean stopsReplicas) {
     var random = new Random(new SplittableRandom(seed).nextLong());
     boolean tier = random.nextBoolean();
