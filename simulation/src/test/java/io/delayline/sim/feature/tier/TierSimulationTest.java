@@ -65,6 +65,7 @@ class TierSimulationTest {
   @Test
   void deliversAndCancelsOnTimeWhileAFifthOfS3CallsFail() {
     Scenario s = scattered(Seeds.exploredOr(1), TIERED.with("CANCEL", "on"));
+    s.stream(300, 20, 0.05, () -> s.between(10, 55)); // A few failed writes leave enough in S3.
     new CancelGenerator(s.env(), s.random(), s.lastDue()).generate(true);
     s.env().faults().add(0, 200, S3, CallFault.SERVER_ERROR, 0.2);
 
