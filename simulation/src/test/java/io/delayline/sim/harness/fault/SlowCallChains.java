@@ -16,8 +16,11 @@ import java.util.function.Consumer;
  * seconds.
  */
 public final class SlowCallChains {
+  private static final double ORDINARY_CALLS = 0.25;
+
   /** Allows for a few ordinary calls and the linger of a send between two slow calls. */
-  private static final double MAX_GAP = 0.25 + SimEnvironment.seconds(Tuning.SHORT_LINGER);
+  private static final double MAX_GAP =
+      ORDINARY_CALLS + SimEnvironment.seconds(Tuning.SHORT_LINGER);
 
   /** The time for passing a response from thread to thread. */
   private static final double DISPATCH = 0.002;
@@ -41,7 +44,9 @@ public final class SlowCallChains {
         disruptions.accept(new Disruption(Disruption.Cause.SLOW_CALLS, from, end));
       }
     } else if (before != null) {
-      chains.add(new Chain(before.from(), before.lastSlowEnd(), end));
+      // A call that is almost slow does not break the chain.
+      double lastSlowEnd = end - start > ORDINARY_CALLS ? end : before.lastSlowEnd();
+      chains.add(new Chain(before.from(), lastSlowEnd, end));
     }
   }
 

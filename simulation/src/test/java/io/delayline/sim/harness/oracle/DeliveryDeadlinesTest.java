@@ -121,6 +121,19 @@ class DeliveryDeadlinesTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"0.4, 0", "0.9, 1"})
+  void aChainOutlastsACallThatIsAlmostSlow(double third, int chains) {
+    List<Disruption> noted = new ArrayList<>();
+    var calls = new SlowCallChains(noted::add);
+
+    calls.onCall(RemoteOperation.READ_MARKERS, 0, 0.6);
+    calls.onCall(RemoteOperation.READ_MARKERS, 0.6, 1);
+    calls.onCall(RemoteOperation.READ_MARKERS, 1, 1 + third);
+
+    assertThat(noted).hasSize(chains);
+  }
+
+  @ParameterizedTest
   @CsvSource({"1.15, 1", "1.5, 0"})
   void aChainFollowsARecordThatAnotherReplicaReceivesAtOnce(double receivedAt, int chains) {
     List<Disruption> noted = new ArrayList<>();
