@@ -329,7 +329,13 @@ class RecoverySimulationTest {
             && incident.copiedAt <= incident.punctualAt - 1_800
             && !incident.damages.contains(Damage.OBJECTS_DELETED);
     if (deletes) {
-      incident.beforeRecovery = () -> incident.kafka.retainFrom(SimEnvironment.instant(from - 60));
+      incident.beforeRecovery =
+          () -> {
+            // With expired offsets, the operator can have chosen the start of the lag instead.
+            if (incident.copiedAt <= incident.punctualAt - 1_800) {
+              incident.kafka.retainFrom(SimEnvironment.instant(from - 60));
+            }
+          };
     }
     return "%s from %.0f to %.0f, old records %s"
         .formatted(lag, from, to, deletes ? "deleted" : "retained");
