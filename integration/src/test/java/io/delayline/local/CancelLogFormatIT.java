@@ -3,7 +3,7 @@ package io.delayline.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.luben.zstd.Zstd;
-import io.delayline.feature.requests.cancel.CancelStatusQuery;
+import io.delayline.feature.requests.check.CancelStatusQuery;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.FixtureMarkers;

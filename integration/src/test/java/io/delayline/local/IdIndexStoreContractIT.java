@@ -2,7 +2,7 @@ package io.delayline.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.feature.requests.cancel.CancelStatusQuery;
+import io.delayline.feature.requests.check.CancelStatusQuery;
 import io.delayline.feature.requests.index.IdIndexStoreContract;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexRange;

@@ -18,7 +18,7 @@ import io.delayline.feature.backlog.BacklogMinute;
 import io.delayline.feature.journal.JournalEntry;
 import io.delayline.feature.purge.PurgeRule;
 import io.delayline.feature.purge.PurgeRules;
-import io.delayline.feature.requests.cancel.CancelStatusQuery;
+import io.delayline.feature.requests.check.CancelStatusQuery;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexEntry.EntryKind;
 import io.delayline.feature.requests.index.IndexKey;

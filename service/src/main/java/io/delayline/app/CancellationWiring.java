@@ -1,18 +1,18 @@
 package io.delayline.app;
 
 import io.delayline.config.Config;
-import io.delayline.feature.requests.cancel.CancelExecutors;
-import io.delayline.feature.requests.cancel.CancelHandler;
-import io.delayline.feature.requests.cancel.CancelReporter;
-import io.delayline.feature.requests.cancel.CancellationService;
-import io.delayline.feature.requests.cancel.MarkerWriter;
-import io.delayline.feature.requests.cancel.WatermarkLimit;
+import io.delayline.feature.requests.check.MissedCancelReporter;
+import io.delayline.feature.requests.decide.CancelHandler;
+import io.delayline.feature.requests.decide.CancelReporter;
+import io.delayline.feature.requests.decide.MarkerWriter;
+import io.delayline.feature.requests.decide.MarkerWrites;
 import io.delayline.feature.requests.index.DueTimeReader;
 import io.delayline.feature.requests.index.IdIndexer;
 import io.delayline.feature.requests.marker.MarkerStore;
 import io.delayline.feature.requests.series.IntervalPhase;
 import io.delayline.feature.requests.series.Redefinition;
 import io.delayline.feature.requests.series.SeriesStore;
+import io.delayline.feature.requests.watermark.WatermarkLimit;
 import io.delayline.runtime.BoundedExecutor;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.Sleeper;
@@ -56,7 +56,10 @@ public record CancellationWiring(
 
   /** Builds the classes that decide cancels by the clock, and check messages. */
   public CancellationService newService(
-      ClockSkewMonitor clock, RandomGenerator random, WatermarkLimit limit) {
+      ClockSkewMonitor clock,
+      RandomGenerator random,
+      WatermarkLimit limit,
+      MissedCancelReporter missed) {
     return new CancellationService(
         markers,
         wall,
@@ -67,12 +70,14 @@ public record CancellationWiring(
         config.cancelPolicy(),
         limit,
         marker -> DueTimeReader.namesAnotherPartition(index, marker),
-        reporter);
+        reporter,
+        missed);
   }
 
   /** Builds a handler that leaves the decisions to a writer, for cancels of the past. */
   public CancelHandler newHandler(MarkerWriter writer) {
-    return CancelHandler.writingWith(writer, markers, reporter, executors.writes(), wall);
+    return new MarkerWrites(markers, executors.writes(), executors.lingerTimer(), wall, reporter)
+        .newHandler(writer);
   }
 
   public IdIndexer newIndexer(CancelHandler cancels, IntervalPhase.Purges purges) {

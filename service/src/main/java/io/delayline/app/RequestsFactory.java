@@ -2,19 +2,18 @@ package io.delayline.app;
 
 import io.delayline.config.Config;
 import io.delayline.feature.backlog.BacklogCounter;
-import io.delayline.feature.requests.cancel.CancelExecutors;
-import io.delayline.feature.requests.cancel.CancelReporter;
-import io.delayline.feature.requests.cancel.CancellationCheck;
-import io.delayline.feature.requests.cancel.CancellationService;
-import io.delayline.feature.requests.cancel.TopicLogTracker;
-import io.delayline.feature.requests.cancel.WatermarkLimit;
-import io.delayline.feature.requests.intake.IntakeProgressMonitor;
+import io.delayline.feature.requests.check.CancellationCheck;
+import io.delayline.feature.requests.check.MissedCancelReporter;
+import io.delayline.feature.requests.decide.CancelReporter;
+import io.delayline.feature.requests.decide.TopicLogTracker;
 import io.delayline.feature.requests.intake.RequestIntake;
 import io.delayline.feature.requests.intake.RequestSteps;
-import io.delayline.feature.requests.intake.TableAccess;
-import io.delayline.feature.requests.intake.TransactionWaits;
-import io.delayline.feature.requests.intake.UnreadRequestHold;
+import io.delayline.feature.requests.progress.IntakeProgressMonitor;
+import io.delayline.feature.requests.progress.TableAccess;
+import io.delayline.feature.requests.progress.TransactionWaits;
+import io.delayline.feature.requests.progress.UnreadRequestHold;
 import io.delayline.feature.requests.series.DefinitionWriter;
+import io.delayline.feature.requests.watermark.WatermarkLimit;
 import io.delayline.relay.DeliveryGate;
 import io.delayline.relay.DeliveryHold;
 import io.delayline.relay.RelayListener;
@@ -51,11 +50,12 @@ final class RequestsFactory {
     table = new TableAccess(host);
     var reporter =
         new CancelReporter(
+            context.registry(), EventsFactory.createPublisher(context), backlog::cancelled);
+    var missed =
+        new MissedCancelReporter(
             context.registry(),
-            EventsFactory.createPublisher(context),
-            context.newWarningLogger(CancelReporter.class),
-            context.wall(),
-            backlog::cancelled);
+            context.newWarningLogger(MissedCancelReporter.class),
+            context.wall());
     var wiring =
         new CancellationWiring(
             config,
@@ -80,8 +80,8 @@ final class RequestsFactory {
     context
         .registry()
         .gauge(MeterNames.CANCEL_WAIT, limit, each -> (double) each.waited().toSeconds());
-    service = wiring.newService(context.clock(), host.random(), limit);
-    context.lifecycle().addProblemCheck(reporter::problem);
+    service = wiring.newService(context.clock(), host.random(), limit, missed);
+    context.lifecycle().addProblemCheck(missed::problem);
     context.lifecycle().addProblemCheck(service.log()::problem);
     isOn = config.cancellation().mode().honoursMarkers();
     var definitions = new DefinitionWriter(wiring.index(), wiring.indexCalls(), context.wall());

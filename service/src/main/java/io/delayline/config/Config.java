@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.toCollection;
 
 import io.delayline.feature.installation.InstallationSettings;
-import io.delayline.feature.requests.cancel.CancelPolicy;
-import io.delayline.feature.requests.cancel.MarkerLimits;
 import io.delayline.feature.requests.headers.RequestDecoder;
+import io.delayline.feature.requests.marker.MarkerLimits;
+import io.delayline.feature.requests.watermark.CancelPolicy;
 import io.delayline.model.PartitionerRule;
 import io.delayline.model.RetryPolicy;
 import io.delayline.model.Route;

@@ -6,7 +6,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 
-import io.delayline.feature.requests.cancel.CancelDecider;
+import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.model.MessageId;
 import io.delayline.model.PartitionerRule;
 import io.delayline.model.Route;
@@ -319,7 +319,7 @@ final class ConfigKeys {
       CANCELLATION.define(
           "CANCEL_WINDOW",
           "10s",
-          ConfigValueType.duration(CancelDecider.MIN_WINDOW, ofMinutes(15)),
+          ConfigValueType.duration(CancelKey.MIN_WINDOW, ofMinutes(15)),
           "Cancellation closes this long before a message is due. At least LEAD + 2 *"
               + " MAX_CLOCK_SKEW + 3s.");
   static final ConfigKey<Duration> CANCEL_MAX_WAIT =

@@ -1,6 +1,6 @@
 package io.delayline.config;
 
-import io.delayline.feature.requests.cancel.MarkerLimits;
+import io.delayline.feature.requests.marker.MarkerLimits;
 import io.delayline.model.PrintableText;
 import io.delayline.model.TopicPatterns;
 import io.delayline.runtime.ConfigurationException;

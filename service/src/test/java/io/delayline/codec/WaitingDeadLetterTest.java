@@ -3,7 +3,7 @@ package io.delayline.codec;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.feature.requests.cancel.CancellationCheck;
+import io.delayline.feature.requests.check.CancellationCheck;
 import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.model.Bundle;
 import io.delayline.model.DelayedMessage;

@@ -3,7 +3,7 @@ package io.delayline.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.delayline.feature.requests.cancel.MarkerLimits;
+import io.delayline.feature.requests.marker.MarkerLimits;
 import io.delayline.model.PartitionerRule;
 import io.delayline.model.PartitionerRule.KeyHash;
 import io.delayline.model.RetryPolicy;

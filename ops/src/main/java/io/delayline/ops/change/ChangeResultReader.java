@@ -1,6 +1,6 @@
 package io.delayline.ops.change;
 
-import io.delayline.feature.requests.cancel.CancelRequest;
+import io.delayline.feature.requests.decide.CancelRequest;
 import io.delayline.feature.requests.index.DueTimeReader;
 import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.feature.requests.marker.CancelKey;

@@ -1,7 +1,7 @@
 package io.delayline.ops.change;
 
 import io.delayline.client.DelayedRecordFactory;
-import io.delayline.feature.requests.cancel.CancelledMessages;
+import io.delayline.feature.requests.check.CancelledMessages;
 import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.series.DueTimeMatch;

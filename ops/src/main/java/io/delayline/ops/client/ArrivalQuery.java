@@ -1,8 +1,8 @@
 package io.delayline.ops.client;
 
 import io.delayline.feature.purge.PurgeStore;
-import io.delayline.feature.requests.cancel.CancelStatusQuery;
-import io.delayline.feature.requests.cancel.CancelVerdict;
+import io.delayline.feature.requests.check.CancelStatusQuery;
+import io.delayline.feature.requests.check.CancelVerdict;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.feature.requests.marker.CancelKey;

@@ -1,6 +1,6 @@
 package io.delayline.ops.deadletter;
 
-import io.delayline.feature.requests.cancel.CancelRequest;
+import io.delayline.feature.requests.decide.CancelRequest;
 import io.delayline.feature.requests.headers.CancelRecord;
 import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.index.IndexEntry;

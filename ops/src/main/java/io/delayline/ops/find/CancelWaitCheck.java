@@ -1,6 +1,6 @@
 package io.delayline.ops.find;
 
-import io.delayline.feature.requests.cancel.CancellationCheck;
+import io.delayline.feature.requests.check.CancellationCheck;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;

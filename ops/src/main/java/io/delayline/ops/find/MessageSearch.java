@@ -1,7 +1,7 @@
 package io.delayline.ops.find;
 
 import io.delayline.config.Config;
-import io.delayline.feature.requests.cancel.CancelStatusQuery;
+import io.delayline.feature.requests.check.CancelStatusQuery;
 import io.delayline.model.MessageId;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.MessageView;

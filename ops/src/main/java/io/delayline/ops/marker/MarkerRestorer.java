@@ -1,9 +1,9 @@
 package io.delayline.ops.marker;
 
-import io.delayline.feature.requests.cancel.CancelDecider;
-import io.delayline.feature.requests.cancel.CancelRequest;
-import io.delayline.feature.requests.cancel.CancelledMessages;
-import io.delayline.feature.requests.cancel.MarkerWriter;
+import io.delayline.feature.requests.check.CancelledMessages;
+import io.delayline.feature.requests.decide.CancelDecider;
+import io.delayline.feature.requests.decide.CancelRequest;
+import io.delayline.feature.requests.decide.MarkerWriter;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.MarkerState;

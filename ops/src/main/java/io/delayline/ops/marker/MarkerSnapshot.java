@@ -1,8 +1,8 @@
 package io.delayline.ops.marker;
 
-import io.delayline.feature.requests.cancel.CancelVerdict;
-import io.delayline.feature.requests.cancel.CancelledMessages;
-import io.delayline.feature.requests.cancel.SingleFlight;
+import io.delayline.feature.requests.check.CancelVerdict;
+import io.delayline.feature.requests.check.CancelledMessages;
+import io.delayline.feature.requests.check.SingleFlight;
 import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;

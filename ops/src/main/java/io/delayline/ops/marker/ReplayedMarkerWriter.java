@@ -1,14 +1,14 @@
 package io.delayline.ops.marker;
 
-import io.delayline.feature.requests.cancel.CancelDecider;
-import io.delayline.feature.requests.cancel.CancelPolicy;
-import io.delayline.feature.requests.cancel.CancelStatusQuery;
-import io.delayline.feature.requests.cancel.CancelledMessages;
-import io.delayline.feature.requests.cancel.MarkerWriter;
+import io.delayline.feature.requests.check.CancelStatusQuery;
+import io.delayline.feature.requests.check.CancelledMessages;
+import io.delayline.feature.requests.decide.CancelDecider;
+import io.delayline.feature.requests.decide.MarkerWriter;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.MarkerState;
 import io.delayline.feature.requests.marker.MarkerStore;
+import io.delayline.feature.requests.watermark.CancelPolicy;
 import java.time.Instant;
 import java.util.function.BiPredicate;
 

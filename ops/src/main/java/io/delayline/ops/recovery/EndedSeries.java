@@ -1,6 +1,6 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.feature.requests.cancel.CancelStatusQuery;
+import io.delayline.feature.requests.check.CancelStatusQuery;
 import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexRange;

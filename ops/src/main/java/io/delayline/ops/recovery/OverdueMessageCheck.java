@@ -3,7 +3,7 @@ package io.delayline.ops.recovery;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
-import io.delayline.feature.requests.cancel.CancellationCheck;
+import io.delayline.feature.requests.check.CancellationCheck;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.model.DelayedMessage;

@@ -6,9 +6,9 @@ import io.delayline.config.Config;
 import io.delayline.feature.events.EventPublisher;
 import io.delayline.feature.events.EventSink;
 import io.delayline.feature.purge.PurgeRules;
-import io.delayline.feature.requests.cancel.CancelReporter;
-import io.delayline.feature.requests.cancel.CancelRequest;
-import io.delayline.feature.requests.cancel.CancelStatusQuery;
+import io.delayline.feature.requests.check.CancelStatusQuery;
+import io.delayline.feature.requests.decide.CancelReporter;
+import io.delayline.feature.requests.decide.CancelRequest;
 import io.delayline.feature.requests.headers.CancelRecord;
 import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.index.IdIndexer;
@@ -88,7 +88,7 @@ final class RequestReplay {
     var noEvents =
         new EventPublisher(
             EventSink.NONE, Runnable::run, registry.counter(MeterNames.EVENTS_LOST), silent);
-    var reporter = new CancelReporter(registry, noEvents, silent, wall, _ -> {});
+    var reporter = new CancelReporter(registry, noEvents, _ -> {});
     this.context = context;
     this.inventory = inventory;
     this.table = table;

@@ -1,8 +1,8 @@
 package io.delayline.ops.recovery;
 
-import io.delayline.feature.requests.cancel.CancelVerdict;
-import io.delayline.feature.requests.cancel.CancellationCheck;
-import io.delayline.feature.requests.cancel.CancelledMessages;
+import io.delayline.feature.requests.check.CancelVerdict;
+import io.delayline.feature.requests.check.CancellationCheck;
+import io.delayline.feature.requests.check.CancelledMessages;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.MarkerIndex;

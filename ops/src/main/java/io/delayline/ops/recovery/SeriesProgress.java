@@ -2,7 +2,7 @@ package io.delayline.ops.recovery;
 
 import io.delayline.feature.purge.PurgeMonitor;
 import io.delayline.feature.purge.PurgeRules;
-import io.delayline.feature.requests.cancel.CancelStatusQuery;
+import io.delayline.feature.requests.check.CancelStatusQuery;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.index.IndexRange;

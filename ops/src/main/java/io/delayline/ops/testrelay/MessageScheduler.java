@@ -2,7 +2,7 @@ package io.delayline.ops.testrelay;
 
 import io.delayline.config.Config;
 import io.delayline.feature.purge.PurgeStore;
-import io.delayline.feature.requests.intake.UnreadRequestHold;
+import io.delayline.feature.requests.progress.UnreadRequestHold;
 import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.feature.requests.series.OccurrenceStep;
 import io.delayline.feature.requests.series.SeriesReporter;

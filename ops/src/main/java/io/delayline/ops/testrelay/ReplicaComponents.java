@@ -1,5 +1,6 @@
 package io.delayline.ops.testrelay;
 
+import io.delayline.app.CancellationService;
 import io.delayline.app.CancellationWiring;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
@@ -7,10 +8,9 @@ import io.delayline.config.Config;
 import io.delayline.feature.events.EventPublisher;
 import io.delayline.feature.events.LifecycleEventRecorder;
 import io.delayline.feature.purge.InMemoryPurgeStore;
-import io.delayline.feature.requests.cancel.CancelReporter;
-import io.delayline.feature.requests.cancel.CancellationService;
-import io.delayline.feature.requests.cancel.TopicLogTracker;
-import io.delayline.feature.requests.cancel.WatermarkLimit;
+import io.delayline.feature.requests.check.MissedCancelReporter;
+import io.delayline.feature.requests.decide.CancelReporter;
+import io.delayline.feature.requests.decide.TopicLogTracker;
 import io.delayline.feature.requests.intake.RequestSteps;
 import io.delayline.feature.requests.marker.InMemoryMarkerStore;
 import io.delayline.feature.requests.series.DefinitionWriter;
@@ -19,6 +19,7 @@ import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.feature.requests.series.SeriesEnder;
 import io.delayline.feature.requests.series.SeriesReporter;
 import io.delayline.feature.requests.series.SeriesStopper;
+import io.delayline.feature.requests.watermark.WatermarkLimit;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.Rejection;
@@ -106,7 +107,7 @@ final class ReplicaComponents {
         new RecordAcceptor(config.recordDecoder(), packer, history, clock, registry, warnings);
     metrics = new DeliveryMetrics(registry, _ -> {}, List.of(), history, DeliveryHold.NONE);
     purges = new InMemoryPurgeStore(history);
-    var reporter = new CancelReporter(registry, events, warnings, clock, _ -> {});
+    var reporter = new CancelReporter(registry, events, _ -> {});
     var wiring =
         CancellationWiring.onCallingThread(config, markers, index, clock, registry, reporter);
     // The monitor watches clocks that stand still, because it would distrust one that jumps.
@@ -115,7 +116,11 @@ final class ReplicaComponents {
             InstantSource.fixed(Instant.EPOCH), () -> 0, config.cancelPolicy().maxClockSkew());
     cancellation =
         CancellationWiring.onCallingThread(config, markers, index, cancelClock, registry, reporter)
-            .newService(trustedClock, new Random(), WatermarkLimit.none());
+            .newService(
+                trustedClock,
+                new Random(),
+                WatermarkLimit.none(),
+                new MissedCancelReporter(registry, warnings, clock));
     requests =
         new RequestSteps(
             cancellation.handler(),

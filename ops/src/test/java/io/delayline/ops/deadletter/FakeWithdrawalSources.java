@@ -2,7 +2,7 @@ package io.delayline.ops.deadletter;
 
 import io.delayline.feature.purge.PurgeRule;
 import io.delayline.feature.purge.PurgeRules;
-import io.delayline.feature.requests.cancel.CancelledMessages;
+import io.delayline.feature.requests.check.CancelledMessages;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.marker.CancelKey;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.delayline.adapter.kafka.admin.ConsumerGroupMembers;
-import io.delayline.feature.requests.intake.WaitProblems;
 import io.delayline.feature.requests.marker.Lane;
+import io.delayline.feature.requests.progress.WaitProblems;
 import io.delayline.model.MessageId;
 import io.delayline.ops.OpsFixtures;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.delayline.adapter.aws.dynamodb.TableCall;
 import io.delayline.adapter.aws.dynamodb.TestTable;
-import io.delayline.feature.requests.cancel.CancellationFixture;
+import io.delayline.feature.requests.check.CancellationFixture;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.FixtureMarkers;

@@ -6,8 +6,8 @@ import static io.delayline.ops.overview.ReplicaSamples.running;
 import static io.delayline.ops.overview.ReplicaSamples.unreachable;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.feature.requests.intake.WaitProblems;
 import io.delayline.feature.requests.marker.Lane;
+import io.delayline.feature.requests.progress.WaitProblems;
 import io.delayline.ops.overview.HealthVerdict.Level;
 import io.delayline.runtime.MeterNames;
 import java.nio.file.Path;

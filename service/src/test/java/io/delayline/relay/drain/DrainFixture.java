@@ -8,7 +8,7 @@ import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
 import io.delayline.codec.SampleMessages;
 import io.delayline.feature.burst.PrefetchBuffer;
-import io.delayline.feature.requests.cancel.CancellationFixture;
+import io.delayline.feature.requests.check.CancellationFixture;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Route;
 import io.delayline.model.SendOutcome;

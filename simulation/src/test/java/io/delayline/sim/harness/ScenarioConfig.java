@@ -1,6 +1,6 @@
 package io.delayline.sim.harness;
 
-import io.delayline.feature.requests.cancel.MarkerLimits;
+import io.delayline.feature.requests.marker.MarkerLimits;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,7 +1,7 @@
 package io.delayline.sim.harness;
 
 import io.delayline.config.Config;
-import io.delayline.feature.requests.cancel.MarkerLimits;
+import io.delayline.feature.requests.marker.MarkerLimits;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
 

@@ -1,7 +1,6 @@
 package io.delayline.feature.requests.headers;
 
-import io.delayline.feature.requests.cancel.CancelDecider;
-import io.delayline.feature.requests.cancel.CancelRequest;
+import io.delayline.feature.requests.decide.CancelRequest;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryTarget;
@@ -34,7 +33,7 @@ record CancelHeaderParser(DueTimeParser dueTime, TopicPatterns indexedTargets, I
    * then blocks its offset until the window begins. A cancel that would wait longer than this is
    * rejected.
    */
-  private static final Duration MAX_WAIT = CancelDecider.MIN_WINDOW;
+  private static final Duration MAX_WAIT = CancelKey.MIN_WINDOW;
 
   /** A larger number is not taken for a partition, so that delay-2026-12 is a producer's id. */
   private static final int MAX_PARTITIONS = 1_000;
@@ -165,12 +164,12 @@ record CancelHeaderParser(DueTimeParser dueTime, TopicPatterns indexedTargets, I
   }
 
   private ParseResult<RecordPosition> checkDeadline(SourceRecord record, CancelKey subject) {
-    Instant latest = subject.id().due().minus(CancelDecider.MIN_WINDOW);
+    Instant latest = subject.id().due().minus(CancelKey.MIN_WINDOW);
     if (record.timestamp().isAfter(latest) && latest.isAfter(now.plus(MAX_WAIT))) {
       return ParseResult.invalid(
           RejectReason.BAD_TIME,
           "The record's timestamp is %s, which is in the future and past the cancel deadline (%s before the due time). Fix the producer's clock, or set message.timestamp.type=LogAppendTime on the delay topic."
-              .formatted(record.timestamp(), DurationFormat.of(CancelDecider.MIN_WINDOW)));
+              .formatted(record.timestamp(), DurationFormat.of(CancelKey.MIN_WINDOW)));
     }
     return new ParseResult.Valid<>(RecordPosition.of(record));
   }

@@ -1,6 +1,6 @@
 package io.delayline.feature.requests.headers;
 
-import io.delayline.feature.requests.cancel.CancelRequest;
+import io.delayline.feature.requests.decide.CancelRequest;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.SourceRecord;
 import io.delayline.relay.headers.DecodedRecord;

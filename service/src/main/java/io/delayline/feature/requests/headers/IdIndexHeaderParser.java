@@ -1,10 +1,10 @@
 package io.delayline.feature.requests.headers;
 
-import io.delayline.feature.requests.cancel.CancelDecider;
-import io.delayline.feature.requests.cancel.CancellationCheck;
+import io.delayline.feature.requests.check.CancellationCheck;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexEntry.EntryKind;
 import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.model.ApplicationId;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DurationFormat;
@@ -137,7 +137,7 @@ record IdIndexHeaderParser(TopicPatterns targets) {
    */
   private static boolean isCancellable(DelayedMessage message, Instant now) {
     return CancellationCheck.canBeCancelled(message)
-        || !message.due().isBefore(now.plus(CancelDecider.MIN_WINDOW));
+        || !message.due().isBefore(now.plus(CancelKey.MIN_WINDOW));
   }
 
   private static ParseResult<DecodedRecord> request(

@@ -1,6 +1,6 @@
 package io.delayline.feature.requests.index;
 
-import io.delayline.feature.requests.cancel.CancelDecider;
+import io.delayline.feature.requests.decide.CancelDecider;
 import io.delayline.feature.requests.index.IndexEntry.EntryKind;
 import java.time.InstantSource;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.delayline.feature.requests.index;
 
 import io.delayline.feature.events.LifecycleEvent;
-import io.delayline.feature.requests.cancel.CancelHandler;
+import io.delayline.feature.requests.decide.CancelHandler;
 import io.delayline.feature.requests.index.IndexEntry.EntryKind;
 import java.time.Instant;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.delayline.feature.requests.index;
 
-import io.delayline.feature.requests.cancel.CancelRequest;
-import io.delayline.feature.requests.cancel.TopicLogTracker;
+import io.delayline.feature.requests.decide.CancelRequest;
+import io.delayline.feature.requests.decide.TopicLogTracker;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.order.WriteOrder;

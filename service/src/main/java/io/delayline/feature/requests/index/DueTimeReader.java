@@ -1,6 +1,6 @@
 package io.delayline.feature.requests.index;
 
-import io.delayline.feature.requests.cancel.CancelRequest;
+import io.delayline.feature.requests.decide.CancelRequest;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.model.ApplicationId;

@@ -1,7 +1,7 @@
 package io.delayline.feature.requests.index;
 
-import io.delayline.feature.requests.cancel.CancelHandler;
-import io.delayline.feature.requests.cancel.CancelRequest;
+import io.delayline.feature.requests.decide.CancelHandler;
+import io.delayline.feature.requests.decide.CancelRequest;
 import io.delayline.model.MessageId;
 import io.delayline.model.SendOutcome;
 import io.delayline.relay.queue.DeadlineBatcher;

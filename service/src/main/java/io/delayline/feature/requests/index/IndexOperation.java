@@ -1,7 +1,7 @@
 package io.delayline.feature.requests.index;
 
 import io.delayline.feature.events.LifecycleEvent;
-import io.delayline.feature.requests.cancel.CancelDecider;
+import io.delayline.feature.requests.decide.CancelDecider;
 import io.delayline.feature.requests.index.CancelRules.Lookup;
 import io.delayline.feature.requests.index.CancelRules.MessageScan;
 import io.delayline.feature.requests.index.IndexEntry.EntryKind;

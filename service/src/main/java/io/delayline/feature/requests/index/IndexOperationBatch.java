@@ -1,7 +1,7 @@
 package io.delayline.feature.requests.index;
 
-import io.delayline.feature.requests.cancel.CancelDecider;
-import io.delayline.feature.requests.cancel.TopicLogTracker;
+import io.delayline.feature.requests.decide.CancelDecider;
+import io.delayline.feature.requests.decide.TopicLogTracker;
 import io.delayline.order.WriteOrder;
 import java.util.ArrayList;
 import java.util.Comparator;

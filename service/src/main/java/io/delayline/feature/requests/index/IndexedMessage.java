@@ -1,7 +1,7 @@
 package io.delayline.feature.requests.index;
 
-import io.delayline.feature.requests.cancel.CancelStatusQuery;
-import io.delayline.feature.requests.cancel.CancelVerdict;
+import io.delayline.feature.requests.check.CancelStatusQuery;
+import io.delayline.feature.requests.check.CancelVerdict;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.order.RecordPosition;
 import java.time.Instant;

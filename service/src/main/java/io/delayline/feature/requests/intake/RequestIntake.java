@@ -1,7 +1,8 @@
 package io.delayline.feature.requests.intake;
 
-import io.delayline.feature.requests.cancel.CancellationCheck;
-import io.delayline.feature.requests.cancel.WatermarkLimit;
+import io.delayline.feature.requests.check.CancellationCheck;
+import io.delayline.feature.requests.progress.TableAccess;
+import io.delayline.feature.requests.watermark.WatermarkLimit;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.SourcePartition;
 import io.delayline.relay.intake.IntakeExtension;

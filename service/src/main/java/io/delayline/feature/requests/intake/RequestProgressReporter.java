@@ -1,5 +1,6 @@
 package io.delayline.feature.requests.intake;
 
+import io.delayline.feature.requests.progress.TableAccess;
 import io.delayline.relay.intake.PartitionOffsets;
 import io.delayline.relay.intake.RequestProgress;
 import io.delayline.relay.intake.RequestProgress.Applied;

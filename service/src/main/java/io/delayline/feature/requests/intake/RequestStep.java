@@ -1,7 +1,7 @@
 package io.delayline.feature.requests.intake;
 
 import io.delayline.feature.events.LifecycleEvent;
-import io.delayline.feature.requests.cancel.CancelRequest;
+import io.delayline.feature.requests.decide.CancelRequest;
 import io.delayline.feature.requests.headers.CancelRecord;
 import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.index.IndexEntry;

@@ -1,6 +1,6 @@
 package io.delayline.feature.requests.intake;
 
-import io.delayline.feature.requests.cancel.CancelHandler;
+import io.delayline.feature.requests.decide.CancelHandler;
 import io.delayline.feature.requests.index.IdIndexer;
 import io.delayline.feature.requests.series.DefinitionWriter;
 import io.delayline.relay.headers.DecodedRecord;

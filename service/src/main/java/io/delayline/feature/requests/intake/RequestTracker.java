@@ -1,6 +1,6 @@
 package io.delayline.feature.requests.intake;
 
-import io.delayline.feature.requests.cancel.CancelRequest;
+import io.delayline.feature.requests.decide.CancelRequest;
 import io.delayline.feature.requests.headers.CancelRecord;
 import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.headers.SeriesHeaderParser;
@@ -8,6 +8,7 @@ import io.delayline.feature.requests.index.DueTimeReader;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexOperation;
 import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.feature.requests.progress.TableAccess;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.HeaderNormalizer;

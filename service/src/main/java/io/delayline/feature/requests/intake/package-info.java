@@ -1,6 +1,6 @@
 /**
- * Applies requests during intake, starting at {@link RequestStep}, and tracks how far the consumer
- * group has applied them, starting at {@link IntakeProgressMonitor}.
+ * Applies a record's request during intake, starting at {@link RequestStep}. {@link RequestTracker}
+ * reports in a partition's commits which requests are applied.
  */
 @NullMarked
 package io.delayline.feature.requests.intake;

@@ -4,11 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.zip.CRC32C;
 
 /** Identifies the message to cancel by its target topic, {@code delay-id} and due time. */
 public record CancelKey(String topic, MessageId id) {
+  /**
+   * The shortest cancel window. A cancel written closer than this to the due time never takes
+   * effect, so a message with a shorter delay needs no cancellation check.
+   */
+  public static final Duration MIN_WINDOW = Duration.ofSeconds(5);
 
   public static CancelKey of(DelayedMessage message) {
     return new CancelKey(message.target().topic(), message.id());
@@ -16,6 +22,11 @@ public record CancelKey(String topic, MessageId id) {
 
   public Instant due() {
     return id.due();
+  }
+
+  /** Returns the time after which no cancel takes effect. */
+  public Instant deadline() {
+    return due().minus(MIN_WINDOW);
   }
 
   /** Returns the shard that has the markers for this key. */

@@ -1,6 +1,6 @@
 package io.delayline.feature.requests.series;
 
-import io.delayline.feature.requests.cancel.CancelDecider;
+import io.delayline.feature.requests.decide.CancelDecider;
 import io.delayline.feature.requests.index.CancelRules;
 import io.delayline.feature.requests.index.Decision;
 import io.delayline.feature.requests.index.IndexEntry;

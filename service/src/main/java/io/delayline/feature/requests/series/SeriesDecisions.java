@@ -1,7 +1,7 @@
 package io.delayline.feature.requests.series;
 
 import io.delayline.feature.events.LifecycleEvent;
-import io.delayline.feature.requests.cancel.CancelDecider;
+import io.delayline.feature.requests.decide.CancelDecider;
 import io.delayline.feature.requests.index.CancelResultEvents;
 import io.delayline.feature.requests.index.Decision;
 import io.delayline.feature.requests.index.IndexEntry;

@@ -1,7 +1,7 @@
 package io.delayline.feature.requests.series;
 
-import io.delayline.feature.requests.cancel.CancellationCheck;
-import io.delayline.feature.requests.cancel.WatermarkLimit;
+import io.delayline.feature.requests.check.CancellationCheck;
+import io.delayline.feature.requests.watermark.WatermarkLimit;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RejectReason;
 import io.delayline.model.Rejection;

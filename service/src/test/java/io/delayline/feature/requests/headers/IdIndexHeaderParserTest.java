@@ -8,8 +8,8 @@ import static io.delayline.relay.headers.RecordDecoderFixture.rejected;
 import static io.delayline.relay.headers.RecordDecoderFixture.toOrders;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.feature.requests.cancel.CancelRequest;
-import io.delayline.feature.requests.cancel.CancellationCheck;
+import io.delayline.feature.requests.check.CancellationCheck;
+import io.delayline.feature.requests.decide.CancelRequest;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.model.ChunkReference;
 import io.delayline.model.Header;

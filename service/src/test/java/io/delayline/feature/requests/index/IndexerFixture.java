@@ -1,6 +1,6 @@
 package io.delayline.feature.requests.index;
 
-import io.delayline.feature.requests.cancel.CancellationFixture;
+import io.delayline.feature.requests.check.CancellationFixture;
 import io.delayline.feature.requests.index.IndexEntry.EntryKind;
 import io.delayline.feature.requests.series.Redefinition;
 import io.delayline.feature.requests.series.SeriesStore;

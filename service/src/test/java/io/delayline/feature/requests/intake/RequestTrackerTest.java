@@ -6,8 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.feature.events.LifecycleEvent.EventType;
-import io.delayline.feature.requests.cancel.WatermarkLimit;
 import io.delayline.feature.requests.headers.IndexedRecord;
+import io.delayline.feature.requests.progress.TableAccess;
+import io.delayline.feature.requests.watermark.WatermarkLimit;
 import io.delayline.model.Header;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;

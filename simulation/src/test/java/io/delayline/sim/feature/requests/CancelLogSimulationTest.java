@@ -2,7 +2,7 @@ package io.delayline.sim.feature.requests;
 
 import io.delayline.adapter.aws.dynamodb.TableCall;
 import io.delayline.feature.events.LifecycleEvent.EventType;
-import io.delayline.feature.requests.cancel.MarkerLimits;
+import io.delayline.feature.requests.marker.MarkerLimits;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.ScenarioRun;

@@ -1,0 +1,50 @@
+package io.delayline.feature.requests.decide;
+
+import io.delayline.feature.requests.check.CancelledMessages;
+import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.feature.requests.marker.CancelMarker;
+import java.time.Instant;
+
+/** Stores the markers of the cancels that are in time, one at a time. Its methods block. */
+public interface MarkerWriter {
+
+  /**
+   * Returns whether the marker takes effect. If it does not, no other marker can be added for its
+   * subject.
+   *
+   * @param requested the timestamp of the cancelling record
+   */
+  boolean tryWrite(CancelMarker marker, Instant requested);
+
+  /**
+   * Returns whether a refused marker takes effect after all, because its request is timely and its
+   * message still waits for the partition of the marker's position. See {@code HeldPartitions}.
+   */
+  default boolean tryWriteForHeld(CancelMarker marker, Instant requested) {
+    return false;
+  }
+
+  /**
+   * Like {@link #tryWriteForHeld}, for a request in another partition than its message. Intake can
+   * work on both records at once, so the first call decides for both.
+   *
+   * @param mayCancel whether intake is working on the message's partition
+   */
+  default boolean decideForHeld(CancelMarker marker, Instant requested, boolean mayCancel) {
+    return false;
+  }
+
+  /**
+   * Returns the effective markers of a subject. Call it after {@link #tryWrite} has returned false
+   * for that subject.
+   */
+  CancelledMessages cancelsOf(CancelKey subject);
+
+  /**
+   * Returns whether no further marker can take effect for a subject, as far as known without a
+   * call.
+   */
+  default boolean isClosed(CancelKey subject) {
+    return false;
+  }
+}
