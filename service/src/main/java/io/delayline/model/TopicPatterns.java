@@ -26,6 +26,11 @@ public final class TopicPatterns {
             .toList();
   }
 
+  /** Shortens a name or a glob to a prefix of this length, which matches at least as much. */
+  public static String cut(String glob, int length) {
+    return glob.length() <= length ? glob : glob.substring(0, length) + "*";
+  }
+
   public boolean matches(String topic) {
     return globs.contains("*")
         || globs.contains(topic)

@@ -2,12 +2,15 @@ package io.delayline.runtime;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
-import java.util.PriorityQueue;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.Queue;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs tasks on another executor, limiting the number and the total size of the running tasks. A
  * task starts while neither limit is reached, so the last one may exceed the size limit. Waiting
- * tasks start by deadline and then in submission order; those without a deadline come first. They
+ * tasks without a deadline start first, and the others in the order of a {@link FairQueue}. They
  * run even if that executor has been shut down by then.
  */
 public final class BoundedExecutor implements Executor {
@@ -25,17 +28,23 @@ public final class BoundedExecutor implements Executor {
    */
   private static final Duration DEADLINE_HORIZON = Duration.ofMinutes(5);
 
-  private record Task(
-      Runnable body, long bytes, Instant deadline, boolean distant, long sequence) {}
+  /** The owner of the tasks that name none. */
+  public static final String NO_OWNER = "";
+
+  /**
+   * @param deadlines by owner; empty for a task without a deadline
+   * @param distant whether all deadlines were beyond the horizon
+   */
+  private record Task(Runnable body, long bytes, Map<String, Instant> deadlines, boolean distant) {}
 
   private final Executor executor;
   private final IntSupplier maxTasks;
   private final Consumer<Runnable> runner;
   private final InFlightBudget running;
-  private final AtomicLong submitted = new AtomicLong();
-  private final Queue<Task> waiting =
-      new PriorityQueue<>(Comparator.comparing(Task::deadline).thenComparingLong(Task::sequence));
-  private volatile boolean distantPaused;
+  private final Queue<Task> withoutDeadline = new ArrayDeque<>();
+  private final FairQueue<Task> withDeadline = new FairQueue<>();
+  private final List<Task> paused = new ArrayList<>();
+  private boolean pausesDistant;
 
   /** Limits only the number of running tasks, which must be at least 1. */
   public BoundedExecutor(Executor executor, int maxTasks) {
@@ -74,7 +83,7 @@ public final class BoundedExecutor implements Executor {
 
   @Override
   public void execute(Runnable task) {
-    submit(new Task(task, 0, Instant.MIN, false, submitted.getAndIncrement()));
+    submit(new Task(task, 0, Map.of(), false));
   }
 
   /** Returns a view for tasks that should start before {@code due}. */
@@ -82,18 +91,39 @@ public final class BoundedExecutor implements Executor {
     return task -> execute(task, 0, due, now);
   }
 
+  /** Returns a view for tasks that do work for these owners, each of which has its own deadline. */
+  public Executor dueAt(Map<String, Instant> deadlines, Instant now) {
+    return task -> execute(task, 0, deadlines, now);
+  }
+
   /**
    * Runs a task with a deadline, which counts {@code bytes} against the size limit until it ends.
    */
   public void execute(Runnable body, long bytes, Instant due, Instant now) {
+    execute(body, bytes, Map.of(NO_OWNER, due), now);
+  }
+
+  private void execute(Runnable body, long bytes, Map<String, Instant> deadlines, Instant now) {
     Instant horizon = now.plus(DEADLINE_HORIZON);
-    boolean distant = due.isAfter(horizon);
-    submit(new Task(body, bytes, distant ? horizon : due, distant, submitted.getAndIncrement()));
+    Map<String, Instant> capped = new TreeMap<>(deadlines);
+    capped.replaceAll((_, due) -> due.isAfter(horizon) ? horizon : due);
+    submit(new Task(body, bytes, capped, Collections.min(deadlines.values()).isAfter(horizon)));
+  }
+
+  /** Counts an owner's work when it arrives, and with a negative amount when it is finished. */
+  public synchronized void addBacklog(String owner, int amount) {
+    withDeadline.addBacklog(owner, amount);
   }
 
   /** Stops or resumes starting the tasks that are due beyond the horizon. */
-  public void pauseDistantTasks(boolean paused) {
-    distantPaused = paused;
+  public void pauseDistantTasks(boolean pauses) {
+    synchronized (this) {
+      pausesDistant = pauses;
+      if (!pauses) {
+        paused.forEach(task -> withDeadline.add(task, task.deadlines()));
+        paused.clear();
+      }
+    }
     startWaiting();
   }
 
@@ -106,8 +136,6 @@ public final class BoundedExecutor implements Executor {
         startWaiting();
         throw e;
       }
-    } else if (distantPaused) {
-      startWaiting(); // The task may only be waiting behind paused ones.
     }
   }
 
@@ -140,25 +168,35 @@ public final class BoundedExecutor implements Executor {
   }
 
   private synchronized boolean admitOrEnqueue(Task task) {
-    if (!mayStart(task) || !waiting.isEmpty()) {
-      waiting.add(task);
-      return false;
+    if (pausesDistant && task.distant()) {
+      paused.add(task);
+    } else if (withoutDeadline.isEmpty() && withDeadline.isEmpty() && hasRoom()) {
+      running.acquire(1, task.bytes());
+      return true;
+    } else if (task.deadlines().isEmpty()) {
+      withoutDeadline.add(task);
+    } else {
+      withDeadline.add(task, task.deadlines());
     }
-    running.acquire(1, task.bytes());
-    return true;
+    return false;
   }
 
   private synchronized @Nullable Task admitNext() {
-    Task next = !waiting.isEmpty() && mayStart(waiting.element()) ? waiting.remove() : null;
+    if ((withoutDeadline.isEmpty() && withDeadline.isEmpty()) || !hasRoom()) {
+      return null;
+    }
+    Task next = withoutDeadline.isEmpty() ? withDeadline.poll() : withoutDeadline.remove();
+    while (next != null && pausesDistant && next.distant()) {
+      paused.add(next);
+      next = withDeadline.poll();
+    }
     if (next != null) {
       running.acquire(1, next.bytes());
     }
     return next;
   }
 
-  private boolean mayStart(Task task) {
-    return running.records() < maxTasks.getAsInt()
-        && !running.isFull()
-        && !(distantPaused && task.distant());
+  private boolean hasRoom() {
+    return running.records() < maxTasks.getAsInt() && !running.isFull();
   }
 }

@@ -148,7 +148,9 @@ record ChangeRequestSender(DeploymentClient client, Duration timeout, Consumer<S
       if (!isSettled && committed.readAhead() > origin.offset()) {
         SourceRecord sent = each.request.at(each.position);
         each.causeOfWait = BEHIND_BACKFILL;
-        isSettled = PartitionOffsets.wasReadAhead(sent, committed.readAhead());
+        isSettled =
+            PartitionOffsets.wasReadAhead(sent, committed.readAhead())
+                || committed.settled().contains(sent);
         mayBeApplied = DeferrableRecords.isRequestById(sent);
       }
       if (isSettled) {

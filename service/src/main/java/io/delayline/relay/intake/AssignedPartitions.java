@@ -83,6 +83,22 @@ final class AssignedPartitions {
     return assignment;
   }
 
+  /** Returns whether the read-ahead has handled a polled record, which must then be skipped. */
+  synchronized boolean hasOvertaken(RecordOrigin origin) {
+    PartitionState assignment = owned.get(SourcePartition.of(origin));
+    return assignment != null && assignment.tracker.hasOvertaken(origin.offset());
+  }
+
+  /** Returns whether a target's deferrable record may overtake the others of its partition. */
+  synchronized boolean mayOvertake(RecordOrigin origin, String target) {
+    return assignmentOf(origin).tracker.mayOvertake(target);
+  }
+
+  /** Notes a deferrable record that the read-ahead has reached, in the order of the offsets. */
+  synchronized void trackDeferrable(RecordOrigin origin, String target, boolean overtakes) {
+    assignmentOf(origin).tracker.markDeferrable(target, origin.offset(), overtakes);
+  }
+
   /** Tracks a record that was read ahead in an owned partition, and returns its assignment. */
   synchronized PartitionState trackReadAhead(RecordOrigin origin) {
     PartitionState assignment = assignmentOf(origin);
@@ -205,12 +221,10 @@ final class AssignedPartitions {
       owned.forEach((partition, assignment) -> {
         PartitionOffsets positions = assignment.tracker.positions();
         boolean isFull = full.contains(partition);
-        assignment
-            .tracker
-            .committable()
-            .map(PartitionOffsets::next)
-            .ifPresent(next ->
-                calls.add(() -> assignment.extension.beforeCommit(next, positions, isFull)));
+        long next = assignment.tracker.firstUnsettled();
+        if (next >= 0) {
+          calls.add(() -> assignment.extension.beforeCommit(next, positions, isFull));
+        }
       });
     }
     calls.forEach(Runnable::run);

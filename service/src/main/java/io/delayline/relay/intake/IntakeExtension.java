@@ -58,6 +58,11 @@ public interface IntakeExtension {
     /** Returns the step for a record that was polled. */
     IntakeStep onPolled(IntakeStep.Context record, boolean isDeferrable);
 
+    /** Returns whether the read-ahead may handle a deferrable record of a quiet target. */
+    default boolean mayOvertake(SourceRecord record, String target) {
+      return true;
+    }
+
     /** Returns the step for a record that overtakes deferrable ones. */
     default IntakeStep onReadAhead(IntakeStep.Context record) {
       return onPolled(record, false);

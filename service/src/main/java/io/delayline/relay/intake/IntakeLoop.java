@@ -1,6 +1,7 @@
 package io.delayline.relay.intake;
 
 import io.delayline.model.DurationFormat;
+import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourcePartition;
 import io.delayline.model.SourceRecord;
@@ -15,7 +16,10 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -24,7 +28,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Consumes the delay topics: poll, decode, dispatch, commit. Polling continues under {@link
  * IntakeBackPressure}, to keep the group membership. While deferrable records hold a partition
- * back, the loop also reads ahead in it for the other records. Single-threaded.
+ * back, the loop also reads ahead in it for the other records, and for those of {@link
+ * QuietTargets}. Single-threaded.
  */
 public final class IntakeLoop implements LoopStep {
   private static final Logger log = LoggerFactory.getLogger(IntakeLoop.class);
@@ -55,6 +60,7 @@ public final class IntakeLoop implements LoopStep {
   private final IntakeBackPressure backPressure;
   private final OffsetCommitter committer;
   private final RebalanceHandler rebalanceHandler;
+  private final QuietTargets quietTargets = new QuietTargets();
   private volatile int paused;
   private boolean leaving;
   private long lastReadAheadNanos;
@@ -205,6 +211,9 @@ public final class IntakeLoop implements LoopStep {
     List<InFlightRecord> inFlight = new ArrayList<>(records.size());
     var deferrable = new BitSet();
     for (SourceRecord record : records) {
+      if (partitions.hasOvertaken(record.origin())) {
+        continue;
+      }
       boolean isDeferrable = DeferrableRecords.isDeferrable(record);
       deferrable.set(inFlight.size(), isDeferrable);
       inFlight.add(admit(record, partitions.track(record.origin(), isDeferrable)));
@@ -220,11 +229,21 @@ public final class IntakeLoop implements LoopStep {
   }
 
   private void processReadAhead(MessageSource.ReadAheadBatch batch) {
-    List<InFlightRecord> inFlight = new ArrayList<>(batch.records().size());
+    Map<RecordOrigin, String> overtaking = quietTargets.choose(batch.deferred(), partitions);
+    List<SourceRecord> handled = new ArrayList<>(batch.records());
+    List<SourceRecord> deferred = new ArrayList<>();
     batch
-        .records()
-        .forEach(record -> inFlight.add(admit(record, partitions.trackReadAhead(record.origin()))));
-    for (SourceRecord record : batch.deferred()) {
+        .deferred()
+        .forEach(
+            record -> (overtaking.containsKey(record.origin()) ? handled : deferred).add(record));
+    handled.sort(Comparator.comparingLong(record -> record.origin().offset()));
+    List<InFlightRecord> inFlight = new ArrayList<>(handled.size());
+    for (SourceRecord record : handled) {
+      inFlight.add(admit(record, partitions.trackReadAhead(record.origin())));
+      Optional.ofNullable(overtaking.get(record.origin()))
+          .ifPresent(target -> quietTargets.add(target, inFlight.getLast()));
+    }
+    for (SourceRecord record : deferred) {
       partitions.assignmentOf(record.origin()).extension.onDeferred(record);
     }
     for (InFlightRecord record : inFlight) {

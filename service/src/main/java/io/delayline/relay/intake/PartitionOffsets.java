@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param next the offset below which this holds for every record
  * @param readAhead the offset, at least {@code next}, below which it holds for every record that is
  *     not {@linkplain DeferrableRecords deferrable}
- * @param settled further settled records, known only from a handover
+ * @param settled further settled records: from a handover, or deferrable ones that were read ahead
  * @param requests present if cancellation is on, and {@code next} lags
  */
 public record PartitionOffsets(

@@ -2,17 +2,20 @@ package io.delayline.relay.intake;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
  * Computes the committable {@link PartitionOffsets} of one partition. Deferrable records and the
- * others each arrive in offset order, but the others may be far ahead. Not thread-safe.
+ * others each arrive in offset order, but the others may be far ahead. A deferrable record that the
+ * read-ahead handles counts among the others. Not thread-safe.
  */
 final class PartitionOffsetsTracker {
   private final CommitTracker deferrable = new CommitTracker();
   private final CommitTracker others = new CommitTracker();
+  private final OvertakingRanges overtaking = new OvertakingRanges();
 
   /** What the previous owner settled. The next one must learn it too. */
   private SettledRanges inherited = SettledRanges.NONE;
@@ -25,7 +28,26 @@ final class PartitionOffsetsTracker {
   void markPolled(long offset, boolean isDeferrable) {
     // An unreadable record is polled even if the read-ahead has passed it.
     (isDeferrable || others.hasPassed(offset) ? deferrable : others).markPolled(offset);
+    overtaking.onPolled(offset);
     advance(PartitionOffsets.at(offset + 1));
+  }
+
+  /** Returns whether polling must skip an offset, because the read-ahead has handled its record. */
+  boolean hasOvertaken(long offset) {
+    return !hasPassed(offset) && overtaking.contains(offset);
+  }
+
+  boolean mayOvertake(String target) {
+    return overtaking.admits(target, deferrable.position());
+  }
+
+  /** Notes a deferrable record that the read-ahead has reached, and whether it handles it. */
+  void markDeferrable(String target, long offset, boolean overtakes) {
+    if (overtakes) {
+      overtaking.add(offset);
+    } else {
+      overtaking.defer(target, offset);
+    }
   }
 
   void markReadAhead(long offset) {
@@ -43,17 +65,26 @@ final class PartitionOffsetsTracker {
     inherited = positions.settled().end() > 0 ? positions.settled() : inherited;
   }
 
+  /** Returns the offset to commit, or -1 until a position is known. */
+  long firstUnsettled() {
+    return Math.min(others.committable().orElse(-1), deferrable.committable().orElse(-1));
+  }
+
   /**
    * Returns the offsets to commit, or empty until a position is known. Includes the settled ranges
    * inherited from the previous owner, because a commit without them would erase them.
    */
   Optional<PartitionOffsets> committable() {
-    long readAhead = others.committable().orElse(-1);
-    long next = Math.min(readAhead, deferrable.committable().orElse(-1));
+    long next = firstUnsettled();
+    if (next < 0) {
+      return Optional.empty();
+    }
+    var to = new PartitionOffsets(next, others.committable().orElseThrow());
+    var own = new SettledRanges(overtaking.settled(to.readAhead(), List.of()), List.of());
     SettledRanges settled = inherited.end() > next ? inherited : SettledRanges.NONE;
-    return next < 0
-        ? Optional.empty()
-        : Optional.of(new PartitionOffsets(next, readAhead, settled));
+    return Optional.of(
+        new PartitionOffsets(
+            next, to.readAhead(), own.end() > next ? own.union(settled, to).fitted() : settled));
   }
 
   /** Like {@link #committable}, with the settled records beyond those offsets. */
@@ -65,9 +96,16 @@ final class PartitionOffsetsTracker {
         .headMap(position)
         .forEach((offset, settled) -> polled.merge(offset, settled, Boolean::logicalAnd));
     var own = new SettledRanges(ranges(polled), ranges(others.polled().tailMap(position)));
+    List<Long> unsettled =
+        others.polled().entrySet().stream()
+            .filter(each -> !each.getValue())
+            .map(Map.Entry::getKey)
+            .toList();
+    var overtaken = new SettledRanges(overtaking.settled(Long.MAX_VALUE, unsettled), List.of());
     return committable()
         .map(to ->
-            new PartitionOffsets(to.next(), to.readAhead(), own.union(inherited, to).fitted()));
+            new PartitionOffsets(
+                to.next(), to.readAhead(), own.union(overtaken, to).union(inherited, to).fitted()));
   }
 
   /** Joins consecutive settled records. An offset between them has no record left to handle. */
@@ -91,6 +129,7 @@ final class PartitionOffsetsTracker {
     others.markCommitted(offsets.settled().readAhead());
     deferrable.markCommitted(offsets.next());
     others.markCommitted(offsets.readAhead());
+    overtaking.markCommitted(offsets.next());
   }
 
   /** Returns the next offsets to read. */

@@ -14,7 +14,9 @@ import java.util.TreeMap;
  * @param earliestDue see {@link Applied}; holds for all targets
  * @param busyAt the current epoch second while the owner works on the partition without progress,
  *     as in an outage of DynamoDB; otherwise 0
- * @param targets empty, or the progress of the slowest targets and of {@link #OTHER_TARGETS}
+ * @param targets empty, or the progress of the slowest targets and of {@link #OTHER_TARGETS}. A
+ *     name can be a prefix with {@code *}. A target without its own entry is as slow as every
+ *     {@link #isPrefix prefix} that {@link #covers} it.
  * @param tableReadAt while an owner in the group is busy, the epoch second in which this one last
  *     read the table; otherwise 0
  */
@@ -58,6 +60,16 @@ public record RequestProgress(
 
   public RequestProgress(long appliedBelow, long earliestDue, long busyAt) {
     this(appliedBelow, earliestDue, busyAt, Map.of(), 0);
+  }
+
+  /** Returns whether a name stands for several targets, as {@link #OTHER_TARGETS} does. */
+  public static boolean isPrefix(String name) {
+    return name.endsWith(OTHER_TARGETS);
+  }
+
+  /** Returns whether a name is a prefix of a target, or of a longer prefix. */
+  public static boolean covers(String name, String target) {
+    return isPrefix(name) && target.regionMatches(0, name, 0, name.length() - 1);
   }
 
   public Applied ofAll() {

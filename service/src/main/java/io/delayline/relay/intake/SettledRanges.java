@@ -18,9 +18,9 @@ import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
 /**
- * The settled records that lie behind unsettled ones, which a committed offset cannot express. A
- * handover stores them in the commit's metadata, and the next owner skips them. Each list holds
- * ascending offsets: the first of a range, the one after its last, and so on.
+ * The settled records that lie behind unsettled ones, which a committed offset cannot express. They
+ * are stored in the commit's metadata, and the next owner skips them. Each list holds ascending
+ * offsets: the first of a range, the one after its last, and so on.
  *
  * @param polled ranges in which every record is settled
  * @param readAhead ranges in which every record is settled unless it is deferrable

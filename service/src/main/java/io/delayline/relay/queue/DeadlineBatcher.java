@@ -7,7 +7,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
 
 /**
@@ -36,6 +38,11 @@ public abstract class DeadlineBatcher<T> extends LingeringBatcher<T, T> {
   }
 
   protected abstract Instant deadline(T item);
+
+  /** Returns in whose turn the item may be written. A call takes the first turn of any item. */
+  protected String owner(T item) {
+    return BoundedExecutor.NO_OWNER;
+  }
 
   /** Returns how many writes the item needs at the moment. */
   protected int writes(T item) {
@@ -74,6 +81,8 @@ public abstract class DeadlineBatcher<T> extends LingeringBatcher<T, T> {
 
   @Override
   protected final Executor executorFor(List<BatchEntry<T, T>> batch) {
-    return calls.dueAt(deadline(batch.getFirst().content()), wall.instant());
+    Map<String, Instant> deadlines = new HashMap<>();
+    contents(batch).forEach(item -> deadlines.putIfAbsent(owner(item), deadline(item)));
+    return calls.dueAt(deadlines, wall.instant());
   }
 }

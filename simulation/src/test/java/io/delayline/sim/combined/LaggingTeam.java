@@ -105,7 +105,7 @@ final class LaggingTeam {
       env.behavior().withoutPartiQl();
       descriptions.add("no PartiQL");
     }
-    env.backlogs().add(load.target(), partitions, from, to);
+    env.backlogs().add(load.target(), from, to);
     load.bulk(kind, records, partitions, from);
     if (kind == BulkKind.BACKFILL) {
       double age = scenario.between(870, 895);

@@ -23,7 +23,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
  *     was truncated
  * @param version1Offset below it, the records that only version 2 defers are settled too; else 0
  * @param zoneRules the version of the time zone database that decided which records are deferrable
- * @param settled empty except from a handover until the next owner has passed the ranges
+ * @param settled from a handover, and the deferrable records that the read-ahead has settled
  * @param logId {@code <cluster id>/<topic id>}
  */
 public record ReadAheadMetadata(

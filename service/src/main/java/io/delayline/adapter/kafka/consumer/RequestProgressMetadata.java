@@ -20,9 +20,9 @@ import java.util.stream.Collectors;
  * ranges decodes the whole field, and ignores what follows their zlib stream.
  */
 final class RequestProgressMetadata {
-  private static final Pattern VERSION_1 =
+  private static final Pattern FIELD =
       Pattern.compile(
-          "(?:-targets-v1-(?<targets>[\\w-]*?))?(?:-table-v1-(?<table>\\d{1,18}))?"
+          "(?:-targets-v[12]-(?<targets>[\\w-]*?))?(?:-table-v1-(?<table>\\d{1,18}))?"
               + "-requests-v1-(?<applied>\\d{1,18})-(?<due>\\d{1,18})-(?<busy>\\d{1,18})_?$");
 
   private static final Pattern TARGET = Pattern.compile("([^,]+),(\\d{1,18}),(\\d{1,18})");
@@ -31,15 +31,15 @@ final class RequestProgressMetadata {
 
   /** Empty for any other field, including later versions. */
   static Optional<RequestProgress> parse(String field) {
-    Matcher v1 = VERSION_1.matcher(field);
-    return v1.find()
+    Matcher parts = FIELD.matcher(field);
+    return parts.find()
         ? Optional.of(
             new RequestProgress(
-                Long.parseLong(v1.group("applied")),
-                Long.parseLong(v1.group("due")),
-                Long.parseLong(v1.group("busy")),
-                v1.group("targets") == null ? Map.of() : parseTargets(v1.group("targets")),
-                v1.group("table") == null ? 0 : Long.parseLong(v1.group("table"))))
+                Long.parseLong(parts.group("applied")),
+                Long.parseLong(parts.group("due")),
+                Long.parseLong(parts.group("busy")),
+                parts.group("targets") == null ? Map.of() : parseTargets(parts.group("targets")),
+                parts.group("table") == null ? 0 : Long.parseLong(parts.group("table"))))
         : Optional.empty();
   }
 
@@ -64,13 +64,13 @@ final class RequestProgressMetadata {
   }
 
   private static boolean isTarget(String name) {
-    return name.equals(RequestProgress.OTHER_TARGETS) || TargetRules.isLegalName(name);
+    return TargetRules.isLegalName(name.replaceFirst("\\*$", "_"));
   }
 
   /** The targets go before the last ranges, whose loss causes only duplicates. */
   static String format(SettledRanges settled, RequestProgress progress) {
     String additions =
-        (progress.targets().isEmpty() ? "" : "-targets-v1-" + formatTargets(progress.targets()))
+        (progress.targets().isEmpty() ? "" : formatTargets(progress.targets()))
             + (progress.tableReadAt() == 0 ? "" : "-table-v1-" + progress.tableReadAt());
     SettledRanges ranges = additions.isEmpty() ? settled : settled.fittedBeside(additions.length());
     String field =
@@ -85,12 +85,18 @@ final class RequestProgressMetadata {
     return field.length() % 4 == 1 ? field + "_" : field; // Base64 never has that length.
   }
 
+  /** Version 2 has prefixes. A release that ignores it lets all targets wait for the slowest. */
   private static String formatTargets(Map<String, Applied> targets) {
     String text =
         targets.entrySet().stream()
             .map(each ->
                 each.getKey() + "," + each.getValue().below() + "," + each.getValue().earliestDue())
             .collect(Collectors.joining(" "));
-    return Base64.getUrlEncoder().withoutPadding().encodeToString(text.getBytes(US_ASCII));
+    boolean hasPrefixes =
+        targets.keySet().stream()
+            .anyMatch(name ->
+                RequestProgress.isPrefix(name) && !name.equals(RequestProgress.OTHER_TARGETS));
+    return (hasPrefixes ? "-targets-v2-" : "-targets-v1-")
+        + Base64.getUrlEncoder().withoutPadding().encodeToString(text.getBytes(US_ASCII));
   }
 }

@@ -84,6 +84,11 @@ final class DueTimeLookups extends DeadlineBatcher<DueTimeLookups.Lookup> {
   }
 
   @Override
+  protected String owner(Lookup lookup) {
+    return lookup.cancel().subject().topic();
+  }
+
+  @Override
   protected int writes(Lookup lookup) {
     return WEIGHT;
   }

@@ -3,6 +3,7 @@ package io.delayline.feature.requests.index;
 import io.delayline.feature.requests.decide.CancelDecider;
 import io.delayline.feature.requests.decide.TopicLogTracker;
 import io.delayline.order.WriteOrder;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -24,6 +25,7 @@ record IndexOperationBatch(
     IdIndexStore table,
     CancelDecider decider,
     TopicLogTracker offsets,
+    Instant deadline,
     Executor executor,
     Runnable onDone) {
   /** An id with this many decisions is busy, and a linger would delay its next batch. */

@@ -1,7 +1,11 @@
 package io.delayline.feature.requests.index;
 
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.runtime.BoundedExecutor;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -39,6 +43,8 @@ final class SharedIndexReads {
   private static final int MAX_LONG_HISTORIES = 1_000;
 
   private final IdIndexStore store;
+  private final BoundedExecutor executor;
+  private final InstantSource wall;
   private final AtomicInteger readsToSkip = new AtomicInteger();
 
   /**
@@ -47,8 +53,10 @@ final class SharedIndexReads {
    */
   private final SequencedSet<IndexKey> longHistories = new LinkedHashSet<>();
 
-  SharedIndexReads(IdIndexStore store) {
+  SharedIndexReads(IdIndexStore store, BoundedExecutor executor, InstantSource wall) {
     this.store = store;
+    this.executor = executor;
+    this.wall = wall;
   }
 
   /**
@@ -81,8 +89,10 @@ final class SharedIndexReads {
       group.forEach(IndexOperationBatch::start);
       return;
     }
+    Map<String, Instant> deadlines = new HashMap<>();
+    group.forEach(batch -> deadlines.putIfAbsent(batch.key().topic(), batch.deadline()));
     try {
-      group.getFirst().executor().execute(() -> readAndStart(group));
+      executor.dueAt(deadlines, wall.instant()).execute(() -> readAndStart(group));
     } catch (RejectedExecutionException e) {
       group.forEach(IndexOperationBatch::start); // Each batch reports that the replica is stopping.
     }

@@ -7,9 +7,14 @@ import io.delayline.relay.intake.PartitionOffsets;
 import io.delayline.relay.intake.RequestProgress;
 import io.delayline.relay.intake.RequestProgress.Applied;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The records of one partition that can still cancel a message, with their targets. Besides the
@@ -21,27 +26,54 @@ final class PendingRequests {
   /** The deferred records of further targets count for all targets. */
   private static final int MAX_DEFERRED_TARGETS = 128;
 
-  private record Due(String target, long second) {}
+  /** The due second of a record that counts by its offset. */
+  private static final long BY_OFFSET = Long.MIN_VALUE;
 
-  private final NavigableMap<Long, String> targetByOffset = new TreeMap<>();
-  private final Map<Long, Due> dueByOffset = new HashMap<>();
-  private final NavigableMap<Long, Integer> countsByDue = new TreeMap<>();
+  private record Applying(String target, long dueSecond) {}
 
-  /** The entry for {@link RequestProgress#OTHER_TARGETS} counts for every target. */
+  /** The records of one target that are being applied. */
+  private static final class TargetRecords {
+    final NavigableSet<Long> offsets = new TreeSet<>();
+    final NavigableMap<Long, Integer> countsByDue = new TreeMap<>();
+
+    Applied progress(long readAhead) {
+      return new Applied(
+          offsets.isEmpty() ? readAhead : offsets.first(),
+          countsByDue.isEmpty() ? NEVER : countsByDue.firstKey());
+    }
+  }
+
+  private final Map<Long, Applying> byOffset = new HashMap<>();
+  private final Map<String, TargetRecords> byTarget = new HashMap<>();
+
+  /**
+   * An entry for a prefix, such as {@link RequestProgress#OTHER_TARGETS}, counts for all its
+   * targets.
+   */
   private final Map<String, DeferredDueTimes> unpolled = new HashMap<>();
+
+  private final Set<String> unpolledPrefixes = new HashSet<>();
 
   /** The offset after the last record that the read-ahead has deferred. */
   private long deferredBelow;
 
   /** Adds a record that is being applied, and can affect any due time. */
   synchronized void add(String target, long offset) {
-    targetByOffset.put(offset, target);
+    remove(offset);
+    byOffset.put(offset, new Applying(target, BY_OFFSET));
+    byTarget.computeIfAbsent(target, _ -> new TargetRecords()).offsets.add(offset);
   }
 
   /** Adds a record that is being applied, and affects no message before this epoch second. */
   synchronized void add(String target, long offset, long dueSecond) {
-    dueByOffset.put(offset, new Due(target, dueSecond));
-    countsByDue.merge(dueSecond, 1, Integer::sum);
+    if (!countsByOffset(offset)) { // An offset holds back more than any time does.
+      remove(offset);
+      byOffset.put(offset, new Applying(target, dueSecond));
+      byTarget
+          .computeIfAbsent(target, _ -> new TargetRecords())
+          .countsByDue
+          .merge(dueSecond, 1, Integer::sum);
+    }
   }
 
   /** Adds a deferrable request by id that polling has reached. */
@@ -76,20 +108,30 @@ final class PendingRequests {
   private void addUnpolled(String target, long offset, long dueSecond) {
     if (dueSecond < NEVER) {
       boolean hasRoom = unpolled.size() < MAX_DEFERRED_TARGETS || unpolled.containsKey(target);
-      unpolled
-          .computeIfAbsent(hasRoom ? target : OTHER_TARGETS, _ -> new DeferredDueTimes())
-          .add(offset, dueSecond);
+      String name = hasRoom ? target : OTHER_TARGETS;
+      unpolled.computeIfAbsent(name, _ -> new DeferredDueTimes()).add(offset, dueSecond);
+      if (RequestProgress.isPrefix(name)) {
+        unpolledPrefixes.add(name);
+      }
     }
   }
 
   private void removeUnpolledBelow(long offset) {
     unpolled.values().forEach(times -> times.removeBelow(offset));
     unpolled.values().removeIf(times -> times.earliest() == NEVER);
+    unpolledPrefixes.retainAll(unpolled.keySet());
   }
 
   /** Returns the earliest epoch second that the records which wait for polling can name. */
   synchronized long earliestDeferred(String target) {
-    return Math.min(earliestOf(target), earliestOf(OTHER_TARGETS));
+    long earliest = earliestOf(target);
+    for (String prefix : unpolledPrefixes) {
+      earliest =
+          RequestProgress.covers(prefix, target)
+              ? Math.min(earliest, earliestOf(prefix))
+              : earliest;
+    }
+    return earliest;
   }
 
   private long earliestOf(String key) {
@@ -108,19 +150,25 @@ final class PendingRequests {
 
   /** Removes a record that can cancel nothing more. Idempotent. */
   synchronized void remove(long offset) {
-    targetByOffset.remove(offset);
-    Due due = dueByOffset.remove(offset);
-    if (due != null) {
-      countsByDue.computeIfPresent(due.second(), (_, count) -> count == 1 ? null : count - 1);
+    Applying record = byOffset.remove(offset);
+    if (record != null) {
+      TargetRecords records = Objects.requireNonNull(byTarget.get(record.target()));
+      records.offsets.remove(offset);
+      records.countsByDue.computeIfPresent(
+          record.dueSecond(), (_, count) -> count == 1 ? null : count - 1);
+      if (records.offsets.isEmpty() && records.countsByDue.isEmpty()) {
+        byTarget.remove(record.target());
+      }
     }
   }
 
   synchronized boolean countsByOffset(long offset) {
-    return targetByOffset.containsKey(offset);
+    Applying record = byOffset.get(offset);
+    return record != null && record.dueSecond() == BY_OFFSET;
   }
 
   synchronized boolean isApplyingAny() {
-    return !targetByOffset.isEmpty() || !dueByOffset.isEmpty();
+    return !byOffset.isEmpty();
   }
 
   /**
@@ -128,31 +176,28 @@ final class PendingRequests {
    */
   synchronized RequestProgress progress(PartitionOffsets positions) {
     removeUnpolledBelow(positions.next());
-    long earliestDue = countsByDue.isEmpty() ? NEVER : countsByDue.firstKey();
+    var slowest = new Applied(positions.readAhead(), NEVER);
+    for (TargetRecords records : byTarget.values()) {
+      slowest = slowest.min(records.progress(positions.readAhead()));
+    }
+    long earliestDue = slowest.earliestDue();
     for (DeferredDueTimes times : unpolled.values()) {
       earliestDue = Math.min(earliestDue, times.earliest());
     }
-    return new RequestProgress(
-        targetByOffset.isEmpty() ? positions.readAhead() : targetByOffset.firstKey(),
-        earliestDue,
-        0);
+    return new RequestProgress(slowest.below(), earliestDue, 0);
   }
 
   /**
    * Like {@link #progress}, for each target with pending records, and for {@link
-   * RequestProgress#OTHER_TARGETS}. Looks at every pending record.
+   * RequestProgress#OTHER_TARGETS}.
    */
   synchronized Map<String, Applied> progressByTarget(PartitionOffsets positions) {
-    var others = new Applied(positions.readAhead(), earliestOf(OTHER_TARGETS));
-    Map<String, Applied> targets = new HashMap<>(Map.of(OTHER_TARGETS, others));
-    targetByOffset.forEach(
-        (offset, target) -> targets.merge(target, new Applied(offset, NEVER), Applied::min));
-    for (Due due : dueByOffset.values()) {
-      targets.merge(due.target(), new Applied(others.below(), due.second()), Applied::min);
-    }
-    unpolled.forEach((target, times) ->
-        targets.merge(target, new Applied(others.below(), times.earliest()), Applied::min));
-    targets.replaceAll((_, each) -> each.min(others));
+    long readAhead = positions.readAhead();
+    var complete = new Applied(readAhead, NEVER);
+    Map<String, Applied> targets = new HashMap<>(Map.of(OTHER_TARGETS, complete));
+    unpolled.keySet().forEach(name -> targets.put(name, complete));
+    byTarget.forEach((target, records) -> targets.put(target, records.progress(readAhead)));
+    targets.replaceAll((name, each) -> each.min(new Applied(readAhead, earliestDeferred(name))));
     return targets;
   }
 }

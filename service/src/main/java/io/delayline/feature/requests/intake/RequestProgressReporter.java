@@ -6,11 +6,7 @@ import io.delayline.relay.intake.RequestProgress;
 import io.delayline.relay.intake.RequestProgress.Applied;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Decides what the commits of one partition say about its requests. While the committed offset
@@ -19,12 +15,6 @@ import java.util.TreeMap;
 final class RequestProgressReporter {
   /** Longer than the usual time from a poll to the commit of its records. */
   private static final Duration STALLED_AFTER = Duration.ofSeconds(5);
-
-  /** In base64, the targets then take at most half of the 4,096 bytes of a commit's metadata. */
-  private static final int MAX_TARGET_CHARS = 1_500;
-
-  /** The most that the two numbers of a target and their separators usually take. */
-  private static final int NUMBER_CHARS = 30;
 
   /** What intake knew just before a commit. */
   private record Status(Applied applied, long busyAt, PartitionOffsets positions, Instant time) {}
@@ -50,6 +40,12 @@ final class RequestProgressReporter {
   private Optional<Status> latest = Optional.empty();
   private boolean isCommitStalled;
 
+  /** The read-ahead offset at {@link #sampledAt}, and {@link #STALLED_AFTER} before that. */
+  private long sampledOffset;
+
+  private long oldOffset;
+  private Instant sampledAt = Instant.EPOCH;
+
   RequestProgressReporter(PendingRequests pending, TableAccess table) {
     this.table = table;
     this.pending = pending;
@@ -70,6 +66,11 @@ final class RequestProgressReporter {
     boolean isBusy = requestTimer.update(progress.awaitedOffset(committable, now), hasWork, nanos);
     isCommitStalled = commitTimer.update(committable, hasUnsettled, nanos);
     long busyAt = isBusy ? now.getEpochSecond() : 0;
+    if (Duration.between(sampledAt, now).abs().compareTo(STALLED_AFTER) >= 0) {
+      oldOffset = sampledOffset;
+      sampledOffset = positions.readAhead();
+      sampledAt = now;
+    }
     latest = Optional.of(new Status(progress.ofAll(), busyAt, positions, now));
   }
 
@@ -84,27 +85,8 @@ final class RequestProgressReporter {
                 status.applied().below(),
                 status.applied().earliestDue(),
                 status.busyAt(),
-                slowestOf(pending.progressByTarget(status.positions()), status.time()),
+                TargetNames.slowestOf(
+                    pending.progressByTarget(status.positions()), oldOffset, status.time()),
                 tableReadAt)));
-  }
-
-  /** Names as many targets as fit, and counts the faster ones among the others. */
-  static Map<String, Applied> slowestOf(Map<String, Applied> targets, Instant now) {
-    Comparator<Applied> slowestFirst =
-        Comparator.<Applied, Boolean>comparing(each -> !each.needsPolling(now))
-            .thenComparingLong(Applied::below)
-            .thenComparingLong(Applied::earliestDue);
-    Map<String, Applied> named = new HashMap<>();
-    int chars = 0;
-    for (Map.Entry<String, Applied> target :
-        new TreeMap<>(targets)
-            .entrySet().stream().sorted(Map.Entry.comparingByValue(slowestFirst)).toList()) {
-      chars += target.getKey().length() + NUMBER_CHARS;
-      named.merge(
-          chars <= MAX_TARGET_CHARS ? target.getKey() : RequestProgress.OTHER_TARGETS,
-          target.getValue(),
-          Applied::min);
-    }
-    return named.size() > 1 ? named : Map.of();
   }
 }

@@ -213,7 +213,6 @@ final class RequestStep implements IntakeStep {
         .orElseThrow()
         .write(
             first,
-            steps.indexer().shiftOf(first.target().topic()),
             record::tryBegin,
             inPhase -> firstOccurrence = inPhase,
             outcome -> {

@@ -104,6 +104,15 @@ final class RequestTracker implements IntakeExtension.Assignment, RequestStep.Tr
     return steps.stepFor(record, this);
   }
 
+  /**
+   * A request stays behind the records that a previous owner has deferred, because it could repeat
+   * one of them. Intake itself keeps it behind those that this owner has deferred.
+   */
+  @Override
+  public boolean mayOvertake(SourceRecord record, String target) {
+    return !isRequest(record) || !pending.hasDeferred(target);
+  }
+
   @Override
   public IntakeStep onReadAhead(IntakeStep.Context record) {
     IntakeStep step = onPolled(record, false);
@@ -138,7 +147,7 @@ final class RequestTracker implements IntakeExtension.Assignment, RequestStep.Tr
    * its target must wait until polling reaches it.
    */
   private long applyEarly(SourceRecord record, String target) {
-    if (DeferrableRecords.isRequestById(record) || SeriesHeaderParser.isSeries(record.headers())) {
+    if (isRequest(record)) {
       // Once a request has found no room, the later ones wait too, which keeps them in order.
       if (pending.hasDeferredRequestById(target)
           || !early.hasRoomForRequest(target)
@@ -221,6 +230,11 @@ final class RequestTracker implements IntakeExtension.Assignment, RequestStep.Tr
   @Override
   public PartitionOffsets addTo(PartitionOffsets commit) {
     return reporter.addTo(commit);
+  }
+
+  private static boolean isRequest(SourceRecord deferrable) {
+    return DeferrableRecords.isRequestById(deferrable)
+        || SeriesHeaderParser.isSeries(deferrable.headers());
   }
 
   private static boolean isRequest(IndexEntry entry) {

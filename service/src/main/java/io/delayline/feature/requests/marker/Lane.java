@@ -43,12 +43,9 @@ public record Lane(TopicPatterns excepted) implements Comparable<Lane> {
   public Stream<Lane> shorterForms() {
     int longest = excepted.globs().stream().mapToInt(String::length).max().orElse(0);
     return IntStream.iterate(longest, length -> length > 0, length -> length - 1)
-        .mapToObj(
-            length -> except(excepted.globs().stream().map(glob -> cut(glob, length)).toList()));
-  }
-
-  private static String cut(String glob, int length) {
-    return glob.length() <= length ? glob : glob.substring(0, length) + "*";
+        .mapToObj(length ->
+            except(
+                excepted.globs().stream().map(glob -> TopicPatterns.cut(glob, length)).toList()));
   }
 
   /** Returns the excepted globs, separated by commas. */

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -31,7 +32,6 @@ public record DefinitionWriter(SeriesStore store, BoundedExecutor executor, Inst
   /**
    * Stores a definition whose index operation is complete, without blocking.
    *
-   * @param shift is added to the write's deadline, as it is to the other deadlines of its target
    * @param mayStart is asked when the write's turn has come; if it refuses, the write fails
    * @param onFirst receives the first occurrence to schedule, before a successful result
    * @param onResult receives {@link SendOutcome.Dropped} if the series has no occurrence, or if the
@@ -40,7 +40,6 @@ public record DefinitionWriter(SeriesStore store, BoundedExecutor executor, Inst
    */
   public void write(
       DelayedMessage asRead,
-      Duration shift,
       BooleanSupplier mayStart,
       Consumer<DelayedMessage> onFirst,
       Consumer<SendOutcome> onResult) {
@@ -48,7 +47,7 @@ public record DefinitionWriter(SeriesStore store, BoundedExecutor executor, Inst
     boolean lacksStart = SeriesHeaderParser.lacksStart(asRead.source().headers());
     Instant deadline =
         Collections.min(List.of(lacksStart ? now : asRead.due(), now.plus(MAX_WAIT)));
-    var calls = executor.dueAt(deadline.plus(shift), now);
+    var calls = executor.dueAt(Map.of(asRead.target().topic(), deadline), now);
     var once = new OnceOnlyCallback(onResult);
     Runnable write = () -> once.accept(tryWrite(asRead, lacksStart, mayStart, onFirst));
     once.runGuarded(() -> calls.execute(() -> once.runGuarded(write)));

@@ -3,6 +3,7 @@ package io.delayline.feature.requests.watermark;
 import io.delayline.feature.requests.marker.Watermarks;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourcePartition;
+import io.delayline.relay.intake.RequestProgress;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -21,11 +22,18 @@ public final class HeldPartitions {
   /**
    * The epoch seconds before which a partition has no unapplied timely request.
    *
-   * @param lagging the seconds of the targets that are behind the others
+   * @param lagging the seconds of the targets that are behind the others, named as in {@link
+   *     RequestProgress#targets}
    */
   public record Progress(long ofOthers, Map<String, Long> lagging) {
     long of(String target) {
-      return lagging.getOrDefault(target, ofOthers);
+      Long own = RequestProgress.isPrefix(target) ? null : lagging.get(target);
+      return own != null
+          ? own
+          : lagging.entrySet().stream()
+              .filter(each -> RequestProgress.covers(each.getKey(), target))
+              .map(Map.Entry::getValue)
+              .reduce(ofOthers, Math::min);
     }
 
     private long lowest() {

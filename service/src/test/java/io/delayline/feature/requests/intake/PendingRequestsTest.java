@@ -124,7 +124,7 @@ class PendingRequestsTest {
     IntStream.range(100, 300).forEach(i -> targets.put("topic" + i, new Applied(i, NEVER)));
     targets.put(BILLING, new Applied(9_000, ANY_TIME));
 
-    Map<String, Applied> named = RequestProgressReporter.slowestOf(targets, Instant.EPOCH);
+    Map<String, Applied> named = TargetNames.slowestOf(targets, 0, Instant.EPOCH);
 
     assertThat(named).containsKeys(BILLING, "topic100").hasSizeLessThan(50);
     assertThat(named.get(OTHER_TARGETS)).isEqualTo(new Applied(100 + named.size() - 2, NEVER));

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -200,6 +201,65 @@ class TargetIsolationSimulationTest {
     assertThat(timeouts.kept()).allMatch(TrackedRecord::delivered);
   }
 
+  /** A deployment gives the partitions a new owner after the timeouts were read, or before. */
+  @ParameterizedTest
+  @CsvSource({"BACKFILL, false", "BACKFILL, true", "REPLACEMENTS, true"})
+  void longDelaysAndANewSeriesOfAQuietTargetOvertakeABulk(BulkKind kind, boolean deploys) {
+    Teams teams = besideABulk(kind, config(2));
+    double age = 880;
+    var timeouts = new TeamLoad(teams.s, DELAY_TOPIC, "orders");
+    List<SeriesWorkload.Request> series = new ArrayList<>();
+    for (int partition = 0; partition < teams.s.env().partitionsPerTopic(); partition++) {
+      for (double at = START + 1; at < START + 40; at += 3) {
+        timeouts.message(new Placement(partition, at - age, age), 901);
+        teams
+            .shop
+            .kept()
+            .add(timeouts.messageWithoutId(new Placement(partition, at - age, age), 901));
+      }
+      series.add(
+          teams
+              .s
+              .env()
+              .series()
+              .define(
+                  "hourly" + partition,
+                  "orders",
+                  new Placement(partition, START + 1 - age, age),
+                  Timetable.every(3_600, START + 22)));
+    }
+    if (deploys) {
+      teams.s.at(teams.s.between(START, START + 20), () -> teams.s.env().fleet().stop("a", 0.1));
+    }
+    teams.runUntilCaughtUp(BULK_END + TIMEOUT);
+
+    System.out.printf("The timeouts are %.1f s late.%n", maxLateness(timeouts.kept()));
+    teams.assertIsolated(Guarantees.BESIDE_A_BACKFILL, "Long delays behind " + kind);
+    assertThat(maxLateness(timeouts.kept())).isLessThan(Guarantees.BESIDE_A_BACKFILL);
+    assertThat(series).allSatisfy(each -> assertThat(each.delivered()).contains(START + 22));
+    assertThat(new SeriesOracle(teams.s.env()).late((_, _) -> Guarantees.BESIDE_A_BACKFILL))
+        .isEmpty();
+    assertThat(new InvariantChecker(teams.s.env()).duplicates()).isEmpty();
+  }
+
+  /** With an equal share of the calls, the shop could not keep up with ten timeouts a second. */
+  @ParameterizedTest
+  @CsvSource({"20, 0.1", "45, 1"})
+  void manyLaggingTargetsDelayNoOtherTarget(int targets, double every) {
+    Teams teams = teams(config(1), DELAY_TOPIC);
+    limitCalls(teams);
+    List<String> tenants =
+        IntStream.range(0, targets).mapToObj("billing.reminders.tenant-%03d"::formatted).toList();
+    tenants.forEach(name -> teams.s.env().targetTopics().create(name, 1));
+    teams.billing.bulk(
+        BulkKind.REPLACEMENTS, BULK, teams.billing.oneOrAllPartitions(), START, tenants);
+    teams.shop.timeouts(2, BULK_END, every, TIMEOUT, 20);
+    teams.billing.timeouts(2, BULK_END, 4, TIMEOUT, 20);
+    teams.runUntilCaughtUp(BULK_END + TIMEOUT);
+
+    teams.assertIsolated(Guarantees.BESIDE_A_BULK, targets + " lagging targets");
+  }
+
   @Test
   void regularTransactionsInAnotherDelayTopicDelayNothing() {
     Teams teams = withOwnTopics(BILLING_TOPIC);
@@ -288,11 +348,15 @@ class TargetIsolationSimulationTest {
     assertThat(maxLateness(teams.billing.kept())).isLessThan(Guarantees.REPLICA_WITHOUT_TABLE);
   }
 
-  /** Without shared reads, each record of the bulk takes a call. */
-  private Teams besideABulk(BulkKind kind, ScenarioConfig config) {
-    Teams teams = teams(config, DELAY_TOPIC);
+  /** Without shared reads, each record of a bulk takes a call. */
+  private static void limitCalls(Teams teams) {
     teams.s.env().behavior().withoutPartiQl();
     teams.s.at(START - 1, () -> teams.s.env().faults().awsCapacity(CAPACITY));
+  }
+
+  private Teams besideABulk(BulkKind kind, ScenarioConfig config) {
+    Teams teams = teams(config, DELAY_TOPIC);
+    limitCalls(teams);
     teams.billing.bulk(kind, BULK, teams.billing.oneOrAllPartitions(), START);
     teams.writeTimeouts(BULK_END, 1);
     return teams;

@@ -151,6 +151,7 @@ public final class SimMessageSource implements MessageSource {
     group.limitPolls(env.behavior().pollSize(FakeMessageSource.MAX_POLL));
     ReadAheadBatch batch = group.readAhead(partitions, wait);
     observe(batch.records());
+    batch.deferred().forEach(this::observeOffered);
     batch.records().stream()
         .filter(record -> Header.lastText(record.headers(), HeaderNames.REPLACES).isPresent())
         .forEach(overtakingRequests::add);
@@ -161,13 +162,24 @@ public final class SimMessageSource implements MessageSource {
     return readAheadCalls;
   }
 
+  /** The read-ahead may handle a deferrable record, or leave it to polling. */
+  private void observeOffered(SourceRecord record) {
+    if (!env.ledger().fuzzLedger().isActive()) {
+      int number = env.number(record);
+      inFlight.readAhead(record, number);
+      if (schedulesMessage(env.ledger().entries().get(number))) {
+        observed.offer(number);
+      }
+    }
+  }
+
   private void observe(List<SourceRecord> records) {
     for (SourceRecord record :
         env.ledger().fuzzLedger().isActive() ? List.<SourceRecord>of() : records) {
       int number = env.number(record);
       inFlight.polled(record, number);
       if (schedulesMessage(env.ledger().entries().get(number))) {
-        observed.accept();
+        observed.accept(number);
       }
       commitEarly(record);
       env.ledger().addTrace(List.of(number), process, "polled from " + record.origin());

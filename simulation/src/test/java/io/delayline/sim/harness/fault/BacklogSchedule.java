@@ -1,6 +1,5 @@
 package io.delayline.sim.harness.fault;
 
-import io.delayline.model.SourcePartition;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.engine.EventScheduler;
 import java.util.ArrayList;
@@ -12,9 +11,8 @@ import java.util.List;
  */
 public final class BacklogSchedule {
 
-  /** The time in which a target's bulk can keep intake behind in these partitions. */
-  public record TargetBacklog(
-      String target, List<SourcePartition> partitions, double from, double to) {}
+  /** The time in which a target's bulk can keep intake behind. */
+  public record TargetBacklog(String target, double from, double to) {}
 
   private static final double FASTEST_LOOKUP = 0.5;
 
@@ -31,8 +29,8 @@ public final class BacklogSchedule {
   /**
    * A replica then indexes at most 180 of the target's records a second, unless they share reads.
    */
-  public void add(String target, List<SourcePartition> partitions, double from, double to) {
-    backlogs.add(new TargetBacklog(target, partitions, from, to));
+  public void add(String target, double from, double to) {
+    backlogs.add(new TargetBacklog(target, from, to));
   }
 
   /** Returns the nanoseconds by which a read of these index keys is slower now. */

@@ -40,12 +40,16 @@ public final class CrashExposureTracker {
   }
 
   public void polled(SourceRecord record, int number) {
-    polled
-        .computeIfAbsent(
-            key(record.origin().topic(), record.origin().partition()), key -> new TreeMap<>())
+    uncommitted(SourcePartition.of(record.origin()))
         .put(
             record.origin().offset(),
             new PolledRecord(number, DeferrableRecords.isDeferrable(record)));
+  }
+
+  /** Adds a deferrable record that is exposed until the read-ahead offset is committed past it. */
+  public void readAhead(SourceRecord record, int number) {
+    uncommitted(SourcePartition.of(record.origin()))
+        .put(record.origin().offset(), new PolledRecord(number, false));
   }
 
   private static String key(String topic, int partition) {

@@ -64,9 +64,6 @@ public final class Guarantees {
   /** The lateness of a message that can be cancelled while intake works through long delays. */
   public static final double BESIDE_A_BACKFILL = 20;
 
-  /** The longest delay that overtakes a backfill. */
-  public static final double OVERTAKING_DELAY = 900;
-
   /** Messages that can be cancelled wait once intake is this far behind. */
   public static final double LAG_WITHOUT_WAIT = 25;
 

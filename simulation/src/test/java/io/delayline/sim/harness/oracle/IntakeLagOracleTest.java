@@ -66,32 +66,18 @@ class IntakeLagOracleTest {
   @ParameterizedTest
   @CsvSource({"invoices, 150, 80", "orders, 150, 5", "orders, 210, 2"})
   void aBacklogMakesOnlyItsTargetWait(String target, double due, double allowed) {
-    env.backlogs().add("invoices", List.of(shared(0)), 100, 200);
+    env.backlogs().add("invoices", 100, 200);
 
     assertThat(allowedLateness(env.produce(shared(0), due - 20, 20, target))).isEqualTo(allowed);
   }
 
-  @ParameterizedTest
-  @CsvSource({"0, 901, 83", "1, 901, 5", "0, 900, 5"})
-  void aLongDelayOfAnotherTargetIsLateOnlyBehindTheBacklog(
-      int partition, double delay, double allowed) {
-    env.backlogs().add("invoices", List.of(shared(0)), 1_100, 1_200);
-    TrackedRecord record = env.produce(shared(partition), 1_150 - delay, delay, "orders");
+  @Test
+  void aLongDelayOfAnotherTargetMayNotWaitForTheBacklog() {
+    env.backlogs().add("invoices", 1_100, 1_200);
+    TrackedRecord record = env.produce(shared(0), 1_150 - 901, 901, "orders");
     record.written = SimEnvironment.instant(1_110);
 
-    assertThat(allowedLateness(record)).isEqualTo(allowed);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"1105, 83", "1090, 5", "1120, 5"})
-  void inAnotherPartitionItIsLateOnlyBehindARecordOfTheLaggingTarget(
-      double written, double allowed) {
-    env.backlogs().add("invoices", List.of(shared(0)), 1_100, 1_200);
-    env.produce(shared(1), written, 3_600, "invoices");
-    TrackedRecord record = env.produce(shared(1), 1_150 - 901, 901, "orders");
-    record.written = SimEnvironment.instant(1_110);
-
-    assertThat(allowedLateness(record)).isEqualTo(allowed);
+    assertThat(allowedLateness(record)).isEqualTo(Guarantees.BESIDE_A_BULK);
   }
 
   @ParameterizedTest

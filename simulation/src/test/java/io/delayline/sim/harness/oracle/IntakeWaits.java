@@ -32,23 +32,8 @@ record IntakeWaits(SimEnvironment env) {
         .toList();
   }
 
-  /** A long delay of any target overtakes nothing, and is stored only when polling reaches it. */
-  private boolean holdsUp(TargetBacklog backlog, TrackedRecord record) {
-    boolean isDeferred =
-        seconds(record.written) >= backlog.from() - Guarantees.ON_TIME
-            && seconds(record.due) - seconds(record.created) > Guarantees.OVERTAKING_DELAY
-            && (backlog.partitions().contains(record.partition) || followsTarget(backlog, record));
-    return isDeferred || (record.hasId && backlog.target().equals(targetOf(record)));
-  }
-
-  /** In any partition, polling pauses at a record of the lagging target. */
-  private boolean followsTarget(TargetBacklog backlog, TrackedRecord record) {
-    return env.ledger().entries().stream()
-        .anyMatch(earlier ->
-            earlier.partition.equals(record.partition)
-                && backlog.target().equals(targetOf(earlier))
-                && seconds(earlier.written) >= backlog.from() - Guarantees.ON_TIME
-                && !earlier.written.isAfter(record.written));
+  private static boolean holdsUp(TargetBacklog backlog, TrackedRecord record) {
+    return record.hasId && backlog.target().equals(targetOf(record));
   }
 
   /** Returns the times in which a message may wait for requests that are unread. */

@@ -29,7 +29,14 @@ public final class MetricsChecker {
       ObservedCounts seen = member.observed();
       check(violations, member, MeterNames.DELIVERED, seen.delivered());
       check(violations, member, MeterNames.REJECTED, seen.rejected());
-      check(violations, member, MeterNames.ACCEPTED, seen.accepted());
+      check(
+          violations,
+          member,
+          MeterNames.ACCEPTED,
+          Math.clamp(
+              (long) count(member, MeterNames.ACCEPTED),
+              seen.accepted(),
+              seen.accepted() + seen.perhapsAccepted()));
     }
     return violations;
   }

@@ -72,8 +72,19 @@ public final class TeamLoad {
    * @param partitions the records are dealt out to these
    */
   public void bulk(BulkKind kind, int records, List<SourcePartition> partitions, double at) {
-    var bulk = new IdIndexWorkload(env, delayTopic, target);
+    bulk(kind, records, partitions, at, List.of(target));
+  }
+
+  /** Like the other method, for these targets in turn. */
+  public void bulk(
+      BulkKind kind,
+      int records,
+      List<SourcePartition> partitions,
+      double at,
+      List<String> targets) {
+    var bulks = targets.stream().map(each -> new IdIndexWorkload(env, delayTopic, each)).toList();
     for (int i = 0; i < records; i++) {
+      IdIndexWorkload bulk = bulks.get(i / partitions.size() % bulks.size());
       int partition = partitions.get(i % partitions.size()).partition();
       var place = Placement.on(partition, at + 0.5 * i / records);
       env.catalog().keepSmall(kind.write(bulk, newId(), place, scenario).number);

@@ -1,0 +1,120 @@
+package io.delayline.runtime;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives each owner a queue, ordered by deadline and then by arrival, and serves the queues in turn.
+ * Every second turn goes to the owner with the smallest backlog, because an equal share among many
+ * overloaded owners is too little for a busy one that could keep up. Not thread-safe.
+ */
+final class FairQueue<T> {
+  /** An item, which can be in several queues until one of them takes it. */
+  private static final class Slot<T> {
+    @Nullable T item;
+
+    Slot(T item) {
+      this.item = item;
+    }
+  }
+
+  private record Entry<T>(Instant deadline, long sequence, Slot<T> slot)
+      implements Comparable<Entry<T>> {
+    @Override
+    public int compareTo(Entry<T> other) {
+      int byDeadline = deadline.compareTo(other.deadline);
+      return byDeadline != 0 ? byDeadline : Long.compare(sequence, other.sequence);
+    }
+  }
+
+  private final class Owner {
+    final String name;
+    final Queue<Entry<T>> entries = new PriorityQueue<>();
+    int backlog;
+    long lastTurn = sequence++;
+
+    Owner(String name) {
+      this.name = name;
+    }
+  }
+
+  /** The owners that have entries or a backlog. The two sets have only those with entries. */
+  private final Map<String, Owner> owners = new HashMap<>();
+
+  private final NavigableSet<Owner> byTurn =
+      new TreeSet<>(Comparator.comparingLong(owner -> owner.lastTurn));
+  private final NavigableSet<Owner> byBacklog =
+      new TreeSet<>(
+          Comparator.<Owner>comparingInt(owner -> owner.backlog)
+              .thenComparingLong(owner -> owner.lastTurn));
+
+  private long sequence;
+  private int size;
+  private boolean servesSmallest;
+
+  /** Adds an item that leaves in the first turn in which it is at the head of an owner's queue. */
+  void add(T item, Map<String, Instant> deadlines) {
+    var slot = new Slot<>(item);
+    size++;
+    deadlines.forEach((name, deadline) -> {
+      Owner owner = owners.computeIfAbsent(name, Owner::new);
+      owner.entries.add(new Entry<>(deadline, sequence++, slot));
+      if (owner.entries.size() == 1) {
+        list(owner);
+      }
+    });
+  }
+
+  /** Changes the amount of an owner's unfinished work, most of which can be outside this queue. */
+  void addBacklog(String name, int amount) {
+    Owner owner = owners.computeIfAbsent(name, Owner::new);
+    unlist(owner);
+    owner.backlog += amount;
+    list(owner);
+  }
+
+  boolean isEmpty() {
+    return size == 0;
+  }
+
+  @Nullable T poll() {
+    while (!byTurn.isEmpty()) {
+      Owner owner = (servesSmallest ? byBacklog : byTurn).first();
+      unlist(owner);
+      Slot<T> slot = owner.entries.remove().slot();
+      T item = slot.item;
+      if (item != null) {
+        slot.item = null;
+        size--;
+        owner.lastTurn = sequence++;
+        servesSmallest = !servesSmallest;
+      }
+      list(owner);
+      if (item != null) {
+        return item;
+      }
+    }
+    return null;
+  }
+
+  private void unlist(Owner owner) {
+    byTurn.remove(owner);
+    byBacklog.remove(owner);
+  }
+
+  private void list(Owner owner) {
+    if (!owner.entries.isEmpty()) {
+      byTurn.add(owner);
+      byBacklog.add(owner);
+    } else if (owner.backlog == 0) {
+      owners.remove(owner.name);
+    }
+  }
+}
