@@ -160,6 +160,10 @@ final class CachedShard {
   }
 
   CancelledMessages cancelsOf(CancelKey subject, List<MarkerIndex> indexes) {
+    return cachesOf(subject).getLast().decoded(subject, () -> decode(subject, indexes));
+  }
+
+  private CancelledMessages decode(CancelKey subject, List<MarkerIndex> indexes) {
     List<CancelMarker> found = new ArrayList<>();
     indexes.forEach(index -> found.addAll(index.markersOf(subject)));
     if (needsReadOf(subject)) {

@@ -137,10 +137,7 @@ public final class CancelStatusQuery {
    */
   public List<CancelMarker> markersOf(CancelKey subject, Optional<RecordPosition> cancelled) {
     CancelledMessages cancels = cancelsOf(subject);
-    List<CancelMarker> covering =
-        cancels.markers().stream()
-            .filter(marker -> cancelled.stream().allMatch(at -> cancels.covers(marker, at)))
-            .toList();
+    List<CancelMarker> covering = cancelled.map(cancels::covering).orElseGet(cancels::markers);
     // Only the move of an occurrence can cancel a message that its marker does not cover.
     return covering.isEmpty() && cancelled.filter(at -> isCancelled(subject, at, true)).isPresent()
         ? cancels.markers()

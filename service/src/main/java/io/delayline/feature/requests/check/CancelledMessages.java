@@ -7,16 +7,40 @@ import io.delayline.feature.requests.marker.MarkerStore;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
 import java.time.Instant;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The messages with one key that its effective markers suppress.
- *
- * @param markers both the markers for all messages with the key and the markers for single messages
- */
-public record CancelledMessages(CancelKey subject, List<CancelMarker> markers, WriteOrder order) {
+/** The messages with one key that its effective markers suppress. Immutable. */
+public final class CancelledMessages {
+  /** Up to this many markers are all examined for each message. */
+  private static final int FEW_MARKERS = 16;
+
+  private final CancelKey subject;
+  private final List<CancelMarker> markers;
+  private final WriteOrder order;
+  private final Optional<MarkerCandidates> candidates;
+  private final Optional<Instant> upTo;
+
+  /** Takes both the markers for all messages with the key and the markers for single messages. */
+  public CancelledMessages(CancelKey subject, List<CancelMarker> markers, WriteOrder order) {
+    this.subject = subject;
+    this.markers = markers;
+    this.order = order;
+    this.candidates =
+        markers.size() > FEW_MARKERS
+            ? Optional.of(new MarkerCandidates(markers, order))
+            : Optional.empty();
+    Instant latest = null;
+    for (CancelMarker marker : markers) {
+      Instant time = marker.position().timestamp();
+      if (!marker.isForSingleMessage() && (latest == null || time.isAfter(latest))) {
+        latest = time;
+      }
+    }
+    this.upTo = Optional.ofNullable(latest);
+  }
+
   /** Reads the {@link WriteOrder} if there are markers. */
   static CancelledMessages of(CancelKey subject, List<CancelMarker> markers, MarkerStore store) {
     return new CancelledMessages(
@@ -25,13 +49,48 @@ public record CancelledMessages(CancelKey subject, List<CancelMarker> markers, W
         markers.isEmpty() ? WriteOrder.BY_TIMESTAMP : new WriteOrder(store.readTopicLogs()));
   }
 
-  public boolean contains(RecordPosition message) {
-    return markers.stream().anyMatch(marker -> covers(marker, message));
+  public CancelKey subject() {
+    return subject;
   }
 
-  boolean covers(CancelMarker marker, RecordPosition message) {
+  public List<CancelMarker> markers() {
+    return markers;
+  }
+
+  /** Returns whether there are so many markers that the messages of the key should share them. */
+  boolean hasManyMarkers() {
+    return candidates.isPresent();
+  }
+
+  private List<CancelMarker> deciding(RecordPosition message) {
+    return candidates.map(many -> many.of(message)).orElse(markers);
+  }
+
+  public boolean contains(RecordPosition message) {
+    return !covering(message, deciding(message)).isEmpty();
+  }
+
+  /** Returns all markers that cancel a message. */
+  List<CancelMarker> covering(RecordPosition message) {
+    return covering(message, markers);
+  }
+
+  private List<CancelMarker> covering(RecordPosition message, List<CancelMarker> among) {
+    List<RecordPosition> cancelRecords = new ArrayList<>();
+    for (CancelMarker marker : among) {
+      if (marker.isByDueTime()) {
+        cancelRecords.add(marker.position());
+      }
+    }
+    List<CancelMarker> found = new ArrayList<>(among);
+    found.removeIf(marker -> !covers(marker, message, cancelRecords));
+    return found;
+  }
+
+  private boolean covers(
+      CancelMarker marker, RecordPosition message, List<RecordPosition> cancelRecords) {
     return switch (marker.scope()) {
-      case Scope.BeforeCancel _ -> order.covers(marker.position(), message, cancelRecords());
+      case Scope.BeforeCancel _ -> order.covers(marker.position(), message, cancelRecords);
       case Scope.UpToMillisecond _ -> order.isUpToMillisecondOf(marker.position(), message);
       case Scope.SingleMessage _, Scope.UnknownOrder _ -> marker.position().equals(message);
     };
@@ -39,13 +98,14 @@ public record CancelledMessages(CancelKey subject, List<CancelMarker> markers, W
 
   /** Like {@link #contains}, without the requests that may have been sent before the message. */
   public boolean containsForCertain(RecordPosition message) {
-    return markers.stream()
-        .anyMatch(marker -> covers(marker, message) && !hasUnknownOrder(marker, message));
+    List<CancelMarker> found = covering(message, deciding(message));
+    found.removeIf(marker -> hasUnknownOrder(marker, message));
+    return !found.isEmpty();
   }
 
   /** Returns whether a request may have been sent before the message or after it. */
   boolean hasUnknownOrder(RecordPosition message) {
-    return markers.stream().anyMatch(marker -> hasUnknownOrder(marker, message));
+    return deciding(message).stream().anyMatch(marker -> hasUnknownOrder(marker, message));
   }
 
   /** The marker of a cancel after the deadline has that time, which is not the cancel's own. */
@@ -58,20 +118,12 @@ public record CancelledMessages(CancelKey subject, List<CancelMarker> markers, W
 
   /** Like {@link #hasUnknownOrder}, for the requests by id alone. */
   boolean hasUnknownOrderById(RecordPosition message) {
-    return markers.stream()
+    return deciding(message).stream()
         .anyMatch(marker -> !marker.isByDueTime() && hasUnknownOrder(marker, message));
-  }
-
-  /** Returns the positions of the cancels by due time. */
-  private List<RecordPosition> cancelRecords() {
-    return markers.stream().filter(CancelMarker::isByDueTime).map(CancelMarker::position).toList();
   }
 
   /** Returns the timestamp up to which all messages with this key are cancelled, if any are. */
   public Optional<Instant> upTo() {
-    return markers.stream()
-        .filter(marker -> !marker.isForSingleMessage())
-        .map(marker -> marker.position().timestamp())
-        .max(Comparator.naturalOrder());
+    return upTo;
   }
 }

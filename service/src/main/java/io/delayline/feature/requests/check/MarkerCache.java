@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * failed read keeps its pages, and the next one continues it. Thread-safe.
  */
 final class MarkerCache {
+  /** The heap of a decoded marker with its share of {@link MarkerCandidates}. */
+  private static final int DECODED_BYTES = 320;
+
   private final MarkerSource source;
   private final List<MarkerRange> ranges;
   private final LongPredicate isWanted;
@@ -31,6 +36,7 @@ final class MarkerCache {
   /** Used only by the thread that reads the common part. */
   private final Map<MarkerGroup.Owner, List<MarkerRange>> skipped = new LinkedHashMap<>();
 
+  private final Map<CancelKey, CancelledMessages> decoded = new ConcurrentHashMap<>();
   private volatile List<Part> groups = List.of();
   private volatile boolean isEvicted;
   private volatile boolean isTooLarge;
@@ -146,10 +152,33 @@ final class MarkerCache {
         : partsOf(subject).stream().anyMatch(part -> part.lacksSingleMarkers);
   }
 
+  /**
+   * Decodes a subject's markers. Keeps the result if there are many, because the subject then has
+   * about as many messages. One subject may take at most a quarter of the memory.
+   */
+  CancelledMessages decoded(CancelKey subject, Supplier<CancelledMessages> decode) {
+    CancelledMessages kept = decoded.isEmpty() ? null : decoded.get(subject);
+    if (kept != null) {
+      return kept;
+    }
+    CancelledMessages cancels = decode.get();
+    long bytes = (long) cancels.markers().size() * DECODED_BYTES;
+    if (cancels.hasManyMarkers()
+        && bytes <= source.limits().cacheBytes() / 4
+        && decoded.putIfAbsent(subject, cancels) == null) {
+      source.memory().onGrowth(this, bytes);
+      if (isEvicted) {
+        decoded.clear();
+      }
+    }
+    return cancels;
+  }
+
   /** Frees the memory. Lookups that are under way continue by scanning. */
   void evict() {
     isTooLarge = common.isReading || groups.stream().anyMatch(part -> part.isReading);
     isEvicted = true;
+    decoded.clear();
     common.index = null;
     groups.forEach(part -> part.index = null);
   }

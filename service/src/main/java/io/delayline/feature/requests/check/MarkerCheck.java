@@ -53,10 +53,10 @@ record MarkerCheck(
                 () ->
                     CancelVerdict.of(
                         position, isOccurrence, cancels, resolver.readInAnyState(subject)),
-                known -> conclude(subject, position, known, callback),
+                known -> conclude(cancels, position, known, callback),
                 failing(callback));
           } else {
-            conclude(subject, position, verdict, callback);
+            conclude(cancels, position, verdict, callback);
           }
         },
         failing(callback));
@@ -84,7 +84,7 @@ record MarkerCheck(
   }
 
   private void conclude(
-      CancelKey subject,
+      CancelledMessages cancels,
       RecordPosition position,
       CancelVerdict verdict,
       Consumer<Verdict> callback) {
@@ -95,8 +95,8 @@ record MarkerCheck(
     boolean cancelled = verdict == CancelVerdict.CANCELLED;
     suppressed.increment(cancelled ? 1 : 0);
     callback.accept(cancelled ? CancellationCheck.CANCELLED : Verdict.DELIVER);
-    if (!cancelled) {
-      missed.onDelivery(subject, position);
+    if (!cancelled && !cancels.hasManyMarkers()) { // So many cancels have found their key.
+      missed.onDelivery(cancels.subject(), position);
     }
   }
 

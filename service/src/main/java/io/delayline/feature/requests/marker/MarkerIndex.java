@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,7 @@ public final class MarkerIndex {
   private static final SubjectHash SECOND_HASH = new SubjectHash();
 
   private static final int MILLIS_BITS = 10;
+  private static final int MILLIS_MASK = (1 << MILLIS_BITS) - 1;
   private static final long DIGEST_MASK = -1L << Integer.SIZE;
 
   /** Growing by blocks needs neither a copy of all entries nor one large array. */
@@ -150,13 +152,17 @@ public final class MarkerIndex {
 
   /** Returns the markers for all messages with this key, and those for single ones. */
   public List<CancelMarker> markersOf(CancelKey subject) {
-    List<CancelMarker> markers = markersInSecondOf(subject);
-    markers.removeIf(marker -> !marker.subject().due().equals(subject.due()));
-    return markers;
+    int wanted = Math.floorMod(subject.due().toEpochMilli(), 1_000);
+    return find(subject, millis -> millis == wanted);
   }
 
   /** Like {@link #markersOf}, but for any millisecond of the subject's due second. */
-  public synchronized List<CancelMarker> markersInSecondOf(CancelKey subject) {
+  public List<CancelMarker> markersInSecondOf(CancelKey subject) {
+    return find(subject, _ -> true);
+  }
+
+  private synchronized List<CancelMarker> find(
+      CancelKey subject, IntPredicate isWantedMillisecond) {
     List<CancelMarker> markers = new ArrayList<>();
     if (count == 0) {
       return markers;
@@ -167,7 +173,9 @@ public final class MarkerIndex {
     long first = hash(FIRST_HASH, subject);
     long second = hash(SECOND_HASH, subject) << Integer.SIZE;
     for (int i = buckets[Math.floorMod(first, buckets.length)]; i >= 0; i = links[i]) {
-      if (word(i, DIGEST) == first && (word(i, DETAILS) & DIGEST_MASK) == second) {
+      if (word(i, DIGEST) == first
+          && (word(i, DETAILS) & DIGEST_MASK) == second
+          && isWantedMillisecond.test((int) word(i, DETAILS) & MILLIS_MASK)) {
         markers.add(marker(i, subject));
       }
     }
@@ -189,10 +197,7 @@ public final class MarkerIndex {
     int details = (int) word(entry, DETAILS);
     Source source = sources.get(details >>> MILLIS_BITS);
     Instant due =
-        inSameSecond
-            .due()
-            .truncatedTo(ChronoUnit.SECONDS)
-            .plusMillis(details & ((1 << MILLIS_BITS) - 1));
+        inSameSecond.due().truncatedTo(ChronoUnit.SECONDS).plusMillis(details & MILLIS_MASK);
     return new CancelMarker(
         new CancelKey(inSameSecond.topic(), new MessageId(inSameSecond.id().delayId(), due)),
         source.scope(),
