@@ -73,6 +73,7 @@ record ReplicaTelemetry(
             whyNotReady,
             problems,
             () -> sanitize(lifecycle.notices()),
+            lifecycle::waitingTargets,
             config.service().prices());
     var endpoints =
         new StatusHttpServer.EndpointSources(

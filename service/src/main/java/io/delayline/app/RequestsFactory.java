@@ -80,6 +80,7 @@ final class RequestsFactory {
     context
         .registry()
         .gauge(MeterNames.CANCEL_WAIT, limit, each -> (double) each.waited().toSeconds());
+    context.lifecycle().setWaitingTargets(limit::waitingTargets);
     service = wiring.newService(context.clock(), host.random(), limit, missed);
     context.lifecycle().addProblemCheck(missed::problem);
     context.lifecycle().addProblemCheck(service.log()::problem);

@@ -1,14 +1,13 @@
 package io.delayline.order;
 
-import io.delayline.model.RecordOrigin;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * Extends a {@link WriteOrder} to a total order of some records. A record is ranked by the highest
@@ -17,9 +16,15 @@ import java.util.stream.Collectors;
  */
 public final class TotalWriteOrder implements Comparator<RecordPosition> {
 
-  private record Partition(String topic, int number) {}
-
   private record Written(RecordPosition position, Object content) {}
+
+  private static final Comparator<Written> BY_OFFSET =
+      Comparator.comparing(
+          Written::position,
+          Comparator.<RecordPosition, String>comparing(each -> each.origin().topic())
+              .thenComparingInt(each -> each.origin().partition())
+              .thenComparingLong(each -> each.origin().offset())
+              .thenComparing(RecordPosition::timestamp));
 
   /** Maps a record's {@link RecordPosition#sortKey} to its rank, if the two differ. */
   private final Map<String, String> ranks = new HashMap<>();
@@ -37,24 +42,32 @@ public final class TotalWriteOrder implements Comparator<RecordPosition> {
     if (records.size() < 2) {
       return; // The usual lookup of a message has nothing to rank.
     }
-    records.stream()
-        .map(record -> new Written(position.apply(record), content.apply(record)))
-        .filter(record -> order.includes(record.position()))
-        .sorted(
-            Comparator.<Written>comparingLong(record -> record.position().origin().offset())
-                .thenComparing(record -> record.position().timestamp()))
-        .collect(Collectors.groupingBy(record -> partitionOf(record.position().origin())))
-        .values()
-        .forEach(this::rankPartition);
+    List<Written> written = new ArrayList<>();
+    for (T record : records) {
+      if (order.includes(position.apply(record))) {
+        written.add(new Written(position.apply(record), content.apply(record)));
+      }
+    }
+    written.sort(BY_OFFSET);
+    int start = 0;
+    boolean ascends = true;
+    for (int i = 1; i <= written.size(); i++) {
+      RecordPosition last = written.get(i - 1).position();
+      if (i < written.size() && written.get(i).position().sharesPartition(last)) {
+        ascends &= !written.get(i).position().timestamp().isBefore(last.timestamp());
+      } else {
+        if (!ascends) {
+          rankPartition(written.subList(start, i));
+        }
+        start = i;
+        ascends = true;
+      }
+    }
   }
 
   /** Ranks records of which none repeats another. */
   public static TotalWriteOrder of(WriteOrder order, Collection<RecordPosition> positions) {
     return new TotalWriteOrder(order, positions, position -> position, position -> position);
-  }
-
-  private static Partition partitionOf(RecordOrigin origin) {
-    return new Partition(origin.topic(), origin.partition());
   }
 
   /**

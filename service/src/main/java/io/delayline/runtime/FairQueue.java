@@ -93,7 +93,7 @@ final class FairQueue<T> {
       if (item != null) {
         slot.item = null;
         size--;
-        owner.lastTurn = sequence++;
+        owner.lastTurn = servesSmallest ? owner.lastTurn : sequence++;
         servesSmallest = !servesSmallest;
       }
       list(owner);

@@ -31,6 +31,7 @@ public final class ReplicaLifecycle {
   private volatile LifecycleState state = LifecycleState.STARTING;
   private volatile boolean failed;
   private volatile Supplier<List<String>> notices = List::of;
+  private volatile Supplier<List<String>> waitingTargets = List::of;
 
   /** Adds a check for a problem that needs an operator but does not affect readiness. */
   public void addProblemCheck(Supplier<Optional<String>> problem) {
@@ -48,6 +49,15 @@ public final class ReplicaLifecycle {
 
   public List<String> notices() {
     return notices.get();
+  }
+
+  /** Sets the source of the globs of the targets whose messages wait for unread cancels. */
+  public void setWaitingTargets(Supplier<List<String>> source) {
+    waitingTargets = source;
+  }
+
+  public List<String> waitingTargets() {
+    return waitingTargets.get();
   }
 
   /** Adds a check that returns a reason while the replica is unready. */

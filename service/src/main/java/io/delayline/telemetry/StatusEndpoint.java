@@ -30,6 +30,7 @@ public final class StatusEndpoint {
   private final Supplier<List<String>> whyNotReady;
   private final Supplier<List<String>> problems;
   private final Supplier<List<String>> notices;
+  private final Supplier<List<String>> waitingTargets;
   private final CostCalculator.CounterSource counts;
   private final CostCalculator costCalculator;
   private final long start;
@@ -40,12 +41,14 @@ public final class StatusEndpoint {
       Supplier<List<String>> whyNotReady,
       Supplier<List<String>> problems,
       Supplier<List<String>> notices,
+      Supplier<List<String>> waitingTargets,
       AwsPrices prices) {
     this.registry = registry;
     this.state = state;
     this.whyNotReady = whyNotReady;
     this.problems = problems;
     this.notices = notices;
+    this.waitingTargets = waitingTargets;
     this.counts = CostCalculator.CounterSource.in(registry);
     this.costCalculator = new CostCalculator(counts, prices);
     this.start = registry.config().clock().monotonicTime();
@@ -78,6 +81,7 @@ public final class StatusEndpoint {
     json.put("held", gauge(MeterNames.HELD));
     json.put("uncommitted", gauge(MeterNames.UNCOMMITTED));
     json.put("cancelWaitSeconds", gauge(MeterNames.CANCEL_WAIT));
+    waitingTargets.get().forEach(json.putArray("cancelWaitTargets")::add);
     json.putObject("partitions")
         .put("assigned", gauge(MeterNames.ASSIGNED))
         .put("paused", gauge(MeterNames.PAUSED));

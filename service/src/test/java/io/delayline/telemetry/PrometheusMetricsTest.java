@@ -38,6 +38,7 @@ class PrometheusMetricsTest {
               List::of,
               List::of,
               List::of,
+              List::of,
               new AwsPrices(1, 1, 1, 1));
       var lateness = new ObjectMapper().readTree(report.json()).get("latenessMillis");
       assertThat(lateness.get("max").asDouble()).isBetween(19.95, 20.05);

@@ -33,6 +33,7 @@ class StatusEndpointTest {
         "held": 3,
         "uncommitted": 0,
         "cancelWaitSeconds": 0,
+        "cancelWaitTargets": ["invoices"],
         "partitions": {"assigned": 0, "paused": 0},
         "latenessMillis": {"p50": null, "p99": null, "max": null},
         "records": {"accepted": 0, "delivered": 8, "rejected": 0, "redelivered": 0},
@@ -105,6 +106,7 @@ class StatusEndpointTest {
           () -> List.of("Kafka does not \"answer\""),
           () -> List.of("a cursor is gone"),
           () -> List.of("invoices wait"),
+          () -> List.of("invoices"),
           new AwsPrices(0.5, 0.6, 1, 0.2));
 
   @Test

@@ -16,6 +16,7 @@ import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
 import io.delayline.runtime.Sleeper;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,6 +31,7 @@ public final class ArrivalQuery {
   private final CancelStatusQuery markers;
   private final Optional<MarkerSnapshot> snapshot;
   private final SeriesStore series;
+  private final InstantSource wall;
   private final Supplier<KnownPurges> purges;
 
   /**
@@ -39,7 +41,9 @@ public final class ArrivalQuery {
       MarkerStore markers,
       Optional<MarkerSnapshot> snapshot,
       SeriesStore series,
-      PurgeStore purges) {
+      PurgeStore purges,
+      InstantSource wall) {
+    this.wall = wall;
     this.markers = new CancelStatusQuery(markers, Sleeper::real);
     this.snapshot = snapshot;
     this.series = series;
@@ -78,14 +82,10 @@ public final class ArrivalQuery {
     boolean isRefused =
         message.series()
             && seriesOf(message)
-                .filter(state -> !state.endedBefore(due) && !(isWaiting && hasPassed(state, due)))
+                .filter(state ->
+                    isWaiting ? state.mayDeliver(due, wall.instant()) : !state.endedBefore(due))
                 .isEmpty();
     return isRefused || (stored.hasProducerId() && hasCancel(message));
-  }
-
-  /** Returns whether the previous definition has claimed this time, or this one a later time. */
-  private static boolean hasPassed(SeriesState state, Instant due) {
-    return !due.isAfter(state.startsAfter()) || state.hasClaimAfter(due);
   }
 
   /** Like the other method, for a message that may be long past, with its entry expired. */

@@ -303,7 +303,8 @@ public final class DeploymentClient implements AutoCloseable {
 
   private ArrivalQuery newArrivals(Optional<MarkerSnapshot> snapshot) {
     DynamoStores stores = table();
-    return new ArrivalQuery(stores.markerStore(), snapshot, stores.idIndex(), stores.purges());
+    return new ArrivalQuery(
+        stores.markerStore(), snapshot, stores.idIndex(), stores.purges(), InstantSource.system());
   }
 
   /**

@@ -4,14 +4,13 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.delayline.cli.RelayHttpClient;
 import io.delayline.model.ServiceUnavailableException;
-import io.delayline.ops.client.CancelWaitReport;
+import io.delayline.model.TopicPatterns;
 import io.delayline.ops.client.QueryJson;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 
 /** Asks the replicas whether the messages of a target wait for unread cancels. */
 final class CancelWaitQuery {
@@ -20,12 +19,6 @@ final class CancelWaitQuery {
   private enum Reply {
     WAITS,
     DOES_NOT_WAIT,
-
-    /** A wait is too new for the report that names its targets. */
-    NEW_WAIT,
-
-    /** The target may be among those that the problem omits. */
-    UNNAMED,
     FAILED
   }
 
@@ -48,13 +41,6 @@ final class CancelWaitQuery {
       throw new ServiceUnavailableException(
           "GET /api/status on replica %s failed. 'delayline backlog' shows the consumer lag."
               .formatted(addresses.get(replies.indexOf(Reply.FAILED))));
-    } else if (replies.contains(Reply.UNNAMED)) {
-      throw new ServiceUnavailableException(
-          "More targets wait than the replicas name, and this may be one of them.");
-    } else if (replies.contains(Reply.NEW_WAIT)) {
-      throw new ServiceUnavailableException(
-          "A wait has just begun, and the replicas do not name its targets yet. Try again in 10"
-              + " s.");
     }
     return false;
   }
@@ -81,18 +67,8 @@ final class CancelWaitQuery {
     if (status.path("cancelWaitSeconds").asDouble() <= 0) {
       return Reply.DOES_NOT_WAIT;
     }
-    return Stream.of("problems", "notices")
-        .flatMap(field -> status.path(field).valueStream())
-        .flatMap(text -> CancelWaitReport.parse(text.asText()).stream())
-        .findFirst()
-        .map(report -> replyOf(report, target))
-        .orElse(Reply.NEW_WAIT);
-  }
-
-  private static Reply replyOf(CancelWaitReport report, String target) {
-    if (report.targets().matches(target)) {
-      return Reply.WAITS;
-    }
-    return report.omitsTargets() ? Reply.UNNAMED : Reply.DOES_NOT_WAIT;
+    List<String> globs =
+        status.required("cancelWaitTargets").valueStream().map(JsonNode::asText).toList();
+    return new TopicPatterns(globs).matches(target) ? Reply.WAITS : Reply.DOES_NOT_WAIT;
   }
 }

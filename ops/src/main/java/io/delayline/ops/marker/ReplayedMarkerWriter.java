@@ -44,7 +44,7 @@ public record ReplayedMarkerWriter(
   /** Stores a marker with this state, unless it is already decided. Returns its final state. */
   public MarkerState write(CancelMarker marker, MarkerState decision) {
     MarkerState state =
-        store.createIfAbsent(marker, MarkerState.ASKED, marker.expiry(policy.markerRetention()));
+        store.createIfAbsent(marker, decision, marker.expiry(policy.markerRetention()));
     return state == MarkerState.ASKED ? store.decide(marker, decision) : state;
   }
 }

@@ -5,7 +5,7 @@ import static io.delayline.ops.overview.HealthVerdict.Level.CRITICAL;
 import static io.delayline.ops.overview.HealthVerdict.Level.HEALTHY;
 import static io.delayline.ops.overview.HealthVerdict.Level.WARNING;
 
-import io.delayline.ops.client.CancelWaitReport;
+import io.delayline.feature.requests.progress.WaitProblems;
 import io.delayline.ops.overview.HealthVerdict.Level;
 import io.delayline.ops.overview.HealthVerdict.Reason;
 import io.delayline.runtime.MeterNames;
@@ -107,10 +107,11 @@ final class HealthEvaluator {
         .filter(problem -> !status.whyNotReady().contains(problem))
         .forEach(problem -> {
           String text = name + " reports: " + problem;
-          CancelWaitReport.parse(problem)
-              .ifPresentOrElse(
-                  wait -> findings.addCancelWait(address, text, wait.seconds()),
-                  () -> findings.add(WARNING, "problems", address, text));
+          if (problem.startsWith(WaitProblems.WAITING)) {
+            findings.addCancelWait(address, text, status.cancelWaitSeconds());
+          } else {
+            findings.add(WARNING, "problems", address, text);
+          }
         });
     if (Math.abs(status.clockSkewSeconds()) > MAX_CLOCK_SKEW_SECONDS) {
       findings.add(

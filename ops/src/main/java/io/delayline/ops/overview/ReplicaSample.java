@@ -21,7 +21,8 @@ record ReplicaSample(
       Partitions partitions,
       Lateness latenessMillis,
       Records records,
-      double clockSkewSeconds) {}
+      double clockSkewSeconds,
+      long cancelWaitSeconds) {}
 
   record Partitions(long assigned, long paused) {}
 

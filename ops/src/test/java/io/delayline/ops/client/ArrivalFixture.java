@@ -12,12 +12,15 @@ import io.delayline.model.Header;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.marker.MarkerSnapshot;
 import io.delayline.order.RecordPosition;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** The stores that decide whether a message arrives. */
 public final class ArrivalFixture {
+  private static final Instant NOW = Instant.parse("2026-06-02T00:00:00Z");
+
   public final TestTable table = new TestTable();
 
   public ArrivalQuery query() {
@@ -25,7 +28,7 @@ public final class ArrivalFixture {
   }
 
   public ArrivalQuery query(Optional<MarkerSnapshot> snapshot) {
-    return new ArrivalQuery(table.markers(), snapshot, table.idIndex(), table.purges());
+    return new ArrivalQuery(table.markers(), snapshot, table.idIndex(), table.purges(), () -> NOW);
   }
 
   /** Makes the message the first occurrence of a running series. */

@@ -103,6 +103,21 @@ class ArrivalQueryTest {
   }
 
   @Test
+  void omitsAnOccurrenceThatALateClaimHasSkipped() {
+    DelayedMessage occurrence = stores.define(message);
+    SeriesStore index = stores.table.idIndex();
+    Instant afterOutage = DUE.plusSeconds(600);
+    SeriesState late =
+        index.claim(SeriesStore.entryOf(occurrence), NOON, "token", afterOutage).orElseThrow();
+    assertThat(stores.query().willArrive(occurrence)).isTrue();
+
+    assertThat(index.markContinued(late, afterOutage)).isTrue();
+
+    assertThat(stores.query().willArrive(occurrence)).isFalse();
+    assertThat(index.claim(SeriesStore.entryOf(occurrence), DUE, "next", afterOutage)).isEmpty();
+  }
+
+  @Test
   void aStoppedSeriesStaysStopped() {
     DelayedMessage occurrence = stores.define(message);
     assertThat(arrives(occurrence)).isTrue();

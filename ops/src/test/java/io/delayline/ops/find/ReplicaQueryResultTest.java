@@ -6,14 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.delayline.adapter.kafka.admin.ConsumerGroupMembers;
-import io.delayline.feature.requests.marker.Lane;
-import io.delayline.feature.requests.progress.WaitProblems;
 import io.delayline.model.MessageId;
 import io.delayline.ops.OpsFixtures;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -88,7 +85,7 @@ class ReplicaQueryResultTest {
   void findsAWaitForCancelsOnAnyReplica() throws IOException {
     String older = replica("/api/status", 200, "{}");
     String current = replica("/api/status", 200, "{\"cancelWaitSeconds\": 0}");
-    String waiting = waitingReplica(waitOf());
+    String waiting = waitingReplica("*");
     String failing = replica("/api/status", 500, "{}");
     assertThat(CancelWaitQuery.anyWaits(List.of(older, current), "shop")).isFalse();
     assertThat(CancelWaitQuery.anyWaits(List.of(failing, current, waiting), "shop")).isTrue();
@@ -98,7 +95,7 @@ class ReplicaQueryResultTest {
 
   @Test
   void findsAWaitOnlyForTheTargetsThatAReplicaNames() throws IOException {
-    List<String> replicas = List.of(waitingReplica(waitOf("billing.*", "mail.v1")));
+    List<String> replicas = List.of(waitingReplica("a", "b", "c", "d", "billing.*", "mail.v1"));
     assertThat(CancelWaitQuery.anyWaits(replicas, "billing.reminders")).isTrue();
     assertThat(CancelWaitQuery.anyWaits(replicas, "mail.v1")).isTrue();
     assertThat(CancelWaitQuery.anyWaits(replicas, "mail")).isFalse();
@@ -106,26 +103,14 @@ class ReplicaQueryResultTest {
   }
 
   @Test
-  void doesNotGuessWhetherAnUnnamedTargetWaits() throws IOException {
-    List<String> many = List.of(waitingReplica(waitOf("a", "b", "c", "d", "e", "f")));
-    assertThat(CancelWaitQuery.anyWaits(many, "e")).isTrue();
-    assertThatThrownBy(() -> CancelWaitQuery.anyWaits(many, "shop"))
-        .hasMessageStartingWith("More targets wait than the replicas name");
-
-    List<String> fresh = List.of(replica("/api/status", 200, "{\"cancelWaitSeconds\": 0.5}"));
-    assertThatThrownBy(() -> CancelWaitQuery.anyWaits(fresh, "shop"))
-        .hasMessageStartingWith("A wait has just begun");
+  void doesNotGuessWhichTargetsWait() throws IOException {
+    String unnamed = replica("/api/status", 200, "{\"cancelWaitSeconds\": 40}");
+    assertThatThrownBy(() -> CancelWaitQuery.anyWaits(List.of(unnamed), "shop"))
+        .hasMessageContaining(unnamed);
   }
 
-  private String waitingReplica(String problem) throws IOException {
-    String status = "{\"cancelWaitSeconds\": 40, \"problems\": [\"Another problem.\", \"%s\"]}";
-    return replica("/api/status", 200, status.formatted(problem));
-  }
-
-  /** Without targets, all wait. */
-  private static String waitOf(String... targets) {
-    Optional<Lane> punctual =
-        Optional.of(Lane.except(List.of(targets))).filter(lane -> !lane.isAll());
-    return WaitProblems.waiting(Duration.ofSeconds(40), punctual, "Intake is behind.", false);
+  private String waitingReplica(String... targets) throws IOException {
+    String status = "{\"cancelWaitSeconds\": 40, \"cancelWaitTargets\": [\"%s\"]}";
+    return replica("/api/status", 200, status.formatted(String.join("\", \"", targets)));
   }
 }

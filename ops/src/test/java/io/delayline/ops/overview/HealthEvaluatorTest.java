@@ -1,7 +1,6 @@
 package io.delayline.ops.overview;
 
 import static io.delayline.ops.overview.ReplicaSamples.counter;
-import static io.delayline.ops.overview.ReplicaSamples.reporting;
 import static io.delayline.ops.overview.ReplicaSamples.running;
 import static io.delayline.ops.overview.ReplicaSamples.unreachable;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -92,9 +91,10 @@ class HealthEvaluatorTest {
     String longest = waitFor("delay-2", 71);
     replicas =
         List.of(
-            reporting("a:1", waitFor("delay-1", 70)),
-            reporting("b:1", longest),
-            reporting("c:1", waitFor("delay-3", 12), "Intake is stuck in delay-4."));
+            ReplicaSamples.waiting("a:1", 70, waitFor("delay-1", 70)),
+            ReplicaSamples.waiting("b:1", 71, longest),
+            ReplicaSamples.waiting(
+                "c:1", 12, waitFor("delay-3", 12), "Intake is stuck in delay-4."));
     assertThat(assertVerdict(Level.WARNING, "cancel-wait", "problems").reasons().getFirst().text())
         .isEqualTo("Replica b:1 reports: " + longest + " (Also on a:1, c:1.)");
   }

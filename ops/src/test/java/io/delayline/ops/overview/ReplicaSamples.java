@@ -17,15 +17,23 @@ final class ReplicaSamples {
   }
 
   static ReplicaSample running(String address, double p99, String... whyNotReady) {
-    return sample(address, p99, List.of(whyNotReady), List.of(whyNotReady));
+    return sample(address, p99, List.of(whyNotReady), List.of(whyNotReady), 0);
   }
 
   static ReplicaSample reporting(String address, String... problems) {
-    return sample(address, 5, List.of(), List.of(problems));
+    return waiting(address, 0, problems);
+  }
+
+  static ReplicaSample waiting(String address, long seconds, String... problems) {
+    return sample(address, 5, List.of(), List.of(problems), seconds);
   }
 
   private static ReplicaSample sample(
-      String address, double p99, List<String> whyNotReady, List<String> problems) {
+      String address,
+      double p99,
+      List<String> whyNotReady,
+      List<String> problems,
+      long waitSeconds) {
     var status =
         new ReplicaSample.Status(
             "RUNNING",
@@ -35,7 +43,8 @@ final class ReplicaSamples {
             new ReplicaSample.Partitions(1, 0),
             new ReplicaSample.Lateness(1.0, p99, p99),
             new ReplicaSample.Records(0, 0),
-            0);
+            0,
+            waitSeconds);
     return new ReplicaSample(address, ValueOrError.of(status), CounterValues.ZERO);
   }
 

@@ -71,7 +71,11 @@ final class ArrivalOracle {
             message -> answers.putIfAbsent(ArrivalQuery.identify(message), new Answers(message)));
     var arrivals =
         new ArrivalQuery(
-            env.table().markers(), Optional.empty(), env.table().idIndex(), env.table().purges());
+            env.table().markers(),
+            Optional.empty(),
+            env.table().idIndex(),
+            env.table().purges(),
+            env.scheduler()::instant);
     Instant now = env.scheduler().instant();
     Instant soon = now.plusSeconds(INTERVAL);
     answers.values().stream()

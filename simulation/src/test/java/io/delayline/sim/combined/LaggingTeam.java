@@ -10,6 +10,7 @@ import io.delayline.sim.harness.oracle.Guarantees;
 import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
 import io.delayline.sim.harness.workload.CancelGenerator;
 import io.delayline.sim.harness.workload.CancelIntent;
+import io.delayline.sim.harness.workload.IdIndexWorkload;
 import io.delayline.sim.harness.workload.IdIndexWorkload.Placement;
 import io.delayline.sim.harness.workload.SeriesWorkload.Timetable;
 import io.delayline.sim.harness.workload.TeamLoad;
@@ -111,7 +112,26 @@ final class LaggingTeam {
       double age = scenario.between(870, 895);
       load.message(new Placement(partitions.getFirst().partition(), from + 1 - age, age), 901);
     }
+    if (!delayTopic.equals(OWN_TOPIC)) {
+      writeLongDelaysOfAnotherTeam(partitions.getFirst().partition());
+    }
     descriptions.add("%d %s in %d".formatted(records, kind, partitions.size()));
+  }
+
+  /** Their old timestamps make them due before polling reaches them. */
+  private void writeLongDelaysOfAnotherTeam(int partition) {
+    var other = new IdIndexWorkload(env, delayTopic, "t1");
+    for (double at = from + 0.2; at < to - 20; at += scenario.between(0, 8)) {
+      double age = scenario.between(860, 890);
+      var place = new Placement(partition, at - age, age);
+      String id = "long-" + env.ledger().entries().size();
+      var _ =
+          switch (random.nextInt(settings.has(Feature.ID_INDEX) ? 3 : 2)) {
+            case 0 -> other.messageWithoutId(place, 901);
+            case 1 -> other.message(id, place, 901);
+            default -> other.replace(id, place, 901);
+          };
+    }
   }
 
   private void writeTraffic() {

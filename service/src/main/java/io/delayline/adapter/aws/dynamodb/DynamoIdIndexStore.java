@@ -103,34 +103,7 @@ final class DynamoIdIndexStore implements SeriesStore {
   @Override
   public Optional<SeriesState> claim(
       IndexEntry definition, Instant due, String token, Instant now) {
-    Map<String, AttributeValue> values =
-        new HashMap<>(Map.of(":due", millis(due), ":token", TableAttributes.text(token)));
-    values.put(":ahead", millis(now.plus(SeriesContinuation.MAX_AHEAD)));
-    boolean late = now.isAfter(due);
-    if (late) {
-      values.put(":now", millis(now));
-    }
-    return update(
-        definition,
-        UpdateItemRequest.builder()
-            .updateExpression(
-                "SET #claimed = :due, #token = :token" + (late ? ", #at = :now" : " REMOVE #at"))
-            .conditionExpression(
-                "(#claimed = :due AND #token = :token) OR (#claimed < :due AND #ends > :due"
-                    + " AND NOT (#continued > :due AND #at >= :due AND #at < :ahead))")
-            .expressionAttributeNames(
-                Map.of(
-                    "#claimed",
-                    TableAttributes.CLAIMED,
-                    "#token",
-                    TableAttributes.TOKEN,
-                    "#ends",
-                    TableAttributes.ENDS_AT,
-                    "#at",
-                    TableAttributes.CLAIMED_AT,
-                    "#continued",
-                    TableAttributes.CONTINUED_AT))
-            .expressionAttributeValues(values));
+    return update(definition, ClaimUpdate.of(due, token, now));
   }
 
   @Override

@@ -124,9 +124,11 @@ final class IdIndexItem extends AbstractKeyedItem {
     return TableAttributes.key(partitionKey(entry.key()), sortKey(entry));
   }
 
-  /** BETWEEN includes its bounds. The terminator allows bounds just below and above an entry. */
+  /**
+   * BETWEEN includes its bounds. The # after the order allows bounds just below and above an entry.
+   */
   private static String sortKey(IndexEntry entry) {
-    return prefix(entry.kind()) + entry.order() + "#";
+    return prefix(entry.kind()) + entry.sortKey();
   }
 
   /** The key is unambiguous because a topic name cannot contain '#'. */
@@ -172,13 +174,15 @@ final class IdIndexItem extends AbstractKeyedItem {
         .map(origin -> new RecordPosition(timestamp, origin))
         .map(position ->
             new IndexEntry(
-                key,
-                kind,
-                position,
-                scheduled,
-                Optional.empty(),
-                Objects.requireNonNullElse(schedule, Map.of()),
-                Optional.ofNullable(movedFrom).map(Instant::ofEpochMilli)))
+                    key,
+                    kind,
+                    position,
+                    scheduled,
+                    Optional.empty(),
+                    Objects.requireNonNullElse(schedule, Map.of()),
+                    Optional.ofNullable(movedFrom).map(Instant::ofEpochMilli),
+                    false)
+                .withDueFromSettings(!sortKey.endsWith("#")))
         .filter(entry -> sortKey.contains(entry.order()));
   }
 

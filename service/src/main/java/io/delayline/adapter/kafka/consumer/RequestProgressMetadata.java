@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 final class RequestProgressMetadata {
   private static final Pattern FIELD =
       Pattern.compile(
-          "(?:-targets-v[12]-(?<targets>[\\w-]*?))?(?:-table-v1-(?<table>\\d{1,18}))?"
+          "(?:-targets-v(?<version>[12])-(?<targets>[\\w-]*?))?(?:-table-v1-(?<table>\\d{1,18}))?"
               + "-requests-v1-(?<applied>\\d{1,18})-(?<due>\\d{1,18})-(?<busy>\\d{1,18})_?$");
 
   private static final Pattern TARGET = Pattern.compile("([^,]+),(\\d{1,18}),(\\d{1,18})");
@@ -38,19 +38,21 @@ final class RequestProgressMetadata {
                 Long.parseLong(parts.group("applied")),
                 Long.parseLong(parts.group("due")),
                 Long.parseLong(parts.group("busy")),
-                parts.group("targets") == null ? Map.of() : parseTargets(parts.group("targets")),
+                parts.group("targets") == null
+                    ? Map.of()
+                    : parseTargets(parts.group("targets"), parts.group("version").equals("2")),
                 parts.group("table") == null ? 0 : Long.parseLong(parts.group("table"))))
         : Optional.empty();
   }
 
   /** Returns no targets for text that is not valid, so that all wait for the slowest. */
-  private static Map<String, Applied> parseTargets(String encoded) {
+  private static Map<String, Applied> parseTargets(String encoded, boolean hasPrefixes) {
     Map<String, Applied> targets = new HashMap<>();
     try {
       for (String text :
           new String(Base64.getUrlDecoder().decode(encoded), US_ASCII).split(" ", -1)) {
         Matcher entry = TARGET.matcher(text);
-        if (!entry.matches() || !isTarget(entry.group(1))) {
+        if (!entry.matches() || !isTarget(entry.group(1), hasPrefixes)) {
           return Map.of();
         }
         targets.put(
@@ -63,8 +65,9 @@ final class RequestProgressMetadata {
     return targets;
   }
 
-  private static boolean isTarget(String name) {
-    return TargetRules.isLegalName(name.replaceFirst("\\*$", "_"));
+  private static boolean isTarget(String name, boolean mayBePrefix) {
+    return name.equals(RequestProgress.OTHER_TARGETS)
+        || TargetRules.isLegalName(mayBePrefix ? name.replaceFirst("\\*$", "_") : name);
   }
 
   /** The targets go before the last ranges, whose loss causes only duplicates. */

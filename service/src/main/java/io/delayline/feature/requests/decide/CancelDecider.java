@@ -150,7 +150,7 @@ public final class CancelDecider {
   public void extendToDefinition(
       CancelKey occurrence, RecordPosition definition, Instant expiresAt) {
     CancelMarker marker = CancelMarker.forSingleMessage(occurrence, definition);
-    if (store.createIfAbsent(marker, MarkerState.ASKED, expiresAt) == MarkerState.ASKED) {
+    if (store.createIfAbsent(marker, MarkerState.CANCELLED, expiresAt) == MarkerState.ASKED) {
       store.decide(marker, MarkerState.CANCELLED);
     }
   }

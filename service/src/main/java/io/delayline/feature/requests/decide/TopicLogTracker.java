@@ -83,6 +83,11 @@ public final class TopicLogTracker {
     return snapshot.order();
   }
 
+  /** Returns whether {@link #current} needs no call. */
+  public boolean isKnown() {
+    return stored != null && isStored();
+  }
+
   /** Returns whether the table has every log that this replica has observed. Does not block. */
   boolean isStored() {
     List<Sighting> seen = sightings;

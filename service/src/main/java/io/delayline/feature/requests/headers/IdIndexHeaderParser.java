@@ -126,7 +126,8 @@ record IdIndexHeaderParser(TopicPatterns targets) {
                     EntryKind.MESSAGE,
                     RecordPosition.of(message.source()),
                     Optional.of(message.id()))
-                .withMovedFrom(movedFrom))
+                .withMovedFrom(movedFrom)
+                .withDueFromSettings(isFromSettings(headers)))
         .<DecodedRecord>map(entry -> new IndexedRecord(entry, Optional.of(decoded)))
         .orElse(decoded);
   }
@@ -166,12 +167,19 @@ record IdIndexHeaderParser(TopicPatterns targets) {
       IndexKey key,
       Optional<DelayedMessage> replacement) {
     return new IndexEntry(
-        key,
-        EntryKind.REQUEST,
-        RecordPosition.of(record),
-        replacement.map(DelayedMessage::id),
-        RequestHeaders.isSeries(headers) ? Optional.empty() : RequestHeaders.upTo(headers, record),
-        RequestHeaders.isSeries(headers) ? schedule(headers) : Map.of());
+            key,
+            EntryKind.REQUEST,
+            RecordPosition.of(record),
+            replacement.map(DelayedMessage::id),
+            RequestHeaders.isSeries(headers)
+                ? Optional.empty()
+                : RequestHeaders.upTo(headers, record),
+            RequestHeaders.isSeries(headers) ? schedule(headers) : Map.of())
+        .withDueFromSettings(isFromSettings(headers));
+  }
+
+  private static boolean isFromSettings(ControlHeaders headers) {
+    return headers.get(HeaderNames.RETRY).isPresent() || headers.get(HeaderNames.LEVEL).isPresent();
   }
 
   private static Map<String, String> schedule(ControlHeaders headers) {

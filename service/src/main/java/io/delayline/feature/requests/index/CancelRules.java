@@ -26,8 +26,8 @@ public interface CancelRules {
    */
   record MessageScan(
       IndexRange range, int pageSize, BiFunction<List<IndexEntry>, Lookup, List<Decision>> onPage) {
-    MessageScan before(IndexEntry message) {
-      return new MessageScan(range.before(message), pageSize, onPage);
+    MessageScan continuedIn(IndexRange rest) {
+      return new MessageScan(rest, pageSize, onPage);
     }
   }
 

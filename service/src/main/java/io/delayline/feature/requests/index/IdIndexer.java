@@ -10,6 +10,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -30,7 +31,7 @@ public final class IdIndexer {
   private static final Duration SOON = Duration.ofMinutes(15);
 
   /** They share this deadline, so under overload neither kind takes the calls of the other. */
-  private static final Duration USUAL_WAIT = Duration.ofSeconds(20);
+  static final Duration USUAL_WAIT = Duration.ofSeconds(20);
 
   private static final Duration SHORTEST_WAIT = Duration.ofSeconds(1);
 
@@ -138,8 +139,10 @@ public final class IdIndexer {
   public void submit(
       IndexOperation operation, BooleanSupplier mayStart, Consumer<SendOutcome> onResult) {
     IndexEntry entry = operation.entry();
+    // In a lag, the record precedes those that were read ahead, and can save them their lookups.
+    Instant written = Collections.min(List.of(wall.instant(), entry.position().timestamp()));
     Instant deadline =
-        isDistantMessage(entry) ? IndexBatchScheduler.NO_DEADLINE : deadline(entry, wall.instant());
+        isDistantMessage(entry) ? IndexBatchScheduler.NO_DEADLINE : deadline(entry, written);
     submitBy(deadline, operation, mayStart, counted(entry.key().topic(), onResult));
   }
 

@@ -45,9 +45,9 @@ final class IndexBatchScheduler extends DeadlineBatcher<IndexBatchScheduler.Sche
 
   /**
    * A started batch blocks its id, so its calls go ahead of bulk work and are never paused. Many
-   * start at once, so they stay behind requests.
+   * start at once, so they stay this far behind the requests of their time.
    */
-  private static final Duration STARTED_WAIT = Duration.ofSeconds(60);
+  private static final Duration STARTED_WAIT = Duration.ofSeconds(40);
 
   private static final class AttemptQueue {
     final List<IndexAttempt> waiting = new ArrayList<>();
@@ -219,9 +219,12 @@ final class IndexBatchScheduler extends DeadlineBatcher<IndexBatchScheduler.Sche
    * groups that have not started, and so would an urgent request for its id.
    */
   private Optional<IndexOperationBatch> takeBatch(ScheduledBatch scheduled, Instant groupDeadline) {
-    Instant deadline = scheduled.deadline().equals(NO_DEADLINE) ? NO_DEADLINE : groupDeadline;
     Instant now = wall.instant();
-    Instant due = Collections.min(List.of(deadline, now.plus(STARTED_WAIT)));
+    Instant due =
+        scheduled.deadline().equals(NO_DEADLINE)
+            ? Collections.min(List.of(groupDeadline, now.plus(IdIndexer.USUAL_WAIT)))
+                .plus(STARTED_WAIT)
+            : groupDeadline;
     return take(scheduled.key(), MAX_BATCH_SIZE)
         .map(batch ->
             new IndexOperationBatch(

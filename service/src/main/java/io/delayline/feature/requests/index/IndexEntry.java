@@ -21,6 +21,8 @@ import java.util.Optional;
  *     one.
  * @param movedFrom for a replacement by due time, the due time that it replaces; for a {@link
  *     #skip}, the due time that it skips
+ * @param dueFromSettings whether a retry policy or a level gave the due time. If the record is read
+ *     again after that setting has changed, each due time keeps an entry of its own.
  */
 public record IndexEntry(
     IndexKey key,
@@ -29,7 +31,8 @@ public record IndexEntry(
     Optional<MessageId> scheduled,
     Optional<RecordPosition> upTo,
     Map<String, String> schedule,
-    Optional<Instant> movedFrom) {
+    Optional<Instant> movedFrom,
+    boolean dueFromSettings) {
   /** A request from further in the future would cancel every message written until then. */
   public static final Duration MAX_TIMESTAMP_AHEAD = Duration.ofMinutes(1);
 
@@ -45,7 +48,7 @@ public record IndexEntry(
       Optional<MessageId> scheduled,
       Optional<RecordPosition> upTo,
       Map<String, String> schedule) {
-    this(key, kind, position, scheduled, upTo, schedule, Optional.empty());
+    this(key, kind, position, scheduled, upTo, schedule, Optional.empty(), false);
   }
 
   /** Creates the entry of a record that does not define a series. */
@@ -87,6 +90,11 @@ public record IndexEntry(
     return position.sortKey();
   }
 
+  /** Returns the stored text that identifies the entry among those of its kind. */
+  public String sortKey() {
+    return order() + (dueFromSettings ? "#due1=" + due().toEpochMilli() : "#");
+  }
+
   /** Returns whether the entry starts a series, whose state it then stores too. */
   public boolean isSeries() {
     return isDefinition() && scheduled.isPresent();
@@ -108,7 +116,7 @@ public record IndexEntry(
   }
 
   public IndexEntry withScheduled(Optional<MessageId> id) {
-    return new IndexEntry(key, kind, position, id, upTo, schedule, movedFrom);
+    return new IndexEntry(key, kind, position, id, upTo, schedule, movedFrom, dueFromSettings);
   }
 
   /** Returns whether the record schedules a retry, whose id differs from the application's. */
@@ -117,7 +125,19 @@ public record IndexEntry(
   }
 
   public IndexEntry withMovedFrom(Optional<Instant> due) {
-    return new IndexEntry(key, kind, position, scheduled, upTo, schedule, due);
+    return new IndexEntry(key, kind, position, scheduled, upTo, schedule, due, dueFromSettings);
+  }
+
+  public IndexEntry withDueFromSettings(boolean isFromSettings) {
+    return new IndexEntry(
+        key,
+        kind,
+        position,
+        scheduled,
+        upTo,
+        schedule,
+        movedFrom,
+        isFromSettings && scheduled.isPresent() && !isDefinition());
   }
 
   /** Returns the due time of the message, or first occurrence, that the record must schedule. */
@@ -142,7 +162,10 @@ public record IndexEntry(
    */
   List<IndexEntry> stored() {
     return upTo.isPresent() && scheduled.isPresent()
-        ? List.of(tombstone(), new IndexEntry(key, EntryKind.MESSAGE, position, scheduled))
+        ? List.of(
+            tombstone(),
+            new IndexEntry(key, EntryKind.MESSAGE, position, scheduled)
+                .withDueFromSettings(dueFromSettings))
         : List.of(tombstone());
   }
 

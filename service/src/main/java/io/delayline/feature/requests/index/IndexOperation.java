@@ -28,6 +28,9 @@ public final class IndexOperation {
   /** The requests among which one looks for a running series. They fit into one read unit. */
   static final int EARLIER_REQUESTS = 20;
 
+  /** Each further due time of one record takes a crash and a change of the settings. */
+  private static final int MAX_DUE_TIMES = 10;
+
   private enum Progress {
     NEW,
     WRITTEN,
@@ -199,9 +202,20 @@ public final class IndexOperation {
           lookup.reader().latest(requests.before(end), isFirstOfBatch ? EARLIER_REQUESTS : 1);
       CancelRules rules = rulesFor(earlier);
       decisions.addAll(rules.onEarlierRequests(earlier, lookup));
+      if (!earlier.isEmpty() && earlier.getFirst().dueFromSettings()) {
+        decisions.addAll(onOtherDueTimes(earlier.getFirst(), requests.before(end), lookup));
+      }
       unread = rules.messagesToRead(earlier);
     }
     add(decisions);
+  }
+
+  /** Cancels the copies that the previous replacement has scheduled under other settings. */
+  private List<Decision> onOtherDueTimes(IndexEntry previous, IndexRange earlier, Lookup lookup) {
+    return lookup.reader().latest(earlier, MAX_DUE_TIMES).stream()
+        .filter(other -> other.position().equals(previous.position()) && !other.equals(previous))
+        .flatMap(other -> plainRules.onEarlierRequests(List.of(other), lookup).stream())
+        .toList();
   }
 
   private CancelRules rulesFor(List<IndexEntry> adjacentRequests) {
@@ -219,12 +233,10 @@ public final class IndexOperation {
     return ownSeriesRules;
   }
 
-  /** Reads one entry more than a page, to know whether it is the last. */
   private void readMessages(MessageScan scan, Lookup lookup) {
-    int size = scan.pageSize();
-    List<IndexEntry> read = lookup.reader().latest(scan.range(), size + 1);
-    add(scan.onPage().apply(read.stream().limit(size).toList(), lookup));
-    unread = read.size() > size ? scan.before(read.get(size - 1)) : null;
+    IndexPage page = IndexPage.read(lookup.reader(), scan.range(), scan.pageSize());
+    add(scan.onPage().apply(page.entries(), lookup));
+    unread = page.rest().map(scan::continuedIn).orElse(null);
   }
 
   private void add(List<Decision> decisions) {

@@ -92,12 +92,26 @@ record IndexOperationBatch(
    * @param known all entries of the id, read after the batch was ready for its lookup; or none
    */
   void start(List<IndexEntry> known) {
+    if (needsNoCall(known)) {
+      write(known);
+      return;
+    }
     try {
       executor.execute(() -> write(known));
     } catch (RejectedExecutionException e) {
       attempts.forEach(attempt -> attempt.fail("stopping"));
       onDone.run();
     }
+  }
+
+  /** Only the rules for a series read more than the id's entries. */
+  private boolean needsNoCall(List<IndexEntry> known) {
+    for (IndexEntry entry : known) {
+      if (entry.isDefinition() || entry.movedFrom().isPresent()) {
+        return false;
+      }
+    }
+    return !known.isEmpty() && offsets.isKnown();
   }
 
   private void write(List<IndexEntry> known) {
@@ -131,45 +145,29 @@ record IndexOperationBatch(
         lookingUp.add(attempt.operation().stored());
       }
     }
-    IdIndexReader reader =
-        known.isEmpty() ? prefetch(lookingUp) : PrefetchedIndexReader.ofAll(table, key(), known);
-    var recording = new RecordingIndexReader(reader, known);
-    var lookup = ordered(recording, lookingUp, known);
-    runPhase(_ -> true, operation -> operation.lookUp(lookup, recording::entries), this::decide);
+    IndexLookup entries = read(lookingUp, known);
+    var lookup = new CancelRules.Lookup(entries, entries.order(), lookingUp);
+    runPhase(_ -> true, operation -> operation.lookUp(lookup, entries::entries), this::decide);
   }
 
   /**
-   * Returns a lookup that reads entries in the order in which they were written. Fails the batch if
-   * that order cannot be read, because the order of the timestamps could cancel the wrong message.
+   * Fails the batch if the entries or their order cannot be read, because the order of the
+   * timestamps could cancel the wrong message.
    */
-  private CancelRules.Lookup ordered(
-      IdIndexReader reader, Set<IndexEntry> entries, List<IndexEntry> known) {
-    var byTimestamp = new CancelRules.Lookup(reader, IndexOrder.BY_TIMESTAMP, entries);
-    if (entries.isEmpty() || active().isEmpty()) {
-      return byTimestamp;
+  private IndexLookup read(Set<IndexEntry> batch, List<IndexEntry> known) {
+    if (!batch.isEmpty() && !active().isEmpty()) {
+      try {
+        WriteOrder order = offsets.current();
+        int skewed = offsets.mayBeSkewed() && !order.logs().isEmpty() ? SKEWED_ENTRIES : 0;
+        return known.isEmpty()
+            ? IndexLookup.read(table, batch, skewed, order)
+            : IndexLookup.ofAll(table, known, order);
+      } catch (RuntimeException e) {
+        active().forEach(attempt -> attempt.fail(String.valueOf(e.getMessage())));
+      }
     }
-    int depth =
-        offsets.mayBeSkewed() ? SKEWED_ENTRIES : IndexOperation.EARLIER_REQUESTS + entries.size();
-    try {
-      WriteOrder order = offsets.current();
-      boolean needsNoReordering =
-          order.logs().isEmpty()
-              || (!known.isEmpty() && new IndexOrder(known, order).followsTimestamps());
-      return needsNoReordering
-          ? byTimestamp
-          : OrderedIndexReader.forBatch(reader, entries, depth, order);
-    } catch (RuntimeException e) {
-      active().forEach(attempt -> attempt.fail(String.valueOf(e.getMessage())));
-      return byTimestamp;
-    }
-  }
-
-  private IdIndexReader prefetch(Set<IndexEntry> entries) {
-    try {
-      return active().isEmpty() ? table : PrefetchedIndexReader.forBatch(table, entries);
-    } catch (RuntimeException e) {
-      return table; // Each lookup then reads for itself and reports its own failure.
-    }
+    // The remaining operations continue with the lookups that they have begun.
+    return IndexLookup.ofAll(table, List.of(), WriteOrder.BY_TIMESTAMP);
   }
 
   /** A decision holds no place in the executor while its marker waits for a shared write. */

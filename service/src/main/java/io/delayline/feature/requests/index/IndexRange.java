@@ -28,17 +28,6 @@ public record IndexRange(IndexKey key, EntryKind kind, String lower, String uppe
         RecordPosition.sortKeyPrefix(timestamp) + "!");
   }
 
-  boolean contains(IndexEntry entry) {
-    if (entry.kind() != kind) {
-      return false;
-    }
-    if (lower.equals(BELOW_ALL) && upper.equals(ABOVE_ALL)) {
-      return true; // Saves building the order.
-    }
-    String order = entry.order();
-    return lower.compareTo(order) < 0 && order.compareTo(upper) < 0;
-  }
-
   public IndexRange after(IndexEntry entry) {
     return new IndexRange(key, kind, entry.order(), upper);
   }

@@ -107,8 +107,18 @@ final class SharedIndexReads {
     try {
       found = tryRead(group.stream().map(IndexOperationBatch::key).distinct().toList());
     } finally { // A batch that never ends would block its id.
-      for (IndexOperationBatch batch : group) {
-        batch.start(found.getOrDefault(batch.key(), List.of()));
+      startEach(group, found);
+    }
+  }
+
+  /** A batch can run on this thread, and its failure must not keep the others from starting. */
+  private static void startEach(
+      List<IndexOperationBatch> group, Map<IndexKey, List<IndexEntry>> found) {
+    if (!group.isEmpty()) {
+      try {
+        group.getFirst().start(found.getOrDefault(group.getFirst().key(), List.of()));
+      } finally {
+        startEach(group.subList(1, group.size()), found);
       }
     }
   }

@@ -6,11 +6,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Words the problems of {@link IntakeProgressMonitor}. Runbooks quote them, and the commands read
- * the duration and the targets from {@link #waiting}.
- */
+/** Words the problems of {@link IntakeProgressMonitor}. Runbooks quote them. */
 public final class WaitProblems {
+  /** The start of {@link #waiting}, by which the console links its runbook. */
+  public static final String WAITING = "Messages that can be cancelled have been waiting";
+
   static final String CUT_OFF =
       "This replica has left the consumer group, because it cannot read the table while other"
           + " replicas can. They have taken its partitions over, and it returns when a read"
@@ -32,17 +32,19 @@ public final class WaitProblems {
    */
   public static String waiting(
       Duration waited, Optional<Lane> punctual, String cause, boolean hasWaitedTooLong) {
-    return "Messages that can be cancelled have been waiting for up to %d s, because their cancels may be unread. %s %s %s"
-        .formatted(
-            waited.toSeconds(),
-            punctual
-                .map(lane -> "Only these targets wait: " + listOf(lane.excepted().globs()) + ".")
-                .orElse("All targets wait."),
-            cause,
-            hasWaitedTooLong
-                ? "They are delivered anyway after DELAYLINE_CANCEL_MAX_WAIT, so their cancels may"
-                    + " fail."
-                : "They are delivered when intake has caught up.");
+    return WAITING
+        + " for up to %d s, because their cancels may be unread. %s %s %s"
+            .formatted(
+                waited.toSeconds(),
+                punctual
+                    .map(
+                        lane -> "Only these targets wait: " + listOf(lane.excepted().globs()) + ".")
+                    .orElse("All targets wait."),
+                cause,
+                hasWaitedTooLong
+                    ? "They are delivered anyway after DELAYLINE_CANCEL_MAX_WAIT, so their cancels"
+                        + " may fail."
+                    : "They are delivered when intake has caught up.");
   }
 
   static String cause(GroupProgress.Laggard laggard) {

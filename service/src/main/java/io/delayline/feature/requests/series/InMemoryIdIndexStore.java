@@ -92,7 +92,7 @@ public class InMemoryIdIndexStore implements SeriesStore {
         .filter(state ->
             state.claimed().equals(due)
                 ? token(definition).equals(Optional.of(token))
-                : state.admits(due, now))
+                : ClaimRule.admits(state, due, now))
         .map(state ->
             save(
                 new SeriesState(
@@ -228,7 +228,7 @@ public class InMemoryIdIndexStore implements SeriesStore {
       groupsWithSeries.add(groupOf(entry));
     }
     hasStoredDefinitions |= item.definition().isPresent();
-    if (group.put(entry.order(), item) == null) {
+    if (group.put(entry.sortKey(), item) == null) {
       size++;
     }
   }
@@ -252,13 +252,17 @@ public class InMemoryIdIndexStore implements SeriesStore {
   }
 
   private Optional<Item> item(IndexEntry entry) {
-    return Optional.ofNullable(groups.get(groupOf(entry))).map(group -> group.get(entry.order()));
+    return Optional.ofNullable(groups.get(groupOf(entry))).map(group -> group.get(entry.sortKey()));
   }
 
   private SequencedCollection<Item> itemsIn(IndexRange range) {
+    String lowest = range.lower() + "$"; // Sorts after the keys of the entries with that order.
+    if (lowest.compareTo(range.upper()) > 0) {
+      return List.of();
+    }
     return groups
         .getOrDefault(IndexRange.all(range.key(), range.kind()), new TreeMap<>())
-        .subMap(range.lower(), false, range.upper(), false)
+        .subMap(lowest, false, range.upper(), false)
         .sequencedValues();
   }
 

@@ -57,13 +57,9 @@ public record SeriesState(
         : lastClaimed();
   }
 
-  /** Returns whether a claim can succeed for an occurrence other than the claimed one. */
-  boolean admits(Instant due, Instant now) {
-    boolean skipped =
-        continuation.continuedAt().isAfter(due)
-            && !continuation.claimedAt().isBefore(due)
-            && continuation.claimedAt().isBefore(now.plus(SeriesContinuation.MAX_AHEAD));
-    return claimed.isBefore(due) && due.isBefore(endsAt) && !skipped;
+  /** Returns whether a waiting occurrence holds the claim or can get it, and is then delivered. */
+  public boolean mayDeliver(Instant due, Instant now) {
+    return due.isAfter(startsAfter) && (due.equals(claimed) || ClaimRule.admits(this, due, now));
   }
 
   /**

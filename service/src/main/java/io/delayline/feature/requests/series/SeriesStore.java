@@ -42,9 +42,7 @@ public interface SeriesStore extends IdIndexStore {
 
   /**
    * Claims an occurrence for the copy with this token. That succeeds if the same token has the
-   * latest claim, on the same occurrence, or if the occurrence is later than the claimed one and
-   * before the end of the series. An occurrence that the sweep has found overdue is refused if a
-   * late claim of an earlier one has skipped it.
+   * latest claim, on the same occurrence, or if the {@link ClaimRule} admits the occurrence.
    *
    * @param now is stored as {@link SeriesContinuation#claimedAt} if it is after the due time
    * @return the new state; empty if the claim is refused or the entry is missing

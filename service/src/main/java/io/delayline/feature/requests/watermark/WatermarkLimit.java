@@ -3,9 +3,11 @@ package io.delayline.feature.requests.watermark;
 import io.delayline.feature.requests.marker.Lane;
 import io.delayline.feature.requests.marker.Watermarks;
 import io.delayline.model.SourcePartition;
+import io.delayline.model.TopicPatterns;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -141,6 +143,13 @@ public final class WatermarkLimit {
         .filter(lane -> lane.getValue() > now)
         .map(Map.Entry::getKey)
         .findFirst();
+  }
+
+  /** Returns globs of the targets whose messages are overdue, or {@code *} if all are. */
+  public List<String> waitingTargets() {
+    return waited().isZero()
+        ? List.of()
+        : punctualLane().map(Lane::excepted).orElse(TopicPatterns.ALL).globs();
   }
 
   /** Returns the earliest epoch second that must stay open for any target. */

@@ -75,6 +75,18 @@ class RequestProgressMetadataTest {
   }
 
   @Test
+  void readsAndWritesVersion2OfTheTargets() {
+    String stored =
+        "ahead-v2:700:9000:4:0:2025b:-targets-v2-Kiw5MDAwLDcgYS50Kiw4MDAsMA-requests-v1-800-0-0"
+            + " c/t";
+    Map<String, Applied> targets = Map.of("*", new Applied(9_000, 7), "a.t*", new Applied(800, 0));
+    var metadata = metadata(SettledRanges.NONE, new RequestProgress(800, 0, 0, targets, 0));
+
+    assertThat(metadata.format(700)).isEqualTo(stored);
+    assertThat(ReadAheadMetadata.of(new OffsetAndMetadata(700, stored))).contains(metadata);
+  }
+
+  @Test
   void readsAndWritesVersion1OfTheTableReadAlone() {
     String stored = "ahead-v2:700:9000:4:0:2025b:-table-v1-1800000002-requests-v1-800-0-0 c/t";
     var metadata =

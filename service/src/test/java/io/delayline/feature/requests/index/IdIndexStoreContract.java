@@ -90,6 +90,21 @@ public abstract class IdIndexStoreContract {
   }
 
   @Test
+  public void keepsAnEntryForEachDueTimeThatSettingsGiveARecord() {
+    IndexEntry first = RETRY.withDueFromSettings(true);
+    IndexEntry second =
+        first.withScheduled(Optional.of(new MessageId(KEY.delayId() + "#1", DUE.plusSeconds(9))));
+    List.of(MESSAGE, first, second, first).forEach(entry -> store().put(entry, DUE));
+    IndexRange messages = IndexRange.all(KEY, EntryKind.MESSAGE);
+
+    assertThat(store().latest(messages.after(MESSAGE), 9)).containsExactly(second, first);
+    assertThat(store().latest(messages.before(first), 9)).containsExactly(MESSAGE);
+    assertThat(store().earliest(messages.after(first))).isEmpty();
+    assertThat(first.sortKey())
+        .isEqualTo("004102444740000 delay 0000000002 0000000000000000010#due1=4102444800000");
+  }
+
+  @Test
   public void readsTheEntriesOfOneMillisecond() {
     fillStore();
     Instant timestamp = CANCEL.position().timestamp();

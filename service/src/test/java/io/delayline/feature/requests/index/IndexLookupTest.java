@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.delayline.feature.requests.index.IndexEntry.EntryKind;
 import io.delayline.feature.requests.series.InMemoryIdIndexStore;
 import io.delayline.model.ApplicationId;
+import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.order.RecordPosition;
+import io.delayline.order.WriteOrder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +17,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class PrefetchedIndexReaderTest {
+class IndexLookupTest {
   private static final IndexKey KEY = new IndexKey("orders", new ApplicationId("a"));
 
   @Test
@@ -30,7 +32,7 @@ class PrefetchedIndexReaderTest {
       history.forEach(entry -> table.put(entry, Instant.MAX));
       var batch =
           history.stream().skip(random.nextInt(history.size())).limit(1 + seed % 24).toList();
-      IdIndexReader reader = PrefetchedIndexReader.forBatch(table, Set.copyOf(batch));
+      IdIndexReader reader = IndexLookup.read(table, Set.copyOf(batch), 0, WriteOrder.BY_TIMESTAMP);
 
       for (IndexEntry bound : history) {
         IndexRange all = IndexRange.all(KEY, EntryKind.values()[random.nextInt(2)]);
@@ -44,6 +46,24 @@ class PrefetchedIndexReaderTest {
         }
       }
     }
+  }
+
+  @Test
+  void aPageDoesNotEndBetweenTheDueTimesOfOneRecord() {
+    var table = new InMemoryIdIndexStore();
+    for (int i = 0; i < 6; i++) {
+      var scheduled = new MessageId("a", Instant.ofEpochSecond(100 + i));
+      table.put(
+          entry(EntryKind.MESSAGE, i / 2)
+              .withScheduled(Optional.of(scheduled))
+              .withDueFromSettings(true),
+          Instant.MAX);
+    }
+
+    IndexPage first = IndexPage.read(table, IndexRange.all(KEY, EntryKind.MESSAGE), 3);
+
+    assertThat(first.entries()).hasSize(2);
+    assertThat(table.latest(first.rest().orElseThrow(), 9)).hasSize(4);
   }
 
   private static long offset(IndexEntry entry) {

@@ -131,6 +131,32 @@ class PendingRequestsTest {
   }
 
   @Test
+  void laggingTargetsThatDoNotFitAreCutToCommonPrefixes() {
+    var current = new Applied(9_000, NEVER);
+    Map<String, Applied> targets = new HashMap<>(Map.of(OTHER_TARGETS, current, SHOP, current));
+    IntStream.range(100, 300).forEach(i -> targets.put("tenant-" + i, new Applied(i, NEVER)));
+
+    assertThat(TargetNames.slowestOf(targets, 8_000, Instant.EPOCH))
+        .hasSize(22)
+        .containsEntry("tenant-29*", new Applied(290, NEVER))
+        .containsEntry(OTHER_TARGETS, current);
+  }
+
+  @Test
+  void anInheritedPrefixHoldsBackOnlyItsTargets() {
+    var targets =
+        Map.of(OTHER_TARGETS, new Applied(900, NEVER), "tenant-*", new Applied(900, ANY_TIME));
+    pending.inherit(new RequestProgress(900, ANY_TIME, 0, targets, 0));
+    pending.add("tenant-1", 950);
+
+    assertThat(pending.hasDeferred(SHOP)).isFalse();
+    assertThat(pending.hasDeferredRequestById("tenant-2")).isTrue();
+    assertThat(pending.progressByTarget(new PartitionOffsets(0, 1_000)))
+        .containsEntry("tenant-1", new Applied(950, ANY_TIME))
+        .containsEntry(OTHER_TARGETS, new Applied(1_000, NEVER));
+  }
+
+  @Test
   void theNextOwnerLeavesOnlyTheTargetThatIsFarBehindToPolling() {
     Map<String, Applied> targets =
         Map.of(

@@ -114,6 +114,18 @@ class RequestTrackerTest {
     assertThat(earliestDue()).isEqualTo(RequestProgress.ANY_TIME);
   }
 
+  @Test
+  void aRequestDoesNotOvertakeThoseThatThePreviousOwnerLeftToPolling() {
+    assertThat(tracker.mayOvertake(record(950, "a", CANCEL), "orders")).isTrue();
+
+    tracker.onPositions(
+        new PartitionOffsets(0, 900)
+            .with(Optional.of(new RequestProgress(900, RequestProgress.ANY_TIME, 0))));
+
+    assertThat(tracker.mayOvertake(record(950, "a", CANCEL), "orders")).isFalse();
+    assertThat(tracker.mayOvertake(record(950, "a", IN_A_DAY), "orders")).isTrue();
+  }
+
   private void applyEarlyRequests() {
     intake.afterReadAhead(false);
     while (fixture.calls.waiting() > 0) {

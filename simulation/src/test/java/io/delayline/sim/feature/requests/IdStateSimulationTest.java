@@ -166,7 +166,11 @@ class IdStateSimulationTest {
     Instant now = env.scheduler().instant();
     var arrivals =
         new ArrivalQuery(
-            env.table().markers(), Optional.empty(), env.table().idIndex(), env.table().purges());
+            env.table().markers(),
+            Optional.empty(),
+            env.table().idIndex(),
+            env.table().purges(),
+            env.scheduler()::instant);
     var series = SeriesQuery.of(env.table().idIndex(), arrivals, () -> now);
     // The index has every replacement, so any request that it lacks is a cancel by due time.
     var reader =

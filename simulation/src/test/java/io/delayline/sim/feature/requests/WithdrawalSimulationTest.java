@@ -20,6 +20,7 @@ import java.util.List;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Withdraws messages in every way, while a failure or an undo brings them back. All times are in
@@ -34,13 +35,10 @@ class WithdrawalSimulationTest {
     PURGE_UNDONE
   }
 
-  private final Scenario s =
-      new Scenario(
-          Seeds.exploredOr(0),
-          ScenarioConfig.SCALED
-              .with("CANCEL", "on")
-              .with("ID_INDEX", "on")
-              .with("RETRY_SLOW", "95s"));
+  private static final ScenarioConfig CONFIG =
+      ScenarioConfig.SCALED.with("CANCEL", "on").with("ID_INDEX", "on").with("RETRY_SLOW", "95s");
+
+  private final Scenario s = new Scenario(Seeds.exploredOr(0), CONFIG);
   private final IdIndexWorkload load = new IdIndexWorkload(s.env());
   private final SeriesWorkload series = s.env().series();
   private final List<TrackedRecord> withdrawn = new ArrayList<>();
@@ -65,6 +63,33 @@ class WithdrawalSimulationTest {
     assertThat(replacements).allMatch(TrackedRecord::delivered);
     assertThat(kept.appends).hasSizeGreaterThan(comeback == Comeback.PURGE_UNDONE ? 0 : 1);
     assertThat(s.safetyViolations()).isEmpty();
+  }
+
+  /** The replicas crash before they commit, and their successors compute another due time. */
+  @ParameterizedTest
+  @ValueSource(strings = {"80s", "110s"})
+  void aRequestByIdFindsBothCopiesOfARecordWhoseDelayHasChanged(String newDelay) {
+    withdrawn.add(load.retry("cancelled", on(0, 5), "slow", 95));
+    withdrawn.add(load.retry("replaced", on(0, 5), "slow", 95));
+    withdrawn.add(load.replaceWithRetry("replacement", on(0, 5), "slow", 95));
+    TrackedRecord kept = load.retry("kept", on(0, 5), "slow", 95);
+    load.cancel("cancelled", on(0, 40));
+    load.cancel("replacement", on(1, 40));
+    replacements.add(load.replace("replaced", on(0, 40), 100));
+    ScenarioConfig changed = CONFIG.with("RETRY_SLOW", newDelay);
+    s.at(
+        14,
+        () ->
+            List.of("a", "b")
+                .forEach(name ->
+                    s.env().fleet().configure(name, changed.scale().config(changed.variables()))));
+    inject(Comeback.READ_AGAIN);
+
+    s.run(170);
+
+    assertThat(kept.appends).hasSizeGreaterThan(1);
+    assertThat(withdrawn).noneMatch(TrackedRecord::delivered);
+    assertThat(replacements).allMatch(TrackedRecord::delivered);
   }
 
   private void inject(Comeback comeback) {

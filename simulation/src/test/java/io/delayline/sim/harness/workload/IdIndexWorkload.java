@@ -73,6 +73,20 @@ public final class IdIndexWorkload {
     return retry;
   }
 
+  /** Like {@link #retry}, as a replacement by id. */
+  public TrackedRecord replaceWithRetry(String id, Placement at, String policy, double delay) {
+    TrackedRecord retry =
+        plan(
+            id,
+            true,
+            at,
+            delay,
+            Header.of(HeaderNames.RETRY, policy),
+            Header.of(HeaderNames.REPLACES, "any"));
+    retry.id = id + "#1";
+    return retry;
+  }
+
   public TrackedRecord replace(String id, Placement at, double delay) {
     return plan(id, true, at, delay, delayFor(delay), Header.of(HeaderNames.REPLACES, "any"));
   }

@@ -1,0 +1,54 @@
+package io.delayline.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class FairQueueTest {
+  private final FairQueue<String> queue = new FairQueue<>();
+
+  private void add(String owner, int items, long firstDeadline) {
+    IntStream.range(0, items)
+        .forEach(
+            i -> queue.add(owner + i, Map.of(owner, Instant.ofEpochSecond(firstDeadline + i))));
+    queue.addBacklog(owner, items);
+  }
+
+  private List<String> take(int items) {
+    return Stream.generate(queue::poll).limit(items).filter(Objects::nonNull).toList();
+  }
+
+  @Test
+  void anOwnersOldDeadlinesDelayNoOtherOwner() {
+    add("bulk", 100, 0);
+    add("shop", 1, 1_000);
+
+    assertThat(take(3)).containsExactly("bulk0", "shop0", "bulk1");
+  }
+
+  @Test
+  void theSmallestBacklogGetsHalfOfTheTurnsBesideManyOwners() {
+    IntStream.range(0, 20).forEach(i -> add("bulk" + i + "-", 100, 0));
+    add("shop", 20, 1_000);
+
+    List<String> taken = take(40);
+
+    assertThat(taken).filteredOn(item -> item.startsWith("shop")).hasSize(20);
+    assertThat(taken).filteredOn(item -> item.endsWith("-0")).hasSize(20);
+  }
+
+  @Test
+  void aSharedItemLeavesOnceInTheFirstTurnOfAnyOwner() {
+    add("bulk", 3, 0);
+    queue.add("shared", Map.of("bulk", Instant.MAX, "shop", Instant.MAX));
+
+    assertThat(take(9)).containsExactly("bulk0", "shared", "bulk1", "bulk2");
+    assertThat(queue.isEmpty()).isTrue();
+  }
+}
