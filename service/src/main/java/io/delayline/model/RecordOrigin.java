@@ -1,8 +1,6 @@
 package io.delayline.model;
 
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Where a record was read: its coordinates on the delay topic, unique for the topic's lifetime. */
 public record RecordOrigin(String topic, int partition, long offset) {
@@ -12,16 +10,29 @@ public record RecordOrigin(String topic, int partition, long offset) {
     }
   }
 
-  private static final Pattern TEXT = Pattern.compile("(.+)-(\\d{1,9})-(\\d{1,18})");
-
   /** Parses the form of {@link #toString}; empty if the text is malformed. */
   public static Optional<RecordOrigin> parse(String text) {
-    Matcher parts = TEXT.matcher(text);
-    return parts.matches()
+    int offset = text.lastIndexOf('-') + 1;
+    int partition = text.lastIndexOf('-', offset - 2) + 1;
+    return partition > 1
+            && isNumber(text, partition, offset - 1, 9)
+            && isNumber(text, offset, text.length(), 18)
         ? Optional.of(
             new RecordOrigin(
-                parts.group(1), Integer.parseInt(parts.group(2)), Long.parseLong(parts.group(3))))
+                text.substring(0, partition - 1),
+                Integer.parseInt(text, partition, offset - 1, 10),
+                Long.parseLong(text, offset, text.length(), 10)))
         : Optional.empty();
+  }
+
+  /** Every index entry that is read has an origin, and a pattern is much slower. */
+  private static boolean isNumber(String text, int from, int to, int maxDigits) {
+    for (int i = from; i < to; i++) {
+      if (text.charAt(i) < '0' || text.charAt(i) > '9') {
+        return false;
+      }
+    }
+    return from < to && to - from <= maxDigits;
   }
 
   /** The text form of the contract: {@code <topic>-<partition>-<offset>}. */

@@ -105,7 +105,7 @@ public final class BoundedExecutor implements Executor {
 
   private void execute(Runnable body, long bytes, Map<String, Instant> deadlines, Instant now) {
     Instant horizon = now.plus(DEADLINE_HORIZON);
-    Map<String, Instant> capped = new TreeMap<>(deadlines);
+    Map<String, Instant> capped = new TreeMap<>(deadlines); // Sorted, for a reproducible order.
     capped.replaceAll((_, due) -> due.isAfter(horizon) ? horizon : due);
     submit(new Task(body, bytes, capped, Collections.min(deadlines.values()).isAfter(horizon)));
   }

@@ -104,6 +104,6 @@ final class MarkerCandidates {
   }
 
   private static Stream<Millisecond> at(Map.@Nullable Entry<Instant, Millisecond> entry) {
-    return Stream.ofNullable(entry).map(Map.Entry::getValue);
+    return entry == null ? Stream.empty() : Stream.of(entry.getValue());
   }
 }

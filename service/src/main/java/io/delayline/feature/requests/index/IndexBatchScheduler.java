@@ -228,13 +228,19 @@ final class IndexBatchScheduler extends DeadlineBatcher<IndexBatchScheduler.Sche
     return take(scheduled.key(), MAX_BATCH_SIZE)
         .map(batch ->
             new IndexOperationBatch(
-                batch.stream().filter(IndexAttempt::tryStart).toList(),
+                started(batch),
                 store,
                 cancels.decider(),
                 cancels.topicLogs(),
                 due,
                 executor.dueAt(Map.of(owner(scheduled), due), now),
                 () -> endBatch(scheduled.key(), batch)));
+  }
+
+  private static List<IndexAttempt> started(List<IndexAttempt> batch) {
+    List<IndexAttempt> started = new ArrayList<>(batch);
+    started.removeIf(attempt -> !attempt.tryStart());
+    return started;
   }
 
   /** Returns empty if a task with an earlier deadline has taken the batch. */
@@ -273,13 +279,16 @@ final class IndexBatchScheduler extends DeadlineBatcher<IndexBatchScheduler.Sche
   /** Ends the running batch. Removes the key and returns empty if no attempt is waiting. */
   private synchronized Optional<ScheduledBatch> scheduleNext(IdInPartition key) {
     AttemptQueue queue = Objects.requireNonNull(queues.get(key));
-    Optional<Instant> deadline =
-        queue.waiting.stream().map(IndexAttempt::deadline).min(Comparator.naturalOrder());
     queue.running = false;
-
-    if (deadline.isEmpty()) {
+    if (queue.waiting.isEmpty()) {
       queues.remove(key);
+      return Optional.empty();
     }
-    return deadline.map(earliest -> schedule(key, queue, earliest));
+    return Optional.of(
+        schedule(
+            key,
+            queue,
+            Collections.min(queue.waiting, Comparator.comparing(IndexAttempt::deadline))
+                .deadline()));
   }
 }

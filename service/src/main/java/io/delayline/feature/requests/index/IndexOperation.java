@@ -127,14 +127,14 @@ public final class IndexOperation {
    * write is done, needs a condition or a read, or must follow the write of another request.
    */
   List<IdIndexStore.ExpiringEntry> batchableWrites() {
-    return progress != Progress.NEW
-            || entry.isSeries()
-            || entry.lacksStart()
-            || unwritten.originalOf(entry).isPresent()
-        ? List.of()
-        : entry.stored().stream()
-            .map(each -> new IdIndexStore.ExpiringEntry(each, expiry()))
-            .toList();
+    List<IdIndexStore.ExpiringEntry> writes = new ArrayList<>();
+    if (progress == Progress.NEW
+        && !entry.isSeries()
+        && !entry.lacksStart()
+        && unwritten.originalOf(entry).isEmpty()) {
+      entry.stored().forEach(each -> writes.add(new IdIndexStore.ExpiringEntry(each, expiry())));
+    }
+    return writes;
   }
 
   /** Notes that the record's entries are stored. */

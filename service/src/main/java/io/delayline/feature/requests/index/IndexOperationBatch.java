@@ -117,7 +117,8 @@ record IndexOperationBatch(
   private void write(List<IndexEntry> known) {
     attempts.forEach(IndexAttempt::tryStart); // A handover can have ended since the shared write.
     List<IndexAttempt> unwritten = active(operation -> !operation.isWritten());
-    if (unwritten.stream().anyMatch(attempt -> attempt.operation().entry().lacksStart())) {
+    if (!unwritten.isEmpty()
+        && unwritten.stream().anyMatch(attempt -> attempt.operation().entry().lacksStart())) {
       writeInOrder(unwritten);
     }
     runPhase(operation -> !operation.isWritten(), IndexOperation::write, () -> lookUp(known));
@@ -139,12 +140,15 @@ record IndexOperationBatch(
   }
 
   private void lookUp(List<IndexEntry> known) {
-    Set<IndexEntry> lookingUp = new HashSet<>();
+    List<IndexEntry> stored = new ArrayList<>();
     for (IndexAttempt attempt : attempts) {
       if (attempt.operation().isBeforeLookup()) {
-        lookingUp.add(attempt.operation().stored());
+        stored.add(attempt.operation().stored());
       }
     }
+    // The usual batch of one needs no hash.
+    Set<IndexEntry> lookingUp =
+        stored.size() == 1 ? Set.of(stored.getFirst()) : new HashSet<>(stored);
     IndexLookup entries = read(lookingUp, known);
     var lookup = new CancelRules.Lookup(entries, entries.order(), lookingUp);
     runPhase(_ -> true, operation -> operation.lookUp(lookup, entries::entries), this::decide);

@@ -24,6 +24,9 @@ record OrderConflicts(
   /** Returns the decisions for a record that is being indexed. */
   List<Decision> decisionsFor(IndexEntry entry) {
     List<Decision> found = new ArrayList<>();
+    if (isInOnePartition(entry)) {
+      return found;
+    }
     for (IndexEntry own : entry.stored()) {
       for (IndexEntry other : read) {
         if (conflicts(own, other)) {
@@ -40,11 +43,18 @@ record OrderConflicts(
     return found;
   }
 
+  /** The records of an id with a key have no conflicts. */
+  private boolean isInOnePartition(IndexEntry entry) {
+    for (IndexEntry other : read) {
+      if (!other.position().sharesPartition(entry.position())) {
+        return false;
+      }
+    }
+    return entry.upTo().isEmpty();
+  }
+
   /** A request reads no message before the previous one, which may not have cancelled them all. */
   private List<Decision> resolveEarlierConflicts(IndexEntry request) {
-    if (read.stream().allMatch(each -> each.position().sharesPartition(request.position()))) {
-      return List.of(); // Saves the sorting for an id with a key.
-    }
     return previousRequest(request).stream()
         .flatMap(previous ->
             read.stream()

@@ -3,10 +3,10 @@ package io.delayline.feature.requests.index;
 import io.delayline.feature.requests.index.IdIndexStore.ExpiringEntry;
 import io.delayline.model.SendOutcome;
 import io.delayline.relay.queue.DeadlineBatcher;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Gatherers;
 
 /**
  * Writes the entries of many operations in few calls. An operation whose write fails here repeats
@@ -16,13 +16,14 @@ record SharedIndexWrites(IdIndexStore store) {
   private record Write(IndexOperation operation, ExpiringEntry entry) {}
 
   void write(List<IndexOperation> operations) {
-    List<Write> writes =
-        operations.stream()
-            .flatMap(each -> each.batchableWrites().stream().map(entry -> new Write(each, entry)))
-            .toList();
+    List<Write> writes = new ArrayList<>();
+    for (IndexOperation operation : operations) {
+      operation.batchableWrites().forEach(entry -> writes.add(new Write(operation, entry)));
+    }
     Set<IndexOperation> failed = new HashSet<>();
-    for (List<Write> batch :
-        writes.stream().gather(Gatherers.windowFixed(DeadlineBatcher.MAX_WRITES)).toList()) {
+    for (int from = 0; from < writes.size(); from += DeadlineBatcher.MAX_WRITES) {
+      List<Write> batch =
+          writes.subList(from, Math.min(writes.size(), from + DeadlineBatcher.MAX_WRITES));
       List<SendOutcome> outcomes = store.putAll(batch.stream().map(Write::entry).toList());
       for (int i = 0; i < batch.size(); i++) {
         if (!(outcomes.get(i) instanceof SendOutcome.Acknowledged)) {
@@ -30,9 +31,10 @@ record SharedIndexWrites(IdIndexStore store) {
         }
       }
     }
-    writes.stream()
-        .map(Write::operation)
-        .filter(operation -> !failed.contains(operation))
-        .forEach(IndexOperation::markWritten);
+    for (Write write : writes) {
+      if (!failed.contains(write.operation())) {
+        write.operation().markWritten();
+      }
+    }
   }
 }

@@ -46,7 +46,9 @@ final class UnwrittenEntries {
     byOffset.computeIfPresent(
         IdInPartition.of(entry),
         (_, ofId) -> ofId.remove(offset(entry), operation) && ofId.isEmpty() ? null : ofId);
-    originals.remove(new Repeats(entry), operation);
+    if (entry.kind() == IndexEntry.EntryKind.REQUEST) {
+      originals.remove(new Repeats(entry), operation);
+    }
   }
 
   /**
@@ -55,7 +57,9 @@ final class UnwrittenEntries {
    * first would cancel the messages between the two.
    */
   Optional<IndexEntry> originalOf(IndexEntry entry) {
-    return Optional.ofNullable(originals.get(new Repeats(entry)))
+    return Optional.of(entry)
+        .filter(each -> each.kind() == IndexEntry.EntryKind.REQUEST)
+        .map(request -> originals.get(new Repeats(request)))
         .map(IndexOperation::entry)
         .filter(original -> offset(original) < offset(entry));
   }
