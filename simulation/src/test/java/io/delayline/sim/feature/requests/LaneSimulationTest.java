@@ -25,6 +25,7 @@ import io.delayline.sim.harness.workload.TeamLoad.BulkKind;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -186,6 +187,9 @@ class LaneSimulationTest {
   void theShopsOwnLongTimeoutsBehindABackfillDelayNoneOfItsOtherMessages() {
     sendBulk(BulkKind.BACKFILL);
     var ids = new IdIndexWorkload(s.env(), DELAY_TOPIC, shop.target());
+    // With fewer long delays, the read-ahead would store them.
+    IntStream.range(0, 400)
+        .forEach(i -> ids.message("later" + i, Placement.on(0, START + 0.9), 86_400));
     double age = 860;
     TrackedRecord kept = ids.message("kept", new Placement(0, START + 1 - age, age), 901);
     TrackedRecord cancelled = ids.message("paid", new Placement(0, START + 1 - age, age), 901);

@@ -28,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.BatchWriteItemRequest;
 import software.amazon.awssdk.services.dynamodb.model.BatchWriteItemResponse;
@@ -74,7 +75,9 @@ record TableMutations(SimEnvironment env, RequestExecutor table) {
   private QueryResponse query(Safeguard disabled, TableCall call, QueryRequest request) {
     if (disabled == TOMBSTONES
         && call == TableCall.READ_INDEX
-        && Boolean.TRUE.equals(request.scanIndexForward())) {
+        && Optional.ofNullable(request.expressionAttributeValues().get(":lowest"))
+            .filter(key -> key.s().startsWith("r#"))
+            .isPresent()) {
       return QueryResponse.builder().items(List.of()).build();
     }
     boolean stale = disabled == CONSISTENT_READS && call == TableCall.READ_ROWS;
@@ -107,7 +110,7 @@ record TableMutations(SimEnvironment env, RequestExecutor table) {
     } else if (disabled == CLAIM_TOKENS && claims) {
       values.put(":token", AttributeValue.fromS("same"));
     } else if (disabled == REPEATED_CLAIM && claims) {
-      update.conditionExpression("(" + request.conditionExpression() + ") AND #claimed < :due");
+      update.conditionExpression("(" + request.conditionExpression() + ") AND #CLAIMED < :DUE");
     } else if (disabled == CONDITIONAL_DECISION
         && RemoteOperation.of(call) == RemoteOperation.DECIDE_MARKER) {
       if (env.table().items().get(ItemKey.of(request.key())).isEmpty()) {

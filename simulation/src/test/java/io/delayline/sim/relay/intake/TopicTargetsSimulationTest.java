@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The delay topic {@code other} tries to reach t0, which only {@code delay} may use. */
 class TopicTargetsSimulationTest {
@@ -98,8 +98,8 @@ class TopicTargetsSimulationTest {
    * the lowest at which the manual leaves room for the read-ahead.
    */
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void theReadAheadAppliesOnlyAllowedRequests(boolean allowed) {
+  @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+  void theReadAheadAppliesOnlyAllowedRequests(boolean allowed, boolean isQuiet) {
     ScenarioConfig setup =
         withLists(ScenarioConfig.DEFAULT.replicas(1).partitions(1))
             .with("MAX_IN_FLIGHT_RECORDS", "2001")
@@ -113,13 +113,14 @@ class TopicTargetsSimulationTest {
         List.of(owner.message("a", on(0, 1), 25), owner.message("b", on(0, 1), 25));
     IntStream.range(0, 15_000)
         .forEach(_ -> s.env().produce(partition(0), 4, s.between(DAY, 7 * DAY), "t1"));
+    IntStream.range(0, isQuiet ? 0 : 400).forEach(_ -> other.messageWithoutId(on(0, 4.5), DAY));
     TrackedRecord cancel = other.cancel("a", on(0, 5));
     other.replace("b", on(0, 5), DAY);
 
     SimulationRunner.withoutLogs(() -> s.run(10));
 
     assertThat(s.env().topics().committed(partition(0))).isLessThan(cancel.offset / 2);
-    assertThat(cancel.rejectedBy).isEmpty();
+    assertThat(cancel.rejectedBy).hasSize(isQuiet && !allowed ? 1 : 0);
     assertThat(messages).map(s.env().cancelResults()::isCancelled).containsOnly(allowed);
   }
 
