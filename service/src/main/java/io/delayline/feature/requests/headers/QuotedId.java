@@ -15,7 +15,7 @@ import java.util.Optional;
  * with its quotes, so removing them would make replicas disagree about a message's id. A new
  * message is rejected instead, while a stored one can still be cancelled and retried.
  */
-public final class QuotedId {
+final class QuotedId {
   private QuotedId() {}
 
   static ParseResult<ControlHeaders> check(ControlHeaders headers, SourceRecord record) {

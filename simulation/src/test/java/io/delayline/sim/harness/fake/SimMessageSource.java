@@ -153,7 +153,8 @@ public final class SimMessageSource implements MessageSource {
     observe(batch.records());
     batch.deferred().forEach(this::observeOffered);
     batch.records().stream()
-        .filter(record -> Header.lastText(record.headers(), HeaderNames.REPLACES).isPresent())
+        .filter(record ->
+            record.headers().stream().map(Header::name).anyMatch(HeaderNames.CANCELLING::contains))
         .forEach(overtakingRequests::add);
     return batch;
   }

@@ -153,10 +153,19 @@ public final class CancelResultChecker {
       CancelIntent cancelIntent = entry.cancelIntent;
       if (cancelIntent != null
           && entry.rejectedBy.isEmpty()
+          && !(entry.mayLoseNotFound && mayBeUnindexed(cancelIntent.original(), entry))
           && resultsOf(cancelIntent.original()).isEmpty()) {
         violations.add("cancel result: none for " + cancelIntent.original());
       }
     }
     return violations;
+  }
+
+  /**
+   * These messages are short delays, so one that precedes its request in a partition is indexed.
+   */
+  private static boolean mayBeUnindexed(
+      SimLedger.TrackedRecord message, SimLedger.TrackedRecord request) {
+    return !message.partition.equals(request.partition) || message.offset > request.offset;
   }
 }

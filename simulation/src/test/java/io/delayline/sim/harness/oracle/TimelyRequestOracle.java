@@ -56,8 +56,10 @@ public record TimelyRequestOracle(SimEnvironment env, Map<TrackedRecord, Tracked
 
   private boolean mustPrevent(
       TrackedRecord request, TrackedRecord message, Instant due, Instant deliveredAt) {
-    return seconds(request.written) <= seconds(due) - Guarantees.TIMELY_REQUEST
-        && (request.partition.equals(message.partition)
+    double latest = seconds(due) - Guarantees.TIMELY_REQUEST;
+    // In a stuck partition, only its timestamp shows that a request was timely.
+    return seconds(request.written) <= latest
+        && ((request.partition.equals(message.partition) && seconds(request.created) <= latest)
             || !new StuckPartitions(env).excuses(request, seconds(due), seconds(deliveredAt)));
   }
 
