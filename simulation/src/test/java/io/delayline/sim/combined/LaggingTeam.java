@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -107,7 +108,14 @@ final class LaggingTeam {
       descriptions.add("no PartiQL");
     }
     env.backlogs().add(load.target(), from, to);
-    load.bulk(kind, records, partitions, from);
+    List<String> targets = List.of(load.target());
+    if (!settings.has(Feature.OWN_DELAY_TOPIC) && random.nextInt(4) == 0) {
+      // Their names do not fit into a commit.
+      targets = IntStream.range(10, 50).mapToObj(i -> load.target() + ".tenant-" + i).toList();
+      targets.forEach(name -> env.targetTopics().create(name, 1));
+      descriptions.add("40 targets");
+    }
+    load.bulk(kind, records, partitions, from, targets);
     if (kind == BulkKind.BACKFILL) {
       double age = scenario.between(870, 895);
       load.message(new Placement(partitions.getFirst().partition(), from + 1 - age, age), 901);

@@ -71,7 +71,7 @@ final class IndexLookup implements IdIndexReader {
     }
     Optional<IndexEntry> reach =
         batch.stream().min(IndexOrder.BY_TIMESTAMP).filter(_ -> requests >= MANY_REQUESTS);
-    var latest = new LatestEntries(table, key, Math.max(usual, skewed), reach);
+    var latest = new LatestEntries(table, key, Math.max(usual, skewed + 1), reach);
     latest.read(EntryKind.REQUEST);
     // A message looks up only requests, so it needs the other messages only for its own rank.
     if (requests > 0 || mayBeReordered(latest.entries, batch, order)) {

@@ -244,8 +244,8 @@ class TargetIsolationSimulationTest {
 
   /** With an equal share of the calls, the shop could not keep up with ten timeouts a second. */
   @ParameterizedTest
-  @CsvSource({"20, 0.1", "45, 1"})
-  void manyLaggingTargetsDelayNoOtherTarget(int targets, double every) {
+  @CsvSource({"20, 0.1, false", "45, 1, false", "45, 1, true"})
+  void manyLaggingTargetsDelayNoOtherTarget(int targets, double every, boolean deploys) {
     Teams teams = teams(config(1), DELAY_TOPIC);
     limitCalls(teams);
     List<String> tenants =
@@ -255,9 +255,14 @@ class TargetIsolationSimulationTest {
         BulkKind.REPLACEMENTS, BULK, teams.billing.oneOrAllPartitions(), START, tenants);
     teams.shop.timeouts(2, BULK_END, every, TIMEOUT, 20);
     teams.billing.timeouts(2, BULK_END, 4, TIMEOUT, 20);
+    if (deploys) {
+      teams.s.at(teams.s.between(START, START + 30), () -> teams.s.env().fleet().stop("a", 0.1));
+    }
     teams.runUntilCaughtUp(BULK_END + TIMEOUT);
 
-    teams.assertIsolated(Guarantees.BESIDE_A_BULK, targets + " lagging targets");
+    teams.assertIsolated(
+        deploys ? Guarantees.BESIDE_A_BACKFILL : Guarantees.BESIDE_A_BULK,
+        targets + " lagging targets");
   }
 
   @Test
