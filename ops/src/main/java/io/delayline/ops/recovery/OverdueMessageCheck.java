@@ -78,10 +78,13 @@ final class OverdueMessageCheck {
     this.targets = PastResults.ofTargets(context);
   }
 
-  /** Notes a request, because it explains a missing delivery even if its marker is lost. */
+  /**
+   * Notes a request, because it explains a missing delivery even if its marker is lost. An unread
+   * one explains nothing: its message was still waiting, and the request may be too late.
+   */
   void onRecord(SourceReader.TopicRecord record) {
     Instant written = record.source().timestamp();
-    if (written.isBefore(context.damagedAt())) {
+    if (record.settled() && written.isBefore(context.damagedAt())) {
       record.requestedIds().forEach(id -> requests.add(id, written));
     }
   }

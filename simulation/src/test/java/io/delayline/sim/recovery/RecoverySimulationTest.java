@@ -74,6 +74,12 @@ class RecoverySimulationTest {
     run(254_118_467, true);
   }
 
+  /** A message waits in the lost queue for intake, and its unread replacement will be too late. */
+  @Test
+  void reportsAnOverdueMessageWhoseRequestIsUnread() {
+    run(666_678_927, true);
+  }
+
   static LongStream queueSeeds() {
     return Seeds.exploredOrFirst(5);
   }
