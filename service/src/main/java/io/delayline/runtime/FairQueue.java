@@ -38,6 +38,13 @@ final class FairQueue<T> {
     final String name;
     final Queue<Entry<T>> entries = new PriorityQueue<>();
     int backlog;
+
+    /**
+     * The highest backlog since the queue was last empty. By its present backlog, an overloaded
+     * owner would outrank the others as soon as it has had a few turns.
+     */
+    int peak;
+
     long lastTurn = sequence++;
 
     Owner(String name) {
@@ -52,7 +59,7 @@ final class FairQueue<T> {
       new TreeSet<>(Comparator.comparingLong(owner -> owner.lastTurn));
   private final NavigableSet<Owner> byBacklog =
       new TreeSet<>(
-          Comparator.<Owner>comparingInt(owner -> owner.backlog)
+          Comparator.<Owner>comparingInt(owner -> owner.peak)
               .thenComparingLong(owner -> owner.lastTurn));
 
   private long sequence;
@@ -67,6 +74,7 @@ final class FairQueue<T> {
       Owner owner = owners.computeIfAbsent(name, Owner::new);
       owner.entries.add(new Entry<>(deadline, sequence++, slot));
       if (owner.entries.size() == 1) {
+        owner.peak = owner.backlog;
         list(owner);
       }
     });
@@ -77,6 +85,7 @@ final class FairQueue<T> {
     Owner owner = owners.computeIfAbsent(name, Owner::new);
     unlist(owner);
     owner.backlog += amount;
+    owner.peak = Math.max(owner.peak, owner.backlog);
     list(owner);
   }
 

@@ -44,6 +44,16 @@ class FairQueueTest {
   }
 
   @Test
+  void aBacklogThatIsAlmostDoneDoesNotOutrankASmallOne() {
+    add("other", 100, 0);
+    add("bulk", 30, 0);
+    queue.addBacklog("bulk", -28);
+    add("shop", 5, 1_000);
+
+    assertThat(take(2)).containsExactly("other0", "shop0");
+  }
+
+  @Test
   void aSharedItemLeavesOnceInTheFirstTurnOfAnyOwner() {
     add("bulk", 3, 0);
     queue.add("shared", Map.of("bulk", Instant.MAX, "shop", Instant.MAX));
