@@ -64,9 +64,24 @@ public final class TableWriteObserver implements TableItems.ChangeListener {
       trace(after, request.caller(), "written to the table, ");
     } else if (request.call() == TableCall.ROLL_BACK_ROW && before != null) {
       trace(before, request.caller(), "rolled back from the table, ");
-    } else if (before != null && after != null) {
+    } else if (before != null
+        && after != null
+        && !cancelsHeldMessage(request.call(), before, after)) {
       TableRegressions.find(before, after).ifPresent(regressions::add);
     }
+  }
+
+  /** A closed second refuses a marker, which a stuck partition's owner then puts into effect. */
+  private boolean cancelsHeldMessage(TableCall call, TableItem before, TableItem after) {
+    return call == TableCall.PUT_MARKER
+        && attribute(before, "state").s().equals("too_late")
+        && attribute(after, "state").s().equals("cancelled")
+        && env.stalls().all().stream()
+            .flatMap(stall -> stall.partitions().stream())
+            .anyMatch(partition ->
+                attribute(after, "by")
+                    .s()
+                    .matches(partition.topic() + "~?-" + partition.partition() + "-.*"));
   }
 
   /** A marker stays in effect after it expires or moves, but not if its state is overwritten. */
