@@ -57,12 +57,15 @@ public final class AdaptiveConcurrencyLimit {
   /**
    * Like {@link #measure}, for a task that may need no call. Many such tasks would raise the limit
    * until the calls of the others time out.
+   *
+   * @return the nanoseconds that the task took
    */
-  void measureTask(Runnable task) {
-    measure(
+  long measureTask(Runnable task) {
+    long start = nanos.getAsLong();
+    return measure(
         () -> {
           task.run();
-          return true;
+          return nanos.getAsLong() - start;
         },
         NO_CALL);
   }

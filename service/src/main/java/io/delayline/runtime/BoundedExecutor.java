@@ -11,8 +11,8 @@ import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,13 +33,25 @@ public final class BoundedExecutor implements Executor {
 
   /**
    * @param deadlines by owner; empty for a task without a deadline
-   * @param distant whether all deadlines were beyond the horizon
    */
-  private record Task(Runnable body, long bytes, Map<String, Instant> deadlines, boolean distant) {}
+  private record Task(Runnable body, long bytes, Map<String, Instant> deadlines, Instant horizon) {
+    boolean distant() {
+      return !deadlines.isEmpty() && Collections.min(deadlines.values()).isAfter(horizon);
+    }
+
+    Map<String, Instant> cappedDeadlines() {
+      Map<String, Instant> capped = new TreeMap<>(deadlines); // Sorted, for a reproducible order.
+      capped.replaceAll((_, due) -> due.isAfter(horizon) ? horizon : due);
+      return capped;
+    }
+  }
 
   private final Executor executor;
   private final IntSupplier maxTasks;
-  private final Consumer<Runnable> runner;
+
+  /** Runs a task, and returns the nanoseconds that it took. */
+  private final ToLongFunction<Runnable> runner;
+
   private final InFlightBudget running;
   private final Queue<Task> withoutDeadline = new ArrayDeque<>();
   private final FairQueue<Task> withDeadline = new FairQueue<>();
@@ -60,11 +72,11 @@ public final class BoundedExecutor implements Executor {
    * @param maxBytes total size at which further tasks wait, at least 1
    */
   public BoundedExecutor(Executor executor, IntSupplier maxTasks, long maxBytes) {
-    this(executor, maxTasks, maxBytes, Runnable::run);
+    this(executor, maxTasks, maxBytes, BoundedExecutor::runUntimed);
   }
 
   private BoundedExecutor(
-      Executor executor, IntSupplier maxTasks, long maxBytes, Consumer<Runnable> runner) {
+      Executor executor, IntSupplier maxTasks, long maxBytes, ToLongFunction<Runnable> runner) {
     this.executor = executor;
     this.runner = runner;
     this.maxTasks = maxTasks;
@@ -83,7 +95,7 @@ public final class BoundedExecutor implements Executor {
 
   @Override
   public void execute(Runnable task) {
-    submit(new Task(task, 0, Map.of(), false));
+    submit(new Task(task, 0, Map.of(), Instant.MAX));
   }
 
   /** Returns a view for tasks that should start before {@code due}. */
@@ -104,10 +116,7 @@ public final class BoundedExecutor implements Executor {
   }
 
   private void execute(Runnable body, long bytes, Map<String, Instant> deadlines, Instant now) {
-    Instant horizon = now.plus(DEADLINE_HORIZON);
-    Map<String, Instant> capped = new TreeMap<>(deadlines); // Sorted, for a reproducible order.
-    capped.replaceAll((_, due) -> due.isAfter(horizon) ? horizon : due);
-    submit(new Task(body, bytes, capped, Collections.min(deadlines.values()).isAfter(horizon)));
+    submit(new Task(body, bytes, deadlines, now.plus(DEADLINE_HORIZON)));
   }
 
   /** Counts an owner's work when it arrives, and with a negative amount when it is finished. */
@@ -120,7 +129,7 @@ public final class BoundedExecutor implements Executor {
     synchronized (this) {
       pausesDistant = pauses;
       if (!pauses) {
-        paused.forEach(task -> withDeadline.add(task, task.deadlines()));
+        paused.forEach(task -> withDeadline.add(task, task.cappedDeadlines()));
         paused.clear();
       }
     }
@@ -132,7 +141,7 @@ public final class BoundedExecutor implements Executor {
       try {
         executor.execute(() -> run(task));
       } catch (RejectedExecutionException e) {
-        running.release(1, task.bytes());
+        release(task, 0);
         startWaiting();
         throw e;
       }
@@ -143,17 +152,21 @@ public final class BoundedExecutor implements Executor {
     @Nullable Task task = first;
     try {
       while (task != null) {
-        runner.accept(task.body());
-        running.release(1, task.bytes());
+        release(task, runner.applyAsLong(task.body()));
         task = admitNext();
         startWaiting(); // one large task can free capacity for several small ones
       }
     } finally {
       if (task != null) {
-        running.release(1, task.bytes());
+        release(task, 0);
         startWaiting();
       }
     }
+  }
+
+  private static long runUntimed(Runnable task) {
+    task.run();
+    return 0;
   }
 
   private void startWaiting() {
@@ -176,7 +189,7 @@ public final class BoundedExecutor implements Executor {
     } else if (task.deadlines().isEmpty()) {
       withoutDeadline.add(task);
     } else {
-      withDeadline.add(task, task.deadlines());
+      withDeadline.add(task, task.cappedDeadlines());
     }
     return false;
   }
@@ -187,6 +200,7 @@ public final class BoundedExecutor implements Executor {
     }
     Task next = withoutDeadline.isEmpty() ? withDeadline.poll() : withoutDeadline.remove();
     while (next != null && pausesDistant && next.distant()) {
+      withDeadline.finish(next, 0);
       paused.add(next);
       next = withDeadline.poll();
     }
@@ -194,6 +208,11 @@ public final class BoundedExecutor implements Executor {
       running.acquire(1, next.bytes());
     }
     return next;
+  }
+
+  private synchronized void release(Task task, long nanos) {
+    running.release(1, task.bytes());
+    withDeadline.finish(task, nanos);
   }
 
   private boolean hasRoom() {

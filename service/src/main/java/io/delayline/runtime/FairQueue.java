@@ -3,6 +3,7 @@ package io.delayline.runtime;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.PriorityQueue;
@@ -12,8 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gives each owner a queue, ordered by deadline and then by arrival, and serves the queues in turn.
- * Every second turn goes to the owner with the smallest backlog, because an equal share among many
- * overloaded owners is too little for a busy one that could keep up. Not thread-safe.
+ * The turns give the owners equal shares of the running time, so one with fast items gets more of
+ * them. Every second item is instead from the owner with the smallest backlog, because an equal
+ * share among many overloaded owners is too little for a busy one that could keep up. Not
+ * thread-safe.
  */
 final class FairQueue<T> {
   /** An item, which can be in several queues until one of them takes it. */
@@ -45,6 +48,10 @@ final class FairQueue<T> {
      */
     int peak;
 
+    /** The number of its turns whose items still run. */
+    int running;
+
+    long usedNanos;
     long lastTurn = sequence++;
 
     Owner(String name) {
@@ -52,15 +59,24 @@ final class FairQueue<T> {
     }
   }
 
-  /** The owners that have entries or a backlog. The two sets have only those with entries. */
+  /** The owners that have any work. The two sets have only those with entries. */
   private final Map<String, Owner> owners = new HashMap<>();
 
+  /** In whose turn each running item has left. */
+  private final Map<T, Owner> turns = new IdentityHashMap<>();
+
   private final NavigableSet<Owner> byTurn =
-      new TreeSet<>(Comparator.comparingLong(owner -> owner.lastTurn));
+      new TreeSet<>(
+          Comparator.<Owner>comparingInt(owner -> owner.running)
+              .thenComparingLong(owner -> owner.usedNanos)
+              .thenComparingLong(owner -> owner.lastTurn));
   private final NavigableSet<Owner> byBacklog =
       new TreeSet<>(
           Comparator.<Owner>comparingInt(owner -> owner.peak)
               .thenComparingLong(owner -> owner.lastTurn));
+
+  /** The time that the owner of the last turn had used. An idle owner saves up nothing below it. */
+  private long currentNanos;
 
   private long sequence;
   private int size;
@@ -75,6 +91,7 @@ final class FairQueue<T> {
       owner.entries.add(new Entry<>(deadline, sequence++, slot));
       if (owner.entries.size() == 1) {
         owner.peak = owner.backlog;
+        owner.usedNanos = Math.max(owner.usedNanos, currentNanos);
         list(owner);
       }
     });
@@ -93,6 +110,7 @@ final class FairQueue<T> {
     return size == 0;
   }
 
+  /** Takes the next item. The caller must {@link #finish} it. */
   @Nullable T poll() {
     while (!byTurn.isEmpty()) {
       Owner owner = (servesSmallest ? byBacklog : byTurn).first();
@@ -102,7 +120,9 @@ final class FairQueue<T> {
       if (item != null) {
         slot.item = null;
         size--;
-        owner.lastTurn = servesSmallest ? owner.lastTurn : sequence++;
+        if (!servesSmallest) {
+          startTurn(owner, item);
+        }
         servesSmallest = !servesSmallest;
       }
       list(owner);
@@ -111,6 +131,24 @@ final class FairQueue<T> {
       }
     }
     return null;
+  }
+
+  private void startTurn(Owner owner, T item) {
+    turns.put(item, owner);
+    owner.running++;
+    owner.lastTurn = sequence++;
+    currentNanos = owner.usedNanos;
+  }
+
+  /** Notes how long an item has run. Does nothing for one that has not waited here. */
+  void finish(T item, long nanos) {
+    Owner owner = turns.remove(item);
+    if (owner != null) {
+      unlist(owner);
+      owner.running--;
+      owner.usedNanos += nanos;
+      list(owner);
+    }
   }
 
   private void unlist(Owner owner) {
@@ -122,7 +160,7 @@ final class FairQueue<T> {
     if (!owner.entries.isEmpty()) {
       byTurn.add(owner);
       byBacklog.add(owner);
-    } else if (owner.backlog == 0) {
+    } else if (owner.backlog == 0 && owner.running == 0) {
       owners.remove(owner.name);
     }
   }

@@ -3,6 +3,7 @@ package io.delayline.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -51,6 +52,37 @@ class FairQueueTest {
     add("shop", 5, 1_000);
 
     assertThat(take(2)).containsExactly("other0", "shop0");
+  }
+
+  @Test
+  void anOwnerWithFastItemsGetsAsMuchTimeAsOneWithSlowItems() {
+    IntStream.range(0, 5).forEach(i -> add("slow" + i + "-", 100, 0));
+    add("fast", 200, 0);
+
+    List<String> taken = new ArrayList<>();
+    while (taken.size() < 110) {
+      taken.add(queue.poll());
+      queue.finish(taken.getLast(), taken.getLast().startsWith("fast") ? 10 : 500);
+    }
+
+    assertThat(taken).filteredOn(item -> item.startsWith("fast")).hasSize(50);
+  }
+
+  @Test
+  void anIdleOwnerSavesUpNoTime() {
+    add("smallest", 90, 0);
+    add("busy", 100, 0);
+    take(20).forEach(item -> queue.finish(item, 500));
+    take(2).forEach(item -> queue.finish(item, 500));
+    add("late", 100, 0);
+
+    List<String> taken = new ArrayList<>();
+    while (taken.size() < 20) {
+      taken.add(queue.poll());
+      queue.finish(taken.getLast(), 500);
+    }
+
+    assertThat(taken).filteredOn(item -> item.startsWith("busy")).hasSizeBetween(4, 5);
   }
 
   @Test
