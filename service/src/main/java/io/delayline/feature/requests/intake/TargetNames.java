@@ -7,16 +7,17 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /** Fits the progress of a partition's targets into the metadata of a commit. */
 final class TargetNames {
   /** In base64, the targets then take at most half of the 4,096 bytes of a commit's metadata. */
   private static final int MAX_TARGET_CHARS = 1_500;
+
+  /** The lagging targets leave this much for a few prefixes of the others. */
+  private static final int RESERVED_CHARS = 150;
 
   /** The most that the two numbers of a target and their separators usually take. */
   private static final int NUMBER_CHARS = 30;
@@ -24,44 +25,53 @@ final class TargetNames {
   private TargetNames() {}
 
   /**
-   * Names as many targets as fit, and counts the faster ones among the others. A lagging target
-   * would make all others wait, so the names of those are cut to common prefixes until they fit.
+   * Cuts the names to common prefixes until they fit, because the progress of an unnamed target
+   * counts for all others. The lagging targets get their room first, since every target with one of
+   * their prefixes waits.
    *
    * @param oldOffset a target lags if it has not applied the records below this offset
    */
   static Map<String, Applied> slowestOf(Map<String, Applied> targets, long oldOffset, Instant now) {
-    Predicate<Applied> lags = each -> each.needsPolling(now) || each.below() < oldOffset;
-    int length =
-        fittingLength(
-            targets.entrySet().stream()
-                .filter(each -> lags.test(each.getValue()))
-                .map(Map.Entry::getKey)
-                .toList());
-    Map<String, Applied> cut = new TreeMap<>();
+    Map<String, Applied> lagging = new HashMap<>();
+    Map<String, Applied> others = new HashMap<>();
     targets.forEach((name, each) ->
-        cut.merge(lags.test(each) ? TopicPatterns.cut(name, length) : name, each, Applied::min));
-    return named(cut, now);
+        (each.needsPolling(now) || each.below() < oldOffset ? lagging : others).put(name, each));
+    Map<String, Applied> all = cutToFit(lagging, MAX_TARGET_CHARS - RESERVED_CHARS);
+    cutToFit(others, MAX_TARGET_CHARS - chars(all.keySet()))
+        .forEach((name, each) -> all.merge(name, each, Applied::min));
+    return named(all, now);
   }
 
-  /** Returns the greatest length at which the names fit, or no limit if there is none. */
-  private static int fittingLength(List<String> names) {
-    int length = names.stream().mapToInt(String::length).max().orElse(0);
-    while (length > 0 && !fit(names, length)) {
+  /** Cuts the names to the greatest length at which they fit, or not at all if there is none. */
+  private static Map<String, Applied> cutToFit(Map<String, Applied> targets, int room) {
+    int length = targets.keySet().stream().mapToInt(String::length).max().orElse(0);
+    while (length > 0 && !fit(targets.keySet(), length, room)) {
       length--;
     }
-    return length > 0 ? length : Integer.MAX_VALUE;
+    int limit = length > 0 ? length : Integer.MAX_VALUE;
+    Map<String, Applied> cut = new TreeMap<>();
+    targets.forEach((name, each) -> cut.merge(TopicPatterns.cut(name, limit), each, Applied::min));
+    return cut;
   }
 
-  private static boolean fit(List<String> names, int length) {
+  private static boolean fit(Set<String> names, int length, int room) {
     Set<String> seen = new HashSet<>();
     int chars = 0;
-    for (int i = 0; i < names.size() && chars <= MAX_TARGET_CHARS; i++) {
-      String name = TopicPatterns.cut(names.get(i), length);
-      chars += seen.add(name) ? name.length() + NUMBER_CHARS : 0;
+    for (String name : names) {
+      String cut = TopicPatterns.cut(name, length);
+      chars += seen.add(cut) ? cut.length() + NUMBER_CHARS : 0;
+      if (chars > room) {
+        return false;
+      }
     }
-    return chars <= MAX_TARGET_CHARS;
+    return true;
   }
 
+  private static int chars(Set<String> names) {
+    return names.stream().mapToInt(name -> name.length() + NUMBER_CHARS).sum();
+  }
+
+  /** Names as many targets as fit, and counts the faster ones among the others. */
   private static Map<String, Applied> named(Map<String, Applied> targets, Instant now) {
     Comparator<Applied> slowestFirst =
         Comparator.<Applied, Boolean>comparing(each -> !each.needsPolling(now))

@@ -121,13 +121,27 @@ class PendingRequestsTest {
   @Test
   void aCommitNamesTheSlowestTargetsAndCountsTheRestAmongTheOthers() {
     Map<String, Applied> targets = new HashMap<>(Map.of(OTHER_TARGETS, new Applied(9_000, NEVER)));
-    IntStream.range(100, 300).forEach(i -> targets.put("topic" + i, new Applied(i, NEVER)));
+    String initials = "ABCDEFGHIJKLMNOPQRSTUVWXYZacdefghijklmnopqrstuvwxyz";
+    IntStream.range(0, initials.length())
+        .forEach(i -> targets.put(initials.charAt(i) + "-topic", new Applied(100 + i, NEVER)));
     targets.put(BILLING, new Applied(9_000, ANY_TIME));
 
     Map<String, Applied> named = TargetNames.slowestOf(targets, 0, Instant.EPOCH);
 
-    assertThat(named).containsKeys(BILLING, "topic100").hasSizeLessThan(50);
+    assertThat(named).containsKeys(BILLING, "A-topic").hasSizeLessThan(50);
     assertThat(named.get(OTHER_TARGETS)).isEqualTo(new Applied(100 + named.size() - 2, NEVER));
+  }
+
+  @Test
+  void theNextOwnerDoesNotCountABackfillOfManyTargetsAgainstAQuietOne() {
+    Map<String, Applied> targets = new HashMap<>(Map.of(OTHER_TARGETS, new Applied(9_000, NEVER)));
+    IntStream.range(100, 300).forEach(i -> targets.put("tenant-" + i, new Applied(9_000, 86_400)));
+
+    pending.inherit(
+        new RequestProgress(9_000, 86_400, 0, TargetNames.slowestOf(targets, 0, Instant.EPOCH), 0));
+
+    assertThat(pending.hasDeferred(SHOP)).isFalse();
+    assertThat(pending.earliestDeferred("tenant-299")).isEqualTo(86_400);
   }
 
   @Test
