@@ -169,7 +169,7 @@ public final class SimMessageSource implements MessageSource {
       int number = env.number(record);
       inFlight.readAhead(record, number);
       if (schedulesMessage(env.ledger().entries().get(number))) {
-        observed.offer(number);
+        observed.offer(SourcePartition.of(record.origin()), number);
       }
     }
   }
@@ -180,7 +180,7 @@ public final class SimMessageSource implements MessageSource {
       int number = env.number(record);
       inFlight.polled(record, number);
       if (schedulesMessage(env.ledger().entries().get(number))) {
-        observed.accept(number);
+        observed.accept(SourcePartition.of(record.origin()), number);
       }
       commitEarly(record);
       env.ledger().addTrace(List.of(number), process, "polled from " + record.origin());
@@ -339,6 +339,7 @@ public final class SimMessageSource implements MessageSource {
     @Override
     public void assigned(Collection<SourcePartition> partitions) {
       partitions.forEach(partition -> owned.put(partition.toString(), partition));
+      partitions.forEach(observed::assign);
       // As in Kafka, a member without partitions sees no log.
       if (!partitions.isEmpty() && reportedLog.isEmpty()) {
         reportedLog = env.topics().reportedLog();
