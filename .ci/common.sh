@@ -16,13 +16,14 @@ readonly PARTS=(browser simulation essential-drills essential-terraform)
 # The lanes run side by side after "verify", because their checks assert no lateness. Only the checks of the first lane may use
 # the local environment's default ports or install npm packages outside terraform/, because two such checks would collide.
 readonly LANES=(
-  "lint archive clients console"
+  "lint clients console"
   "essential-drills kubernetes example reproducible explore kafka"
   "essential-terraform terraform shellcheck actionlint"
 )
 # These run one at a time after the lanes. They assert lateness, or they fill the machine by themselves.
 # The tutorial's consumer gives up after ten seconds, which is too short to join its group beside the lanes.
-readonly SERIAL_CHECKS=(tutorial browser simulation localstack image arm64 slow timing drills upgrade every-test)
+# A command gives Kafka ten seconds to answer, and the archive's broker can pause for longer than that beside them.
+readonly SERIAL_CHECKS=(tutorial archive browser simulation localstack image arm64 slow timing drills upgrade every-test)
 
 read -ra ALL_CHECKS <<<"verify ${LANES[*]} ${SERIAL_CHECKS[*]}"
 RELEASE_CHECKS=()
