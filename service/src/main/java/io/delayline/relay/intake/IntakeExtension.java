@@ -68,8 +68,8 @@ public interface IntakeExtension {
       return onPolled(record, false);
     }
 
-    /** The read-ahead has passed a deferrable record, which polling returns later. */
-    default void onDeferred(SourceRecord record) {}
+    /** The read-ahead has passed a record with a valid target, which polling returns later. */
+    default void onDeferred(SourceRecord record, String target) {}
 
     /**
      * The consumer's positions have changed. The first ones come from the previous owner's commit.

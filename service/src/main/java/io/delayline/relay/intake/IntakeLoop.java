@@ -17,6 +17,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -229,13 +230,15 @@ public final class IntakeLoop implements LoopStep {
   }
 
   private void processReadAhead(MessageSource.ReadAheadBatch batch) {
-    Map<RecordOrigin, String> overtaking = quietTargets.choose(batch.deferred(), partitions);
+    List<QuietTargets.Choice> choices = quietTargets.choose(batch.deferred(), partitions);
     List<SourceRecord> handled = new ArrayList<>(batch.records());
-    List<SourceRecord> deferred = new ArrayList<>();
-    batch
-        .deferred()
-        .forEach(
-            record -> (overtaking.containsKey(record.origin()) ? handled : deferred).add(record));
+    Map<RecordOrigin, String> overtaking = new HashMap<>();
+    for (QuietTargets.Choice choice : choices) {
+      if (choice.overtakes()) {
+        handled.add(choice.record());
+        overtaking.put(choice.record().origin(), choice.target());
+      }
+    }
     handled.sort(Comparator.comparingLong(record -> record.origin().offset()));
     List<InFlightRecord> inFlight = new ArrayList<>(handled.size());
     for (SourceRecord record : handled) {
@@ -243,8 +246,11 @@ public final class IntakeLoop implements LoopStep {
       Optional.ofNullable(overtaking.get(record.origin()))
           .ifPresent(target -> quietTargets.add(target, inFlight.getLast()));
     }
-    for (SourceRecord record : deferred) {
-      partitions.assignmentOf(record.origin()).extension.onDeferred(record);
+    for (QuietTargets.Choice choice : choices) {
+      if (!choice.overtakes() && !choice.target().isEmpty()) {
+        SourceRecord record = choice.record();
+        partitions.assignmentOf(record.origin()).extension.onDeferred(record, choice.target());
+      }
     }
     for (InFlightRecord record : inFlight) {
       record.setStep(record.assignment().extension.onReadAhead(dispatcher.contextOf(record)));

@@ -3,7 +3,6 @@ package io.delayline.relay.intake;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.HeaderNormalizer;
-import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
 import io.delayline.model.TargetRules;
 import java.util.ArrayList;
@@ -30,38 +29,40 @@ final class QuietTargets {
   /** A record takes one unit of the room, and one more for each this many bytes. */
   private static final int UNIT_BYTES = 16 << 10;
 
+  /**
+   * @param target empty if the record has no valid one
+   * @param overtakes whether the caller must now handle the record
+   */
+  record Choice(SourceRecord record, String target, boolean overtakes) {}
+
   private record Holder(String target, int units, InFlightRecord record) {}
 
   private final List<Holder> holders = new ArrayList<>();
 
   /**
-   * Chooses among the deferrable records of a fetch, and enters the choice in their partitions.
-   *
-   * @return the target of each record that the caller must now handle
+   * Chooses among the deferrable records of a fetch, and enters the choices in their partitions.
    */
-  Map<RecordOrigin, String> choose(List<SourceRecord> deferrable, AssignedPartitions partitions) {
+  List<Choice> choose(List<SourceRecord> deferrable, AssignedPartitions partitions) {
     List<String> targets = deferrable.stream().map(QuietTargets::targetOf).toList();
-    Map<String, List<SourceRecord>> candidates = new TreeMap<>();
+    Map<String, Integer> wanted = new TreeMap<>();
     for (int i = 0; i < deferrable.size(); i++) {
       if (partitions.mayOvertake(deferrable.get(i).origin(), targets.get(i))) {
-        candidates.computeIfAbsent(targets.get(i), _ -> new ArrayList<>()).add(deferrable.get(i));
+        wanted.merge(targets.get(i), unitsOf(deferrable.get(i)), Integer::sum);
       }
     }
-    Set<String> quiet = select(candidates);
-    Map<RecordOrigin, String> chosen = new HashMap<>();
+    Set<String> quiet = select(wanted);
+    List<Choice> choices = new ArrayList<>();
     for (int i = 0; i < deferrable.size(); i++) {
-      RecordOrigin origin = deferrable.get(i).origin();
+      SourceRecord record = deferrable.get(i);
       String target = targets.get(i);
       boolean overtakes =
           quiet.contains(target)
-              && partitions.mayOvertake(origin, target)
-              && partitions.assignmentOf(origin).extension.mayOvertake(deferrable.get(i), target);
-      partitions.trackDeferrable(origin, target, overtakes);
-      if (overtakes) {
-        chosen.put(origin, target);
-      }
+              && partitions.mayOvertake(record.origin(), target) // The choices so far count too.
+              && partitions.assignmentOf(record.origin()).extension.mayOvertake(record, target);
+      partitions.trackDeferrable(record.origin(), target, overtakes);
+      choices.add(new Choice(record, target, overtakes));
     }
-    return chosen;
+    return choices;
   }
 
   /** The records without a valid target count as one target. */
@@ -71,15 +72,13 @@ final class QuietTargets {
         .orElse("");
   }
 
-  /** Returns the targets whose records all fit. The smallest targets go first. */
-  private Set<String> select(Map<String, List<SourceRecord>> fetched) {
+  /** Returns the targets whose units all fit. The smallest targets go first. */
+  private Set<String> select(Map<String, Integer> fetched) {
     holders.removeIf(holder -> holder.record().isFinished());
     Map<String, Integer> held = new HashMap<>();
     holders.forEach(holder -> held.merge(holder.target(), holder.units(), Integer::sum));
     int free = ROOM - holders.stream().mapToInt(Holder::units).sum();
-    List<Map.Entry<String, Integer>> wanted = new ArrayList<>();
-    fetched.forEach((target, records) ->
-        wanted.add(Map.entry(target, records.stream().mapToInt(QuietTargets::unitsOf).sum())));
+    List<Map.Entry<String, Integer>> wanted = new ArrayList<>(fetched.entrySet());
     wanted.sort(Map.Entry.comparingByValue());
     Set<String> quiet = new HashSet<>();
     for (Map.Entry<String, Integer> target : wanted) {

@@ -55,6 +55,28 @@ class OvertakingRangesTest {
   }
 
   @Test
+  void allTargetsWaitForPollingOnceOverAThousandDo() {
+    for (int offset = 0; offset <= 1_000; offset++) {
+      assertThat(tracker.mayOvertake("shop")).isTrue();
+      tracker.markDeferrable("tenant" + offset, offset, false);
+    }
+
+    assertThat(tracker.mayOvertake("shop")).isFalse();
+  }
+
+  @Test
+  void aRecordIsNotSkippedAfterTheOffsetHasMovedBackwards() {
+    readAhead("shop", true);
+    readAhead("bulk", false);
+    assertThat(tracker.hasOvertaken(0)).isTrue();
+
+    poll();
+    poll();
+
+    assertThat(tracker.hasOvertaken(0)).isFalse();
+  }
+
+  @Test
   void allRangesFitIntoACommit() {
     tracker.advance(PartitionOffsets.at(0));
     var random = new Random(1);

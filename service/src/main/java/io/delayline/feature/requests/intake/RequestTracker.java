@@ -9,13 +9,11 @@ import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexOperation;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.progress.TableAccess;
-import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourcePartition;
 import io.delayline.model.SourceRecord;
-import io.delayline.model.TargetRules;
 import io.delayline.relay.headers.DecodedRecord;
 import io.delayline.relay.headers.DeferrableRecords;
 import io.delayline.relay.intake.IntakeExtension;
@@ -129,17 +127,14 @@ final class RequestTracker implements IntakeExtension.Assignment, RequestStep.Tr
   }
 
   @Override
-  public void onDeferred(SourceRecord record) {
+  public void onDeferred(SourceRecord record, String target) {
     if (!HeaderNormalizer.contains(record.headers(), HeaderNames.ID)) {
       return;
     }
     if (HeaderNormalizer.contains(record.headers(), HeaderNames.REPLACES)) {
       deferredMove = record.origin().offset();
     }
-    Header.lastText(HeaderNormalizer.normalize(record.headers()), HeaderNames.TOPIC)
-        .filter(TargetRules::isLegalName) // Any other record is rejected, and cancels nothing.
-        .ifPresent(
-            target -> pending.defer(target, record.origin().offset(), applyEarly(record, target)));
+    pending.defer(target, record.origin().offset(), applyEarly(record, target));
   }
 
   /**

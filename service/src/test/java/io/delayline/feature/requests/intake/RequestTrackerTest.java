@@ -63,7 +63,7 @@ class RequestTrackerTest {
 
   @Test
   void aRequestThatOvertakesItsWaitingMessageDoesNotReportNotFound() {
-    tracker.onDeferred(record(0, "a", IN_A_DAY));
+    tracker.onDeferred(record(0, "a", IN_A_DAY), "orders");
     SourceRecord replacement =
         record(1, "a", Header.of("delay-replaces", "any"), Header.of("delay-for", "1m"));
 
@@ -82,7 +82,7 @@ class RequestTrackerTest {
   void aRequestBehindABackfillWaitsForPollingIfTooManyHaveNoResult() {
     long offset = 0;
     while (!tracker.pending().hasDeferred("orders")) {
-      tracker.onDeferred(record(offset++, "m" + offset, IN_A_DAY));
+      tracker.onDeferred(record(offset++, "m" + offset, IN_A_DAY), "orders");
     }
     for (int i = 1; i < 100_000; i++) {
       var request = (IndexedRecord) acceptor.peek(record(offset++, "c" + i, CANCEL));
@@ -92,11 +92,11 @@ class RequestTrackerTest {
           .addDeferred(fixture.indexer.newOperation(request.entry(), () -> {}));
     }
 
-    tracker.onDeferred(record(offset++, "last", CANCEL));
+    tracker.onDeferred(record(offset++, "last", CANCEL), "orders");
     applyEarlyRequests();
     assertThat(earliestDue()).isEqualTo(NOON.plus(Duration.ofDays(1)).getEpochSecond());
 
-    tracker.onDeferred(record(offset, "further", CANCEL));
+    tracker.onDeferred(record(offset, "further", CANCEL), "orders");
     assertThat(earliestDue()).isEqualTo(RequestProgress.ANY_TIME);
   }
 
@@ -104,12 +104,12 @@ class RequestTrackerTest {
   void requestsWaitForPollingOnceTheAppliedOnesSpanEightyMillionOffsets() {
     long offset = 0;
     for (int i = 0; i < 20_000; i++, offset += 4_096) {
-      tracker.onDeferred(record(offset, "c" + i, CANCEL));
+      tracker.onDeferred(record(offset, "c" + i, CANCEL), "orders");
       applyEarlyRequests();
     }
     assertThat(earliestDue()).isEqualTo(RequestProgress.NEVER);
 
-    tracker.onDeferred(record(offset, "further", CANCEL));
+    tracker.onDeferred(record(offset, "further", CANCEL), "orders");
 
     assertThat(earliestDue()).isEqualTo(RequestProgress.ANY_TIME);
   }

@@ -1,0 +1,45 @@
+package io.delayline.relay.intake;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.delayline.model.Header;
+import io.delayline.model.RecordOrigin;
+import io.delayline.model.SourcePartition;
+import io.delayline.model.SourceRecord;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class QuietTargetsTest {
+  @Test
+  void aFewLargeRecordsMakeATargetWaitForPolling() {
+    var partitions =
+        new AssignedPartitions(
+            Duration.ofSeconds(10),
+            () -> 0,
+            new SimpleMeterRegistry().counter("reread"),
+            IntakeExtension.NONE);
+    partitions.assign(List.of(new SourcePartition("delay", 0)));
+    List<SourceRecord> fetched =
+        List.of(
+            record(0, "videos", 1_500_000),
+            record(1, "videos", 1_500_000),
+            record(2, "shop", 100),
+            record(3, "shop", 100));
+
+    assertThat(new QuietTargets().choose(fetched, partitions))
+        .map(QuietTargets.Choice::overtakes)
+        .containsExactly(false, false, true, true);
+  }
+
+  private static SourceRecord record(long offset, String target, int bytes) {
+    return new SourceRecord(
+        new RecordOrigin("delay", 0, offset),
+        Instant.EPOCH,
+        null,
+        new byte[bytes],
+        List.of(Header.of("delay-topic", target), Header.of("delay-for", "1d")));
+  }
+}
