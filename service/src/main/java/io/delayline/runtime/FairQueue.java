@@ -63,7 +63,7 @@ final class FairQueue<T> {
   private final Map<String, Owner> owners = new HashMap<>();
 
   /** In whose turn each running item has left. */
-  private final Map<T, Owner> turns = new IdentityHashMap<>();
+  private final IdentityHashMap<T, Owner> turns = new IdentityHashMap<>();
 
   private final NavigableSet<Owner> byTurn =
       new TreeSet<>(
