@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -22,6 +23,11 @@ import java.util.Set;
 public final class HeaderNormalizer {
   private static final String STEM = "delay";
   private static final Set<String> AFFIRMATIVE = Set.of("true", "yes", "on", "1");
+
+  /** MySQL, SQL Server and SQLite store a boolean as a number. */
+  private static final Map<String, String> BOOLEANS =
+      Map.of("true", "true", "1", "true", "0", "false");
+
   private static final byte[] JSON_NULL = "null".getBytes(UTF_8);
 
   private HeaderNormalizer() {}
@@ -103,8 +109,8 @@ public final class HeaderNormalizer {
     String text = header.text();
     String plain =
         HeaderProperty.FREE_TEXT.appliesTo(name) ? QuotedText.trim(text) : QuotedText.unquote(text);
-    if (name.equals(HeaderNames.CANCEL) && plain.equalsIgnoreCase("true")) {
-      plain = "true";
+    if (name.equals(HeaderNames.CANCEL)) {
+      plain = BOOLEANS.getOrDefault(plain.toLowerCase(Locale.ROOT), plain);
     }
     return plain.equals(text) || plain.isEmpty() || !Arrays.equals(text.getBytes(UTF_8), bytes)
         ? header

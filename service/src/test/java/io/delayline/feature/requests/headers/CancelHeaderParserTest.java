@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,6 +60,23 @@ class CancelHeaderParserTest {
             new CancelRecord(
                 new CancelRequest(SUBJECT, WRITTEN, Optional.of(message.id())),
                 Optional.of(message)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, true", "0, false", "'\"1\"', true"})
+  void readsTheBooleanOfAnOutboxTableThatStoresANumber(String number, String word) {
+    Function<String, DecodedRecord> decoded =
+        value ->
+            CANCELLING.decode(
+                record(
+                    TIMESTAMP,
+                    toOrders(
+                        "delay-cancel", value, "delay-id", "a", "delay-until", "1768521600000")),
+                TIMESTAMP);
+
+    assertThat(decoded.apply(number))
+        .isExactlyInstanceOf(decoded.apply(word).getClass())
+        .isNotInstanceOf(DecodedRecord.Rejected.class);
   }
 
   @ParameterizedTest
