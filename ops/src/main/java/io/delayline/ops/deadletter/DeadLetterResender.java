@@ -86,11 +86,12 @@ public final class DeadLetterResender implements AutoCloseable {
     progress.accept(new ResendProgress(letters.size(), 0, 0));
     int handled = 0;
     Map<RecordOrigin, String> failed = new LinkedHashMap<>();
+    var distinct = new DistinctCopies(letters, recordBuilder);
     for (List<PlannedResend> batch : batches(letters)) {
-      if (sendTransaction(batch, precondition)
-          .isPresent()) { // retry individually to isolate the failure
+      if (sendTransaction(batch, distinct, precondition).isPresent()) {
+        // Retries individually, to isolate the failure.
         batch.forEach(resend ->
-            sendTransaction(List.of(resend), precondition)
+            sendTransaction(List.of(resend), distinct, precondition)
                 .ifPresent(error -> failed.put(resend.letter().position(), error)));
       }
       handled += batch.size();
@@ -114,12 +115,15 @@ public final class DeadLetterResender implements AutoCloseable {
   }
 
   /** Sends a batch atomically; returns the error if it failed. */
-  private Optional<String> sendTransaction(List<PlannedResend> batch, Precondition precondition) {
+  private Optional<String> sendTransaction(
+      List<PlannedResend> batch, DistinctCopies distinct, Precondition precondition) {
     boolean isOpen = false;
     try {
       List<ProducerRecord<byte[], byte[]>> records = new ArrayList<>();
       for (PlannedResend resend : batch) {
-        recordBuilder.build(read(reader, resend), resend, Instant.now()).stream()
+        List<SourceRecord> copies =
+            recordBuilder.build(read(reader, resend), resend, Instant.now());
+        distinct.of(resend.letter(), copies).stream()
             .map(DeadLetterResender::toProducerRecord)
             .forEach(records::add);
         records.add(

@@ -4,10 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.delayline.model.Header;
 import io.delayline.model.RecordOrigin;
+import io.delayline.model.SourceRecord;
 import io.delayline.ops.OpsFixtures;
 import io.delayline.ops.deadletter.ResendRecordBuilder.NotResendableException;
+import io.delayline.relay.intake.RecordReader;
 import io.delayline.runtime.ConfigurationException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.MockProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
@@ -23,6 +28,8 @@ import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DeadLetterResenderTest {
   /** Thrown by successive commits; later commits succeed. */
@@ -94,6 +101,48 @@ class DeadLetterResenderTest {
     assertThat(resender().send(letters(1, 2, 3), precondition, progress::add)).isEmpty();
     assertSent(1, 2, 3);
     assertThat(producer.commitCount()).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"delay-for, 0s", "delay-until, 1790000000000"})
+  void theCopiesOfOneIdGetDifferentDueTimes(String header, String time) {
+    RecordReader reader =
+        at ->
+            Optional.of(
+                new SourceRecord(
+                    at,
+                    Instant.now(),
+                    null,
+                    null,
+                    Stream.concat(
+                            Stream.of(Header.of("delay-id", "daily")),
+                            OpsFixtures.deadLetter(at).headers().stream())
+                        .toList()));
+    List<PlannedResend> letters =
+        letters(1, 2, 3, 4, 5).stream()
+            .map(each -> OpsFixtures.metadata(reader.read(each.letter().position()).orElseThrow()))
+            .map(each -> new PlannedResend(each, Optional.empty(), Optional.empty(), List.of()))
+            .toList();
+    var overrides = new HeaderOverrides(Map.of(header, time), Set.of());
+    producer.initTransactions();
+    failures.add(new KafkaException("the first transaction fails"));
+
+    new DeadLetterResender(
+            producer,
+            reader,
+            new ResendRecordBuilder(Map.of("delay", "delay.dlt"), overrides, OpsFixtures.decoder()))
+        .send(letters, precondition, progress::add);
+
+    List<Long> dueTimes =
+        producer.history().stream()
+            .filter(record -> record.topic().equals("delay"))
+            .map(record -> new String(record.headers().lastHeader("delay-until").value(), UTF_8))
+            .map(Long::valueOf)
+            .toList();
+    assertThat(dueTimes).hasSize(5).doesNotHaveDuplicates().isSorted();
+    if (header.equals("delay-until")) {
+      assertThat(dueTimes).startsWith(1_790_000_000_000L).endsWith(1_790_000_000_004L);
+    }
   }
 
   @Test
