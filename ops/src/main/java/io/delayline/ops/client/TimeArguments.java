@@ -4,9 +4,36 @@ import io.delayline.model.DurationFormat;
 import io.delayline.model.PrintableText;
 import io.delayline.relay.headers.InstantParser;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Parses time arguments: a {@code delay-until} value, or a duration relative to now. */
 public final class TimeArguments {
+  /** A spreadsheet's form, with fewer digits than epoch milliseconds have. */
+  private static final Pattern ROUNDED = Pattern.compile("\\d(?:\\.\\d{1,11})?E\\+\\d+");
+
+  private static final Pattern ABBREVIATION =
+      Pattern.compile("(?i)(?<![a-z/])([a-z]{2,3}t)\\b(?<!sat|oct|sept)");
+  private static final Pattern OFFSET = Pattern.compile(":\\d.*[+-]\\d\\d");
+
+  /** People use these names of standard time all year. */
+  private static final Map<String, String> REGIONS =
+      Map.of(
+          "WET", "Europe/Lisbon",
+          "CET", "Europe/Berlin",
+          "EET", "Europe/Athens",
+          "EST", "America/New_York",
+          "MST", "America/Denver",
+          "PST", "America/Los_Angeles",
+          "AKST", "America/Anchorage",
+          "AEST", "Australia/Sydney",
+          "ACST", "Australia/Adelaide",
+          "NZST", "Pacific/Auckland");
+
   private TimeArguments() {}
 
   /**
@@ -25,14 +52,43 @@ public final class TimeArguments {
 
   /** Parses a time that cannot be a duration. Throws as {@link #past} does. */
   public static Instant absolute(String text) {
-    return InstantParser.parse(text).orElseThrow(() -> invalid(text, ""));
+    return requireOneMeaning(text).orElseThrow(() -> invalid(text, ""));
+  }
+
+  /**
+   * Refuses what the relay takes literally, because programs print it exactly, but a spreadsheet or
+   * a person often does not.
+   *
+   * @return empty if the text is no point in time
+   * @throws IllegalArgumentException if the text may stand for another time
+   */
+  public static Optional<Instant> requireOneMeaning(String text) {
+    Optional<Instant> time = InstantParser.parse(text);
+    if (time.isPresent() && ROUNDED.matcher(text).matches()) {
+      throw new IllegalArgumentException(
+          "%s is a number in scientific notation, which may have lost digits. Export the times again from their source, with the column formatted as text."
+              .formatted(PrintableText.quoted(text)));
+    }
+    Matcher abbreviation = ABBREVIATION.matcher(text);
+    if (time.isPresent() && abbreviation.find() && !OFFSET.matcher(text).find()) {
+      String name = abbreviation.group(1).toUpperCase(Locale.ROOT);
+      String standard = name.replaceFirst("^([WCE])EST$", "$1ET").replaceFirst("DT$", "ST");
+      String region = REGIONS.get(standard);
+      if (region != null
+          && ZoneId.of(region).getRules().isDaylightSavings(time.get()) == name.equals(standard)) {
+        throw new IllegalArgumentException(
+            "%s is ambiguous: %s does not use %s on that date. Write that region, or an offset."
+                .formatted(PrintableText.quoted(text), region, name));
+      }
+    }
+    return time;
   }
 
   private static Instant parse(String text, Instant now, int direction) {
     return DurationFormat.parse(text)
         .filter(_ -> !text.contains(":")) // 10:00:00 could mean a time of day
         .map(duration -> now.plus(duration.multipliedBy(direction)))
-        .or(() -> InstantParser.parse(text))
+        .or(() -> requireOneMeaning(text))
         .orElseThrow(() ->
             invalid(
                 text,
