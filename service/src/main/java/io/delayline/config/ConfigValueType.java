@@ -30,6 +30,10 @@ import java.util.regex.Pattern;
  */
 record ConfigValueType<T>(String unit, String limits, Function<String, Optional<T>> parser) {
   private static final Pattern SEPARATOR = Pattern.compile("\\s*,\\s*|\\s+");
+
+  /** The blank in {@code 5 minutes}, which separates no items. */
+  private static final Pattern UNIT_AFTER_BLANK = Pattern.compile("(?<=\\d)\\h++(?=[a-zA-OQ-Z])");
+
   private static final Pattern GLOB = Pattern.compile("[a-zA-Z0-9._*?-]{1,249}");
   private static final Pattern HOST_AND_PORT = Pattern.compile("[^\\s,:]\\S*:[0-9]{1,5}");
 
@@ -281,7 +285,12 @@ record ConfigValueType<T>(String unit, String limits, Function<String, Optional<
   static ConfigValueType<List<Duration>> durations(Duration min, Duration max, String limits) {
     ConfigValueType<Duration> level = duration(min, max);
     return new ConfigValueType<>(
-        "durations separated by commas or spaces", limits, text -> parseEach(text, level.parser()));
+        "durations separated by commas or spaces",
+        limits,
+        text ->
+            ListMistakes.ambiguousDuration(text).isPresent()
+                ? Optional.empty()
+                : parseEach(UNIT_AFTER_BLANK.matcher(text).replaceAll(""), level.parser()));
   }
 
   static ConfigValueType<AwsPrices> prices() {

@@ -77,10 +77,15 @@ public final class RecordedSettings {
 
   /**
    * Returns the values that a journal entry stands for. Releases up to 0.8.0 left out the
-   * cancellation and the id index unless they were set, and ran with both off.
+   * cancellation and the id index unless they were set, and ran with both off. For them, {@code 1h
+   * 30m} was two durations.
    */
   public static Map<String, String> ofEntry(Map<String, String> recorded) {
     Map<String, String> values = new TreeMap<>(select(recorded));
+    values.replaceAll((variable, value) ->
+        RetryPolicyKeys.covers(variable) || variable.equals(ConfigKeys.LEVELS.variable())
+            ? ListMistakes.withCommas(value)
+            : value);
     values.putIfAbsent(ConfigKeys.CANCEL.variable(), "off");
     values.putIfAbsent(ConfigKeys.ID_INDEX.variable(), "off");
     return values;
