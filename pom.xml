@@ -42,6 +42,7 @@
     <!-- Runtime dependencies -->
     <aws-msk-iam-auth.version>2.4.0</aws-msk-iam-auth.version>
     <awssdk.version>2.59.7</awssdk.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <elasticmq.version>1.7.1</elasticmq.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>2.23.0</jackson.version>
@@ -228,6 +229,11 @@
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit</artifactId>
         <version>${archunit.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

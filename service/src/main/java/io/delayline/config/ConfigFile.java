@@ -1,20 +1,19 @@
 package io.delayline.config;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.delayline.model.PrintableText;
 import io.delayline.runtime.ConfigurationException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.StringReader;
-import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,6 +26,9 @@ final class ConfigFile {
   /** One setting, and the line on which it begins. */
   record ConfigLine(int number, String name, String value) {}
 
+  private static final int MAX_BYTES = 1 << 20;
+
+  private static final Pattern NAME = Pattern.compile("[\\w.-]{1,200}");
   private static final Pattern BLANK_OR_COMMENT = Pattern.compile("(?s)\\h*+(?:[#!].*|\\\\)?");
   private static final Pattern JSON = Pattern.compile("[\\s\\[]*+\\{");
   private static final Pattern CONTINUED = Pattern.compile("(?<!\\\\)(?:\\\\\\\\)*+\\\\\\z");
@@ -37,8 +39,11 @@ final class ConfigFile {
   /** The shell writes a single quote inside single quotes as {@code '\''}. */
   private static final Pattern QUOTED =
       Pattern.compile(
-          "(?<quoted>'(?<single>(?:[^']++|'\\\\'')*+)'|\"(?<double>(?:[^\"\\\\]++|\\\\.)*+)\")"
+          "(?s)(?<quoted>'(?<single>(?:[^']++|'\\\\'')*+)'|\"(?<double>(?:[^\"\\\\]++|\\\\.)*+)\")"
               + "(?:\\h++(?:#.*)?)?");
+
+  private static final Pattern OPEN_QUOTE =
+      Pattern.compile("(?s)'(?:[^']++|'\\\\'')*+|\"(?:[^\"\\\\]++|\\\\.?)*+");
 
   private ConfigFile() {}
 
@@ -51,26 +56,22 @@ final class ConfigFile {
     if (Files.isDirectory(file)) {
       throw unreadable(file, "is a directory. Name a file of NAME=VALUE lines");
     }
-    try {
-      String text = decode(Files.readAllBytes(file));
+    try (InputStream in = Files.newInputStream(file)) {
+      String text =
+          UserText.read(in, MAX_BYTES)
+              .orElseThrow(() -> unreadable(file, "is larger than 1 MiB. Name a file of settings"));
       if (JSON.matcher(text).lookingAt()) {
         throw unreadable(
             file, "is JSON. Write one NAME=VALUE on each line, such as DELAYLINE_TOPIC=delay");
       }
-      return parse(text.lines().toList());
+      return parse(file, text.lines().toList());
     } catch (IOException | IllegalArgumentException e) {
       throw unreadable(file, describe(e));
     }
   }
 
-  /** Windows PowerShell writes UTF-16 with a byte order mark, whose bytes UTF-8 never uses. */
-  private static String decode(byte[] bytes) throws CharacterCodingException {
-    boolean utf16 = bytes.length > 0 && Byte.toUnsignedInt(bytes[0]) >= 0xFE;
-    String text = (utf16 ? UTF_16 : UTF_8).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-    return text.replaceAll("(?m)^\\x{FEFF}+", "");
-  }
-
-  private static List<ConfigLine> parse(List<String> lines) throws IOException {
+  /** No error repeats a line, because any line can be a part of a secret. */
+  private static List<ConfigLine> parse(Path file, List<String> lines) throws IOException {
     List<ConfigLine> settings = new ArrayList<>();
     for (var rest = lines.listIterator(); rest.hasNext(); ) {
       String line = rest.next();
@@ -78,17 +79,53 @@ final class ConfigFile {
       if (BLANK_OR_COMMENT.matcher(line.strip()).matches()) {
         continue;
       }
-      while (CONTINUED.matcher(line).find() && rest.hasNext()) {
-        line = line.substring(0, line.length() - 1) + rest.next().stripLeading();
+      Matcher parts = ASSIGNMENT.matcher(continued(line, rest).stripLeading());
+      String name = parts.matches() ? ConfigKey.exactName(unescape(parts.group("name"))) : "";
+      if (!NAME.matcher(name).matches() || (isBare(parts) && !name.matches("(DELAY|AWS).*"))) {
+        throw unreadable(
+            file,
+            "has no NAME=VALUE on line %d. Put a value of several lines in quotes"
+                .formatted(number));
       }
-      Matcher parts = ASSIGNMENT.matcher(line.stripLeading());
-      if (parts.matches()) {
-        String name = ConfigKey.exactName(unescape(parts.group("name")));
-        boolean exported = parts.group("export") != null;
-        settings.add(new ConfigLine(number, name, value(name, parts.group("value"), exported)));
-      }
+      String text =
+          upToClosingQuote(parts.group("value"), rest)
+              .orElseThrow(() ->
+                  unreadable(
+                      file, "has a quote on line %d that is never closed".formatted(number)));
+      settings.add(new ConfigLine(number, name, value(name, text, parts.group("export") != null)));
     }
     return settings;
+  }
+
+  /** Whether the line has no value. A line of Base64 can end with equals signs. */
+  private static boolean isBare(Matcher assignment) {
+    return assignment.group("value").matches("=?\\h*");
+  }
+
+  /** Joins the lines that end with a backslash. */
+  private static String continued(String first, Iterator<String> rest) {
+    var joined = new StringBuilder(first);
+    for (String last = first; CONTINUED.matcher(last).find() && rest.hasNext(); ) {
+      last = rest.next().stripLeading();
+      joined.deleteCharAt(joined.length() - 1).append(last);
+    }
+    return joined.toString();
+  }
+
+  /** Adds the further lines of a quoted value, such as a PEM key. Empty if it has no end. */
+  private static Optional<String> upToClosingQuote(String first, Iterator<String> rest) {
+    if (!OPEN_QUOTE.matcher(first).matches()) {
+      return Optional.of(first);
+    }
+    var text = new StringBuilder(first);
+    while (rest.hasNext()) {
+      String line = rest.next();
+      text.append('\n').append(line);
+      if (!OPEN_QUOTE.matcher(first.charAt(0) + line).matches()) {
+        return Optional.of(text.toString()).filter(QUOTED.asMatchPredicate());
+      }
+    }
+    return Optional.empty();
   }
 
   private static String value(String name, String text, boolean exported) throws IOException {
@@ -108,7 +145,8 @@ final class ConfigFile {
   /** Resolves the backslash escapes of the properties format. */
   private static String unescape(String text) throws IOException {
     Properties properties = new Properties();
-    properties.load(new StringReader("text=|" + text)); // The bar preserves leading spaces.
+    // The bar preserves leading spaces.
+    properties.load(new StringReader("text=|" + text.replaceAll("(?<!\\\\)\n", "\\\\n")));
     return properties.getProperty("text").substring(1);
   }
 

@@ -96,6 +96,36 @@ class ConfigSourcesTest {
         .containsExactly("Login user=\"a\" password=\"b #c\";", "Login user=\"a\";", " it's \\n");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"KEY=\"@\"", "export KEY='@' # the client's", "KEY = \"@\"\r\n"})
+  void readsAQuotedValueOfSeveralLines(String form) throws IOException {
+    String key = "-----BEGIN PRIVATE KEY-----\nMIIE+v/Q\n# a\nAB==\n-----END PRIVATE KEY-----";
+    String text = form.replace("KEY", "DELAYLINE_KAFKA_K").replace("@", key);
+
+    assertThat(load(text + "\nDELAYLINE_LEAD=3s", Map.of()).settings())
+        .isEqualTo(Map.of("DELAYLINE_KAFKA_K", key, "DELAYLINE_LEAD", "3s"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"MIIE+v/Q", "MIIEvQ", "MIIEvQ==", "MIIEvQA="})
+  void repeatsNoLineOfAnUnquotedKey(String line) throws IOException {
+    assertRefused(
+        Files.writeString(folder.resolve("a"), "DELAYLINE_KAFKA_K=-----BEGIN KEY-----\n" + line),
+        "has no NAME=VALUE on line 2. Put a value of several lines in quotes");
+  }
+
+  @Test
+  void refusesAQuoteThatWouldSwallowTheNextSettings() throws IOException {
+    assertRefused(
+        Files.writeString(folder.resolve("a"), "\nDELAYLINE_TOPIC=\"a\nDELAYLINE_LEAD=\"3s\""),
+        "has a quote on line 2 that is never closed");
+  }
+
+  @Test
+  void refusesAnEndlessFileAtOnce() {
+    assertRefused(Path.of("/dev/zero"), "is larger than 1 MiB. Name a file of settings");
+  }
+
   @Test
   void keepsTheQuotesOfAGroupThatAnEarlierReleaseMayHaveJoined() throws IOException {
     assertThat(load("DELAYLINE_GROUP_ID=\"g\"", Map.of()).settings()).containsValue("\"g\"");

@@ -1,9 +1,11 @@
 package io.delayline.ops.cli;
 
+import io.delayline.config.UserText;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.console.ConsoleOptions;
 import io.delayline.ops.console.ConsoleServer;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -45,6 +47,8 @@ import picocli.CommandLine.Spec;
       "Exit codes: 1 startup failed, 2 invalid usage, 130 Ctrl-C, 143 SIGTERM."
     })
 final class ConsoleCommand implements Callable<Integer> {
+  private static final int MAX_TOKEN_BYTES = 64 << 10;
+
   @Option(
       names = "--port",
       paramLabel = "PORT",
@@ -127,10 +131,16 @@ final class ConsoleCommand implements Callable<Integer> {
   }
 
   private Optional<String> token() {
-    try {
-      return Optional.ofNullable(
-              tokenFile == null ? System.getenv("CONSOLE_TOKEN") : Files.readString(tokenFile))
-          .map(String::strip);
+    if (tokenFile == null) {
+      return Optional.ofNullable(System.getenv("CONSOLE_TOKEN")).map(String::strip);
+    }
+    try (InputStream in = Files.newInputStream(tokenFile)) {
+      return Optional.of(
+          UserText.read(in, MAX_TOKEN_BYTES)
+              .orElseThrow(() ->
+                  new IllegalArgumentException(
+                      "--token-file " + tokenFile + " is too large. Put only the token into it."))
+              .strip());
     } catch (IOException e) {
       throw new IllegalArgumentException(
           "--token-file " + tokenFile + " is not a readable text file.", e);

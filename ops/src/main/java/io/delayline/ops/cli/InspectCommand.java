@@ -1,5 +1,6 @@
 package io.delayline.ops.cli;
 
+import io.delayline.config.UserText;
 import io.delayline.model.PrintableText;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.ops.client.DeploymentClient;
@@ -9,7 +10,7 @@ import io.delayline.ops.inspect.StoredDataInspector;
 import io.delayline.ops.terminal.ProgressReporter;
 import io.delayline.ops.text.InspectionText;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.charset.CharacterCodingException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -36,6 +37,9 @@ import picocli.CommandLine.Parameters;
       "Exit codes: 0 success, 1 unreadable input or a checkpoint problem, 2 invalid " + "usage."
     })
 public final class InspectCommand implements Callable<Integer> {
+  /** More than one answer of ReceiveMessage, Query or Scan takes in Base64. */
+  private static final int MAX_INPUT_BYTES = 16 << 20;
+
   @Parameters(arity = "0..1", paramLabel = "TEXT", description = "The text to decode.")
   private @Nullable String text;
 
@@ -86,7 +90,14 @@ public final class InspectCommand implements Callable<Integer> {
   }
 
   private static String readStdin() throws IOException {
-    return new String(System.in.readAllBytes(), StandardCharsets.UTF_8);
+    try {
+      return UserText.read(System.in, MAX_INPUT_BYTES)
+          .orElseThrow(() ->
+              new IllegalStateException(
+                  "The input is larger than 16 MiB. Inspect fewer messages or items at a time."));
+    } catch (CharacterCodingException e) {
+      throw new IllegalStateException("The input is not text. Give it the AWS CLI's output.", e);
+    }
   }
 
   private static RowPartitionKey parseKey(String text) {

@@ -1,15 +1,17 @@
 package io.delayline.ops.send;
 
-import static java.nio.charset.StandardCharsets.UTF_16BE;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.delayline.config.UserText;
 import io.delayline.ops.send.BadInputException.UnreadableInputException;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
+import java.io.InputStreamReader;
+import java.io.Reader;
 import java.nio.charset.Charset;
+import java.nio.charset.CodingErrorAction;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -22,27 +24,28 @@ public final class LineReader {
   static final int MAX_LINE_BYTES = 32 << 20;
 
   private static final byte[] UTF_8_MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
-  private static final int GZIP_MAGIC = 0x1F8B;
+
+  /** Stands for malformed UTF-16, so that only its own line is bad. */
+  private static final String UNENCODABLE = Character.toString(Character.MIN_LOW_SURROGATE);
+
   private static final int END = -1;
 
-  private final InputStream in;
-  private final byte[] buffer = new byte[64 << 10];
+  private final BufferedInputStream in;
+  private final char[] buffer = new char[8 << 10];
   private int position;
   private int limit;
-  private boolean ended;
+  private @Nullable Reader reader;
 
-  /** Null unless the stream is UTF-16. */
-  private @Nullable Charset utf16;
+  /** ISO 8859-1 unless the stream is UTF-16, because it has one character for each byte. */
+  private Charset charset = ISO_8859_1;
 
-  /** The last unit that was read. It ends a line, unless that line was too long. */
+  /** The last character that was read. It ends a line, unless that line was too long. */
   private int previous = '\n';
 
-  private byte[] line = new byte[1024];
-  private int length;
   private long number;
 
   public LineReader(InputStream in) {
-    this.in = in;
+    this.in = new BufferedInputStream(in);
   }
 
   /** The number of the line that {@link #next} returned or failed on, from 1. */
@@ -56,103 +59,76 @@ public final class LineReader {
    */
   public byte @Nullable [] next() {
     try {
-      if (number++ == 0) {
-        detectEncoding();
-      }
+      number++;
       while (!endsLine(previous)) {
-        previous = readUnit();
+        previous = read();
       }
       boolean afterCarriageReturn = previous == '\r';
-      previous = readUnit();
+      previous = read();
       if (afterCarriageReturn && previous == '\n') {
-        previous = readUnit();
+        previous = read();
       }
-      if (previous == END) {
-        return null;
-      }
-      for (length = 0; !endsLine(previous); previous = readUnit()) {
-        append(previous);
-      }
-      return withoutMark(utf16 == null ? Arrays.copyOf(line, length) : utf16AsUtf8());
-    } catch (CharacterCodingException e) {
-      throw new BadInputException("The text is not valid UTF-16. Save it as UTF-8.", e);
+      return previous == END ? null : withoutMark(bytesOf(restOfLine()));
     } catch (IOException e) {
       throw new UnreadableInputException("Reading failed: " + e.getMessage() + ".", e);
     }
   }
 
-  private static boolean endsLine(int unit) {
-    return unit == END || unit == '\n' || unit == '\r';
+  private String restOfLine() throws IOException {
+    var line = new StringBuilder();
+    for (; !endsLine(previous); previous = read()) {
+      if (line.length() == MAX_LINE_BYTES) {
+        throw new BadInputException(
+            "The line is longer than %d MiB. Put each record on a line of its own."
+                .formatted(MAX_LINE_BYTES >> 20));
+      }
+      line.append((char) previous);
+      if (number == 1 && line.length() <= 2) {
+        requireText(line.toString());
+      }
+    }
+    return line.toString();
   }
 
-  private void detectEncoding() throws IOException {
-    if (!fill(2)) {
-      return;
-    }
-    int first = Short.toUnsignedInt(ByteBuffer.wrap(buffer).getShort(0));
-    if (first == GZIP_MAGIC) {
+  private static void requireText(String start) {
+    if (start.equals("\037\213")) {
       throw new UnreadableInputException("The input is compressed. Pipe it through zcat.", null);
-    }
-    utf16 = first == 0xFEFF ? UTF_16BE : first == 0xFFFE ? UTF_16LE : null;
-    boolean utf32 = utf16 != null && fill(4) && buffer[2] == 0 && buffer[3] == 0;
-    if (utf32 || buffer[0] == 0 || buffer[1] == 0) {
+    } else if (start.contains("\0")) {
       throw new UnreadableInputException(
           "The input is binary, UTF-32, or UTF-16 without a byte order mark. Save it as UTF-8.",
           null);
     }
   }
 
-  /** Returns a byte, or in UTF-16 a code unit. */
-  private int readUnit() throws IOException {
-    if (!fill(1)) {
-      return END;
-    }
-    int first = buffer[position++] & 0xFF;
-    if (utf16 == null) {
-      return first;
-    }
-    if (!fill(1)) {
-      throw new CharacterCodingException();
-    }
-    int second = buffer[position++] & 0xFF;
-    return utf16.equals(UTF_16BE) ? first << 8 | second : second << 8 | first;
+  private static boolean endsLine(int character) {
+    return character == END || character == '\n' || character == '\r';
   }
 
-  /** Waits until the buffer has this many bytes; false if the stream ends first. */
-  private boolean fill(int bytes) throws IOException {
+  private int read() throws IOException {
+    if (reader == null) {
+      charset = UserText.utf16Of(in).orElse(ISO_8859_1);
+      reader =
+          new InputStreamReader(
+              in,
+              charset
+                  .newDecoder()
+                  .onMalformedInput(CodingErrorAction.REPLACE)
+                  .replaceWith(UNENCODABLE));
+    }
     if (position == limit) {
       position = 0;
-      limit = 0;
+      limit = reader.read(buffer);
     }
-    while (!ended && limit - position < bytes) {
-      int read = in.read(buffer, limit, buffer.length - limit);
-      ended = read < 0;
-      limit += Math.max(0, read);
-    }
-    return limit - position >= bytes;
+    return limit == END ? END : buffer[position++];
   }
 
-  private void append(int unit) {
-    if (length == line.length) {
-      if (length >= MAX_LINE_BYTES) {
-        throw new BadInputException(
-            "The line is longer than %d MiB. Put each record on a line of its own."
-                .formatted(MAX_LINE_BYTES >> 20));
-      }
-      line = Arrays.copyOf(line, 2 * length);
+  private byte[] bytesOf(String line) {
+    if (charset.equals(ISO_8859_1)) {
+      return line.getBytes(ISO_8859_1);
+    } else if (!UTF_8.newEncoder().canEncode(line)) {
+      throw new BadInputException("The text is not valid UTF-16. Save it as UTF-8.");
     }
-    if (utf16 != null) {
-      line[length++] = (byte) (unit >> 8);
-    }
-    line[length++] = (byte) unit;
-  }
-
-  private byte[] utf16AsUtf8() throws CharacterCodingException {
-    return UTF_16BE
-        .newDecoder()
-        .decode(ByteBuffer.wrap(line, 0, length))
-        .toString()
-        .getBytes(UTF_8);
+    return line.getBytes(UTF_8);
   }
 
   /** Concatenated files have a mark at the start of later lines too. */
