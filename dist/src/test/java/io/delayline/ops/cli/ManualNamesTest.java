@@ -46,7 +46,7 @@ class ManualNamesTest {
   @Test
   void commandsInCodeBlocksAreComplete() throws IOException {
     assertAll(page -> find(COMMAND, page.codeLines()), ManualNamesTest::parses);
-    assertThat(parses("send --for 1h")).isFalse();
+    assertThat(parses("watch --for 1h")).isFalse();
   }
 
   /** A sentence may omit required arguments, which {@code --help} excuses. */

@@ -16,7 +16,11 @@ import picocli.CommandLine.Parameters;
 
 /** The options that describe a delayed record. */
 final class RecordOptions {
-  @Parameters(index = "0", paramLabel = "TOPIC", description = "The target topic.")
+  @Parameters(
+      index = "0",
+      arity = "0..1",
+      paramLabel = "TOPIC",
+      description = "The target topic. With --jsonl, each line can name its own instead.")
   private String target = "";
 
   @ArgGroup(exclusive = true)
@@ -52,10 +56,13 @@ final class RecordOptions {
   /**
    * Returns the record that the options describe, without a value.
    *
-   * @param needsDue false if the input can set the due time
+   * @param needsDue false if the input can set the target and the due time
    * @throws IllegalArgumentException if an option is invalid
    */
   OutgoingRecord record(boolean needsDue) {
+    if (needsDue && target.isEmpty()) {
+      throw new IllegalArgumentException("The target is missing. Give TOPIC.");
+    }
     Header dueHeader = due.header();
     List<Header> others = new ArrayList<>(repeat.headers());
     headers.forEach(text -> others.add(header(text)));

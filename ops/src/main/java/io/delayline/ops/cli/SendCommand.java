@@ -3,31 +3,46 @@ package io.delayline.ops.cli;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.delayline.adapter.kafka.KafkaProblems;
 import io.delayline.adapter.kafka.OperatorClients;
+import io.delayline.model.Header;
+import io.delayline.model.HeaderNames;
+import io.delayline.model.ServiceUnavailableException;
+import io.delayline.ops.client.Deadline;
 import io.delayline.ops.client.DelayTopicSelector;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.client.IntakeWait;
 import io.delayline.ops.client.ReplicaRules;
 import io.delayline.ops.client.TopicAdmin;
 import io.delayline.ops.send.BulkSender;
 import io.delayline.ops.send.DryRunResult;
+import io.delayline.ops.send.InputSummary;
+import io.delayline.ops.send.KnownIds;
 import io.delayline.ops.send.LineRecords;
 import io.delayline.ops.send.OutgoingRecord;
 import io.delayline.ops.send.RecordChecker;
 import io.delayline.ops.send.RecordSource;
 import io.delayline.ops.send.RejectionForecast;
+import io.delayline.ops.send.RepeatedIds;
+import io.delayline.ops.send.SendCondition;
 import io.delayline.ops.send.SendResult;
 import io.delayline.ops.send.StopSignal;
+import io.delayline.ops.send.TableIdLookup;
 import io.delayline.ops.terminal.ProgressReporter;
 import io.delayline.ops.text.SendText;
 import io.delayline.runtime.ConfigurationException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -56,8 +71,8 @@ import picocli.CommandLine.Option;
                        For binary data, use valueBase64 or keyBase64.
           time         A duration or a point in time
           headers      An object, or a list of {"name": "h", "value": "1"}
-          id, partition, for, until, level, spread, every, cron, zone, ends
-                       Like the options of the same name
+          topic, id, partition, for, until, level, spread, every, cron, zone, ends
+                       Like the arguments of the same name. "" counts as absent.
 
         Input can have any size, with lines up to 32 MiB. It can use LF, CRLF or CR,
         and UTF-8, or UTF-16 with a byte order mark. After a bad line, a Kafka failure
@@ -74,29 +89,20 @@ import picocli.CommandLine.Option;
 final class SendCommand implements Callable<Integer> {
   private static final int DRY_RUN_WARNINGS_PER_CODE = 10;
 
+  /** How long the consumer lag may stand still. It covers a rebalance after a crash. */
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+  /** Replicas without lag commit within this time. */
+  private static final Duration COMMIT_TIME = Duration.ofSeconds(3);
+
   @Mixin private RecordOptions recordOptions = new RecordOptions();
 
-  @Option(
-      names = "--lines",
-      description = "Send each non-empty line of standard input or --file as a value.")
-  private boolean lines;
-
-  @Option(
-      names = "--jsonl",
-      description = "Like --lines, but each line describes a record in JSON.")
-  private boolean jsonl;
-
-  @Option(
-      names = "--from-line",
-      paramLabel = "N",
-      description =
-          "Skip the lines before line N. Line numbers and the numbers of --id stay the same.")
-  private long fromLine = 1;
+  @Mixin private SendInputOptions input = new SendInputOptions();
 
   @Option(
       names = "--dry-run",
       description =
-          "Check the whole input against the topics, list the first 100 bad lines, and send"
+          "Show what the whole input would do, list the first 100 bad lines, and send"
               + " nothing. Exits with 1 if a line is bad or a record would be rejected.")
   private boolean dryRun;
 
@@ -125,13 +131,23 @@ final class SendCommand implements Callable<Integer> {
   @Mixin private QueryResultPrinter output = new QueryResultPrinter();
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
-  private final List<String> warnings = new ArrayList<>();
+  private final Map<String, String> delayTopics = new HashMap<>();
 
-  /** The JSON result. A dry run has sent nothing; any other run has no {@code dryRun}. */
+  /** The thread that reads the input adds to them too. */
+  private final List<String> warnings = new CopyOnWriteArrayList<>();
+
+  /**
+   * The JSON result. A dry run has sent nothing; any other run has no {@code dryRun}.
+   *
+   * @param topic empty if the lines name their own
+   * @param ids null unless the input has lines
+   */
   record SendReport(
       String topic,
       String delayTopic,
       @JsonUnwrapped SendResult result,
+      InputSummary summary,
+      KnownIds.@Nullable IdCounts ids,
       @Nullable DryRunResult dryRun,
       List<String> warnings) {}
 
@@ -139,22 +155,15 @@ final class SendCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     validate();
     RecordValueOptions payload = recordOptions.payload();
-    String file = payload.namedFile().map(Path::toString).orElse("");
-    if (lines && file.matches("(?i).*\\.(csv|tsv)")) {
-      warn("The file looks like CSV, but its cells are not read. " + LineRecords.CSV_ADVICE);
-    }
-    if (!jsonl && file.matches("(?i).*\\.(jsonl|ndjson)")) {
-      warn(
-          "The file looks like JSON lines, but its fields are not read. To read them, use"
-              + " --jsonl.");
-    }
-    OutgoingRecord record = recordOptions.record(!jsonl);
+    payload.namedFile().map(Path::toString).flatMap(input::warningFor).ifPresent(this::warn);
+    OutgoingRecord record = recordOptions.record(!input.isJson());
     try (var stop = new StopSignal()) {
-      if (!lines && !jsonl) {
+      if (!input.hasLines()) {
         return run(RecordSource.copies(record.withValue(payload.bytes()), count), record, stop);
       }
       try (InputStream in = payload.openLines(stop)) {
-        return run(new LineRecords(in, record, jsonl, fromLine, this::warn), record, stop);
+        var lines = new LineRecords(in, record, input.isJson(), input.fromLine(), this::warn);
+        return run(new RepeatedIds(lines, input.condition(), this::warn), record, stop);
       }
     }
   }
@@ -166,46 +175,62 @@ final class SendCommand implements Callable<Integer> {
     if (rate < 0) {
       throw new IllegalArgumentException("--rate is " + rate + "; must not be negative");
     }
-    if (Stream.of(lines, jsonl, count > 1).filter(given -> given).count() > 1) {
-      throw new IllegalArgumentException("Give only one of --lines, --jsonl and --count.");
-    }
-    if (fromLine < 1 || (fromLine > 1 && !lines && !jsonl)) {
-      throw new IllegalArgumentException(
-          "--from-line counts from 1, and needs --lines or --jsonl.");
-    }
+    input.validate(count);
   }
 
-  private int run(RecordSource source, OutgoingRecord defaults, StopSignal stop) {
-    String target = defaults.target();
+  private int run(RecordSource records, OutgoingRecord defaults, StopSignal stop) {
     try (DeploymentClient client = connection.createClient();
         TopicAdmin admin = client.topicsAsProducer();
         ReplicaRules rules = readRules(client);
         var progress = ProgressReporter.start(dryRun ? "Checking" : "Sending")) {
-      String delayTopic =
-          Objects.requireNonNullElse(
-              delayTopicOption, new DelayTopicSelector(rules.client().config()).select(target));
-      RecordChecker checker = checker(RejectionForecast.of(rules, admin), delayTopic, target);
+      RecordChecker checker = checker(rules, admin, defaults.target());
+      KnownIds ids = input.hasLines() ? knownIds(records, defaults, rules, progress) : null;
+      RecordSource source = ids == null ? records : ids;
       if (dryRun) {
         checker.warnIfRulesAreUnknown();
-        DryRunResult checked = DryRunResult.of(source, checker, delayTopic);
+        DryRunResult checked = DryRunResult.of(source, checker, progress::update);
         var nothingSent = new SendResult(0, null, null, checker.rejections(), null);
-        report(new SendText(nothingSent, delayTopic, target), checked, SendText.dryRun(checked));
+        report(nothingSent, checked, checker, ids, defaults);
         return checked.badLines() == 0 && checker.rejections().isEmpty() ? 0 : 1;
       }
       try (var producer = OperatorClients.producer(client.kafka())) {
         stop.install();
-        SendResult result =
-            new BulkSender(producer, delayTopic, checker, stop).send(source, rate, progress);
-        var text = new SendText(result, delayTopic, target);
-        List<String> summary = new ArrayList<>();
-        if (result.failure() == null) {
-          summary.add(jsonl ? text.count() : text.withDueTimes(defaults.due()));
-          text.firstOccurrences().ifPresent(summary::add);
-        }
-        report(text, null, summary);
+        SendResult result = new BulkSender(producer, checker, stop).send(source, rate, progress);
+        report(result, null, checker, ids, defaults);
         return result.failure() == null && !checker.hasCertainRejection() ? 0 : 1;
       }
     }
+  }
+
+  /** The index shows an earlier input only once the replicas have read it. */
+  private KnownIds knownIds(
+      RecordSource lines, OutgoingRecord defaults, ReplicaRules rules, ProgressReporter progress) {
+    Optional<SendCondition> condition = input.condition();
+    if (condition.isPresent() && rules.warning().isPresent()) {
+      throw new ConfigurationException(
+          "%s needs the replicas' table. %s".formatted(condition.get(), rules.warning().get()));
+    } else if (condition.isPresent()) {
+      long unread =
+          IntakeWait.await(rules.client(), PATIENCE, Deadline.UNLIMITED, progress::update);
+      if (unread > 0) {
+        throw new ServiceUnavailableException(
+            "Nothing was sent, because the replicas have not read %d records, which %s must know. Check that they run, and 'delayline backlog'."
+                .formatted(unread, condition.get()));
+      }
+    } else if (defaults.id() != null && rules.warning().isEmpty() && mayHaveFixedTimes(defaults)) {
+      try {
+        var _ = IntakeWait.await(rules.client(), COMMIT_TIME, COMMIT_TIME, progress::update);
+      } catch (ConfigurationException | ServiceUnavailableException _) {
+        // A sender needs no access to the consumer group.
+      }
+    }
+    var options = new KnownIds.Options(condition, dryRun, rate, input.fromLine() == 1);
+    return new KnownIds(lines, new TableIdLookup(rules), options, this::warn);
+  }
+
+  private boolean mayHaveFixedTimes(OutgoingRecord defaults) {
+    Header due = defaults.due();
+    return due == null || due.name().equals(HeaderNames.UNTIL);
   }
 
   private ReplicaRules readRules(DeploymentClient client) {
@@ -214,18 +239,67 @@ final class SendCommand implements Callable<Integer> {
         : ReplicaRules.read(client, Set.of(delayTopicOption));
   }
 
-  private RecordChecker checker(RejectionForecast forecast, String delayTopic, String target) {
-    if (forecast.topic(delayTopic).missing()) {
-      throw new ConfigurationException(KafkaProblems.missingTopic(delayTopic));
+  private RecordChecker checker(ReplicaRules rules, TopicAdmin admin, String target) {
+    RejectionForecast forecast = RejectionForecast.of(rules, admin);
+    var selector = new DelayTopicSelector(rules.client().config());
+    UnaryOperator<String> delayTopicOf =
+        each ->
+            delayTopics.computeIfAbsent(
+                each,
+                _ -> {
+                  String topic =
+                      delayTopicOption == null ? selector.select(each) : delayTopicOption;
+                  if (forecast.topic(topic).missing()) {
+                    throw new ConfigurationException(KafkaProblems.missingTopic(topic));
+                  }
+                  return topic;
+                });
+    if (!target.isEmpty()) { // Describes both now, so that a failure occurs before any send.
+      var _ = delayTopicOf.apply(target);
+      var _ = forecast.topic(target);
     }
-    // Describes the target now, so that a failure occurs before any record is sent.
-    var _ = forecast.topic(target);
-    return new RecordChecker(forecast, dryRun ? DRY_RUN_WARNINGS_PER_CODE : 1, this::warn);
+    return new RecordChecker(
+        forecast, delayTopicOf, dryRun ? DRY_RUN_WARNINGS_PER_CODE : 1, this::warn);
   }
 
-  private void report(SendText text, @Nullable DryRunResult checked, List<String> summary) {
+  private void report(
+      SendResult result,
+      @Nullable DryRunResult checked,
+      RecordChecker checker,
+      @Nullable KnownIds ids,
+      OutgoingRecord defaults) {
+    String delayTopic = String.join(", ", new TreeSet<>(delayTopics.values()));
+    var text = new SendText(result, delayTopic, defaults.target());
+    KnownIds.IdCounts counts = ids == null ? null : ids.counts();
+    List<String> effects =
+        counts == null ? List.of() : SendText.effects(checker.summary(), counts, input.condition());
+    List<String> lines = new ArrayList<>();
+    if (checked != null) {
+      lines.addAll(SendText.dryRun(checked));
+      lines.addAll(lines.size() - 1, effects);
+    } else if (result.failure() == null) {
+      lines.add(input.isJson() ? text.count() : text.withDueTimes(defaults.due()));
+      text.firstOccurrences().ifPresent(lines::add);
+      lines.addAll(effects);
+    }
+    warnOfUnreadInput();
+    text.rejectionTotal().ifPresent(this::warn);
+    output.print(
+        new SendReport(
+            defaults.target(),
+            delayTopic,
+            result,
+            checker.summary(),
+            counts,
+            checked,
+            List.copyOf(warnings)),
+        lines);
+    text.failure().forEach(System.err::println);
+  }
+
+  private void warnOfUnreadInput() {
     boolean hasFile = recordOptions.payload().namedFile().isPresent();
-    if ((hasFile || !(lines || jsonl)) && hasUnreadInput()) {
+    if ((hasFile || !input.hasLines()) && hasUnreadInput()) {
       warn(
           "Standard input has data, which was not sent. "
               + (hasFile
@@ -233,11 +307,6 @@ final class SendCommand implements Callable<Integer> {
                   : "To send one record per line, add --lines or --jsonl. To send it as one value,"
                       + " add --file -."));
     }
-    text.rejectionTotal().ifPresent(this::warn);
-    output.print(
-        new SendReport(text.target(), text.delayTopic(), text.result(), checked, warnings),
-        summary);
-    text.failure().forEach(System.err::println);
   }
 
   /** Never reads, because the data may be meant for a shell loop around this command. */

@@ -29,6 +29,7 @@ final class DistinctCopies {
   private final RecordDecoder decoder;
   private final Set<IndexKey> repeatedIds;
   private final boolean setsId;
+  private final boolean setsTime;
 
   /** Maps each due time that a copy has got to a later one, below which none is free. */
   private final Map<CancelKey, Instant> taken = new HashMap<>();
@@ -39,6 +40,7 @@ final class DistinctCopies {
   DistinctCopies(List<PlannedResend> letters, ResendRecordBuilder builder) {
     this.decoder = builder.decoder();
     this.setsId = builder.overrides().set().containsKey(HeaderNames.ID);
+    this.setsTime = builder.overrides().setsTime();
     Map<IndexKey, Long> counts =
         letters.stream()
             .flatMap(each -> each.letter().record().key().stream())
@@ -49,9 +51,11 @@ final class DistinctCopies {
 
   /** Returns the copies of a dead letter, each with a fixed due time if it needs one. */
   List<SourceRecord> of(DeadLetterMetadata letter, List<SourceRecord> copies) {
-    if (!setsId
-        && copies.size() <= 1
-        && !letter.record().key().map(repeatedIds::contains).orElse(false)) {
+    boolean keepsOwnTime =
+        letter.due().isPresent() && !setsTime; // Then equal copies are duplicates.
+    boolean isRepeated =
+        copies.size() > 1 || letter.record().key().filter(repeatedIds::contains).isPresent();
+    if (!setsId && (keepsOwnTime || !isRepeated)) {
       return copies;
     }
     List<SourceRecord> distinct = new ArrayList<>();

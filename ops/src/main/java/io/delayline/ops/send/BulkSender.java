@@ -2,16 +2,22 @@ package io.delayline.ops.send;
 
 import io.delayline.feature.requests.headers.SeriesHeaderParser;
 import io.delayline.model.DelayedMessage;
+import io.delayline.model.Header;
+import io.delayline.model.HeaderNames;
 import io.delayline.model.RecordOrigin;
+import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.client.RecordWriter;
 import io.delayline.ops.send.SendResult.SendFailure;
 import io.delayline.ops.send.SendResult.SentRecord;
 import io.delayline.ops.terminal.ProgressReporter;
+import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.Producer;
@@ -27,23 +33,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BulkSender {
   private static final int MAX_IN_FLIGHT = 10_000;
+  private static final int MAX_RECENT_DELAYS = 50_000;
   private static final int SHOWN_OCCURRENCES = 3;
   private static final String INTERRUPTED = "The command was interrupted.";
 
   private final Producer<byte[], byte[]> producer;
-  private final String delayTopic;
   private final RecordChecker checker;
   private final StopSignal stop;
   private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
   private final Acknowledgements acks = new Acknowledgements();
 
-  public BulkSender(
-      Producer<byte[], byte[]> producer,
-      String delayTopic,
-      RecordChecker checker,
-      StopSignal stop) {
+  /** The ids and delays that may still get the same timestamp as the next record. */
+  private final Set<List<Object>> recentDelays = new HashSet<>();
+
+  /** That of the last record. */
+  private String delayTopic = "";
+
+  public BulkSender(Producer<byte[], byte[]> producer, RecordChecker checker, StopSignal stop) {
     this.producer = producer;
-    this.delayTopic = delayTopic;
     this.checker = checker;
     this.stop = stop;
   }
@@ -80,14 +87,18 @@ public final class BulkSender {
           stop.isRaisedWithin(Duration.ZERO) ? INTERRUPTED : String.valueOf(e.getMessage());
       acks.fail(index, source.line(), error, false);
     } catch (KafkaException e) {
-      acks.fail(index, source.line(), describe(e), false);
+      acks.fail(index, source.line(), RecordWriter.describeFailure(delayTopic, e), false);
+    } catch (ConfigurationException | ServiceUnavailableException e) {
+      acks.fail(index, source.line(), String.valueOf(e.getMessage()), false);
     }
     producer.flush();
     return acks.result(first, last, index - 1);
   }
 
   private void produce(OutgoingRecord record, long index, long line) {
-    SourceRecord draft = checker.check(record, delayTopic, line);
+    SourceRecord draft = checker.check(record, line);
+    delayTopic = draft.origin().topic();
+    separateFromEqualDelay(record);
     var produced = new ProducerRecord<byte[], byte[]>(delayTopic, record.key(), record.value());
     draft.headers().forEach(header -> produced.headers().add(header.name(), header.value()));
     inFlight.acquireUninterruptibly();
@@ -98,7 +109,8 @@ public final class BulkSender {
               if (error == null) {
                 acks.succeed(index, line, metadata);
               } else {
-                acks.fail(index, line, describe(error), error instanceof RetriableException);
+                String cause = RecordWriter.describeFailure(produced.topic(), error);
+                acks.fail(index, line, cause, error instanceof RetriableException);
               }
               inFlight.release();
             });
@@ -107,8 +119,25 @@ public final class BulkSender {
     }
   }
 
-  private String describe(Exception error) {
-    return RecordWriter.describeFailure(delayTopic, error);
+  /**
+   * Two messages with one id and one delay need different timestamps. Otherwise they share their
+   * {@code delayed-id}, and a consumer that drops duplicates handles only one.
+   */
+  private void separateFromEqualDelay(OutgoingRecord record) {
+    Header due = record.due();
+    if (due == null || due.name().equals(HeaderNames.UNTIL) || !record.isPlainMessage()) {
+      return;
+    }
+    record
+        .indexKey()
+        .map(key -> List.<Object>of(key, due.text()))
+        .filter(delay -> !recentDelays.add(delay) || recentDelays.size() > MAX_RECENT_DELAYS)
+        .ifPresent(delay -> {
+          producer.flush(); // With LogAppendTime, a batch has one timestamp.
+          var _ = stop.isRaisedWithin(Duration.ofMillis(1));
+          recentDelays.clear();
+          recentDelays.add(delay);
+        });
   }
 
   /** Collects Kafka's answers, which arrive on the producer's thread and in any order. */

@@ -3,6 +3,7 @@ package io.delayline.ops.send;
 import io.delayline.ops.send.BadInputException.UnreadableInputException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * The outcome of {@code delayline send --dry-run}.
@@ -21,8 +22,8 @@ public record DryRunResult(
   public record LineError(long line, String error) {}
 
   /** Checks every record that can be read. */
-  public static DryRunResult of(RecordSource source, RecordChecker checker, String delayTopic) {
-    TopicFacts topic = checker.forecast().topic(delayTopic);
+  public static DryRunResult of(
+      RecordSource source, RecordChecker checker, Consumer<String> progress) {
     long records = 0;
     long unverifiedSizes = 0;
     long badLines = 0;
@@ -30,9 +31,11 @@ public record DryRunResult(
     for (boolean more = true; more; ) {
       try {
         for (var next = source.next(); next.isPresent(); next = source.next()) {
-          var draft = checker.check(next.get(), delayTopic, source.line());
+          var draft = checker.check(next.get(), source.line());
+          TopicFacts topic = checker.forecast().topic(draft.origin().topic());
           unverifiedSizes += !topic.hasKnownSizeLimit() && topic.mayBeTooLarge(draft) ? 1 : 0;
           records++;
+          progress.accept("line " + source.line());
         }
         more = false;
       } catch (BadInputException e) {

@@ -37,10 +37,16 @@ final class JsonLineParser {
       Pattern.compile(
           "(?s)(?: \\(start marker| \\(for \\w+ start| \\(not recognized|: enable `).*");
 
+  private static final Pattern ROUNDED_NUMBER = Pattern.compile("\\d[.,]\\d+E\\+\\d\\d");
+
+  /** A header of two bytes takes a hundred on the heap. */
+  private static final int MAX_MEMBERS = 100_000;
+
   private static final List<String> TIMES = List.of("time", "for", "until", "level");
   private static final List<String> HEADER_FIELDS = List.of("name", "value", "valueBase64");
   private static final List<String> FIELDS =
       List.of(
+          "topic",
           "value",
           "valueBase64",
           "key",
@@ -80,13 +86,14 @@ final class JsonLineParser {
               fields.get("headers"),
               ScheduleHeaders.override(defaults.headers(), name -> text(fields, name)));
       return new OutgoingRecord(
-          defaults.target(),
+          target(text(fields, "topic"), defaults.target()),
           due(fields, defaults.due(), SeriesHeaderParser.isSeries(headers)),
           id == null ? defaults.id() : id,
           partition == null ? defaults.partition() : Integer.valueOf(partition(partition)),
           has(fields, "key") ? bytes(fields, "key") : defaults.key(),
           bytes(fields, "value"),
-          headers);
+          headers,
+          id == null && defaults.isNumbered());
     } catch (CharacterCodingException e) {
       throw new BadInputException("The line is not valid UTF-8. Save the input as UTF-8.", e);
     } catch (JsonProcessingException e) {
@@ -101,11 +108,27 @@ final class JsonLineParser {
     }
   }
 
+  /** Either could be meant if they differ, and the wrong one would reach real consumers. */
+  private static String target(@Nullable String field, String argument) {
+    if (field == null && argument.isEmpty()) {
+      throw new BadInputException("The line has no topic. Add the field 'topic', or give TOPIC.");
+    } else if (field != null && !argument.isEmpty() && !field.equals(argument)) {
+      throw new BadInputException(
+          "The line is for the topic %s, but the command for %s. Remove the field or TOPIC."
+              .formatted(PrintableText.quoted(field), PrintableText.quoted(argument)));
+    }
+    return field == null ? argument : field;
+  }
+
   /** Spreadsheets and data frames export a column of whole numbers like this. */
   private static void warnOfFractions(Map<String, Member> fields, Consumer<String> warnings) {
     for (String name : List.of("id", "key")) {
       Member field = fields.get(name);
-      if (field != null && field.type() == JsonToken.VALUE_NUMBER_FLOAT) {
+      if (field != null && ROUNDED_NUMBER.matcher(String.valueOf(field.text())).matches()) {
+        throw new BadInputException(
+            "The %s %s is a number in scientific notation, which may have lost digits. Export the column again from its source, formatted as text."
+                .formatted(name, PrintableText.quoted(String.valueOf(field.text()))));
+      } else if (field != null && field.type() == JsonToken.VALUE_NUMBER_FLOAT) {
         warnings.accept(
             "The %s is a number with a fraction or an exponent. It is sent as written, so 17.0 does not match 17. Write it as a string."
                 .formatted(name));
@@ -150,6 +173,11 @@ final class JsonLineParser {
           int start = (int) parser.currentTokenLocation().getCharOffset();
           int last = (int) parser.skipChildren().currentTokenLocation().getCharOffset();
           text = json.substring(start, last + 1);
+        }
+        if (members.size() == MAX_MEMBERS) {
+          throw new BadInputException(
+              "The line has over %d fields or headers. Put the data into the value."
+                  .formatted(MAX_MEMBERS));
         }
         members.add(new Member(wellFormed(name), type, text == null ? null : wellFormed(text)));
       }
@@ -201,7 +229,7 @@ final class JsonLineParser {
 
   private static List<Header> headers(@Nullable Member field, List<Header> defaults)
       throws IOException {
-    if (field == null || field.text() == null) {
+    if (field == null || field.text() == null || field.text().isEmpty()) {
       return defaults;
     }
     if (!field.type().isStructStart()) {
@@ -223,11 +251,11 @@ final class JsonLineParser {
       throw invalidHeaders();
     }
     Map<String, Member> fields = fields(member.text(), HEADER_FIELDS);
-    String name = text(fields, "name");
-    if (name == null) {
+    Member name = fields.get("name");
+    if (name == null || name.text() == null) {
       throw invalidHeaders();
     }
-    return new Header(name, bytes(fields, "value"));
+    return new Header(Objects.requireNonNullElse(text(fields, "name"), ""), bytes(fields, "value"));
   }
 
   private static BadInputException invalidHeaders() {
@@ -243,10 +271,12 @@ final class JsonLineParser {
   private static byte @Nullable [] bytes(Map<String, Member> fields, String name) {
     String base64 = text(fields, name + "Base64");
     Member plain = fields.get(name);
-    if (base64 == null) {
-      return plain == null ? null : utf8(plain.text());
-    }
-    if (plain != null) {
+    if (base64 == null && plain != null) {
+      return utf8(plain.text());
+    } else if (base64 == null) {
+      Member empty = fields.get(name + "Base64");
+      return empty == null ? null : utf8(empty.text());
+    } else if (plain != null && plain.text() != null && !plain.text().isEmpty()) {
       throw new BadInputException("Give either '%s' or '%sBase64'.".formatted(name, name));
     }
     try {
@@ -259,13 +289,16 @@ final class JsonLineParser {
     }
   }
 
-  /** Returns a string or number; null if the field is absent or null. */
+  /**
+   * Returns a string or number; null if the field is absent, null or empty. A converted table has
+   * an empty string in each unused column.
+   */
   private static @Nullable String text(Map<String, Member> fields, String name) {
     Member field = fields.get(name);
     if (field != null && (field.type().isStructStart() || field.type().isBoolean())) {
       throw new BadInputException("The field '%s' must be a string or a number.".formatted(name));
     }
-    return field == null ? null : field.text();
+    return field == null || "".equals(field.text()) ? null : field.text();
   }
 
   private static byte @Nullable [] utf8(@Nullable String text) {

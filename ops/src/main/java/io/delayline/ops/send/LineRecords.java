@@ -31,6 +31,9 @@ public final class LineRecords implements RecordSource {
 
   private static final int LAST_HEADER_ROW = 10;
 
+  /** The heading of a query's output has fewer. */
+  private static final int MAX_OTHER_LINES = 4;
+
   private static final Pattern QUOTED_CELL = Pattern.compile("(?:^|[,;\t])\"");
 
   private final LineReader lines;
@@ -42,6 +45,9 @@ public final class LineRecords implements RecordSource {
   private long records;
   private long emptyLines;
   private boolean foundRecord;
+
+  /** The number of lines before the first JSON object; negative after it. */
+  private int otherLines;
 
   /**
    * @param json whether a line is a JSON object that describes the record, rather than its value
@@ -107,6 +113,7 @@ public final class LineRecords implements RecordSource {
 
   private OutgoingRecord toRecord(byte[] line, OutgoingRecord numbered) {
     if (json) {
+      requireJsonLines(line);
       return JsonLineParser.parse(line, numbered, this::warnOnce);
     }
     if (isBlank(line)) {
@@ -121,6 +128,21 @@ public final class LineRecords implements RecordSource {
       warnOnce("The line looks like CSV, but its cells are not read. " + CSV_ADVICE);
     }
     return numbered;
+  }
+
+  /** Spares the user the same advice for every line of a file in another format. */
+  private void requireJsonLines(byte[] line) {
+    if (otherLines < 0) {
+      return;
+    }
+    String text = new String(line, UTF_8).strip();
+    otherLines = text.startsWith("{") && text.endsWith("}") ? -1 : otherLines + 1;
+    if (otherLines == MAX_OTHER_LINES) {
+      throw new UnreadableInputException(
+          "The input is not JSON lines, with one object on each line. Convert CSV to that, and"
+              + " other JSON with jq -c.",
+          null);
+    }
   }
 
   /** Recognizes a header row, and a row that ends within a quoted cell. */

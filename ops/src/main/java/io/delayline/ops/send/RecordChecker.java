@@ -1,6 +1,7 @@
 package io.delayline.ops.send;
 
 import io.delayline.feature.requests.headers.SeriesHeaderParser;
+import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.RecordOrigin;
@@ -8,6 +9,8 @@ import io.delayline.model.RejectReason;
 import io.delayline.model.Rejection;
 import io.delayline.model.SourceRecord;
 import io.delayline.model.TimeZoneRules;
+import io.delayline.ops.client.TimeArguments;
+import io.delayline.relay.headers.DecodedRecord;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.EnumMap;
@@ -16,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** Checks the records of one send or dry run, and counts those that the relay will reject. */
 public final class RecordChecker {
@@ -25,6 +29,8 @@ public final class RecordChecker {
           + " records of an id the same key, with --key or the field \"key\" of --jsonl.";
 
   private final RejectionForecast forecast;
+  private final UnaryOperator<String> delayTopics;
+  private final InputSummary.Builder summary = new InputSummary.Builder();
   private final int warningsPerCode;
   private final Consumer<String> warnings;
   private final Map<RejectReason, Long> rejections = new EnumMap<>(RejectReason.class);
@@ -33,10 +39,16 @@ public final class RecordChecker {
   private boolean hasCertainRejection;
 
   /**
+   * @param delayTopics returns the delay topic of a target
    * @param warnings receives the first expected rejections of each kind, each misleading zone, and
    *     the first id without a key
    */
-  public RecordChecker(RejectionForecast forecast, int warningsPerCode, Consumer<String> warnings) {
+  public RecordChecker(
+      RejectionForecast forecast,
+      UnaryOperator<String> delayTopics,
+      int warningsPerCode,
+      Consumer<String> warnings) {
+    this.delayTopics = delayTopics;
     this.forecast = forecast;
     this.warningsPerCode = warningsPerCode;
     this.warnings = warnings;
@@ -47,14 +59,18 @@ public final class RecordChecker {
    *
    * @throws BadInputException if the delay topic would certainly refuse it
    */
-  SourceRecord check(OutgoingRecord record, String topic, long line) {
+  SourceRecord check(OutgoingRecord record, long line) {
+    requireClearTimes(record);
+    String topic = delayTopics.apply(record.target());
     Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
     SourceRecord draft = record.asRead(new RecordOrigin(topic, 0, 0), now);
     Optional<String> refusal = forecast.checkWrite(draft);
     if (refusal.isPresent()) {
       throw new BadInputException(refusal.get());
     }
-    Optional<Rejection> expected = forecast.check(draft);
+    DecodedRecord decoded = forecast.decode(draft);
+    decoded.messageToDeliver().ifPresent(message -> summary.add(message, record.isSeries()));
+    Optional<Rejection> expected = forecast.check(decoded);
     if (expected.isPresent()) {
       // A missing target can still be created.
       hasCertainRejection |= expected.get().reason() != RejectReason.TARGET_UNKNOWN;
@@ -72,6 +88,19 @@ public final class RecordChecker {
       warnings.accept(NO_KEY);
     }
     return draft;
+  }
+
+  /** The fields and options for times have been checked already, but not the headers. */
+  private static void requireClearTimes(OutgoingRecord record) {
+    try {
+      for (Header header : HeaderNormalizer.effective(record.headers())) {
+        if (header.name().equals(HeaderNames.UNTIL) || header.name().equals(HeaderNames.ENDS)) {
+          var _ = TimeArguments.requireOneMeaning(header.text());
+        }
+      }
+    } catch (IllegalArgumentException e) {
+      throw new BadInputException(String.valueOf(e.getMessage()), e);
+    }
   }
 
   private void warnOfDoubt(Rejection rejection, long line) {
@@ -101,6 +130,10 @@ public final class RecordChecker {
 
   RejectionForecast forecast() {
     return forecast;
+  }
+
+  public InputSummary summary() {
+    return summary.build();
   }
 
   public boolean hasCertainRejection() {

@@ -66,7 +66,10 @@ public final class RejectionForecast {
 
   /** Returns why the relay will dead-letter the record; empty if nothing predicts that. */
   public Optional<Rejection> check(SourceRecord record) {
-    DecodedRecord decoded = decode(record);
+    return check(decode(record));
+  }
+
+  Optional<Rejection> check(DecodedRecord decoded) {
     return decoded instanceof DecodedRecord.Rejected(var rejection)
         ? Optional.of(rejection).filter(_ -> rules.warning().isEmpty() || !isGuess(rejection))
         : decoded.messageToDeliver().flatMap(message -> expiry(message).or(() -> target(message)));

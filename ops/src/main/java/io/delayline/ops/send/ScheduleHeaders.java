@@ -2,6 +2,7 @@ package io.delayline.ops.send;
 
 import io.delayline.feature.requests.headers.RequestDecoder;
 import io.delayline.feature.requests.headers.SeriesHeaderParser;
+import io.delayline.model.DelayedMessage;
 import io.delayline.model.DurationFormat;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
@@ -17,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +67,15 @@ public final class ScheduleHeaders {
       }
     }
     return headers;
+  }
+
+  /** Returns the due time of a record that has {@code delay-until}; empty if it is invalid. */
+  static Optional<Instant> dueOf(OutgoingRecord record) {
+    Instant now = Instant.now();
+    return UNRESTRICTED
+        .decode(record.asRead(new RecordOrigin("delay", 0, 0), now), now)
+        .messageToDeliver()
+        .map(DelayedMessage::due);
   }
 
   private static Set<String> replacedBy(String name) {

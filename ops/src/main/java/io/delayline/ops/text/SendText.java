@@ -4,6 +4,9 @@ import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.PrintableText;
 import io.delayline.ops.send.DryRunResult;
+import io.delayline.ops.send.InputSummary;
+import io.delayline.ops.send.KnownIds;
+import io.delayline.ops.send.SendCondition;
 import io.delayline.ops.send.SendResult;
 import io.delayline.ops.send.SendResult.SendFailure;
 import io.delayline.ops.send.SendResult.SentRecord;
@@ -12,16 +15,22 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Renders the result of {@code send}. */
 public record SendText(SendResult result, String delayTopic, String target) {
+  private static final int SHOWN_TARGETS = 10;
+
   /** Describes a complete send whose records have different due times. */
   public String count() {
-    return "Sent %s to %s, for topic %s."
-        .formatted(records(result.sent()), delayTopic, TerminalText.line(target));
+    return "Sent %s%s%s."
+        .formatted(
+            records(result.sent()),
+            delayTopic.isEmpty() ? "" : " to " + delayTopic,
+            target.isEmpty() ? "" : ", for topic " + TerminalText.line(target));
   }
 
   /** Describes a complete send whose records all have this header for their due time. */
@@ -107,6 +116,60 @@ public record SendText(SendResult result, String delayTopic, String target) {
         sent,
         "To continue, fix the cause and run the command again with --from-line %d. Give it the whole input again, with the same lines before that one."
             .formatted(line));
+  }
+
+  /** Says what the lines of an input schedule, and how many of their ids were known. */
+  public static List<String> effects(
+      InputSummary summary, KnownIds.IdCounts ids, Optional<SendCondition> condition) {
+    List<String> lines = new ArrayList<>();
+    if (summary.firstDue() != null) {
+      String targets =
+          summary.messages().entrySet().stream()
+              .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+              .limit(SHOWN_TARGETS)
+              .map(each -> "%d for %s".formatted(each.getValue(), each.getKey()))
+              .collect(Collectors.joining(", "));
+      int others = summary.messages().size() - SHOWN_TARGETS;
+      lines.add(
+          "Messages: %s%s.%s"
+              .formatted(
+                  targets,
+                  others > 0 ? ", and others for %d more topics".formatted(others) : "",
+                  summary.series() > 0
+                      ? " Series among them: %d.".formatted(summary.series())
+                      : ""));
+      lines.add(
+          "Due: from %s to %s. Already due, and delivered at once: %d."
+              .formatted(summary.firstDue(), summary.lastDue(), summary.atOnce()));
+    }
+    if (ids.known() + ids.absent() > 0) {
+      lines.add(describe(ids, condition));
+    }
+    return lines;
+  }
+
+  private static String describe(KnownIds.IdCounts ids, Optional<SendCondition> condition) {
+    String counts =
+        "Ids: %d known, %d absent%s."
+            .formatted(
+                ids.known(),
+                ids.absent(),
+                ids.notLookedUp() > 0 ? ", %d not looked up".formatted(ids.notLookedUp()) : "");
+    if (condition.isEmpty()) {
+      return counts
+          + (ids.known() == 0
+              ? ""
+              : " A known id gets a further message, unless you give --if-absent or --if-pending.");
+    }
+    return "%s Lines that %s skips: %d.%s"
+        .formatted(
+            counts,
+            condition.get(),
+            ids.skipped(),
+            ids.almostDue() == 0
+                ? ""
+                : " Of those, too close to their due time to be replaced: %d."
+                    .formatted(ids.almostDue()));
   }
 
   /** Lists the bad lines, followed by the totals. */

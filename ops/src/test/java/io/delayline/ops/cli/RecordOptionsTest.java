@@ -104,7 +104,6 @@ class RecordOptionsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "--for 5s",
         "orders --for 5s --level 1",
         "orders --for 5s --value v --tombstone",
         "orders --level x"
@@ -117,6 +116,7 @@ class RecordOptionsTest {
   @ValueSource(
       strings = {
         "t",
+        "--for 5s",
         "t --for later",
         "t --until 2026-01-01",
         "t --level 0",

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Future;
 import java.util.function.Function;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BulkSenderTest {
   private static final String VALID = "{\"value\":1}\n";
@@ -175,7 +177,7 @@ class BulkSenderTest {
         VALID + tooLarge + (VALID + "bad\n").repeat(150) + "{\"value\":1,\"partition\":9}";
     RecordChecker checker = checker();
 
-    List<String> lines = SendText.dryRun(DryRunResult.of(source(input), checker, "delay"));
+    List<String> lines = SendText.dryRun(DryRunResult.of(source(input), checker, _ -> {}));
 
     assertThat(lines.getFirst()).startsWith("Line 2: ").contains("too large");
     assertThat(lines.get(99)).startsWith("Line 200: 'bad' is not a JSON object.");
@@ -188,15 +190,69 @@ class BulkSenderTest {
 
   @Test
   void aDryRunEndsAtInputThatItCannotRead() {
-    assertThat(DryRunResult.of(source("\0\0\nbad\n"), checker(), "delay").errors())
+    assertThat(DryRunResult.of(source("\0\0\nbad\n"), checker(), _ -> {}).errors())
         .singleElement()
         .satisfies(
             bad -> assertThat(bad.error()).contains("binary", "rest of the input was not checked"));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"7,2027-03-01,buy milk\n", "{\n  \"value\": 1\n}\n"})
+  void aDryRunEndsAtAFileInAnotherFormat(String lines) {
+    assertThat(DryRunResult.of(source(lines.repeat(100)), checker(), _ -> {}).errors())
+        .hasSize(4)
+        .last()
+        .satisfies(bad -> assertThat(bad.error()).contains("not JSON lines", "Convert CSV"));
+  }
+
+  @Test
+  void aTimeInAHeaderIsCheckedLikeAField() {
+    defaultDue = null;
+    String line = "{\"value\":1,\"every\":\"1h\",\"headers\":{\"Delay-Until\":\"1.80173E+12\"}}";
+
+    assertThat(send(line).failure().getFirst()).contains("lost digits");
+  }
+
+  @Test
+  void saysWhatAnInputSchedules() {
+    settings = Map.of();
+    RecordChecker checker = checker();
+    String lastYear = "{\"value\":1,\"until\":\"2025-03-01T09:00:00Z\"}\n";
+    String series = "{\"value\":1,\"id\":\"a\",\"every\":\"1d\"}";
+    DryRunResult.of(source(lastYear.repeat(30) + VALID.repeat(69) + series), checker, _ -> {});
+
+    assertThat(
+            SendText.effects(
+                checker.summary(), new KnownIds.IdCounts(1, 0, 0, 0, 0), Optional.empty()))
+        .satisfiesExactly(
+            line -> assertThat(line).isEqualTo("Messages: 100 for orders. Series among them: 1."),
+            line -> assertThat(line).contains("from 2025-03-01T09:00:00Z").endsWith("at once: 30."),
+            line ->
+                assertThat(line).startsWith("Ids: 1 known, 0 absent. A known id gets a further"));
+  }
+
+  @Test
+  void twoMessagesWithOneIdAndOneDelayAreNotInOneBatch() {
+    List<Integer> sentAtFlush = new ArrayList<>();
+    producer =
+        new MockProducer<>(true, null, new ByteArraySerializer(), new ByteArraySerializer()) {
+          @Override
+          public synchronized void flush() {
+            sentAtFlush.add(history().size());
+          }
+        };
+
+    send(
+        Stream.of("a", "b", "a", "b", "a")
+            .map("{\"value\":1,\"id\":\"%s\"}\n"::formatted)
+            .collect(Collectors.joining()));
+
+    assertThat(sentAtFlush).containsExactly(2, 4, 5);
+  }
+
   private SendText send(String input) {
     try (var progress = ProgressReporter.start("Sending")) {
-      var sender = new BulkSender(producer, "delay", checker(), new StopSignal());
+      var sender = new BulkSender(producer, checker(), new StopSignal());
       return new SendText(sender.send(source(input), 0, progress), "delay", "orders");
     }
   }
@@ -213,7 +269,7 @@ class BulkSenderTest {
       var forecast =
           new RejectionForecast(
               rules.apply(client), name -> name.equals("delay") ? delayTopic : target);
-      return new RecordChecker(forecast, 1, warnings::add);
+      return new RecordChecker(forecast, _ -> "delay", 1, warnings::add);
     }
   }
 
@@ -249,7 +305,7 @@ class BulkSenderTest {
     }
     String line = "{\"valueBase64\":\"" + Base64.getEncoder().encodeToString(value) + "\"}";
 
-    DryRunResult result = DryRunResult.of(source(line), checker(), "delay");
+    DryRunResult result = DryRunResult.of(source(line), checker(), _ -> {});
 
     result.errors().forEach(bad -> warnings.add(bad.error()));
     assertThat(result.unverifiedSizes()).isZero();
@@ -277,7 +333,7 @@ class BulkSenderTest {
   void aMissingTargetIsNoCertainRejection() {
     target = new TopicFacts(true, 0, Map.of());
     RecordChecker checker = checker();
-    DryRunResult.of(source(VALID), checker, "delay");
+    DryRunResult.of(source(VALID), checker, _ -> {});
     assertThat(warnings).singleElement().asString().contains("TARGET_UNKNOWN");
     assertThat(checker.hasCertainRejection()).isFalse();
   }
@@ -354,7 +410,7 @@ class BulkSenderTest {
 
   private RecordChecker check(String fields) {
     RecordChecker checker = checker();
-    DryRunResult.of(source("{\"value\":1," + fields + "}"), checker, "delay");
+    DryRunResult.of(source("{\"value\":1," + fields + "}"), checker, _ -> {});
     return checker;
   }
 }

@@ -142,6 +142,9 @@ class LineRecordsTest {
           {"value": {"ü": [1.10, "}"]} ,"key":1e3}      | 1e3 {"ü": [1.10, "}"]} delay-for=1s delay-id=x-1 h=0
           {"valueBase64":"Yg==","time":"3d","level":null} | k b delay-for=3d delay-id=x-1 h=0
           {"value":"","time":1767225600000,"partition":2} | k  delay-until=1767225600000 delay-id=x-1 delay-partition=2 h=0
+          {"value":"x","time":"3d","every":"","cron":"","id":"","headers":""} | k x delay-for=3d delay-id=x-1 h=0
+          {"value":"a","valueBase64":"","key":"","topic":"t","partition":""} | ' a delay-for=1s delay-id=x-1 h=0'
+          {"value":null,"valueBase64":"Yg=="}           | k b delay-for=1s delay-id=x-1 h=0
           {"value":1,"level":3,"headers":{"a":1,"a":"2"}} | k 1 delay-level=3 delay-id=x-1 h=0 a=1 a=2
           {"value":1,"headers":[{"name":"a","valueBase64":"Yg=="}]} | k 1 delay-for=1s delay-id=x-1 h=0 a=b
           """)
@@ -181,6 +184,9 @@ class LineRecordsTest {
           {"value":1,"cron":"0 9 * * MON,"}      | ends with a comma
           {"value":1,"time":"2030-01-01T09:00"}  | has no time zone
           {"value":1,"every":"1h","cron":"@daily"} | only one of every and cron
+          {"value":1,"time":"1.80173E+12"}       | lost digits
+          {"value":1,"id":"4.00638E+12"}         | lost digits
+          {"value":1,"topic":"other"}            | Remove the field or TOPIC
           {"value":1,"spread":60}                | has no unit
           {"value":1,"headers":["a=1"]}          | field 'headers' is invalid
           """)
@@ -192,6 +198,14 @@ class LineRecordsTest {
         .hasMessageContaining(message)
         .hasMessageNotContaining("Source");
     assertThat(source.line()).isEqualTo(3);
+  }
+
+  @Test
+  void refusesALineWithMillionsOfHeaders() {
+    String line = "{\"value\":1,\"headers\":{" + "\"a\":1,".repeat(3_000_000) + "\"a\":1}}";
+
+    assertThatThrownBy(() -> JsonLineParser.parse(line.getBytes(UTF_8), DEFAULTS, _ -> {}))
+        .hasMessageContaining("over 100000 fields or headers");
   }
 
   @Test
