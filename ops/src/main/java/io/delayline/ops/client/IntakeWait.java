@@ -19,6 +19,8 @@ public final class IntakeWait {
   private IntakeWait() {}
 
   /**
+   * Blocks, and reports the records that remain.
+   *
    * @param patience how long the lag may stay the same
    * @param limit how long the wait may take in all
    * @return the number of records that are still unread

@@ -19,6 +19,8 @@ public interface IdLookup {
   }
 
   /**
+   * What is known about one id.
+   *
    * @param isKnown whether the id has had a message or a request
    * @param dueTimes those of its latest messages, whatever has become of them
    * @param waiting {@link Waiting#NOTHING} unless it was asked for

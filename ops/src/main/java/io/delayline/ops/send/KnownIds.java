@@ -25,6 +25,8 @@ public final class KnownIds implements RecordSource {
   private static final int BATCH = 1_000;
 
   /**
+   * How the input is sent.
+   *
    * @param condition empty to send every line
    * @param rate lines per second, or 0. A batch has at most that many, so that its facts are fresh.
    * @param isFirstAttempt whether no line of the input can have been sent already
@@ -33,6 +35,8 @@ public final class KnownIds implements RecordSource {
       Optional<SendCondition> condition, boolean isDryRun, int rate, boolean isFirstAttempt) {}
 
   /**
+   * The numbers of lines so far.
+   *
    * @param absent the ids that the index does not know
    * @param notLookedUp the other ids
    * @param skipped the lines that the condition has left out
