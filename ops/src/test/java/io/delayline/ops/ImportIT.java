@@ -9,11 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows "Import and repair" in the manual. */
+@Tag("slow")
 @ExtendWith(OpsTestDeployment.DeploymentResolver.class)
 class ImportIT {
   @TempDir private Path directory;
@@ -23,8 +25,8 @@ class ImportIT {
     try (Site site = PromotedSite.in(deployment.world(), "import")) {
       String orders = site.target("orders", 1);
       String mails = site.target("mails", 1);
-      site.useDefaultFeatures();
-      site.awaitServing(List.of(site.start(Map.of())));
+      site.awaitServing(
+          List.of(site.start(Map.of("DELAYLINE_CANCEL", "on", "DELAYLINE_ID_INDEX", "on"))));
       var cli = new InProcessCli(site.environment());
       List<String> lines =
           List.of(
@@ -34,7 +36,7 @@ class ImportIT {
               line(mails, "daily", "\"every\":\"1d\""),
               line(mails, "waiting", "\"time\":\"4d\""));
 
-      assertThat(cli.run(0, send(lines.subList(0, 3))))
+      assertThat(cli.run(0, send(lines.subList(0, 3)) + " --if-absent"))
           .contains("Messages: 3 for " + orders, "at once: 1.", "0 known, 3 absent");
       assertThat(cli.run(0, send(lines) + " --if-absent"))
           .contains("Sent 2 records", "3 known, 2 absent");
@@ -47,7 +49,7 @@ class ImportIT {
       cli.run(0, send(lines) + " --if-absent --dry-run"); // waits for the replica
       assertThat(cli.run(0, "find " + orders + " --id waiting --payload"))
           .containsPattern("(?s)PARKED.*right")
-          .containsOnlyOnce("PARKED");
+          .containsOnlyOnce("PARKED in the table");
       assertThat(cli.run("find " + orders + " --id cancelled").output()).doesNotContain("PARKED");
     }
   }

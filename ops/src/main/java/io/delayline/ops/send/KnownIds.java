@@ -1,11 +1,16 @@
 package io.delayline.ops.send;
 
 import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.model.DurationFormat;
+import io.delayline.model.Header;
+import io.delayline.model.HeaderNames;
 import io.delayline.model.PrintableText;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.send.IdLookup.Facts;
 import io.delayline.ops.send.ReadAhead.Line;
 import io.delayline.runtime.ConfigurationException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -23,6 +28,9 @@ import java.util.stream.Stream;
 public final class KnownIds implements RecordSource {
   /** Also how many ids a plain send looks up, because Kafka is much faster than the lookups. */
   private static final int BATCH = 1_000;
+
+  /** Still long enough for a cancel after the producer's timeout, and with a wrong clock. */
+  private static final Duration INDEXED_DELAY = Duration.ofMinutes(2);
 
   /**
    * How the input is sent.
@@ -145,10 +153,26 @@ public final class KnownIds implements RecordSource {
     if (is(SendCondition.IF_PENDING)) {
       return replacement(record, found.waiting());
     } else if (is(SendCondition.IF_ABSENT)) {
-      return Optional.of(record).filter(_ -> !found.isKnown());
+      return found.isKnown() ? Optional.empty() : Optional.of(indexable(record));
     }
     requireOwnNumber(record, key.orElseThrow(), found);
     return Optional.of(record);
+  }
+
+  /**
+   * The relay does not index a message whose delay is too short for a cancel, so the next attempt
+   * would send it again. It does index a replacement, which finds nothing to cancel here.
+   */
+  private static OutgoingRecord indexable(OutgoingRecord record) {
+    Header due = record.due();
+    Optional<Duration> delay =
+        due != null && due.name().equals(HeaderNames.FOR)
+            ? DurationFormat.parse(due.text())
+            : record.fixedDue().map(time -> Duration.between(Instant.now(), time));
+    return record.isPlainMessage()
+            && delay.filter(each -> each.compareTo(INDEXED_DELAY) > 0).isEmpty()
+        ? record.asReplacement()
+        : record;
   }
 
   /** An id from the input names its message, so a repeat is a duplicate. A number does not. */

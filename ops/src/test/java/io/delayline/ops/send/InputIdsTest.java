@@ -84,6 +84,19 @@ class InputIdsTest {
   }
 
   @Test
+  void ifAbsentHasAShortDelayIndexedToo() {
+    condition = Optional.of(IF_ABSENT);
+    String line = "{\"id\":\"%s\",\"value\":1,\"time\":\"%s\"}";
+
+    assertThat(
+            read(
+                line.formatted("now", "0s"),
+                line.formatted("soon", Instant.now().plusSeconds(2)),
+                line.formatted("later", "1h")))
+        .containsExactly("now replaces", "soon replaces", "later");
+  }
+
+  @Test
   void ifPendingReplacesOnlyWhatCanBeReplacedWithoutALoss() {
     condition = Optional.of(IF_PENDING);
     Stream.of(Waiting.values())
