@@ -23,9 +23,10 @@ import picocli.CommandLine.Option;
     footer =
         """
 
-        Replicas count messages by due minute, within seconds of accepting them, or
-        within an hour under load. They omit delays under a minute and overdue messages.
-        A crash can lose counts or double them. A series counts once. A purged message,
+        Replicas count messages by due minute, except for delays under a minute. The
+        counts are exact a minute after the writes stop, and lag by up to an hour while
+        they go on. A crash can lose counts or double them, whereas 'delayline export'
+        reads the messages themselves. A series counts once. A purged message,
         or the first occurrence of a stopped series, remains until its due time. A
         cancel by due time counts once, even if it matches no message or several. A
         transaction marker adds 1 to the consumer lag.

@@ -59,11 +59,9 @@ public final class BacklogText {
     if (report.waiting().stream().anyMatch(total -> total.cancelled() > 0)) {
       notes.add("'remaining' is an estimate: cancels by due time can be miscounted.");
     }
-    if (report.lastDue() == null) {
-      notes.add(
-          "New messages are counted within seconds, or an hour under load. Delays under a minute"
-              + " are not counted.");
-    }
+    notes.add(
+        "The counts are exact only a minute after the last write, and if no replica has crashed."
+            + " They omit delays under a minute.");
     return notes;
   }
 

@@ -27,7 +27,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A count is buffered for at most 1 % of its remaining delay, so that distant records share
  * writes. Operators find parked rows through the counts, so a small budget of writes flushes them
- * earlier.
+ * earlier. All counts are flushed once no record has arrived for a while, which a steady load never
+ * pays for.
  */
 public final class BacklogCounter implements RelayListener {
   private static final Logger log = LoggerFactory.getLogger(BacklogCounter.class);
@@ -46,6 +47,9 @@ public final class BacklogCounter implements RelayListener {
   /** A minute with this many buffered records is flushed at once, because it may be a burst. */
   private static final int BURST_RECORDS = 10_000;
 
+  /** Leaves half a minute for the writes, so that the counts are exact after one minute. */
+  private static final Duration QUIET_TIME = Duration.ofSeconds(30);
+
   private static final Duration FAILURE_PAUSE = Duration.ofSeconds(10);
 
   private final BacklogStore store;
@@ -59,12 +63,13 @@ public final class BacklogCounter implements RelayListener {
   private final AtomicBoolean countedSinceFlush = new AtomicBoolean();
 
   /**
-   * The budget is the time since this instant. Used only by the flushing thread, like the next
-   * field.
+   * The budget is the time since this instant. Used only by the flushing thread, like the next two
+   * fields.
    */
   private long budgetEmptyNanos;
 
   private long resumeNanos;
+  private long countedNanos;
   private volatile Optional<BacklogSummary> summary = Optional.empty();
 
   /** The unflushed counts of one due hour, by minute. */
@@ -87,6 +92,7 @@ public final class BacklogCounter implements RelayListener {
     this.wallClock = wallClock;
     this.nanos = nanos;
     resumeNanos = nanos.getAsLong();
+    countedNanos = resumeNanos;
     budgetEmptyNanos =
         resumeNanos - MAX_EARLY_WRITES * Tuning.BACKLOG_EARLY_WRITE_INTERVAL.toNanos();
   }
@@ -191,7 +197,13 @@ public final class BacklogCounter implements RelayListener {
     long now = nanos.getAsLong();
     long interval = Tuning.BACKLOG_EARLY_WRITE_INTERVAL.toNanos();
     long budgetNanos = Math.min(now - budgetEmptyNanos, MAX_EARLY_WRITES * interval);
-    long wanted = countedSinceFlush.getAndSet(false) ? 1 : MAX_EARLY_WRITES;
+    boolean isBusy = countedSinceFlush.getAndSet(false);
+    countedNanos = isBusy ? now : countedNanos;
+    if (now - countedNanos >= QUIET_TIME.toNanos()) {
+      flush(hour -> true, Long.MAX_VALUE, FLUSH_TIMEOUT);
+      return;
+    }
+    long wanted = isBusy ? 1 : MAX_EARLY_WRITES;
     long writes = flush(hour -> true, Math.min(wanted, budgetNanos / interval), FLUSH_TIMEOUT);
     budgetEmptyNanos = now - budgetNanos + writes * interval;
   }

@@ -36,11 +36,11 @@ public record BacklogSummary(Instant asOf, List<BucketTotal> amounts, Optional<I
       "Records are counted by due minute when they are accepted, so the count for a part of a"
           + " minute is an estimate, and can include delivered records. The counts exclude other"
           + " overdue records, records that were due within a minute of acceptance, and counts not"
-          + " yet flushed. Replicas flush within seconds, or under load within an hour; a killed"
-          + " replica's unflushed counts are lost. Records reread after a crash are counted twice."
-          + " The records include cancelled, moved and purged ones until their due time. A cancel"
-          + " by due time counts once, whether it covers one record, several copies or none, so"
-          + " the remaining count can be too high or too low.";
+          + " yet flushed. Replicas flush within a minute after the writes stop, and within an hour"
+          + " while they go on. A killed replica's unflushed counts are lost. Records reread after"
+          + " a crash are counted twice. The records include cancelled, moved and purged ones until"
+          + " their due time. A cancel by due time counts once, whether it covers one record,"
+          + " several copies or none, so the remaining count can be too high or too low.";
 
   /**
    * The size of one bucket.

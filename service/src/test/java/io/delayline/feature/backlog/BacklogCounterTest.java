@@ -1,5 +1,6 @@
 package io.delayline.feature.backlog;
 
+import static io.delayline.codec.SampleMessages.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.aws.dynamodb.TableCall;
@@ -77,9 +78,31 @@ class BacklogCounterTest {
     assertThat(table.calls(TableCall.ADD_BACKLOG)).isEqualTo(1);
     backlog.flushAndRefresh();
     assertThat(table.calls(TableCall.ADD_BACKLOG)).isEqualTo(1_000);
-    clock.advance(MINUTE);
+    clock.advance(Duration.ofSeconds(25));
     backlog.flushAndRefresh();
-    assertThat(table.calls(TableCall.ADD_BACKLOG)).isEqualTo(1_012);
+    assertThat(table.calls(TableCall.ADD_BACKLOG)).isEqualTo(1_005);
+  }
+
+  @Test
+  void isExactHalfAMinuteAfterTheWritesStop() {
+    acceptInDistantHours(5_000);
+    backlog.flushAndRefresh();
+    clock.advance(Duration.ofSeconds(30));
+    backlog.flushAndRefresh();
+    assertThat(written()).hasSize(5_000);
+  }
+
+  @Test
+  void writesWithinTheBudgetWhileRecordsKeepArriving() {
+    acceptInDistantHours(5_000);
+    for (int second = 0; second < 300; second++) {
+      if (second % 20 == 0) {
+        accept(Duration.ofDays(30));
+      }
+      backlog.flushAndRefresh();
+      clock.advance(Duration.ofSeconds(1));
+    }
+    assertThat(table.calls(TableCall.ADD_BACKLOG)).isLessThanOrEqualTo(1_000 + 300 / 5);
   }
 
   @Test
