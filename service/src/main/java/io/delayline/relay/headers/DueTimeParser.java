@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 
 /**
  * Computes the due time from exactly one of {@link HeaderNames#TIMES}, and checks it against the
- * horizon.
+ * horizon. Only a retry can also have {@code delay-until}.
  *
  * @param levels the delays for {@code delay-level}, starting with level 1
  * @param horizon how far ahead of now a record may be due
@@ -58,6 +58,12 @@ public record DueTimeParser(List<Duration> levels, Duration horizon) {
           RejectReason.MISSING_TIME,
           "The record has no due time. Set one of delay-until, delay-for, delay-level or"
               + " delay-retry.");
+    }
+    if (given.size() == 2 && headers.has(HeaderNames.RETRY) && headers.has(HeaderNames.UNTIL)) {
+      // An exported retry keeps its time. Its policy still limits the attempts.
+      return retry
+          .get()
+          .flatMap(_ -> parse(headers.without(HeaderNames.RETRY), timestamp, now, retry));
     }
     if (given.size() > 1) {
       return ambiguous(given);

@@ -47,7 +47,7 @@ public final class ConsumerRetryMetrics {
     DelayedMessage message = decoded.messageToDeliver().orElse(null);
     if (message != null) {
       Optional<RetryAttempt> retry = RetryAttempt.of(record.headers(), message.target().topic());
-      if (retry.isPresent() && !HeaderNormalizer.contains(record.headers(), HeaderNames.REPLACES)) {
+      if (retry.isPresent() && !HeaderNormalizer.contains(record.headers(), HeaderNames.UNTIL)) {
         onAccepted(retry.get(), message, now);
       }
     } else if (decoded instanceof DecodedRecord.Rejected(Rejection rejection)

@@ -126,6 +126,25 @@ class CancelHeaderParserTest {
                 Optional.empty()));
   }
 
+  @Test
+  void retryAtAnExactTimeKeepsItsAttemptWithinItsPolicy() {
+    Function<String, DecodedRecord> afterAttempt =
+        attempt ->
+            decode(
+                "delay-retry",
+                "quick",
+                "delay-id",
+                "a",
+                "delay-until",
+                "1768521600000",
+                "delayed-attempt",
+                attempt);
+    assertThat(afterAttempt.apply("1").messageToDeliver().orElseThrow().id())
+        .isEqualTo(new MessageId("a#2", OLD));
+    assertThat(((DecodedRecord.Rejected) afterAttempt.apply("99")).rejection().reason())
+        .isEqualTo(RejectReason.RETRIES_EXHAUSTED);
+  }
+
   /** Its policy is not checked, so counting it would also let a sender add labels. */
   @Test
   void movedRetryIsNotCountedAsAFailure() {
