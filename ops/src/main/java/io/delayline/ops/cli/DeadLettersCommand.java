@@ -70,8 +70,7 @@ public final class DeadLettersCommand {
         DeploymentClient client = connection.createClient()) {
       Instant now = Instant.now();
       DeadLetterPage page =
-          DeadLetterPage.of(DeadLetterListing.find(client, options.toFilter(now)), null, limit, now)
-              .oldestFirst();
+          new DeadLetterQuery(client).summary(options.toFilter(now), limit, now).oldestFirst();
       output.print(page, DeadLetterText.list(page));
       return 0;
     }

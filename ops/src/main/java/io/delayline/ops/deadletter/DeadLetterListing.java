@@ -29,7 +29,7 @@ public record DeadLetterListing(
     Set<RecordOrigin> dismissed,
     boolean complete) {
   /** Bounds memory use. */
-  private static final int MAX_RESULTS = 200_000;
+  static final int MAX_RESULTS = 200_000;
 
   private static final Comparator<DeadLetterMetadata> OLDEST_FIRST =
       Comparator.comparing(DeadLetterCursor::of);
@@ -42,11 +42,15 @@ public record DeadLetterListing(
   public static DeadLetterListing find(DeploymentClient client, DeadLetterFilter filter) {
     DeadLetterListing found = scan(client, filter.since(), ScanLimit.NONE, filter::matches);
     if (!found.complete()) {
-      throw new ConfigurationException(
-          "More than %d dead letters match. Narrow the selection by time, error code or target topic."
-              .formatted(MAX_RESULTS));
+      throw tooMany();
     }
     return found;
+  }
+
+  static ConfigurationException tooMany() {
+    return new ConfigurationException(
+        "More than %d dead letters match. Narrow the selection by time, error code or target topic."
+            .formatted(MAX_RESULTS));
   }
 
   /** Scans each dead-letter topic within a limit. Throws as {@link TopicScanner} does. */

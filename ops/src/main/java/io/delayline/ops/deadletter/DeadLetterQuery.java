@@ -3,9 +3,11 @@ package io.delayline.ops.deadletter;
 import io.delayline.adapter.kafka.consumer.KafkaRecordReader;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.model.SourceRecord;
 import io.delayline.ops.client.Deadline;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.ReplicaRules;
+import io.delayline.ops.client.TopicScanner;
 import io.delayline.ops.client.TopicScanner.ScanLimit;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +33,37 @@ public record DeadLetterQuery(DeploymentClient client) {
   public DeadLetterPage page(DeadLetterFilter filter, @Nullable String cursor, int limit) {
     Instant asOf = Instant.now();
     return DeadLetterPage.of(newest(filter), cursor, limit, asOf);
+  }
+
+  /**
+   * Returns the newest matches, with the totals of all. It keeps no other dead letter, and so reads
+   * the topics a second time if they have markers, which follow their dead letters.
+   */
+  public DeadLetterPage summary(DeadLetterFilter filter, int limit, Instant asOf) {
+    ResendMarkers markers = ResendMarkers.ofAllDeadLetters();
+    DeadLetterTally tally = tally(filter, limit, markers, markers::read);
+    return (markers.isEmpty() ? tally : tally(filter, limit, markers, _ -> {})).toPage(asOf, true);
+  }
+
+  private DeadLetterTally tally(
+      DeadLetterFilter filter, int limit, ResendMarkers markers, Consumer<SourceRecord> others) {
+    var tally = new DeadLetterTally(null, limit);
+    Predicate<SourceRecord> add =
+        record -> {
+          Optional<DeadLetterMetadata> letter = DeadLetterMetadata.of(record);
+          if (letter.isEmpty()) {
+            others.accept(record);
+          } else if (filter.matches(letter.get())) {
+            tally.add(
+                letter.get(), markers.covers(letter.get()), markers.isDismissed(letter.get()));
+          }
+          return tally.causes() <= DeadLetterListing.MAX_RESULTS;
+        };
+    if (!TopicScanner.scan(
+        client.kafka(), client.config().deadLetterTopics(), filter.since(), ScanLimit.NONE, add)) {
+      throw DeadLetterListing.tooMany();
+    }
+    return tally;
   }
 
   /** Lists the matches among the newest records of each dead-letter topic, in bounded time. */

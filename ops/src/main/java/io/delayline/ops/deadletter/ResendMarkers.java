@@ -29,6 +29,7 @@ final class ResendMarkers {
   /** Bounds the memory for markers whose dead letters the scan does not list. */
   private static final int MAX_OTHER_MARKERS = 200_000;
 
+  private boolean listsAll;
   private final Set<String> listedHashes = new HashSet<>();
   private final Set<RecordOrigin> listedPositions = new HashSet<>();
   private final Set<String> markedHashes = new HashSet<>();
@@ -68,6 +69,17 @@ final class ResendMarkers {
     return marker;
   }
 
+  /** Returns markers that can be asked about any dead letter, which then needs no memory. */
+  static ResendMarkers ofAllDeadLetters() {
+    var markers = new ResendMarkers();
+    markers.listsAll = true;
+    return markers;
+  }
+
+  boolean isEmpty() {
+    return markedHashes.isEmpty() && markedPositions.isEmpty() && lastDismissals.isEmpty();
+  }
+
   /** Announces a dead letter that {@link #covers} will be asked about. */
   void list(DeadLetterMetadata letter) {
     listedHashes.add(letter.record().hash());
@@ -82,13 +94,13 @@ final class ResendMarkers {
     Optional<String> dismissed = Header.lastText(headers, DISMISSED);
     if (!RejectedRecord.isKnownHash(hash)) {
       RecordOrigin.parse(TerminalText.header(headers, HeaderNames.DELAYED_RESENT))
-          .filter(listedPositions::contains)
+          .filter(position -> listsAll || listedPositions.contains(position))
           .ifPresent(markedPositions::add);
     } else if (dismissed.isPresent()) {
-      if (listedHashes.contains(hash)) {
+      if (listsAll || listedHashes.contains(hash)) {
         lastDismissals.put(key, dismissed.get().equals("false") ? -1 : record.origin().offset());
       }
-    } else if (listedHashes.contains(hash)) {
+    } else if (listsAll || listedHashes.contains(hash)) {
       markedHashes.add(hash);
       lastMarkers.put(key, record.origin().offset());
     } else if (markedHashes.size() < MAX_OTHER_MARKERS) {
