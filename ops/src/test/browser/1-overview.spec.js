@@ -22,7 +22,7 @@ test('the keyboard reaches every view, and each has a URL and an empty state', a
   await page.goto('/');
   await page.getByRole('link', { name: 'Overview' }).focus();
   for (const [path, text] of [
-    ['/schedule', /No parked messages|Nothing found/],
+    ['/schedule', /No pending messages|Nothing found/],
     ['/series', 'No series found'],
     ['/message', 'Search for a message'],
     ['/dead-letters', 'No dead letters'],
@@ -55,7 +55,7 @@ test.describe('in UTC', () => {
     await page.goto('/');
     await expect(panel(page, 'Health').locator('time')).toHaveText(/^[\d-]+ [\d:]+ UTC$/);
     await page.goto('/schedule');
-    await expect(panel(page, 'Parked messages').locator('small').first()).toHaveText(/^[\d :-]+UTC to [\d :-]+UTC$/);
+    await expect(panel(page, 'Pending messages').locator('small').first()).toHaveText(/^[\d :-]+UTC to [\d :-]+UTC$/);
   });
 });
 

@@ -18,7 +18,7 @@ test('a click on a bar pages through its messages', async ({ page }) => {
   await page.goto(`/schedule?from=${DUE - 5 * MINUTE}&span=${11 * MINUTE}`);
   await page.locator('.u-over').click();
   await expect(page).toHaveURL(new RegExp(`bar=${DUE}`));
-  const links = panel(page, 'Parked messages').getByRole('link', { name: markup('id') });
+  const links = panel(page, 'Pending messages').getByRole('link', { name: markup('id') });
   await expect(links).toHaveCount(25);
   await expectWellFormed(page);
   await press(page, 'Next page');
@@ -26,7 +26,7 @@ test('a click on a bar pages through its messages', async ({ page }) => {
 
   await page.getByLabel('Target topic').fill('another');
   await press(page, 'Filter');
-  await expect(page.getByText('No parked messages in this range')).toBeVisible();
+  await expect(page.getByText('No pending messages in this range')).toBeVisible();
   await page.goBack();
   await links.first().click();
   await expect(page.getByRole('article')).toContainText('Parked');
@@ -39,7 +39,7 @@ test('a page is filled from short responses', async ({ page }) => {
     return route.continue({ url: target.href });
   });
   await page.goto(`/schedule?from=${DUE}&span=${MINUTE}`);
-  const rows = panel(page, 'Parked messages').locator('tbody tr');
+  const rows = panel(page, 'Pending messages').locator('tbody tr');
   await expect(rows).toHaveCount(25);
   await press(page, 'Next page');
   await expect(page.getByRole('button', { name: 'Next page' })).toBeDisabled();

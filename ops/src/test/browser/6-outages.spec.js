@@ -10,17 +10,17 @@ test('a stopped table degrades only the panels that read it, and they recover', 
   await page.goto('/');
   await environment.whileStopped('node.*server.js', async () => {
     await schedule.goto('/schedule');
-    await expect(panel(schedule, 'Parked messages')).toContainText('Loading…');
+    await expect(panel(schedule, 'Pending messages')).toContainText('Loading…');
     await expect(panel(page, 'Table').getByRole('alert')).toContainText('DynamoDB table delayline');
     await expect(panel(page, 'Health')).toContainText('DynamoDB table delayline');
     await expect(panel(page, 'Delay topic')).toContainText('Consumer lag');
     await expect(panel(page, 'Queue')).toContainText('Receive lag');
     await page.getByRole('link', { name: 'Dead letters' }).click();
     await expect(page.getByText(/By error and target|No dead letters/)).toBeVisible();
-    await expect(panel(schedule, 'Parked messages').getByRole('alert')).toBeVisible();
+    await expect(panel(schedule, 'Pending messages').getByRole('alert')).toBeVisible();
   });
-  await panel(schedule, 'Parked messages').getByRole('button', { name: 'Try again' }).click();
-  await expect(panel(schedule, 'Parked messages')).toContainText(/Origin|No parked messages|Nothing found/);
+  await panel(schedule, 'Pending messages').getByRole('button', { name: 'Try again' }).click();
+  await expect(panel(schedule, 'Pending messages')).toContainText(/Origin|No pending messages|Nothing found/);
   await page.goBack();
   await expect(panel(page, 'Table')).toContainText('Promotion lag');
 });

@@ -71,7 +71,7 @@ paths:
   /api/schedule/messages:
     get:
       operationId: listParkedMessages
-      summary: Parked messages by due time, without payloads
+      summary: Pending messages by due time, without payloads
       parameters:
         - { name: from, in: query, required: true, schema: { $ref: '#/components/schemas/TimeArgument' } }
         - { name: to, in: query, required: true, schema: { $ref: '#/components/schemas/TimeArgument' } }

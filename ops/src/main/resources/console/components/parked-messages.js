@@ -56,7 +56,7 @@ export function ParkedMessages({ session, from, to, parameters }) {
   }
 
   return panel(
-    'Parked messages',
+    'Pending messages',
     filter,
     hint(timeRange(from, to)),
     change.outcome,
@@ -131,7 +131,7 @@ function messageTable({ messages, next, searchedTo, isSearching }, actions) {
     if (isSearching) return null;
     return next
       ? empty(`Nothing found up to ${localTime(searchedTo)}`, 'The next page continues the search.')
-      : empty('No parked messages in this range', '');
+      : empty('No pending messages in this range', '');
   }
   return table(messages, [
     ['Due', ({ due }) => time(due)],

@@ -2,11 +2,16 @@ package io.delayline.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.local.RelayProcess;
 import io.delayline.local.drill.Site;
+import io.delayline.ops.client.QueryJson;
 import io.delayline.testkit.PromotedSite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -14,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows "Import and repair" in the manual. */
+/** Follows "Import, export and repair" in the manual. */
 @Tag("slow")
 @ExtendWith(OpsTestDeployment.DeploymentResolver.class)
 class ImportIT {
@@ -52,6 +57,63 @@ class ImportIT {
           .containsOnlyOnce("PARKED in the table");
       assertThat(cli.run("find " + orders + " --id cancelled").output()).doesNotContain("PARKED");
     }
+  }
+
+  @Test
+  void movesWhatIsPendingToANewInstallation(OpsTestDeployment deployment) throws IOException {
+    Map<String, String> settings =
+        Map.of(
+            "DELAYLINE_CANCEL", "on", "DELAYLINE_ID_INDEX", "on", "DELAYLINE_RETRY_SLOW", "1h,2h");
+    try (Site old = PromotedSite.in(deployment.world(), "moved-out");
+        Site fresh = PromotedSite.in(deployment.world(), "moved-in")) {
+      String orders = old.target("orders", 1);
+      RelayProcess relay = old.start(settings);
+      old.awaitServing(List.of(relay));
+      var cli = new InProcessCli(old.environment());
+      Instant start = Instant.now().plus(Duration.ofDays(1)).truncatedTo(ChronoUnit.SECONDS);
+      String daily =
+          "{\"topic\":\"%s\",\"id\":\"daily\",\"value\":\"v\",\"every\":\"1d\",\"until\":\"%s\"}";
+      cli.run(
+          0,
+          send(
+              List.of(
+                  line(orders, "delivered", "\"time\":\"0s\""),
+                  line(orders, "short", "\"time\":\"14m\""),
+                  line(orders, "long", "\"time\":\"30d\",\"spread\":\"1h\""),
+                  line(orders, "cancelled", "\"time\":\"3d\""),
+                  line(
+                      orders,
+                      "retry",
+                      "\"headers\":{\"delay-retry\":\"slow\",\"delay-replaces\":\"any\"},\"time\":\""
+                          + start
+                          + "\""),
+                  daily.formatted(orders, start))));
+      cli.run(0, "export");
+      cli.run(0, "cancel " + orders + " --id cancelled");
+      String occurrence = orders + " --id daily --due ";
+      cli.run(0, "cancel " + occurrence + start.plus(Duration.ofDays(5)));
+      cli.run(0, "reschedule --for 2h " + occurrence + start);
+      assertThat(cli.run(0, "pending --key k")).contains("short", "1 shown");
+      cli.run(0, "export");
+      relay.stop();
+      cli.run(0, send(List.of(line(orders, "unread", "\"time\":\"10m\""))));
+
+      List<String> exported = export(cli);
+      assertThat(exported)
+          .extracting(line -> QueryJson.MAPPER.readTree(line).get("id").asText())
+          .startsWith("daily", "daily", "daily")
+          .containsExactlyInAnyOrder(
+              "daily", "daily", "daily", "daily", "short", "long", "retry", "unread");
+
+      fresh.awaitServing(List.of(fresh.start(settings)));
+      var next = new InProcessCli(fresh.environment());
+      next.run(0, send(exported));
+      assertThat(export(next)).containsExactlyInAnyOrderElementsOf(exported);
+    }
+  }
+
+  private static List<String> export(InProcessCli cli) {
+    return cli.run(0, "export").lines().filter(line -> line.startsWith("{")).toList();
   }
 
   private static String line(String topic, String id, String time) {

@@ -13,8 +13,10 @@ import io.delayline.feature.tier.SliceWriter;
 import io.delayline.feature.tier.TableVersusS3Costs;
 import io.delayline.feature.tier.TierMetrics;
 import io.delayline.feature.tier.TieredRowPacker;
+import io.delayline.model.Bundle;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Route;
+import io.delayline.ops.client.BundleReader;
 import io.delayline.ops.client.ParkedRowReader;
 import io.delayline.ops.client.SliceLocator;
 import io.delayline.relay.checkpoint.Frontier;
@@ -46,7 +48,8 @@ public final class TierFixture {
   public TierFixture(ParkedStore table) {
     var schedule =
         new SliceSchedule(new Route.Limits(Duration.ofSeconds(2), Duration.ofMinutes(15)), clock);
-    locator = new SliceLocator(new ParkedRowReader(table, () -> bucket), schedule);
+    locator =
+        new SliceLocator(new ParkedRowReader(table, new BundleReader(() -> bucket)), schedule);
     var shards = new ShardCountCache();
     shards.update(new Frontier(0, 2));
     var codec = new BundleCodec();
@@ -84,6 +87,18 @@ public final class TierFixture {
   public List<DelayedMessage> fillFiveMinutesLater() {
     clock.advance(Duration.ofMinutes(5));
     return park(packer.of(messages(100)));
+  }
+
+  /** Returns the row of a mixed slice with 100 messages, without storing the row. */
+  public Bundle mixedRow() {
+    return Stream.generate(() -> packer.of(messages(100)))
+        .limit(10)
+        .filter(rows -> rows.size() == 1)
+        .findFirst()
+        .orElseThrow()
+        .getFirst()
+        .row()
+        .bundle();
   }
 
   private List<DelayedMessage> messages(int count) {

@@ -1,4 +1,4 @@
-/** Queries pending records: counts, consumer lag and parked rows by due time. */
+/** Queries the backlog counts and the consumer lag. */
 @NullMarked
 package io.delayline.ops.backlog;
 

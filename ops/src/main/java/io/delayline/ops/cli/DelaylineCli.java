@@ -33,7 +33,9 @@ public final class DelaylineCli {
           new Subcommand("reschedule", "Move a message to another time.", RescheduleCommand.class),
           new Subcommand("purge", "Drop the messages written in a time range.", PurgeCommand.class),
           new Subcommand("series", "List, show or stop recurring messages.", SeriesCommand.class),
-          new Subcommand("pending", "List parked messages by due time.", PendingCommand.class),
+          new Subcommand("pending", "List pending messages by due time.", PendingCommand.class),
+          new Subcommand(
+              "export", "Print all pending messages as JSON lines.", ExportCommand.class),
           new Subcommand("backlog", "Show how much is waiting, and the lag.", BacklogCommand.class),
           new Subcommand("dead-letters", "List or resend dead letters.", DeadLettersCommand.class),
           new Subcommand(

@@ -16,7 +16,7 @@ final class LibraryPreloader {
 
   /** Does nothing for a command that may not need the libraries. */
   static void startFor(String command) {
-    if (Set.of("send", "find", "cancel", "reschedule").contains(command)) {
+    if (Set.of("send", "find", "cancel", "reschedule", "pending", "export").contains(command)) {
       // FutureTask swallows a failure. The command fails again when it uses the library, and
       // reports the error then.
       Thread.ofPlatform()

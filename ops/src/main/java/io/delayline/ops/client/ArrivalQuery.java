@@ -50,7 +50,8 @@ public final class ArrivalQuery {
     this.purges = once(() -> KnownPurges.read(purges::read));
   }
 
-  static <T> Supplier<T> once(Supplier<T> read) {
+  /** Returns a supplier that reads at most once. */
+  public static <T> Supplier<T> once(Supplier<T> read) {
     Map<Boolean, T> cache = new ConcurrentHashMap<>();
     return () -> cache.computeIfAbsent(true, _ -> read.get());
   }

@@ -217,7 +217,7 @@ public final class DeploymentClient implements AutoCloseable {
   }
 
   public ParkedRowReader rows() {
-    return new ParkedRowReader(table().parkedStore(), this::objects);
+    return new ParkedRowReader(table().parkedStore(), new BundleReader(this::objects));
   }
 
   /** Returns empty if the deployment has no S3 tier. */

@@ -1,11 +1,7 @@
 package io.delayline.ops.client;
 
-import io.delayline.codec.BundleCodec;
 import io.delayline.codec.NewerBundleVersionException;
-import io.delayline.codec.SliceReferenceCodec;
 import io.delayline.codec.UnreadableBundleException;
-import io.delayline.feature.tier.ObjectStore;
-import io.delayline.feature.tier.SliceReader;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.model.SliceReference;
@@ -14,15 +10,10 @@ import io.delayline.relay.park.ParkedStore.RowPage;
 import io.delayline.relay.park.ParkedStore.StoredItem;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/**
- * Streams the rows of a partition key in sort key order, reading pages lazily.
- *
- * @param objects called only when a slice is read
- */
-public record ParkedRowReader(ParkedStore store, Supplier<ObjectStore> objects) {
+/** Streams the rows of a partition key in sort key order, reading pages lazily. */
+public record ParkedRowReader(ParkedStore store, BundleReader bundles) {
   /**
    * Returns all rows of a key.
    *
@@ -45,33 +36,16 @@ public record ParkedRowReader(ParkedStore store, Supplier<ObjectStore> objects) 
   /** Returns a row's messages, or none if the row is unreadable. A readable row is never empty. */
   public List<DelayedMessage> messages(StoredItem stored) {
     try {
-      return stored instanceof ParkedStore.StoredRow row ? decode(row) : List.of();
+      return stored instanceof ParkedStore.StoredRow row ? bundles.decode(row.bundle()) : List.of();
     } catch (NewerBundleVersionException | UnreadableBundleException e) {
       return List.of();
     }
   }
 
-  /** Decodes a row, or the slice that it refers to. */
-  public List<DelayedMessage> decode(ParkedStore.StoredRow row)
-      throws NewerBundleVersionException, UnreadableBundleException {
-    return row.bundle().isReference()
-        ? read(SliceReferenceCodec.decode(row.bundle()).getFirst())
-        : new BundleCodec().decode(row.bundle());
-  }
-
-  /** Reads a slice from S3, as {@link SliceReader#read} does. */
-  public List<DelayedMessage> read(SliceReference slice) throws UnreadableBundleException {
-    return new SliceReader(objects.get(), new BundleCodec()).read(slice);
-  }
-
   /** Returns the slice that a row refers to; empty for an inline or unreadable row. */
   public static Optional<SliceReference> reference(StoredItem stored) {
-    try {
-      return stored instanceof ParkedStore.StoredRow row && row.bundle().isReference()
-          ? Optional.of(SliceReferenceCodec.decode(row.bundle()).getFirst())
-          : Optional.empty();
-    } catch (UnreadableBundleException e) {
-      return Optional.empty();
-    }
+    return stored instanceof ParkedStore.StoredRow row
+        ? BundleReader.sliceOf(row.bundle())
+        : Optional.empty();
   }
 }

@@ -31,9 +31,9 @@ public record SliceLocator(ParkedRowReader rows, SliceSchedule schedule) {
     long due = id.due().getEpochSecond();
     LongStream mixed =
         LongStream.iterate(
-            nextMixedSecond(mixedFrom),
+            schedule.nextMixedSecond(mixedFrom),
             second -> second < due,
-            second -> nextMixedSecond(second + 1));
+            second -> schedule.nextMixedSecond(second + 1));
     return LongStream.concat(LongStream.of(windowOf(due)), mixed)
         .boxed()
         .flatMap(second ->
@@ -45,15 +45,6 @@ public record SliceLocator(ParkedRowReader rows, SliceSchedule schedule) {
 
   public long windowOf(long second) {
     return schedule.windowOf(Instant.ofEpochSecond(second));
-  }
-
-  /**
-   * Returns the first second from this one on that can have mixed slices, or {@link
-   * Long#MAX_VALUE}.
-   */
-  public long nextMixedSecond(long from) {
-    long second = windowOf(from) + schedule.windowSeconds() - 1;
-    return second <= schedule.latestMixedSecond() ? second : Long.MAX_VALUE;
   }
 
   /** Rounds a promotion position up, because a whole window is promoted with its first second. */

@@ -90,6 +90,7 @@ public record TopicScanner(Consumer<byte[], byte[]> consumer, String topic) {
     List<TopicPartition> partitions = partitions();
     Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
     consumer.assign(partitions);
+    consumer.resume(partitions);
     partitions.forEach(each -> consumer.seek(each, offsets.getOrDefault(each, 0L)));
     return readTo(ends, timeLimit, record -> visitor.test(ConsumerRecordMapper.of(record)));
   }
@@ -147,20 +148,26 @@ public record TopicScanner(Consumer<byte[], byte[]> consumer, String topic) {
 
   /** Reads one record; empty if the partition does not exist or has none at this offset. */
   public Optional<SourceRecord> readAt(int partition, long offset) {
+    return readFirst(partition, offset, offset + 1);
+  }
+
+  /** Like {@link #readAt}, for the first record from an offset on. The end is exclusive. */
+  public Optional<SourceRecord> readFirst(int partition, long offset, long end) {
     var source = new TopicPartition(topic, partition);
     List<TopicPartition> assignment = List.of(source);
-    if (!hasPartition(partition)
-        || offset >= consumer.endOffsets(assignment).getOrDefault(source, 0L)
-        || offset < consumer.beginningOffsets(assignment).getOrDefault(source, 0L)) {
+    long last =
+        hasPartition(partition) ? consumer.endOffsets(assignment).getOrDefault(source, 0L) : 0;
+    if (offset >= last || offset < consumer.beginningOffsets(assignment).getOrDefault(source, 0L)) {
       return Optional.empty();
     }
     consumer.assign(assignment);
+    consumer.resume(assignment);
     consumer.seek(source, offset);
     List<SourceRecord> found = new ArrayList<>();
     readTo(
-        Map.of(source, offset + 1),
+        Map.of(source, Math.min(end, last)),
         Deadline.UNLIMITED,
-        record -> found.add(ConsumerRecordMapper.of(record)));
+        record -> !found.add(ConsumerRecordMapper.of(record)));
     return found.stream().findFirst();
   }
 

@@ -4,13 +4,14 @@ import io.delayline.feature.backlog.BacklogMinute;
 import io.delayline.feature.backlog.BurstForecast;
 import io.delayline.ops.backlog.BacklogQuery;
 import io.delayline.ops.backlog.DueHistogram;
-import io.delayline.ops.backlog.PendingFilter;
-import io.delayline.ops.backlog.PendingPage;
-import io.delayline.ops.backlog.PendingQuery;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.overview.InstallationMonitor;
+import io.delayline.ops.pending.PendingFilter;
+import io.delayline.ops.pending.PendingPage;
+import io.delayline.ops.pending.PendingQuery;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 
 /** The operations of the Schedule view. */
@@ -24,13 +25,10 @@ record ScheduleApi(DeploymentClient client, InstallationMonitor monitor, int rep
   }
 
   PendingPage messages(ApiRequest request) {
+    // A search for overdue messages would not fit into the time of a page.
+    Instant from = Collections.max(List.of(request.time("from"), Instant.now()));
     var filter =
-        new PendingFilter(
-            request.time("from"),
-            request.time("to"),
-            request.optional("topic").orElse(null),
-            /* thorough= */ false,
-            /* payload= */ false);
+        new PendingFilter(from, request.time("to"), request.optional("topic").orElse(null), null);
     return new PendingQuery(client).page(filter, request.cursor(), request.pageSize());
   }
 

@@ -1,50 +1,27 @@
 package io.delayline.ops.find;
 
-import io.delayline.codec.BundleCodec;
 import io.delayline.codec.NewerBundleVersionException;
-import io.delayline.codec.SliceReferenceCodec;
 import io.delayline.codec.UnreadableBundleException;
 import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.feature.requests.marker.CancelKey;
-import io.delayline.model.Bundle;
-import io.delayline.model.ChunkReference;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.client.ParkedRowReader;
 import io.delayline.ops.client.TopicScanner;
 import io.delayline.order.RecordPosition;
-import io.delayline.relay.payload.ChunkStore;
-import io.delayline.relay.payload.PayloadChunker;
-import io.delayline.relay.payload.PayloadOffloader;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.IntStream;
 
 /** Recovers the record of a pending message from the table, the S3 tier or its delay topic. */
 public record MessageContentReader(DeploymentClient client) {
   private static final TopicScanner.ScanLimit SEARCH_LIMIT =
       TopicScanner.ScanLimit.of(Duration.ofSeconds(5));
   private static final Duration SLICE_TIME = Duration.ofMinutes(1);
-
-  /** Loads the payloads that replicas have stored in S3. */
-  private record ReadOnlyOffloader(ParkedRowReader rows) implements PayloadOffloader {
-    @Override
-    public Optional<Bundle> store(DelayedMessage message, int encodedBytes) {
-      return Optional.empty();
-    }
-
-    @Override
-    public List<DelayedMessage> load(Bundle reference) throws UnreadableBundleException {
-      return rows.read(SliceReferenceCodec.decode(reference).getFirst());
-    }
-  }
 
   /** Returns the message with its key, value and headers; empty if only SQS still has them. */
   public Optional<DelayedMessage> read(IndexedMessage message) {
@@ -118,23 +95,9 @@ public record MessageContentReader(DeploymentClient client) {
   }
 
   private Optional<DelayedMessage> loadChunks(DelayedMessage message) {
-    if (message.chunks().isEmpty()) {
-      return Optional.of(message);
-    }
-    ChunkReference chunks = message.chunks().get();
-    ChunkStore store = client.table().chunkStore();
-    List<byte[]> pieces =
-        IntStream.range(0, chunks.count())
-            .mapToObj(number -> store.read(new ChunkStore.ChunkKey(chunks.id(), number)))
-            .flatMap(Optional::stream)
-            .toList();
     try {
-      return pieces.size() < chunks.count()
-          ? Optional.empty()
-          : Optional.of(
-              new PayloadChunker(
-                      new BundleCodec(), store.chunkBytes(), new ReadOnlyOffloader(client.rows()))
-                  .join(message, pieces));
+      return Optional.of(
+          client.rows().bundles().withPayload(message, client.table().chunkStore()::read));
     } catch (NewerBundleVersionException | UnreadableBundleException e) {
       return Optional.empty(); // The delay topic may still have the original.
     }

@@ -54,7 +54,7 @@ record SliceSearch(SliceLocator locator, Duration timeLimit) {
               + " which has no limit.");
     }
     try {
-      return new SliceContent(row, locator.rows().read(row.slice()), Optional.empty());
+      return new SliceContent(row, locator.rows().bundles().read(row.slice()), Optional.empty());
     } catch (UnreadableBundleException e) {
       return new SliceContent(row, List.of(), Optional.of(String.valueOf(e.getMessage())));
     }

@@ -67,7 +67,7 @@ public record StoredDataInspector(boolean payload, int maxRecords) {
         row ->
             row.bundle().isReference() && slices.incrementAndGet() > maxRecords
                 ? List.of()
-                : rows.decode(row);
+                : rows.bundles().decode(row.bundle());
     return rows.readAll(key).map(row -> inspectRow(key.toString(), row, decoder)).toList();
   }
 

@@ -3,11 +3,10 @@ package io.delayline.ops.purge;
 import io.delayline.model.DurationFormat;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.ServiceUnavailableException;
-import io.delayline.ops.backlog.PendingFilter;
-import io.delayline.ops.backlog.PendingQuery;
 import io.delayline.ops.client.Deadline;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.MessageView;
+import io.delayline.ops.pending.PendingQuery;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,18 +69,16 @@ public record PurgePreviewQuery(DeploymentClient client, PurgeRange range, Durat
   }
 
   private void searchTable(MessageCounts counts) {
-    Instant end = Instant.now().plus(client.config().rules().horizon());
-    Deadline deadline = Deadline.after(scanTime);
     new PendingQuery(client)
-        .stream(
-            new PendingFilter(null, end, range.topic(), false, false),
-            null,
-            Integer.MAX_VALUE,
+        .searchTable(
+            range.topic(),
+            Deadline.after(scanTime),
             message -> {
-              if (range.contains(message.written())) {
-                counts.add(message);
+              if (range.contains(message.source().timestamp())) {
+                synchronized (counts) {
+                  counts.add(MessageView.of(message, false));
+                }
               }
-            },
-            _ -> !deadline.hasPassed());
+            });
   }
 }

@@ -6,6 +6,7 @@ import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.model.SourceRecord;
+import io.delayline.ops.client.BundleReader;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.headers.DecodedRecord;
 import io.delayline.runtime.ConfigurationException;
@@ -195,7 +196,9 @@ final class MissingMessages {
 
   private List<DelayedMessage> messagesOf(ScannedItem.Row row) {
     Instant dueUntil =
-        RowContents.sliceOf(row).filter(scope::isLost).isPresent() ? Instant.MAX : scope.dueUntil();
+        BundleReader.sliceOf(row.bundle()).filter(scope::isLost).isPresent()
+            ? Instant.MAX
+            : scope.dueUntil();
     return contents.messages(row, context.cutoff(), dueUntil).orElse(List.of()).stream()
         .filter(message -> !message.due().isAfter(dueUntil))
         .toList();

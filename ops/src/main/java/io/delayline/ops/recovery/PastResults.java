@@ -13,6 +13,7 @@ import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.Sha256;
 import io.delayline.model.SourceRecord;
 import io.delayline.model.WholeNumberParser;
+import io.delayline.ops.client.PositionSet;
 import io.delayline.ops.terminal.ProgressReporter;
 import io.delayline.order.RecordPosition;
 import io.delayline.runtime.ConfigurationException;

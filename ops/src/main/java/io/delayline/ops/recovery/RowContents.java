@@ -1,24 +1,18 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.adapter.aws.dynamodb.ScannedItem;
-import io.delayline.codec.BundleCodec;
 import io.delayline.codec.NewerBundleVersionException;
-import io.delayline.codec.SliceReferenceCodec;
 import io.delayline.codec.UnreadableBundleException;
-import io.delayline.feature.tier.SliceReader;
-import io.delayline.model.ChunkReference;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.SliceReference;
-import io.delayline.relay.checkpoint.ShardCountCache;
+import io.delayline.ops.client.BundleReader;
 import io.delayline.relay.payload.ChunkStore;
-import io.delayline.relay.payload.PayloadChunker;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -26,9 +20,7 @@ import java.util.stream.Stream;
  */
 final class RowContents {
 
-  private final BundleCodec codec = new BundleCodec();
-  private final SliceReader slices;
-  private final PayloadChunker chunker;
+  private final BundleReader bundles;
   private final List<ChunkStore> chunkStores;
   private final Set<String> lostSlices = ConcurrentHashMap.newKeySet();
 
@@ -39,9 +31,7 @@ final class RowContents {
 
   /** Looks for chunks in the copy too, because a recovery restores them. */
   RowContents(RecoveryContext context, Optional<RecoveryTable> table) {
-    var tier = context.tier(new ShardCountCache());
-    this.slices = new SliceReader(context.objects(), codec);
-    this.chunker = new PayloadChunker(codec, ChunkStore.MAX_CHUNK_BYTES, tier.payloads());
+    this.bundles = new BundleReader(context::objects);
     this.chunkStores =
         Stream.concat(table.stream(), context.copy().stream())
             .map(each -> each.stores().chunkStore())
@@ -55,39 +45,24 @@ final class RowContents {
    * @param dueUntil a slice that has only later messages is not read
    */
   Optional<List<DelayedMessage>> messages(ScannedItem.Row row, Instant dueFrom, Instant dueUntil) {
-    Optional<SliceReference> slice = sliceOf(row);
+    Optional<SliceReference> slice = BundleReader.sliceOf(row.bundle());
     if (slice
         .filter(each -> each.lastDue().isBefore(dueFrom) || each.firstDue().isAfter(dueUntil))
         .isPresent()) {
       return Optional.of(List.of());
     }
-    Optional<List<DelayedMessage>> messages =
-        read(() ->
-            row.bundle().isReference()
-                ? slices.read(SliceReferenceCodec.decode(row.bundle()).getFirst())
-                : codec.decode(row.bundle()));
+    Optional<List<DelayedMessage>> messages = read(() -> bundles.decode(row.bundle()));
     slice.filter(_ -> messages.isEmpty()).ifPresent(lost -> lostSlices.add(lost.checksum()));
     return messages;
   }
 
-  static Optional<SliceReference> sliceOf(ScannedItem.Row row) {
-    return row.bundle().isReference()
-        ? read(() -> SliceReferenceCodec.decode(row.bundle()).getFirst())
-        : Optional.empty();
-  }
-
   /** Returns a stored message with its payload; empty if its chunks are missing or corrupt. */
   Optional<DelayedMessage> withPayload(DelayedMessage message) {
-    return message.chunks().isEmpty()
-        ? Optional.of(message)
-        : read(() -> chunker.join(message, chunks(message.chunks().get())));
+    return read(() -> bundles.withPayload(message, this::chunk));
   }
 
-  private List<byte[]> chunks(ChunkReference chunks) {
-    return IntStream.range(0, chunks.count())
-        .mapToObj(number -> new ChunkStore.ChunkKey(chunks.id(), number))
-        .flatMap(key -> chunkStores.stream().flatMap(store -> store.read(key).stream()).limit(1))
-        .toList();
+  private Optional<byte[]> chunk(ChunkStore.ChunkKey key) {
+    return chunkStores.stream().flatMap(store -> store.read(key).stream()).findFirst();
   }
 
   int lostSlices() {

@@ -1,6 +1,7 @@
 package io.delayline.ops.send;
 
 import io.delayline.feature.requests.headers.SeriesHeaderParser;
+import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
@@ -99,7 +100,9 @@ public final class BulkSender {
     SourceRecord draft = checker.check(record, line);
     delayTopic = draft.origin().topic();
     separateFromEqualDelay(record);
-    var produced = new ProducerRecord<byte[], byte[]>(delayTopic, record.key(), record.value());
+    var produced =
+        new ProducerRecord<byte[], byte[]>(
+            delayTopic, partitionOf(record), record.key(), record.value());
     draft.headers().forEach(header -> produced.headers().add(header.name(), header.value()));
     inFlight.acquireUninterruptibly();
     var _ =
@@ -117,6 +120,15 @@ public final class BulkSender {
     if (checker.forecast().topic(draft.origin().topic()).mayBeTooLarge(draft)) {
       producer.flush(); // If the broker refuses it, no later record must be on its way.
     }
+  }
+
+  /** The records of an id must keep their order, as a series and its skips do in an export. */
+  private @Nullable Integer partitionOf(OutgoingRecord record) {
+    Optional<IndexKey> id = record.key() == null ? record.indexKey() : Optional.empty();
+    int partitions = id.isEmpty() ? 0 : producer.partitionsFor(delayTopic).size();
+    return partitions == 0
+        ? null
+        : Math.floorMod(id.orElseThrow().delayId().hashCode(), partitions);
   }
 
   /**

@@ -24,8 +24,8 @@ import java.util.function.UnaryOperator;
 /** Checks the records of one send or dry run, and counts those that the relay will reject. */
 public final class RecordChecker {
   private static final String NO_KEY =
-      "A record has an id, but no key. Such records go to any partition and lose their order, so a"
-          + " cancel or a replacement can hit a newer message or miss an older one. Give all"
+      "A record has an id, but no key. Requests from other producers can reach another partition,"
+          + " so a cancel or a replacement can hit a newer message or miss an older one. Give all"
           + " records of an id the same key, with --key or the field \"key\" of --jsonl.";
 
   private final RejectionForecast forecast;

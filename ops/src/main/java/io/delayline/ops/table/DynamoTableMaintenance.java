@@ -8,8 +8,11 @@ import io.delayline.adapter.aws.dynamodb.ScannedItem;
 import io.delayline.runtime.CallPurpose;
 import io.delayline.runtime.Host;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.dynamodb.model.DescribeTableResponse;
 import software.amazon.awssdk.services.dynamodb.model.ScanRequest;
 import software.amazon.awssdk.services.dynamodb.model.ScanResponse;
 
@@ -18,6 +21,9 @@ public final class DynamoTableMaintenance implements TableMaintenance {
 
   /** Replicas neither call this action nor have its permission. */
   private static final AwsAction SCAN = new AwsAction("Scan", "dynamodb:Scan", CallPurpose.IDLE);
+
+  private static final AwsAction DESCRIBE =
+      new AwsAction("DescribeTable", "dynamodb:DescribeTable", CallPurpose.IDLE);
 
   private final RawTable table;
   private final BulkRetrier retrier;
@@ -59,6 +65,14 @@ public final class DynamoTableMaintenance implements TableMaintenance {
       throw new IllegalStateException("truncated response: Items is missing");
     }
     return page;
+  }
+
+  @Override
+  public long bytes() {
+    Function<DynamoDbClient, DescribeTableResponse> describe =
+        client -> client.describeTable(request -> request.tableName(table.name()));
+    Long bytes = retrier.get(() -> table.call(DESCRIBE, describe)).table().tableSizeBytes();
+    return Objects.requireNonNullElse(bytes, 0L);
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.delayline.ops.purge.PurgeEditor;
 import io.delayline.ops.purge.PurgePreview;
 import io.delayline.ops.purge.PurgeView;
 import io.delayline.ops.purge.ReplicaConfirmation;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,7 +25,8 @@ public final class PurgeText {
       lines.add("    due from %s to %s, such as:".formatted(preview.firstDue(), preview.lastDue()));
       preview
           .examples()
-          .forEach(message -> lines.add("    " + PendingText.lines(message, false).getFirst()));
+          .forEach(message ->
+              lines.add("    " + PendingText.lines(message, false, Instant.now()).getFirst()));
     }
     if (preview.alreadyDue() > 0) {
       lines.add(

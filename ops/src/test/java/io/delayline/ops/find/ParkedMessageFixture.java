@@ -13,6 +13,7 @@ import io.delayline.model.RowPartitionKey;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.OpsFixtures;
 import io.delayline.ops.client.ArrivalFixture;
+import io.delayline.ops.client.BundleReader;
 import io.delayline.ops.client.ParkedRowReader;
 import io.delayline.relay.checkpoint.Cursor;
 import io.delayline.relay.checkpoint.Frontier;
@@ -31,7 +32,7 @@ final class ParkedMessageFixture {
 
   ParkedMessageLookup parked() {
     return new ParkedMessageLookup(
-        new ParkedRowReader(table.rows(), () -> ObjectStore.NONE),
+        new ParkedRowReader(table.rows(), new BundleReader(() -> ObjectStore.NONE)),
         Optional.empty(),
         table.checkpoints(),
         stores.query(),

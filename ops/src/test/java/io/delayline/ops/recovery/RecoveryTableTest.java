@@ -81,6 +81,11 @@ class RecoveryTableTest {
     public void scan(int segment, Consumer<ScannedItem> visitor) {}
 
     @Override
+    public long bytes() {
+      return 0;
+    }
+
+    @Override
     public void deleteCheckpoint() {}
 
     @Override

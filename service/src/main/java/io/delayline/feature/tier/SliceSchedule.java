@@ -77,6 +77,12 @@ public record SliceSchedule(Route.Limits limits, InstantSource wall) {
     return second - Math.floorMod(second, pair) + pair - 1;
   }
 
+  /** The first second from this one on that can have mixed slices, or {@link Long#MAX_VALUE}. */
+  public long nextMixedSecond(long from) {
+    long second = windowOf(Instant.ofEpochSecond(from)) + windowSeconds() - 1;
+    return second <= latestMixedSecond() ? second : Long.MAX_VALUE;
+  }
+
   /** Numbers the windows consecutively. */
   long windowNumber(Instant due) {
     return windowOf(due) / windowSeconds();

@@ -65,6 +65,11 @@ record SimTableMaintenance(TestTable table, Random random) implements TableMaint
   }
 
   @Override
+  public long bytes() {
+    return 0;
+  }
+
+  @Override
   public void deleteCheckpoint() {
     real().deleteCheckpoint();
   }

@@ -55,7 +55,7 @@ public final class RawItemParser {
       String partitionKey, Map<String, AttributeValue> item) {
     String[] parts = partitionKey.split("#", 3);
     if (parts.length < 3) {
-      return RowPartitionKey.parse(partitionKey).flatMap(key -> row(key, item));
+      return RowPartitionKey.parse(partitionKey).map(key -> row(key, item));
     }
     return switch (parts[0]) {
       case TableAttributes.CHUNK -> chunk(parts[1], parts[2], item);
@@ -65,10 +65,12 @@ public final class RawItemParser {
     };
   }
 
-  private static Optional<ScannedItem> row(RowPartitionKey key, Map<String, AttributeValue> item) {
-    return ParkedRowItemMapper.parse(item) instanceof ParkedStore.StoredRow row
-        ? Optional.of(new ScannedItem.Row(new RowKey(key, row.sortKey()), row.bundle()))
-        : Optional.empty();
+  private static ScannedItem row(RowPartitionKey key, Map<String, AttributeValue> item) {
+    ParkedStore.StoredItem stored = ParkedRowItemMapper.parse(item);
+    var rowKey = new RowKey(key, stored.sortKey());
+    return stored instanceof ParkedStore.StoredRow row
+        ? new ScannedItem.Row(rowKey, row.bundle())
+        : new ScannedItem.MalformedRow(rowKey);
   }
 
   private static Optional<ScannedItem> chunk(

@@ -12,10 +12,13 @@ import io.delayline.relay.payload.ChunkStore;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A well-formed table item that holds a message, a part of one, or a request. */
+/** A table item that holds a message, a part of one, or a request. */
 public sealed interface ScannedItem {
 
   record Row(RowKey key, Bundle bundle) implements ScannedItem {}
+
+  /** An item that has the key of a row, but not its attributes. */
+  record MalformedRow(RowKey key) implements ScannedItem {}
 
   record Chunk(ChunkStore.Chunk chunk) implements ScannedItem {}
 

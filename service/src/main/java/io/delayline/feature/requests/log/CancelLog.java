@@ -37,7 +37,7 @@ public final class CancelLog {
   private static final Logger log = LoggerFactory.getLogger(CancelLog.class);
 
   /** Ticks move the windows that start within this many tick periods. */
-  private static final int NEAR_TICKS = 10;
+  public static final int NEAR_TICKS = 10;
 
   /** An unreadable pack is reported for this many tick periods after it was last found. */
   private static final int REPORTED_TICKS = 5;

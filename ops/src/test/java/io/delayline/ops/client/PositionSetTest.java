@@ -1,4 +1,4 @@
-package io.delayline.ops.recovery;
+package io.delayline.ops.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.delayline.ops.backlog;
+package io.delayline.ops.client;
 
 import static io.delayline.adapter.aws.dynamodb.TableCall.READ_ROWS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -6,14 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.feature.tier.ObjectStore;
 import io.delayline.model.RowPartitionKey;
-import io.delayline.ops.client.ParkedRowReader;
 import io.delayline.relay.park.ParkedStore.StoredItem;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ParkedRowPagingTest {
   private final TestTable table = new TestTable();
-  private final ParkedRowReader reader = new ParkedRowReader(table.rows(), () -> ObjectStore.NONE);
+  private final ParkedRowReader reader =
+      new ParkedRowReader(table.rows(), new BundleReader(() -> ObjectStore.NONE));
 
   @Test
   void readsPagesLazily() {

@@ -1,4 +1,4 @@
-package io.delayline.ops.recovery;
+package io.delayline.ops.client;
 
 import io.delayline.model.RecordOrigin;
 import io.delayline.order.RecordPosition;
@@ -14,21 +14,21 @@ import java.util.stream.Stream;
  * by its origin and its approximate timestamp, because a recreated or truncated topic reuses
  * offsets. Thread-safe.
  */
-final class PositionSet {
+public final class PositionSet {
 
   private static final int PAGE_OFFSETS = 1_024;
 
   /** About the time that Kafka needs to replace a leader, which can truncate a log. */
   private static final int PAGE_SECONDS = 10;
 
-  record Page(String topic, int partition, long offsets, long seconds) {
+  public record Page(String topic, int partition, long offsets, long seconds) {
     /** No record of the page has an earlier timestamp. */
-    Instant start() {
+    public Instant start() {
       return Instant.ofEpochSecond(seconds * PAGE_SECONDS);
     }
 
     /** Every record of the page has an earlier timestamp. */
-    Instant end() {
+    public Instant end() {
       return start().plusSeconds(PAGE_SECONDS);
     }
   }
@@ -36,23 +36,23 @@ final class PositionSet {
   private final Map<Page, BitSet> pages = new HashMap<>();
 
   /** Returns whether the position was absent. */
-  synchronized boolean add(RecordPosition position) {
+  public synchronized boolean add(RecordPosition position) {
     BitSet page = pages.computeIfAbsent(page(position), _ -> new BitSet());
     boolean absent = !page.get(bit(position));
     page.set(bit(position));
     return absent;
   }
 
-  boolean contains(RecordPosition position) {
+  public boolean contains(RecordPosition position) {
     return contains(page(position), bit(position));
   }
 
-  synchronized boolean contains(Page page, int bit) {
+  public synchronized boolean contains(Page page, int bit) {
     BitSet bits = pages.get(page);
     return bits != null && bits.get(bit);
   }
 
-  synchronized void removeAll(PositionSet other) {
+  public synchronized void removeAll(PositionSet other) {
     pages.forEach((page, bits) -> bits.andNot(other.copyOf(page)));
     pages.values().removeIf(BitSet::isEmpty);
   }
@@ -61,12 +61,12 @@ final class PositionSet {
     return (BitSet) pages.getOrDefault(page, new BitSet()).clone();
   }
 
-  synchronized long size() {
+  public synchronized long size() {
     return pages.values().stream().mapToLong(BitSet::cardinality).sum();
   }
 
   /** Returns a new set with the positions that the other set lacks. */
-  synchronized PositionSet without(PositionSet other) {
+  public synchronized PositionSet without(PositionSet other) {
     var rest = new PositionSet();
     pages.forEach((page, bits) -> {
       var remaining = (BitSet) bits.clone();
@@ -79,11 +79,11 @@ final class PositionSet {
   }
 
   /** The pages that have a position. */
-  synchronized Stream<Page> pages() {
+  public synchronized Stream<Page> pages() {
     return List.copyOf(pages.keySet()).stream();
   }
 
-  static Page page(RecordPosition position) {
+  public static Page page(RecordPosition position) {
     RecordOrigin origin = position.origin();
     return new Page(
         origin.topic().intern(),
@@ -92,7 +92,7 @@ final class PositionSet {
         Math.floorDiv(position.timestamp().getEpochSecond(), PAGE_SECONDS));
   }
 
-  static int bit(RecordPosition position) {
+  public static int bit(RecordPosition position) {
     return (int) (position.origin().offset() % PAGE_OFFSETS);
   }
 }

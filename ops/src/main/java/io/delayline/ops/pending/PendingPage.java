@@ -1,4 +1,4 @@
-package io.delayline.ops.backlog;
+package io.delayline.ops.pending;
 
 import io.delayline.ops.client.MessageView;
 import java.time.Instant;
@@ -7,13 +7,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parked messages that are neither cancelled nor purged, in the order of their rows. Without the S3
- * tier, that is the order of their due seconds.
+ * Messages that are neither delivered, cancelled nor purged, in the order of their due seconds.
  *
  * @param next the cursor of the next page; null at the end of the range
  * @param searchedTo the due time that the search has reached
  * @param complete whether there is neither a next page nor a note
- * @param notes the reasons why messages may be missing
+ * @param notes the reasons why the list may be wrong
  */
 public record PendingPage(
     Instant from,
@@ -23,7 +22,8 @@ public record PendingPage(
     Instant searchedTo,
     boolean complete,
     List<String> notes) {
-  public PendingPage withMessages(List<MessageView> found) {
+
+  PendingPage withMessages(List<MessageView> found) {
     return new PendingPage(from, to, found, next, searchedTo, complete, notes);
   }
 

@@ -1,0 +1,159 @@
+package io.delayline.ops.pending;
+
+import io.delayline.model.DelayedMessage;
+import io.delayline.model.MessageId;
+import io.delayline.ops.client.Deadline;
+import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.client.MessageView;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Lists a deployment's pending messages by due time. */
+public final class PendingQuery {
+
+  private static final Duration PAGE_TIME = Duration.ofSeconds(2);
+
+  /** A message whose content is in a file takes about 170 bytes while the messages are sorted. */
+  private static final int HEAP_PER_SORTED_MESSAGE = 400;
+
+  private static final int HEAP_DIVISOR = 16;
+
+  private final Supplier<PendingSources> sources;
+  private final long heapBytes;
+
+  public PendingQuery(DeploymentClient client) {
+    this(() -> PendingSources.of(client), Runtime.getRuntime().maxMemory());
+  }
+
+  PendingQuery(Supplier<PendingSources> sources, long heapBytes) {
+    this.sources = sources;
+    this.heapBytes = heapBytes;
+  }
+
+  /**
+   * Returns what a search of a few seconds finds, without payloads. A page can be short or empty
+   * although more follow; its last note then says so.
+   *
+   * @param cursor {@link PendingPage#next} of the previous page; null for the first page
+   */
+  public PendingPage page(PendingFilter filter, @Nullable String cursor, int limit) {
+    Deadline deadline = Deadline.after(PAGE_TIME);
+    return page(filter, cursor, limit, _ -> !deadline.hasPassed());
+  }
+
+  PendingPage page(
+      PendingFilter filter, @Nullable String cursor, int limit, Predicate<Instant> proceed) {
+    List<MessageView> messages = new ArrayList<>();
+    var effort = new PendingReader.Effort(limit, true, proceed);
+    PendingPage page =
+        read(
+                filter,
+                cursor,
+                effort,
+                false,
+                each -> messages.add(MessageView.of(each, false)),
+                _ -> {})
+            .withMessages(messages);
+    return page.next() != null && messages.size() < limit
+        ? page.withNote(
+            "This page is short because the search reached its time limit at the due time %s. The next page continues from there."
+                .formatted(page.searchedTo()))
+        : page;
+  }
+
+  /**
+   * Passes a full page to {@code visitor}, and returns the page without its messages.
+   *
+   * @param payload whether to return keys, values and the values of user headers
+   */
+  public PendingPage stream(
+      PendingFilter filter,
+      @Nullable String cursor,
+      int limit,
+      boolean payload,
+      Consumer<MessageView> visitor,
+      Consumer<String> progress) {
+    long remaining = Math.max(1, limit);
+    PendingFilter fixed = filter;
+    String next = cursor;
+    Set<String> notes = new LinkedHashSet<>();
+    Instant from = null;
+    PendingPage part;
+    do {
+      long size = Math.min(remaining, heapBytes / HEAP_PER_SORTED_MESSAGE);
+      Consumer<DelayedMessage> show = each -> visitor.accept(MessageView.of(each, payload));
+      part = read(fixed, next, PendingReader.Effort.complete(size), payload, show, progress);
+      notes.addAll(part.notes());
+      from = Objects.requireNonNullElse(from, part.from());
+      fixed = new PendingFilter(filter.from(), part.to(), filter.topic(), filter.key());
+      next = part.next();
+      remaining -= size;
+    } while (next != null && remaining > 0);
+    return new PendingPage(
+        from,
+        part.to(),
+        List.of(),
+        next,
+        part.searchedTo(),
+        next == null && notes.isEmpty(),
+        List.copyOf(notes));
+  }
+
+  private PendingPage read(
+      PendingFilter filter,
+      @Nullable String cursor,
+      PendingReader.Effort effort,
+      boolean payload,
+      Consumer<DelayedMessage> visitor,
+      Consumer<String> progress) {
+    PendingCursor after = cursor == null ? PendingCursor.FIRST : PendingCursor.parse(cursor);
+    try (var reader = new PendingReader(sources.get(), filter, after, true);
+        var earliest =
+            new EarliestMessages((int) effort.messages() + 1, heapBytes / HEAP_DIVISOR)) {
+      Instant reached = reader.readMessages(earliest, effort, payload, progress);
+      reader.series().offerOccurrences(earliest);
+      PendingCursor next = earliest.drain(PendingCursor.before(reached.getEpochSecond()), visitor);
+      Instant to = reader.range().to();
+      boolean hasMore = next.second() < to.getEpochSecond();
+      return new PendingPage(
+          Objects.requireNonNullElse(filter.from(), reader.range().from()),
+          to,
+          List.of(),
+          hasMore ? next.toString() : null,
+          Instant.ofEpochSecond(next.second()),
+          !hasMore && reader.notes().isEmpty(),
+          reader.notes());
+    }
+  }
+
+  /** Visits what the table has for a target until a deadline, in any order and on any thread. */
+  public void searchTable(String topic, Deadline deadline, Consumer<DelayedMessage> visitor) {
+    var sink =
+        new MessageSink() {
+          @Override
+          public void accept(PendingCursor position, DelayedMessage message) {
+            visitor.accept(message);
+          }
+
+          @Override
+          public boolean wants(PendingCursor position) {
+            return !deadline.hasPassed();
+          }
+        };
+    var filter = new PendingFilter(null, MessageId.LATEST_DUE, topic, null);
+    try (var reader = new PendingReader(sources.get(), filter, PendingCursor.FIRST, false)) {
+      reader.series().offerOccurrences(sink);
+      reader.readMessages(
+          sink, new PendingReader.Effort(Long.MAX_VALUE, true, _ -> true), false, _ -> {});
+    }
+  }
+}

@@ -1,0 +1,163 @@
+package io.delayline.ops.pending;
+
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.index.IndexRange;
+import io.delayline.feature.requests.series.Occurrence;
+import io.delayline.feature.requests.series.SeriesState;
+import io.delayline.feature.requests.series.SeriesStore;
+import io.delayline.model.DelayedMessage;
+import io.delayline.model.PrintableText;
+import io.delayline.model.Recurrence;
+import io.delayline.ops.client.ArrivalQuery;
+import io.delayline.ops.client.ConcurrentReads;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Reads the running series from the id index, because their occurrences need not have a row. */
+record SeriesSearch(
+    PendingSources sources,
+    PendingFilter filter,
+    SearchRange range,
+    DeliveredMessages delivered,
+    Consumer<String> notes) {
+
+  private static final int PAGE_SIZE = 500;
+
+  /**
+   * A series that has not ended.
+   *
+   * @param definition any of its occurrences
+   * @param overdue the occurrences that are due, and are still to be delivered
+   * @param next the due time of the first later occurrence, which may be skipped
+   */
+  record RunningSeries(
+      IndexEntry entry,
+      Recurrence times,
+      Occurrence definition,
+      List<DelayedMessage> overdue,
+      Optional<Instant> next) {
+
+    DelayedMessage occurrence(Instant due) {
+      return definition.successor(due, definition.token());
+    }
+  }
+
+  /** Passes on the overdue occurrences of each series, and its next one. */
+  void offerOccurrences(MessageSink sink) {
+    forEach(
+        entry -> mayBeWanted(entry, sink),
+        series -> {
+          List<DelayedMessage> occurrences = new ArrayList<>(series.overdue());
+          series
+              .next()
+              .map(series::occurrence)
+              .filter(sources.arrivals()::willArrive)
+              .ifPresent(occurrences::add);
+          for (DelayedMessage occurrence : occurrences) {
+            var position = PendingCursor.afterRows(occurrence.due(), series.entry().position());
+            if (range.contains(occurrence.due(), true) && !position.isBefore(range.start())) {
+              sink.accept(position, occurrence);
+            }
+          }
+        });
+  }
+
+  /** Decides from the list item alone, so that a page reads only the series that it may show. */
+  private boolean mayBeWanted(IndexEntry entry, MessageSink sink) {
+    return Occurrence.recurrenceOf(entry)
+        .map(times ->
+            Stream.of(range.from().minusMillis(1), range.stalledSince(), range.now())
+                .filter(time -> !time.isAfter(range.now()))
+                .flatMap(time -> times.after(time).stream())
+                .anyMatch(due ->
+                    range.contains(due, true)
+                        && sink.wants(PendingCursor.afterRows(due, entry.position()))))
+        .orElse(true);
+  }
+
+  /** Visits the selected series concurrently. */
+  void forEach(Predicate<IndexEntry> isWanted, Consumer<RunningSeries> visitor) {
+    Optional<IndexEntry> after = Optional.empty();
+    do {
+      List<IndexEntry> page =
+          sources.table().idIndex().list(Optional.ofNullable(filter.topic()), after, PAGE_SIZE);
+      ConcurrentReads.forEach(
+          page,
+          entry -> Optional.of(entry).filter(isWanted).flatMap(this::read).ifPresent(visitor));
+      after = page.size() < PAGE_SIZE ? Optional.empty() : Optional.of(page.getLast());
+    } while (after.isPresent());
+  }
+
+  private Optional<RunningSeries> read(IndexEntry listed) {
+    SeriesStore index = sources.table().idIndex();
+    SeriesState state = index.state(listed).filter(each -> !each.hasEnded()).orElse(null);
+    if (state == null) {
+      return Optional.empty();
+    }
+    IndexEntry entry = state.definition();
+    Optional<Recurrence> times = Occurrence.recurrenceOf(entry);
+    Optional<Occurrence> definition = index.definition(entry).map(Occurrence::new);
+    if (times.isEmpty() || definition.isEmpty()) {
+      // Intake stores a definition after its entry, and a stop deletes it.
+      if (entry.position().timestamp().isBefore(range.now().minus(TopicSearch.INTAKE_TIME))
+          && index.state(entry).filter(each -> !each.hasEnded()).isPresent()) {
+        notes.accept(
+            "The series %s of %s is missing, because its definition is not stored or is unreadable. Send it again."
+                .formatted(PrintableText.quoted(entry.key().delayId()), entry.key().topic()));
+      }
+      return Optional.empty();
+    }
+    return Optional.of(running(state, times.get(), definition.get()))
+        .filter(series -> filter.hasKey(series.definition().message().source()))
+        .filter(series -> !isPurged(series));
+  }
+
+  private boolean isPurged(RunningSeries series) {
+    return series.next().map(series::occurrence).filter(sources.arrivals()::isPurged).isPresent();
+  }
+
+  /** After an outage, a replica delivers the first missed occurrence and skips the others. */
+  private RunningSeries running(SeriesState state, Recurrence times, Occurrence definition) {
+    Instant now = range.now();
+    Function<Instant, DelayedMessage> at = due -> definition.successor(due, definition.token());
+    Stream<DelayedMessage> claimed =
+        Stream.of(state.claimed())
+            .filter(due ->
+                due.isAfter(state.startsAfter()) && !due.isAfter(now) && range.contains(due, false))
+            .map(at)
+            .filter(occurrence -> delivered.isOutstanding(occurrence, false));
+    Stream<DelayedMessage> missed =
+        times.after(state.passedUpTo(now)).filter(due -> !due.isAfter(now)).map(at).stream();
+    return new RunningSeries(
+        state.definition(),
+        times,
+        definition,
+        Stream.concat(claimed, missed).filter(sources.arrivals()::willArrive).toList(),
+        times.after(SearchRange.max(now, state.startsAfter())));
+  }
+
+  /** Returns the future due times of a series that are skipped or moved, in order. */
+  List<Instant> skipped(RunningSeries series) {
+    Set<Instant> named = new TreeSet<>(series.next().stream().toList());
+    IndexRange unread = IndexRange.all(series.entry().key(), IndexEntry.EntryKind.MESSAGE);
+    List<IndexEntry> page;
+    do {
+      page = sources.table().idIndex().latest(unread, PAGE_SIZE);
+      page.forEach(entry -> entry.movedFrom().ifPresent(named::add));
+      unread = page.isEmpty() ? unread : unread.before(page.getLast());
+    } while (page.size() == PAGE_SIZE);
+    return named.stream()
+        .filter(due -> due.isAfter(range.now()) && series.times().matches(due))
+        .filter(due ->
+            sources.sharedArrivals().get().hasCancel(ArrivalQuery.identify(series.occurrence(due))))
+        .toList();
+  }
+}
