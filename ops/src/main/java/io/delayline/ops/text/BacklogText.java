@@ -53,15 +53,16 @@ public final class BacklogText {
     if (report.cancelWarning() != null) {
       notes.add("warning  " + report.cancelWarning());
     }
+    notes.add(
+        report.waiting().stream().anyMatch(total -> total.cancelled() > 0)
+            ? "'remaining' is an estimate: cancels by due time can be miscounted."
+            : "The counts are exact only a minute after the last write, and not after a crash.");
+    if (report.lastDue() == null) {
+      notes.add("Delays under a minute are not counted.");
+    }
     if (report.purgeNote() != null) {
       notes.add(report.purgeNote());
     }
-    if (report.waiting().stream().anyMatch(total -> total.cancelled() > 0)) {
-      notes.add("'remaining' is an estimate: cancels by due time can be miscounted.");
-    }
-    notes.add(
-        "The counts are exact only a minute after the last write, and if no replica has crashed."
-            + " They omit delays under a minute.");
     return notes;
   }
 

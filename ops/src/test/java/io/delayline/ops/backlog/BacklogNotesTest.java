@@ -24,18 +24,19 @@ class BacklogNotesTest {
   private Supplier<PurgeRules> purges = () -> PurgeRules.NONE;
 
   @Test
-  void hasNoCaveatWhileNoneApplies() {
+  void neverClaimsThatTheCountsAreExact() {
     assertThat(afterTable(TWENTY))
         .containsExactly(
             "last due: 2026-06-01T14:00:00Z (rounded down to the minute)",
             "promotion lag: 0 s",
-            "consumer lag: 0");
+            "consumer lag: 0",
+            "The counts are exact only a minute after the last write, and not after a crash.");
   }
 
   @Test
   void saysHowOldTheCountsCanBeIfThereAreNone() {
     assertThat(String.join(" ", afterTable()))
-        .contains("counted within seconds", "Delays under a minute are not counted")
+        .contains("a minute after the last write", "Delays under a minute are not counted")
         .satisfies(text -> assertThat(text.split(" ")).hasSizeLessThanOrEqualTo(40));
   }
 
@@ -44,7 +45,7 @@ class BacklogNotesTest {
     purges = () -> new PurgeRules(1, List.of(purge("5f3a9c1e", NOON)));
 
     assertThat(afterTable(TWENTY))
-        .hasSize(4)
+        .hasSize(5)
         .endsWith("'remaining' includes any messages that purge 5f3a9c1e of orders will drop.");
   }
 
