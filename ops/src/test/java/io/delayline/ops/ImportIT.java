@@ -1,6 +1,7 @@
 package io.delayline.ops;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.delayline.local.RelayProcess;
 import io.delayline.local.drill.Site;
@@ -32,7 +33,7 @@ class ImportIT {
       String mails = site.target("mails", 1);
       site.awaitServing(
           List.of(site.start(Map.of("DELAYLINE_CANCEL", "on", "DELAYLINE_ID_INDEX", "on"))));
-      var cli = new InProcessCli(site.environment());
+      InProcessCli cli = onceCancelsAreOn(site);
       List<String> lines =
           List.of(
               line(orders, "waiting", "\"time\":\"3d\""),
@@ -69,7 +70,7 @@ class ImportIT {
       String orders = old.target("orders", 1);
       RelayProcess relay = old.start(settings);
       old.awaitServing(List.of(relay));
-      var cli = new InProcessCli(old.environment());
+      InProcessCli cli = onceCancelsAreOn(old);
       Instant start = Instant.now().plus(Duration.ofDays(1)).truncatedTo(ChronoUnit.SECONDS);
       String daily =
           "{\"topic\":\"%s\",\"id\":\"daily\",\"value\":\"v\",\"every\":\"1d\",\"until\":\"%s\"}";
@@ -81,19 +82,15 @@ class ImportIT {
                   line(orders, "short", "\"time\":\"14m\""),
                   line(orders, "long", "\"time\":\"30d\",\"spread\":\"1h\""),
                   line(orders, "cancelled", "\"time\":\"3d\""),
-                  line(
-                      orders,
-                      "retry",
-                      "\"headers\":{\"delay-retry\":\"slow\",\"delay-replaces\":\"any\"},\"time\":\""
-                          + start
-                          + "\""),
+                  line(orders, "retry", "\"headers\":{\"delay-retry\":\"slow\"}"),
                   daily.formatted(orders, start))));
       cli.run(0, "export");
       cli.run(0, "cancel " + orders + " --id cancelled");
-      String occurrence = orders + " --id daily --due ";
-      cli.run(0, "cancel " + occurrence + start.plus(Duration.ofDays(5)));
-      cli.run(0, "reschedule --for 2h " + occurrence + start);
-      assertThat(cli.run(0, "pending --key k")).contains("short", "1 shown");
+      cli.run(0, "cancel " + orders + " --id daily --due " + start.plus(Duration.ofDays(5)));
+      String move =
+          "{\"topic\":\"%s\",\"id\":\"daily\",\"value\":\"v\",\"for\":\"2h\",\"headers\":{\"delay-replaces\":\"%s\"}}";
+      cli.run(0, send(List.of(move.formatted(orders, start))));
+      assertThat(cli.run(0, "pending --key k --to 30m")).contains("short", "1 shown");
       cli.run(0, "export");
       relay.stop();
       cli.run(0, send(List.of(line(orders, "unread", "\"time\":\"10m\""))));
@@ -106,10 +103,20 @@ class ImportIT {
               "daily", "daily", "daily", "daily", "short", "long", "retry", "unread");
 
       fresh.awaitServing(List.of(fresh.start(settings)));
-      var next = new InProcessCli(fresh.environment());
+      InProcessCli next = onceCancelsAreOn(fresh);
       next.run(0, send(exported));
       assertThat(export(next)).containsExactlyInAnyOrderElementsOf(exported);
     }
+  }
+
+  /** The table of a promoted site looks used, so its replica first turns cancellation on. */
+  private static InProcessCli onceCancelsAreOn(Site site) {
+    var cli = new InProcessCli(site.environment());
+    String replacement = "send a --id a --for 1h --value a --header delay-replaces=any --dry-run";
+    await()
+        .atMost(Site.START_LIMIT)
+        .until(() -> !cli.run(replacement).output().contains("BAD_HEADER"));
+    return cli;
   }
 
   private static List<String> export(InProcessCli cli) {

@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
     name = "pending",
     description =
         "Lists pending messages by due second, one page at a time, without cancelled and purged "
-            + "ones. A series has only its next occurrence.%n",
+            + "ones. A series has only its next occurrence, and any overdue one.%n",
     footer =
         """
 

@@ -120,7 +120,7 @@ public final class PendingQuery {
         var earliest =
             new EarliestMessages((int) effort.messages() + 1, heapBytes / HEAP_DIVISOR)) {
       Instant reached = reader.readMessages(earliest, effort, payload, progress);
-      reader.series().offerOccurrences(earliest);
+      reader.series().offerOccurrences(earliest, effort.isInteractive());
       PendingCursor next = earliest.drain(PendingCursor.before(reached.getEpochSecond()), visitor);
       Instant to = reader.range().to();
       boolean hasMore = next.second() < to.getEpochSecond();
@@ -151,7 +151,7 @@ public final class PendingQuery {
         };
     var filter = new PendingFilter(null, MessageId.LATEST_DUE, topic, null);
     try (var reader = new PendingReader(sources.get(), filter, PendingCursor.FIRST, false)) {
-      reader.series().offerOccurrences(sink);
+      reader.series().offerOccurrences(sink, true);
       reader.readMessages(
           sink, new PendingReader.Effort(Long.MAX_VALUE, true, _ -> true), false, _ -> {});
     }

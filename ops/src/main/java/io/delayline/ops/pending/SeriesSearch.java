@@ -1,14 +1,17 @@
 package io.delayline.ops.pending;
 
 import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.index.IndexRange;
+import io.delayline.feature.requests.index.IndexedMessage;
+import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.feature.requests.series.SeriesState;
 import io.delayline.feature.requests.series.SeriesStore;
 import io.delayline.model.DelayedMessage;
+import io.delayline.model.MessageId;
 import io.delayline.model.PrintableText;
 import io.delayline.model.Recurrence;
-import io.delayline.ops.client.ArrivalQuery;
 import io.delayline.ops.client.ConcurrentReads;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,17 +53,23 @@ record SeriesSearch(
     }
   }
 
-  /** Passes on the overdue occurrences of each series, and its next one. */
-  void offerOccurrences(MessageSink sink) {
+  /**
+   * Passes on the overdue occurrences of each series, and the next one that is not skipped.
+   *
+   * @param isInteractive whether to assume that occurrences before the range are not skipped, which
+   *     saves a lookup for each series
+   */
+  void offerOccurrences(MessageSink sink, boolean isInteractive) {
     forEach(
-        entry -> mayBeWanted(entry, sink),
+        entry -> mayBeWanted(entry, sink, isInteractive),
         series -> {
           List<DelayedMessage> occurrences = new ArrayList<>(series.overdue());
-          series
-              .next()
-              .map(series::occurrence)
-              .filter(sources.arrivals()::willArrive)
-              .ifPresent(occurrences::add);
+          series.next().stream()
+              .flatMap(next -> series.times().allAfter(next.minusMillis(1)))
+              .takeWhile(range.to()::isAfter)
+              .filter(due -> !isSkipped(series.entry(), due))
+              .findFirst()
+              .ifPresent(due -> occurrences.add(series.occurrence(due)));
           for (DelayedMessage occurrence : occurrences) {
             var position = PendingCursor.afterRows(occurrence.due(), series.entry().position());
             if (range.contains(occurrence.due(), true) && !position.isBefore(range.start())) {
@@ -70,17 +79,29 @@ record SeriesSearch(
         });
   }
 
-  /** Decides from the list item alone, so that a page reads only the series that it may show. */
-  private boolean mayBeWanted(IndexEntry entry, MessageSink sink) {
-    return Occurrence.recurrenceOf(entry)
-        .map(times ->
-            Stream.of(range.from().minusMillis(1), range.stalledSince(), range.now())
-                .filter(time -> !time.isAfter(range.now()))
-                .flatMap(time -> times.after(time).stream())
-                .anyMatch(due ->
-                    range.contains(due, true)
-                        && sink.wants(PendingCursor.afterRows(due, entry.position()))))
-        .orElse(true);
+  /** Decides from the list item, so that a page reads only the series that it may show. */
+  private boolean mayBeWanted(IndexEntry entry, MessageSink sink, boolean isInteractive) {
+    Recurrence times = Occurrence.recurrenceOf(entry).orElse(null);
+    if (times == null) {
+      return true;
+    }
+    Optional<Instant> firstInRange =
+        times
+            .after(range.from().minusMillis(1))
+            .filter(due -> range.contains(due, true))
+            .filter(due -> sink.wants(PendingCursor.afterRows(due, entry.position())));
+    return firstInRange.isPresent()
+        && times.after(range.now()).filter(firstInRange.get()::isAfter).stream()
+            .allMatch(earlier -> !isInteractive && isSkipped(entry, earlier));
+  }
+
+  private boolean isSkipped(IndexEntry definition, Instant due) {
+    IndexKey key = definition.key();
+    var subject = new CancelKey(key.topic(), new MessageId(key.delayId(), due));
+    return sources
+        .sharedArrivals()
+        .get()
+        .hasCancel(new IndexedMessage(subject, definition.position(), true));
   }
 
   /** Visits the selected series concurrently. */
@@ -156,8 +177,7 @@ record SeriesSearch(
     } while (page.size() == PAGE_SIZE);
     return named.stream()
         .filter(due -> due.isAfter(range.now()) && series.times().matches(due))
-        .filter(due ->
-            sources.sharedArrivals().get().hasCancel(ArrivalQuery.identify(series.occurrence(due))))
+        .filter(due -> isSkipped(series.entry(), due))
         .toList();
   }
 }

@@ -8,6 +8,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import io.delayline.feature.requests.headers.SeriesHeaderParser;
 import io.delayline.model.Header;
+import io.delayline.model.HeaderNames;
+import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.NameSuggester;
 import io.delayline.model.PrintableText;
 import io.delayline.model.WholeNumberParser;
@@ -87,7 +89,11 @@ final class JsonLineParser {
               ScheduleHeaders.override(defaults.headers(), name -> text(fields, name)));
       return new OutgoingRecord(
           target(text(fields, "topic"), defaults.target()),
-          due(fields, defaults.due(), SeriesHeaderParser.isSeries(headers)),
+          due(
+              fields,
+              defaults.due(),
+              SeriesHeaderParser.isSeries(headers)
+                  || HeaderNormalizer.contains(headers, HeaderNames.RETRY)),
           id == null ? defaults.id() : id,
           partition == null ? defaults.partition() : Integer.valueOf(partition(partition)),
           has(fields, "key") ? bytes(fields, "key") : defaults.key(),
@@ -199,9 +205,9 @@ final class JsonLineParser {
   }
 
   private static @Nullable Header due(
-      Map<String, Member> fields, @Nullable Header fallback, boolean isSeries) {
+      Map<String, Member> fields, @Nullable Header fallback, boolean needsNoTime) {
     List<String> given = TIMES.stream().filter(name -> text(fields, name) != null).toList();
-    if (given.isEmpty() && (fallback != null || isSeries)) {
+    if (given.isEmpty() && (fallback != null || needsNoTime)) {
       return fallback;
     }
     if (given.size() != 1) {

@@ -84,10 +84,19 @@ public final class RecordChecker {
         .ifPresent(warnings);
     if (record.key() == null
         && HeaderNormalizer.contains(draft.headers(), HeaderNames.ID)
+        && !hasExportedId(record, topic)
         && printedOnce.add(NO_KEY)) {
       warnings.accept(NO_KEY);
     }
     return draft;
+  }
+
+  /** An export gives a message without an id its generated one, which no application cancels. */
+  private static boolean hasExportedId(OutgoingRecord record, String delayTopic) {
+    return Optional.ofNullable(record.id())
+        .flatMap(RecordOrigin::parse)
+        .filter(origin -> origin.topic().equals(delayTopic))
+        .isPresent();
   }
 
   /** The fields and options for times have been checked already, but not the headers. */

@@ -56,7 +56,7 @@ public final class RepeatedIds implements RecordSource {
     Optional<FirstLines.First> sameId = firstLines.add(key.get().toString(), line(), content);
     if (sameId.isPresent() && condition.isPresent()) {
       throw new BadInputException(
-          "The id %s is on line %d too, so %s could not tell the two apart. Keep one of them."
+          "The id %s is on line %d too, so %s could not tell the two apart. Give each line its own id, or send the input without that option."
               .formatted(id, sameId.get().line(), condition.get()));
     } else if (record.isSeries()
         && sameId.filter(first -> first.content() != content).isPresent()) {

@@ -79,6 +79,18 @@ class PendingQueryTest {
   }
 
   @Test
+  void listsTheFirstOccurrenceThatIsNotSkipped() {
+    site.table.editor().cancel(site.define(NOON, "delay-id=daily", "delay-every=1d"));
+    Instant second = NOON.plus(Duration.ofDays(2));
+    List<MessageView> found = new ArrayList<>();
+    for (Instant from : List.of(NOON, second, second.plusSeconds(1))) {
+      site.query().stream(
+          new PendingFilter(from, WEEK.to(), null, null), null, 9, false, found::add, _ -> {});
+    }
+    assertThat(found).extracting(MessageView::due).containsExactly(second, second);
+  }
+
+  @Test
   void omitsCancelledAndPurgedMessagesAndOtherKeys() {
     site.table.editor().cancel(site.send(NOON, "delay-id=cancelled", "delay-for=5m"));
     site.send(in(-1), "delay-id=purged", "delay-for=5m");
