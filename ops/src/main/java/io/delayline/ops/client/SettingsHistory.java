@@ -6,19 +6,29 @@ import io.delayline.feature.journal.JournalEntry;
 import io.delayline.feature.journal.JournalStore;
 import io.delayline.model.SourceRecord;
 import io.delayline.relay.headers.DecodedRecord;
+import io.delayline.relay.headers.RecordDecoder;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The settings that the replicas have had over time.
  *
  * @param byStart by the time at which a replica first had them; empty if they are unknown
+ * @param decoders those that were needed so far, by the same times
  */
-public record SettingsHistory(NavigableMap<Instant, Config> byStart) {
+public record SettingsHistory(
+    NavigableMap<Instant, Config> byStart, Map<Instant, RecordDecoder> decoders) {
+
+  public SettingsHistory(NavigableMap<Instant, Config> byStart) {
+    this(byStart, new ConcurrentHashMap<>());
+  }
+
   private static final SettingsHistory UNKNOWN =
       new SettingsHistory(Collections.emptyNavigableMap());
 
@@ -40,6 +50,7 @@ public record SettingsHistory(NavigableMap<Instant, Config> byStart) {
     Instant written = record.timestamp();
     return Optional.ofNullable(byStart.floorEntry(written))
         .or(() -> Optional.ofNullable(byStart.firstEntry()))
-        .map(then -> then.getValue().recordDecoder().decode(record, written));
+        .map(then -> decoders.computeIfAbsent(then.getKey(), _ -> then.getValue().recordDecoder()))
+        .map(decoder -> decoder.decode(record, written));
   }
 }

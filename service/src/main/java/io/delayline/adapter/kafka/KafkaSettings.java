@@ -45,6 +45,8 @@ public record KafkaSettings(
   /** Per fetch response, of which two may be in memory. A larger record is fetched alone. */
   private static final int FETCH_BYTES = 8 << 20;
 
+  private static final int TOOL_HEAP_PER_FETCH = 64;
+
   private static final int PARTITION_FETCH_BYTES = 2 << 20;
   private static final int POLL_RECORDS = 500;
 
@@ -212,6 +214,10 @@ public record KafkaSettings(
     config.remove(ConsumerConfig.GROUP_ID_CONFIG);
     // Closing waits for the fetch in flight, which the broker holds at the end of a partition.
     config.put(ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, TOOL_FETCH_WAIT_MS);
+    // A scan of many partitions holds several responses, which must fit into a small heap too.
+    config.put(
+        ConsumerConfig.FETCH_MAX_BYTES_CONFIG,
+        (int) Math.min(FETCH_BYTES, Runtime.getRuntime().maxMemory() / TOOL_HEAP_PER_FETCH));
     return config;
   }
 
