@@ -94,12 +94,12 @@ final class PendingReader implements AutoCloseable {
    */
   Instant readMessages(
       MessageSink sink, Effort effort, boolean payload, Consumer<String> progress) {
-    var withdrawals = new Withdrawals(sources);
+    PendingSources used = effort.isInteractive() ? sources : sources.withPatience();
+    var withdrawals = new Withdrawals(used);
     var check =
-        new CandidateCheck(
-            sources, filter, range, withdrawals, delivered, payload, sink, this::note);
+        new CandidateCheck(used, filter, range, withdrawals, delivered, payload, sink, this::note);
     Instant reached =
-        new RowSearch(sources, range, check, withdrawals, this::note, progress).run(effort);
+        new RowSearch(used, range, check, withdrawals, this::note, progress).run(effort);
     kafka.ifPresent(cluster ->
         new TopicSearch(sources, cluster, filter, range, check, this::note).run(effort, progress));
     return reached;

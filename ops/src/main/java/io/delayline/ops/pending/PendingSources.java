@@ -9,6 +9,7 @@ import io.delayline.ops.client.BundleReader;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.PromotionProgress;
 import io.delayline.ops.client.SettingsHistory;
+import io.delayline.ops.recovery.RecoveryBucket;
 import io.delayline.ops.table.TableMaintenance;
 import io.delayline.relay.headers.DecodedRecord;
 import java.time.Duration;
@@ -58,6 +59,24 @@ record PendingSources(
         record -> history.decode(record).orElseGet(() -> client.decode(record)),
         () -> new ClusterForListing(client, replicas.topics().delayTopics()),
         InstantSource.system());
+  }
+
+  /** Returns sources that retry S3 for a minute or more, so that a long listing is not lost. */
+  PendingSources withPatience() {
+    var patient =
+        new BundleReader(() -> new RecoveryBucket(bundles.objects().get(), Optional.empty()));
+    return new PendingSources(
+        config,
+        table,
+        maintenance,
+        patient,
+        hasSlices,
+        progress,
+        arrivals,
+        sharedArrivals,
+        decoder,
+        kafka,
+        wall);
   }
 
   SliceSchedule slices() {

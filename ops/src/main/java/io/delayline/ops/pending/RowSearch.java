@@ -178,6 +178,10 @@ final class RowSearch {
     readRegroupings(LONGEST_OUTAGE);
     withdrawals.allowScan();
     var items = new AtomicLong();
+    var rows =
+        new SmallSlices(
+            sources.bundles(),
+            (row, reader) -> select(row.key(), row.bundle(), reader).ifPresent(this::offer));
     try {
       scan(
           sources.maintenance(),
@@ -185,8 +189,9 @@ final class RowSearch {
             if (items.incrementAndGet() % 1_000 == 0) {
               progress.accept("%,d items of the table read".formatted(items.get()));
             }
-            visit(item);
+            visit(item, rows);
           });
+      rows.flush();
     } catch (CancellationException _) {
       return range.from();
     }
@@ -207,11 +212,11 @@ final class RowSearch {
         });
   }
 
-  private void visit(ScannedItem item) {
+  private void visit(ScannedItem item, SmallSlices rows) {
     if (!check.wants(PendingCursor.FIRST)) {
       throw new CancellationException();
-    } else if (item instanceof ScannedItem.Row(RowKey key, Bundle bundle)) {
-      select(key, bundle).ifPresent(this::offer);
+    } else if (item instanceof ScannedItem.Row row) {
+      rows.add(row);
     } else if (item instanceof ScannedItem.MalformedRow(RowKey key)) {
       noteMalformed(key);
     }
@@ -270,7 +275,7 @@ final class RowSearch {
         .flatMap(item -> {
           var rowKey = new RowKey(key, item.sortKey());
           if (item instanceof ParkedStore.StoredRow row) {
-            return select(rowKey, row.bundle()).stream();
+            return select(rowKey, row.bundle(), sources.bundles()).stream();
           }
           noteMalformed(rowKey);
           return Stream.empty();
@@ -284,7 +289,7 @@ final class RowSearch {
   }
 
   /** Returns empty unless the row can have a wanted message. */
-  private Optional<Row> select(RowKey key, Bundle bundle) {
+  private Optional<Row> select(RowKey key, Bundle bundle, BundleReader reader) {
     Optional<SliceReference> slice = BundleReader.sliceOf(bundle);
     Instant firstDue = slice.map(SliceReference::firstDue).orElse(key.key().start());
     Instant lastDue = slice.map(SliceReference::lastDue).orElse(key.key().start());
@@ -298,7 +303,11 @@ final class RowSearch {
     boolean isOrdinarySlice =
         slice.filter(each -> each.footprint() <= Tuning.SLICE_FOOTPRINT).isPresent();
     return Optional.of(
-        new Row(place, isUntouched, isOrdinarySlice, ArrivalQuery.once(() -> decode(key, bundle))));
+        new Row(
+            place,
+            isUntouched,
+            isOrdinarySlice,
+            ArrivalQuery.once(() -> decode(key, bundle, reader))));
   }
 
   private boolean isUntouched(RowKey key) {
@@ -332,9 +341,9 @@ final class RowSearch {
                     .isBefore(SearchRange.max(range.from(), slice.firstDue()))));
   }
 
-  private List<DelayedMessage> decode(RowKey key, Bundle bundle) {
+  private List<DelayedMessage> decode(RowKey key, Bundle bundle, BundleReader reader) {
     try {
-      return sources.bundles().decode(bundle);
+      return reader.decode(bundle);
     } catch (NewerBundleVersionException | UnreadableBundleException _) {
       noteUnreadable(key);
       return List.of();

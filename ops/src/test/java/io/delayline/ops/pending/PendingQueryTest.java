@@ -19,10 +19,12 @@ import io.delayline.ops.text.PendingText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -317,6 +319,21 @@ class PendingQueryTest {
                 .filter(id -> !id.due().isBefore(in(fromSecond)) && id.due().isBefore(in(toSecond)))
                 .map(MessageId::delayId)
                 .toList());
+  }
+
+  @Test
+  void aScanReadsTheSmallSlicesOfAnObjectTogether() {
+    site.hasSlices = true;
+    int messages = site.tier.fill().size();
+    assertThat(list(WEEK)).hasSize(messages);
+    assertThat(site.tier.bucket.reads()).isEqualTo(site.tier.bucket.objects().size());
+
+    var failures = new AtomicInteger(1);
+    site.tier.bucket.deny(_ -> failures.getAndDecrement() > 0);
+    assertThat(list(WEEK)).as("after a failed read").hasSize(messages);
+
+    site.tier.bucket.objects().replaceAll((_, bytes) -> Arrays.copyOf(bytes, 10));
+    assertThat(page(WEEK, null, 10).notes().getFirst()).contains("is unreadable");
   }
 
   @ParameterizedTest
