@@ -25,6 +25,9 @@ public final class PendingQuery {
   /** A message whose content is in a file takes about 170 bytes while the messages are sorted. */
   private static final int HEAP_PER_SORTED_MESSAGE = 400;
 
+  /** For the clients and their pages. */
+  private static final long BASE_HEAP = 48 << 20;
+
   private static final int HEAP_DIVISOR = 16;
 
   private final Supplier<PendingSources> sources;
@@ -71,7 +74,8 @@ public final class PendingQuery {
   }
 
   /**
-   * Passes a full page to {@code visitor}, and returns the page without its messages.
+   * Passes a full page to {@code visitor}, and returns the page without its messages. A page that
+   * is too large to sort takes several searches.
    *
    * @param payload whether to return keys, values and the values of user headers
    */
@@ -82,6 +86,7 @@ public final class PendingQuery {
       boolean payload,
       Consumer<MessageView> visitor,
       Consumer<String> progress) {
+    long sortable = Math.max(heapBytes / 4, heapBytes - BASE_HEAP) / HEAP_PER_SORTED_MESSAGE;
     long remaining = Math.max(1, limit);
     PendingFilter fixed = filter;
     String next = cursor;
@@ -89,7 +94,7 @@ public final class PendingQuery {
     Instant from = null;
     PendingPage part;
     do {
-      long size = Math.min(remaining, heapBytes / HEAP_PER_SORTED_MESSAGE);
+      long size = Math.min(remaining, sortable);
       Consumer<DelayedMessage> show = each -> visitor.accept(MessageView.of(each, payload));
       part = read(fixed, next, PendingReader.Effort.complete(size), payload, show, progress);
       notes.addAll(part.notes());

@@ -260,7 +260,7 @@ class PendingQueryTest {
   void pagesListEveryPendingMessageOnceWhereverTheyEnd(long seed) {
     Random random = new Random(seed);
     site.tableBytes = seed % 2 == 0 ? HUGE_TABLE : 0;
-    site.heapBytes = seed > 4 ? 2_000 : site.heapBytes;
+    site.heapBytes = seed > 4 ? 8_000 : site.heapBytes;
     List<DelayedMessage> expected = new ArrayList<>();
     for (int row = 0; row < 24; row++) {
       List<DelayedMessage> messages = new ArrayList<>();
