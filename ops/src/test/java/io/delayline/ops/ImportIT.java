@@ -102,6 +102,9 @@ class ImportIT {
           .containsExactlyInAnyOrder(
               "daily", "daily", "daily", "daily", "short", "long", "retry", "unread");
 
+      var withoutKafka = cli.with(Map.of("DELAYLINE_KAFKA_BOOTSTRAP_SERVERS", "127.0.0.1:1"));
+      assertThat(withoutKafka.run(1, "export")).contains("\"id\":\"long\"", "Kafka cannot be read");
+
       fresh.awaitServing(List.of(fresh.start(settings)));
       InProcessCli next = onceCancelsAreOn(fresh);
       next.run(0, send(exported));

@@ -8,10 +8,12 @@ import io.delayline.model.HeaderNames;
 import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.HeaderProperty;
 import io.delayline.model.MessageId;
+import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.Deadline;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.IntakeWait;
 import io.delayline.ops.client.RecordJson;
+import io.delayline.runtime.ConfigurationException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +68,11 @@ public final class MessageExport {
       @Nullable String key,
       Consumer<String> out,
       Consumer<String> progress) {
-    IntakeWait.await(client, TopicSearch.INTAKE_TIME, Deadline.UNLIMITED, progress);
+    try {
+      IntakeWait.await(client, TopicSearch.INTAKE_TIME, Deadline.UNLIMITED, progress);
+    } catch (ConfigurationException | ServiceUnavailableException _) {
+      // The table is still worth exporting if Kafka is lost. The reader notes what is missing.
+    }
     return new MessageExport(PendingSources.of(client), out).run(topic, key, progress);
   }
 
