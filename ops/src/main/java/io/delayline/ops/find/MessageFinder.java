@@ -5,6 +5,7 @@ import io.delayline.feature.requests.headers.CancelRecord;
 import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.model.ApplicationId;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DerivedIds;
@@ -20,6 +21,7 @@ import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.ReplicaRules;
 import io.delayline.ops.find.MessageSearchEvidence.DeadLettered;
 import io.delayline.ops.series.StoredSeries;
+import io.delayline.order.RecordPosition;
 import io.delayline.relay.headers.DecodedRecord;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Instant;
@@ -119,6 +121,14 @@ public record MessageFinder(FindSources sources, FindOptions options) {
     Set<IndexKey> keys = meanings.stream().map(IdSelector::key).collect(Collectors.toSet());
     Supplier<List<DelayedMessage>> newest =
         ArrivalQuery.once(() -> kafka.written(keys, Optional.ofNullable(options.since())));
+    // Only the delay topics have a message whose delay is too short for the index.
+    Function<IdSelector, List<IndexedMessage>> written =
+        each ->
+            newest.get().stream()
+                .filter(message ->
+                    ApplicationId.of(message.source()).equals(Optional.of(each.application())))
+                .map(ArrivalQuery::identify)
+                .toList();
     IdState state =
         reader()
             .read(
@@ -128,20 +138,29 @@ public record MessageFinder(FindSources sources, FindOptions options) {
                             || !sources.isIndexed(each.topic())
                             || generatedFrom(each).isPresent()
                         ? scans.messages(each)
-                        // Only the delay topics have a message whose delay is too short for the
-                        // index.
-                        : newest.get().stream()
-                            .filter(message ->
-                                ApplicationId.of(message.source())
-                                    .equals(Optional.of(each.application())))
-                            .map(ArrivalQuery::identify)
-                            .toList());
+                        : written.apply(each));
     var id = new IdFacts(sources, options, kafka, state, state.selector().key());
     return state
         .selector()
         .messageId()
         .map(given -> findOne(id, selectedByDueTime(id, given), state.series()))
-        .orElseGet(() -> findLatest(id, scans.of(state.selector())));
+        .orElseGet(() -> findLatest(id, scans.of(state.selector()), unindexed(state, written)));
+  }
+
+  /** Searches only if the index says that nothing of the id arrives, because that would mislead. */
+  private static List<IndexedMessage> unindexed(
+      IdState state, Function<IdSelector, List<IndexedMessage>> written) {
+    if (!state.isFromIndex()
+        || !state.selector().isWholeId()
+        || state.series().isPresent()
+        || !state.active().isEmpty()) {
+      return List.of();
+    }
+    Set<RecordPosition> indexed =
+        state.messages().stream().map(IndexedMessage::position).collect(Collectors.toSet());
+    return written.apply(state.selector()).stream()
+        .filter(message -> !message.canBeCancelled() && !indexed.contains(message.position()))
+        .toList();
   }
 
   private static MessageFacts selectedByDueTime(IdFacts id, MessageId given) {
@@ -166,10 +185,12 @@ public record MessageFinder(FindSources sources, FindOptions options) {
   /**
    * @param scan empty if the target has an id index
    */
-  private FindResult findLatest(IdFacts id, Optional<UnindexedIdSearch> scan) {
+  private FindResult findLatest(
+      IdFacts id, Optional<UnindexedIdSearch> scan, List<IndexedMessage> unindexed) {
     IdSelector selector = id.state.selector();
     scan.ifPresent(found -> found.warnings().forEach(id.kafka::warn));
-    List<MessageFacts> messages = new ArrayList<>(id.latest());
+    List<MessageFacts> messages = new ArrayList<>(unindexed.stream().map(id::of).toList());
+    messages.addAll(id.latest());
     scan.filter(_ -> selector.isWholeId())
         .ifPresent(found ->
             found

@@ -41,6 +41,7 @@ public sealed interface MessageSearchEvidence {
   enum QueueInference {
     PROMOTED_ROW,
     ID_INDEX,
+    DELAY_TOPIC,
     DUE_TIME
   }
 

@@ -249,19 +249,24 @@ final class MessageStateRule {
   private MessageSearchEvidence inferred() {
     // A short delay goes to the queue even while promotion lags.
     boolean isShort = due.isBefore(now.plus(config.shortDelay().shortDelayMax()));
-    boolean isQueued = isStored() || (due.isAfter(now) && (isShort || facts.mayBeQueued()));
-    boolean waits =
-        (isQueued || facts.position().isPresent() || !shared.isIndexed()) && waitsForCancels();
-    QueueInference inference =
-        row.isPresent()
-            ? QueueInference.PROMOTED_ROW
-            : isStored() ? QueueInference.ID_INDEX : QueueInference.DUE_TIME;
+    boolean isSeen = isStored() || facts.position().isPresent();
+    boolean isQueued = isSeen || (due.isAfter(now) && (isShort || facts.mayBeQueued()));
+    boolean waits = (isQueued || !shared.isIndexed()) && waitsForCancels();
     return purged(waits)
         .or(() -> targetMissing(isStored() || facts.message.isPresent()))
         .orElseGet(() ->
             isQueued || waits
-                ? new InQueue(inference, isPast(), waits)
+                ? new InQueue(inference(), isPast(), waits)
                 : rejected(true).orElseGet(this::absent));
+  }
+
+  private QueueInference inference() {
+    if (row.isPresent()) {
+      return QueueInference.PROMOTED_ROW;
+    } else if (isStored()) {
+      return QueueInference.ID_INDEX;
+    }
+    return facts.position().isPresent() ? QueueInference.DELAY_TOPIC : QueueInference.DUE_TIME;
   }
 
   private Absent absent() {

@@ -137,6 +137,7 @@ public final class MessageStatusText {
     return switch (queued.inferredFrom()) {
       case PROMOTED_ROW -> List.of(where + ": promoted from the table" + condition);
       case ID_INDEX -> List.of(where + ": accepted and not parked" + condition);
+      case DELAY_TOPIC -> List.of(where + ": written to the delay topic" + condition);
       case DUE_TIME ->
           List.of(
               where + ", if it was sent: it is due soon",

@@ -37,6 +37,26 @@ class MessageFinderTest {
   }
 
   @Test
+  void aCancelledMessageDoesNotHideALaterOneWithAVeryShortDelay() {
+    site.table.editor().cancel(site.accept("a", WRITTEN, DUE.plusSeconds(3_600)));
+    site.send("a", DUE.minusSeconds(1), DUE);
+    site.deliver("a", DUE);
+    assertThat(find())
+        .filteredOn(line -> line.matches("(DELIVERED|CANCELLED).*"))
+        .extracting(line -> line.substring(0, 9))
+        .containsExactly("DELIVERED", "CANCELLED");
+  }
+
+  @Test
+  void findsAnOverdueMessageThatTheIndexLacks() {
+    site.send("a", DUE.minusSeconds(1), DUE);
+    assertThat(find())
+        .containsExactly(
+            "IN THE DELAY QUEUE, or with a replica: written to the delay topic, if it was not"
+                + " delivered since");
+  }
+
+  @Test
   void showsTheAttemptsAndTheDeadLetterOfExhaustedRetries() {
     site.accept("a", WRITTEN, DUE);
     site.deliver("a", DUE);

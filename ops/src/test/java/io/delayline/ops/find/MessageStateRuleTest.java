@@ -225,9 +225,9 @@ class MessageStateRuleTest {
   void reportsNoWaitForAMessageThatCannotBeCancelled() {
     lookup.replicasWait = true;
     assertThat(byPosition(site.send("a", DUE.minusSeconds(5), DUE))).startsWith("WAITING");
-    assertThat(byPosition(site.send("a", DUE.minusSeconds(4), DUE))).startsWith("NOT FOUND");
+    assertThat(byPosition(site.send("a", DUE.minusSeconds(4), DUE))).startsWith(QUEUED);
     assertThat(byPosition(lookup.add("delay", EARLY, "delay-topic=orders", "delay-until=" + DUE)))
-        .startsWith("NOT FOUND");
+        .startsWith(QUEUED);
   }
 
   @Test
