@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -117,6 +118,7 @@ class KafkaAclsIT {
       findOpenTransaction(site);
       recoverExpiredOffsets(admin);
       readHowCompleteTopicsAre();
+      listAfterADeletion(admin);
 
       // To warn of rejections, send and resend describe the topics. They work without that.
       softly
@@ -359,6 +361,24 @@ class KafkaAclsIT {
                   "User:" + user, "*", grant.operation(), AclPermissionType.ALLOW);
           return resources(grant).stream().map(resource -> new AclBinding(resource, entry));
         });
+  }
+
+  /** Only a topic's configs show whether its retention covers the messages in SQS. */
+  private void listAfterADeletion(Admin admin) throws Exception {
+    var toTheEnd = RecordsToDelete.beforeOffset(-1);
+    admin
+        .deleteRecords(
+            Map.of(
+                new TopicPartition("delay.billing", 0),
+                toTheEnd,
+                new TopicPartition("delay.billing", 1),
+                toTheEnd))
+        .all()
+        .get();
+    run("billing", "send invoices --for 1h --value later");
+    softly
+        .assertThat(command("reader", "pending").output())
+        .contains("delay.billing may have deleted records");
   }
 
   private static boolean wasUsed(Grant grant) {

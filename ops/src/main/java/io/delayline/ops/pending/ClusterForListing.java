@@ -161,7 +161,7 @@ final class ClusterForListing implements PendingKafka {
     try {
       return !keepsAllSince(delayTopic, time);
     } catch (ConfigurationException _) {
-      return false; // An operator need not see the retention, which the replicas check.
+      return true; // The topic's configs may not be described.
     }
   }
 

@@ -75,7 +75,7 @@ record TopicSearch(
           .topicsDeletedSince(regularSince)
           .forEach(topic ->
               notes.accept(
-                  "Messages in SQS can be missing, because the topic %s may have deleted records since %s. Raise its retention."
+                  "Messages in SQS can be missing, because the topic %s may have deleted records since %s. Raise its retention, and grant DescribeConfigs on it."
                       .formatted(topic, regularSince)));
     }
   }
