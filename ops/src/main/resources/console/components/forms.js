@@ -11,6 +11,19 @@ export const field = (label, name, attributes) => html`
   </label>
 `;
 
+/** @type {(topic: string | undefined) => Content} */
+export const topicFilter = (topic) => html`
+  <input
+    key=${topic}
+    name="topic"
+    list="topics"
+    autocomplete="off"
+    aria-label="Target topic"
+    placeholder="All target topics"
+    defaultValue=${topic}
+  />
+`;
+
 /** @type {(session: Api['Session'], label: string, onClick: () => void) => Content} */
 export const changeButton = (session, label, onClick) =>
   button(label, onClick, session.allowChanges ? {} : { disabled: true, title: READ_ONLY });

@@ -1,5 +1,5 @@
 import { button, heading, hint, link, loaded, notice, panel } from '../components/elements.js';
-import { useSubmit } from '../components/forms.js';
+import { topicFilter, useSubmit } from '../components/forms.js';
 import { Histogram } from '../components/histogram.js';
 import { overdueNotice, useOverdue } from '../components/overdue.js';
 import { ParkedMessages } from '../components/parked-messages.js';
@@ -35,15 +35,7 @@ export function ScheduleView({ session, parameters }) {
   });
   const filter = html`
     <form class="row" onSubmit=${onSubmit}>
-      <input
-        key=${topic}
-        name="topic"
-        list="topics"
-        autocomplete="off"
-        aria-label="Target topic"
-        placeholder="All target topics"
-        defaultValue=${topic}
-      />
+      ${topicFilter(topic)}
       <button>Filter</button>
     </form>
   `;

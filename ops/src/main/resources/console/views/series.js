@@ -1,6 +1,6 @@
 import { useChange } from '../components/change.js';
 import { empty, heading, hint, link, loaded, panel, table, time, userText } from '../components/elements.js';
-import { changeButton, useSubmit } from '../components/forms.js';
+import { changeButton, topicFilter, useSubmit } from '../components/forms.js';
 import { NameProblems } from '../components/name-problems.js';
 import { pager } from '../components/pager.js';
 import { isRunning, seriesBadge, seriesNotes, seriesPanel, seriesSchedule } from '../components/series.js';
@@ -48,14 +48,7 @@ function SeriesList({ session, parameters }) {
   });
   const filter = html`
     <form class="row" onSubmit=${onSubmit} key=${`${topic} ${show}`}>
-      <input
-        name="topic"
-        list="topics"
-        autocomplete="off"
-        aria-label="Target topic"
-        placeholder="All target topics"
-        defaultValue=${topic}
-      />
+      ${topicFilter(topic)}
       <select name="show" aria-label="State">
         <option value="">All states</option>
         <option value="overdue" selected=${show === 'overdue'}>Overdue</option>

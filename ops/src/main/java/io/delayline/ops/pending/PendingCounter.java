@@ -141,20 +141,4 @@ public final class PendingCounter {
       search.cancel(true);
     }
   }
-
-  private record TimedSink(Deadline deadline, Consumer<DelayedMessage> visitor)
-      implements MessageSink {
-    @Override
-    public void accept(PendingCursor position, DelayedMessage message) {
-      // An interrupted reader takes delivered messages for overdue ones.
-      if (wants(position)) {
-        visitor.accept(message);
-      }
-    }
-
-    @Override
-    public boolean wants(PendingCursor position) {
-      return !deadline.hasPassed();
-    }
-  }
 }

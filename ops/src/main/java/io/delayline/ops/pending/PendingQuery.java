@@ -110,18 +110,7 @@ public final class PendingQuery {
 
   /** Visits what the table has for a target until a deadline, in any order and on any thread. */
   public void searchTable(String topic, Deadline deadline, Consumer<DelayedMessage> visitor) {
-    var sink =
-        new MessageSink() {
-          @Override
-          public void accept(PendingCursor position, DelayedMessage message) {
-            visitor.accept(message);
-          }
-
-          @Override
-          public boolean wants(PendingCursor position) {
-            return !deadline.hasPassed();
-          }
-        };
+    var sink = new TimedSink(deadline, visitor);
     var filter = new PendingFilter(null, MessageId.LATEST_DUE, topic, null);
     try (var reader = new PendingReader(sources.get(), filter, PendingCursor.FIRST, false)) {
       reader.series().offerOccurrences(sink, true);
