@@ -103,10 +103,14 @@ final class JsonLineParser {
     } catch (CharacterCodingException e) {
       throw new BadInputException("The line is not valid UTF-8. Save the input as UTF-8.", e);
     } catch (JsonProcessingException e) {
+      // The parser quotes an unrecognized token, which can be a part of the value.
+      String cause =
+          e.getOriginalMessage().startsWith("Unrecognized token")
+              ? "it has text without double quotes"
+              : LIBRARY_DETAIL.matcher(e.getOriginalMessage()).replaceFirst("");
       throw new BadInputException(
           "The line is not valid JSON: %s. Write one complete object on each line."
-              .formatted(LIBRARY_DETAIL.matcher(e.getOriginalMessage()).replaceFirst("")),
-          e);
+              .formatted(cause));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (IllegalArgumentException e) {
@@ -145,8 +149,8 @@ final class JsonLineParser {
   private static Map<String, Member> fields(String json, List<String> known) throws IOException {
     if (!json.stripLeading().startsWith("{")) {
       throw new BadInputException(
-          "%s is not a JSON object. Write one object on each line; jq -c '.[]' splits an array."
-              .formatted(PrintableText.quoted(json)));
+          "The line is not a JSON object. Write one object on each line; jq -c '.[]' splits an"
+              + " array.");
     }
     Map<String, Member> fields = new HashMap<>();
     for (Member member : members(json)) {
@@ -198,8 +202,8 @@ final class JsonLineParser {
   private static String wellFormed(String text) {
     if (text.codePoints().anyMatch(c -> Character.getType(c) == Character.SURROGATE)) {
       throw new BadInputException(
-          "%s has half of a surrogate pair. Write binary data as Base64, such as in valueBase64."
-              .formatted(PrintableText.quoted(text)));
+          "A string has half of a surrogate pair. Write binary data as Base64, such as in"
+              + " valueBase64.");
     }
     return text;
   }
@@ -289,8 +293,8 @@ final class JsonLineParser {
       return Base64.getDecoder().decode(base64);
     } catch (IllegalArgumentException e) {
       throw new BadInputException(
-          "The field '%sBase64' is %s. Write standard Base64, without line breaks."
-              .formatted(name, PrintableText.quoted(base64)),
+          "The field '%sBase64' is invalid. Write standard Base64, without line breaks."
+              .formatted(name),
           e);
     }
   }

@@ -10,6 +10,7 @@ import io.delayline.model.RejectReason;
 import io.delayline.model.Rejection;
 import io.delayline.model.SourceRecord;
 import io.delayline.model.TimeZoneRules;
+import io.delayline.ops.client.NewDueTime;
 import io.delayline.ops.client.TimeArguments;
 import io.delayline.relay.headers.DecodedRecord;
 import java.time.Instant;
@@ -85,10 +86,13 @@ public final class RecordChecker {
     boolean isOver = series.filter(times -> times.after(now).isEmpty()).isPresent();
     if (replaces) {
       requireArrival(expected, isOver);
+      decoded.messageToDeliver().ifPresent(message -> requireFuture(message.due(), now));
     } else if (isOver && printedOnce.add(SERIES_IS_OVER)) {
       warnings.accept((line == 0 ? "" : "Line " + line + ": ") + SERIES_IS_OVER);
     }
-    decoded.messageToDeliver().ifPresent(message -> summary.add(message, record.isSeries()));
+    if (expected.filter(each -> each.reason() != RejectReason.TARGET_UNKNOWN).isEmpty()) {
+      decoded.messageToDeliver().ifPresent(message -> summary.add(message, record.isSeries()));
+    }
     if (expected.isPresent()) {
       // A missing target can still be created.
       hasCertainRejection |= expected.get().reason() != RejectReason.TARGET_UNKNOWN;
@@ -114,6 +118,14 @@ public final class RecordChecker {
               .formatted(expected.get().reason(), expected.get().detail()));
     } else if (isSeriesOver) {
       throw new BadInputException(SERIES_IS_OVER);
+    }
+  }
+
+  private static void requireFuture(Instant due, Instant now) {
+    if (new NewDueTime(due, now).isPast()) {
+      throw new BadInputException(
+          "The time %s has passed, which means a delivery at once. Correct it, or write \"for\": \"0s\"."
+              .formatted(due));
     }
   }
 

@@ -101,6 +101,25 @@ class BulkSenderTest {
   }
 
   @Test
+  void aRepairDeliversAtOnceOnlyIfTheLineSaysSo() {
+    replaces = true;
+    SendText text =
+        send(
+            "{\"value\":1,\"key\":1,\"for\":\"0s\"}\n"
+                + "{\"value\":1,\"key\":1,\"until\":1600000000000}\n");
+    assertThat(text.result().sent()).isEqualTo(1);
+    assertThat(String.join(" ", text.failure())).contains("delivery at once", "\"for\": \"0s\"");
+  }
+
+  @Test
+  void countsNoRecordThatWillBeRejectedAsDeliveredAtOnce() {
+    var checker = checker();
+    DryRunResult.of(
+        source("{\"value\":1,\"key\":1,\"for\":\"0s\",\"partition\":4}\n"), checker, _ -> {});
+    assertThat(checker.summary()).isEqualTo(new InputSummary.Builder().build());
+  }
+
+  @Test
   void listsTheFirstOccurrencesOfASeries() {
     settings = Map.of("DELAYLINE_CANCEL", "on", "DELAYLINE_ID_INDEX", "on");
     producer =
@@ -202,7 +221,7 @@ class BulkSenderTest {
     List<String> lines = SendText.dryRun(DryRunResult.of(source(input), checker, _ -> {}));
 
     assertThat(lines.getFirst()).startsWith("Line 2: ").contains("too large");
-    assertThat(lines.get(99)).startsWith("Line 200: 'bad' is not a JSON object.");
+    assertThat(lines.get(99)).startsWith("Line 200: The line is not a JSON object.");
     assertThat(lines.subList(100, lines.size()))
         .containsExactly(
             "Further bad lines, which are not listed: 51.",

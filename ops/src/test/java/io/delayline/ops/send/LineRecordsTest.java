@@ -160,6 +160,20 @@ class LineRecordsTest {
   }
 
   @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{\"value\": SECRET}",
+        "{\"valueBase64\":\"SECRET!\"}",
+        "SECRET text",
+        "{\"value\":\"SECRET\\ud800\"}"
+      })
+  void anErrorRepeatsNoValue(String line) {
+    assertThatThrownBy(json(line)::next)
+        .isInstanceOf(BadInputException.class)
+        .hasMessageNotContaining("SECRET");
+  }
+
+  @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       textBlock =
