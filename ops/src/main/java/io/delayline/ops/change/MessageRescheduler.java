@@ -21,6 +21,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Headers;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** Replaces a pending message with a copy that has another due time, and waits for the result. */
 record MessageRescheduler(ChangeRequestSender sender) {
 
+  private static final int MAX_NAMED = 3;
   private static final ChangeResult SERIES_NOT_MOVED =
       ChangeResult.of(
           ChangeOutcome.REJECTED,
@@ -49,9 +51,15 @@ record MessageRescheduler(ChangeRequestSender sender) {
     if (movable.isEmpty()) {
       return found.nothingPending(null);
     }
-    if (!found.byId() && movable.stream().map(IndexedMessage::due).distinct().count() > 1) {
+    List<Instant> dueTimes = movable.stream().map(IndexedMessage::due).distinct().toList();
+    if (dueTimes.size() > 1) {
       throw new IllegalArgumentException(
-          "Several pending retries have this id. Give the due time of the one to move.");
+          "Several pending messages have this id, so nothing was changed. Give the due time of the one to move. The latest are due at %s."
+              .formatted(
+                  dueTimes.stream()
+                      .limit(MAX_NAMED)
+                      .map(Instant::toString)
+                      .collect(Collectors.joining(", "))));
     }
     IndexedMessage pending = movable.getFirst();
     if (!pending.canBeCancelled()) {

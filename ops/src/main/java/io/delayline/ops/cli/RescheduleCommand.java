@@ -17,7 +17,7 @@ import picocli.CommandLine.TypeConversionException;
     name = "reschedule",
     description =
         "Moves a pending message to another time, with its key, value and headers, and waits for"
-            + " the result. If several have the id, a copy of the latest replaces them all.%n",
+            + " the result. If several have the id, choose one with --due.%n",
     footer =
         """
 
