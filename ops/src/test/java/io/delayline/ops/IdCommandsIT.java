@@ -259,13 +259,15 @@ class IdCommandsIT {
   }
 
   @Test
-  void movesOneOfSeveralMessagesAndCancelsTheOthers() {
+  void movesOneOfSeveralMessagesOnlyByItsDueTime() {
     for (int i = 0; i < 3; i++) {
       park(indexed, "thrice", "delay-until=" + due.plusSeconds(i));
     }
-    assertThat(run(0, "reschedule --for 1d", indexed, "thrice"))
-        .containsOnlyOnce("  moved ")
-        .contains("was due " + due.plusSeconds(2), "cancelled  thrice  due " + due);
+    assertThat(run(2, "reschedule --for 1d", indexed, "thrice"))
+        .contains("nothing was changed", due.plusSeconds(2).toString());
+    assertThat(run(0, "reschedule --for 1d --due " + due.plusSeconds(2), indexed, "thrice"))
+        .containsOnlyOnce("moved ")
+        .doesNotContain("cancelled");
   }
 
   @Test
@@ -275,6 +277,16 @@ class IdCommandsIT {
       await(command + " ordres --id a", "Topic ordres does not exist.");
       assertThat(run(1, command + " --due " + due, "ordres", "a"))
           .contains("Topic ordres does not exist.");
+    }
+    var cli = new InProcessCli(site.environment());
+    for (String command :
+        List.of(
+            "pending --topic",
+            "export --topic",
+            "dead-letters list --topic",
+            "series list --topic",
+            "purge --written-from 1h --written-to now --dry-run")) {
+      assertThat(cli.run(command + " ordres").output()).contains("Topic ordres does not exist.");
     }
     assertThat(post("cancel", Map.of("topic", indexed, "id", "order-42 ")))
         .contains("starts or ends with a space");

@@ -40,6 +40,10 @@ final class DeadLetterFilterOptions {
   @Option(names = "--until", paramLabel = "TIME", description = "Rejected before this time.")
   private @Nullable String until;
 
+  @Nullable String topic() {
+    return topic;
+  }
+
   /** Returns the filter for a change, which must not select everything by accident. */
   DeadLetterFilter toRequiredFilter() {
     if (positions.isEmpty() && topic == null && codes.isEmpty() && since == null && until == null) {

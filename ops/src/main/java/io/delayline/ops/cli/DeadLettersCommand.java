@@ -84,6 +84,9 @@ public final class DeadLettersCommand {
       Instant now = Instant.now();
       var query = new DeadLetterQuery(rules.client());
       DeadLetterPage page = query.summary(options.toFilter(now), limit, now).oldestFirst();
+      if (page.letters().isEmpty()) {
+        TopicWarning.printIfMistyped(client, options.topic());
+      }
       Map<RecordOrigin, RecordView> contents = payload ? query.contents(page) : Map.of();
       ObjectNode json = QueryJson.MAPPER.valueToTree(page);
       for (int i = 0; payload && i < page.letters().size(); i++) {

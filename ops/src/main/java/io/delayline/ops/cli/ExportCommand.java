@@ -41,6 +41,9 @@ public final class ExportCommand implements Callable<Integer> {
       result =
           MessageExport.run(
               client, selection.topic(), selection.key(), out::println, progress::update);
+      if (result.messages() + result.series() == 0) {
+        TopicWarning.printIfMistyped(client, selection.topic());
+      }
     }
     PendingText.summary(result)
         .forEach(line -> System.err.println(TerminalText.line(line, Integer.MAX_VALUE)));

@@ -109,6 +109,9 @@ public final class PendingCommand implements Callable<Integer> {
           out.println((shown == 0 ? JSON_START : "") + "]," + QueryJson.line(others).substring(1));
         }
       }
+      if (shown == 0) {
+        TopicWarning.printIfMistyped(client, selection.topic());
+      }
       if (!output.isJson()) {
         boolean hasLater = to == null && new BacklogQuery(client).hasRecordsAfter(page.to());
         output.printText(PendingText.footer(page, shown, hasLater));

@@ -100,6 +100,7 @@ final class PurgeCommand implements Callable<Integer> {
         throw new IllegalArgumentException(
             topic + " is a delay topic. Name the target: the value of the header delay-topic.");
       }
+      TopicWarning.printIfMistyped(client, topic);
       PurgeEditor editor = PurgeEditor.of(client);
       PurgePreview preview;
       try (var _ = ProgressReporter.start("Counting the messages")) {

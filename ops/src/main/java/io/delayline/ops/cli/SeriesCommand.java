@@ -90,6 +90,9 @@ public final class SeriesCommand {
         found.addAll(part.series());
         cursor = part.next();
       } while (cursor != null && found.size() < page.limit);
+      if (found.isEmpty()) {
+        TopicWarning.printIfMistyped(client, topic);
+      }
       var result = new SeriesPage(found, cursor);
       output.print(result, SeriesText.list(result, onlyOverdue));
       return 0;

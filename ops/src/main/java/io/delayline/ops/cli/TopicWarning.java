@@ -1,0 +1,21 @@
+package io.delayline.ops.cli;
+
+import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.find.MessageFinder;
+import io.delayline.ops.terminal.TerminalText;
+import org.jspecify.annotations.Nullable;
+
+/** Names a mistyped target topic, for which a command would otherwise just find nothing. */
+final class TopicWarning {
+  private TopicWarning() {}
+
+  /**
+   * @param topic null if the command selects all targets
+   */
+  static void printIfMistyped(DeploymentClient client, @Nullable String topic) {
+    if (topic != null) {
+      MessageFinder.likelyMistakes(client, topic, "")
+          .forEach(mistake -> System.err.println("warning  " + TerminalText.line(mistake)));
+    }
+  }
+}
