@@ -276,8 +276,13 @@ final class FindReport {
     return List.copyOf(distinct.values());
   }
 
-  /** Names the rejected requests, and the end of the retries. */
+  /** Names the resent dead letters, the rejected requests, and the end of the retries. */
   private void noteDeadLetters(DeadLetterListing listing) {
+    Set<DeadLetterMetadata> notResent = Set.copyOf(listing.notResent());
+    listing.all().reversed().stream()
+        .filter(letter -> isOwn(letter) && !isShown(letter) && !notResent.contains(letter))
+        .limit(MAX_LETTER_NOTES)
+        .forEach(letter -> notes.add(MessageStatusText.resentDeadLetter(letter)));
     listing.notResent().reversed().stream()
         .filter(letter -> isOwn(letter) && !isShown(letter))
         .filter(letter ->

@@ -261,6 +261,11 @@ public final class MessageStatusText {
         .formatted(status.id(), status.due());
   }
 
+  static String resentDeadLetter(DeadLetterMetadata letter) {
+    return "A record with the id %s was rejected at %s with %s, and has been resent (%s)."
+        .formatted(letter.id(), letter.time(), letter.code(), letter.position());
+  }
+
   static String otherDeadLetter(DeadLetterMetadata letter, boolean isDismissed) {
     RejectedRecord record = letter.record();
     return "A %s for the id %s was rejected at %s with %s (%s%s). %s"

@@ -57,6 +57,17 @@ class MessageFinderTest {
   }
 
   @Test
+  void namesTheDeadLetterOfAMessageThatArrivedAfterAResend() {
+    DelayedMessage message = site.accept("a", WRITTEN, DUE);
+    site.kafka.resent.add(
+        site.reject("a", DUE, "BAD_PARTITION", message.source().origin().toString()));
+    site.deliver("a", DUE);
+    assertThat(String.join("\n", find()))
+        .startsWith("DELIVERED")
+        .contains("with BAD_PARTITION, and has been resent (delay.dlt-0-0)");
+  }
+
+  @Test
   void showsTheAttemptsAndTheDeadLetterOfExhaustedRetries() {
     site.accept("a", WRITTEN, DUE);
     site.deliver("a", DUE);
