@@ -349,6 +349,12 @@ class ResendIT {
         Pattern.compile("delayline (dead-letters resend --code RETRIES_EXHAUSTED[^`\\n]*)")
             .matcher(Files.readString(BashRunner.root().resolve("docs/clients.md")));
     assertThat(command.find()).as("the page has the command").isTrue();
+    assertThat(
+            OpsTestDeployment.shell(site.environment())
+                .with(SETTINGS)
+                .run("delayline dead-letters resend --code RETRIES_EXHAUSTED --dry-run")
+                .output())
+        .contains("--set delay-for=0s");
 
     BashRunner.ScriptResult result =
         OpsTestDeployment.shell(site.environment())

@@ -1,5 +1,6 @@
 package io.delayline.ops.deadletter;
 
+import io.delayline.model.RejectReason;
 import io.delayline.model.Rejection;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.deadletter.ResendRecordBuilder.NotResendableException;
@@ -41,7 +42,11 @@ record ResendCheck(
   }
 
   private static String describe(Rejection rejection) {
-    return "The relay would reject it with %s. %s"
-        .formatted(rejection.reason(), rejection.detail());
+    String fix =
+        rejection.reason() == RejectReason.RETRIES_EXHAUSTED
+            ? " To start it again, give it a new due time, as with --set delay-for=0s."
+            : "";
+    return "The relay would reject it with %s. %s%s"
+        .formatted(rejection.reason(), rejection.detail(), fix);
   }
 }
