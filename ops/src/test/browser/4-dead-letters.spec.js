@@ -113,6 +113,7 @@ test('a resent replacement leaves a newer message with the same id pending', asy
   await expect(page.getByRole('dialog')).toContainText('Without a change');
   await expectWellFormed(page);
   await page.getByLabel('New due time').fill('0s');
+  await expect(page.getByRole('dialog')).toContainText(/With these changes: .*at once/);
   await press(page, 'Resend');
   await expect(page.getByText('Resent 1 of 1 dead letter.')).toBeVisible();
   await waitForApi(page, '/api/messages?topic=orders&id=reused', '"DELIVERED"');

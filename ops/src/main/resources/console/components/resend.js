@@ -9,6 +9,7 @@ import { Focused, outdateOutcomes, useOutdated } from './outcome.js';
 import { timeField } from './time-field.js';
 
 const PATH = '/api/dead-letters/resend';
+const TYPING_PAUSE = 500;
 
 /** @param {Api['ResendRequest']} filter */
 export const selectionFacts = ({ position, code, target, since }) =>
@@ -36,12 +37,7 @@ export function useResend(onFinished) {
         content: html`
           ${selectionFacts(filter)}
           <p>Each record goes back to its delay topic, at most once, unless it was withdrawn or would be rejected again.</p>
-          ${h(Warnings, { filter })}
-          <div class="row fields">
-            ${field('New target topic', 'newTarget', { placeholder: 'Unchanged', pattern: '[\\w.\\-]+', list: 'topics' })}
-            ${timeField('New due time', 'newDue', { placeholder: 'Unchanged, or such as 30s' }, { delivers: true })}
-            ${field('Headers to remove', 'unset', { placeholder: 'Names, separated by commas' })}
-          </div>
+          ${h(Changes, { filter })}
         `,
         async action(fields) {
           await request(PATH, { body: { ...filter, ...fields } });
@@ -55,15 +51,41 @@ export function useResend(onFinished) {
   return { ask, content: [dialog, h(Progress, { key: started, startedHere: started > 0, onFinished })] };
 }
 
-/** @param {{filter: Api['ResendRequest']}} props */
-function Warnings({ filter }) {
+/**
+ * The fields for changing the records, and a dry run that follows them.
+ * @param {{filter: Api['ResendRequest']}} props
+ */
+function Changes({ filter }) {
+  const [typed, setTyped] = useState(/** @type {Record<string, string>} */ ({}));
+  const [changes, setChanges] = useState(typed);
+  useEffect(() => {
+    const timer = setTimeout(() => setChanges(typed), TYPING_PAUSE);
+    return () => clearTimeout(timer);
+  }, [typed]);
+  /** @param {{target: HTMLInputElement}} event */
+  const onInput = ({ target }) => target.type === 'text' && setTyped({ ...typed, [target.name]: target.value });
+  return html`
+    <div class="row fields" onInput=${onInput}>
+      ${field('New target topic', 'newTarget', { placeholder: 'Unchanged', pattern: '[\\w.\\-]+', list: 'topics' })}
+      ${timeField('New due time', 'newDue', { placeholder: 'Unchanged, or such as 30s' }, { delivers: true })}
+      ${field('Headers to remove', 'unset', { placeholder: 'Names, separated by commas' })}
+    </div>
+    ${h(Warnings, { filter, changes: Object.fromEntries(Object.entries(changes).filter(([, value]) => value)) })}
+  `;
+}
+
+/** @param {{filter: Api['ResendRequest'], changes: Record<string, string>}} props */
+function Warnings({ filter, changes }) {
+  // A dry run delivers nothing. The time field asks for the consent to a past time.
+  const consent = changes.newDue ? { deliverNow: 'true' } : {};
   /** @type {Query<Api['ResendWarnings']>} */
-  const query = useQuery(url('/api/dead-letters/warnings', filter));
+  const query = useQuery(url('/api/dead-letters/warnings', { ...filter, ...changes, ...consent }));
   if (query.error) return notice('warning', `The dry run failed. ${query.error}`);
   if (!query.value) return html`<p class="loading muted" role="status">Checking the dead letters…</p>`;
   const { warnings, failed, errors, due } = query.value;
-  const failures = failed ? [`Without a change, ${plural(failed, 'dead letter')} would not be sent.`, ...errors] : [];
-  return [due && html`<p>Without a change: ${due}</p>`, warningList([...warnings, ...failures])];
+  const condition = Object.keys(changes).length > 0 ? 'With these changes' : 'Without a change';
+  const failures = failed ? [`${condition}, ${plural(failed, 'dead letter')} would not be sent.`, ...errors] : [];
+  return [due && html`<p>${condition}: ${due}</p>`, warningList([...warnings, ...failures])];
 }
 
 /** @param {string[]} warnings */

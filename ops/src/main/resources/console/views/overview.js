@@ -153,7 +153,10 @@ function Waiting({ backlog }) {
     const age = relative(Math.min(Date.parse(asOf), Date.now() - SECOND));
     const messages = plural(remaining + (overdue.value?.messages ?? 0), 'message');
     return [
-      figure(messages, `Counted ${age}, without delays under a minute. New messages can take a while to show.`),
+      figure(
+        messages,
+        `Counted ${age}, without delays under a minute that are not overdue. New messages can take a while to show.`,
+      ),
       lastDue && h(PurgeHint, {}),
     ];
   }
