@@ -42,6 +42,9 @@ record PendingSources(
     Supplier<PendingKafka> kafka,
     InstantSource wall) {
 
+  /** How far this machine's clock may differ from a replica's. */
+  private static final Duration CLOCK_MARGIN = Duration.ofMinutes(1);
+
   static PendingSources of(DeploymentClient client) {
     SettingsHistory history = client.settingsHistory();
     List<Config> configs = new ArrayList<>(List.of(client.config()));
@@ -89,6 +92,7 @@ record PendingSources(
         .shortDelay()
         .shortDelayMax()
         .plus(config.shortDelay().lead())
+        .plus(CLOCK_MARGIN)
         .plusSeconds(hasSlices ? slices().windowSeconds() : 0);
   }
 }

@@ -151,6 +151,12 @@ class PendingQueryTest {
   }
 
   @Test
+  void findsWhatAReplicaWithALaterClockHasQueued() {
+    site.send(NOON, "delay-id=queued", "delay-for=930s");
+    assertThat(list(NEXT_HOUR)).containsExactly("queued");
+  }
+
+  @Test
   void findsIrregularRecordsThatTheJournalLacks() {
     site.send(in(-7_200), "delay-id=overflowed", "delay-for=3d");
     site.send(in(-3_600), "delay-id=lagged", "delay-for=61m");
