@@ -403,6 +403,20 @@ class ResendIT {
     awaitPending(orders, "replaced", 2L);
   }
 
+  @Test
+  void aRescheduleWaitsForAMessageThatWasJustSent() {
+    var changes = new CancelAndRescheduleService(client, TIMEOUT, _ -> relay.resume());
+    relay.pause();
+    try {
+      send(APPEND_TIME, orders, "fresh", "delay-for", "1d");
+      Instant later = Instant.now().plus(Duration.ofDays(3));
+      assertThat(changes.reschedule(orders, "fresh", null, later).outcome())
+          .isEqualTo(ChangeOutcome.MOVED);
+    } finally {
+      relay.resume();
+    }
+  }
+
   /** Aborted records fill the partition without work for the relay. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})

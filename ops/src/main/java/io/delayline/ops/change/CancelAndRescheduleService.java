@@ -56,7 +56,7 @@ public record CancelAndRescheduleService(
   }
 
   /**
-   * Replaces the pending messages with this id by a copy of the latest, due at {@code newDue}.
+   * Replaces the pending message with this id by a copy that is due at {@code newDue}.
    *
    * @param due as for {@link #cancel}
    */

@@ -11,11 +11,15 @@ import io.delayline.model.DelayedMessage;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.HeaderProperty;
+import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
+import io.delayline.ops.client.IntakeWait;
 import io.delayline.ops.client.OperatorRecords;
 import io.delayline.ops.find.MessageContentReader;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.UpToParameter;
+import io.delayline.runtime.ConfigurationException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -30,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 record MessageRescheduler(ChangeRequestSender sender) {
 
   private static final int MAX_NAMED = 3;
+  private static final Duration PATIENCE = Duration.ofSeconds(10);
   private static final ChangeResult SERIES_NOT_MOVED =
       ChangeResult.of(
           ChangeOutcome.REJECTED,
@@ -39,7 +44,7 @@ record MessageRescheduler(ChangeRequestSender sender) {
               + " message with another id.");
 
   ChangeResult reschedule(String topic, String id, @Nullable Instant due, Instant newDue) {
-    ChangeCandidates found = ChangeCandidates.find(sender.client(), topic, id, due);
+    ChangeCandidates found = find(topic, id, due);
     if (found.series().isPresent() || found.active().stream().anyMatch(IndexedMessage::series)) {
       return SERIES_NOT_MOVED;
     }
@@ -82,6 +87,20 @@ record MessageRescheduler(ChangeRequestSender sender) {
         pending,
         original.get(),
         newDue.plusNanos(999_999).truncatedTo(ChronoUnit.MILLIS));
+  }
+
+  /** A message that was just sent is found only once a replica has stored it. */
+  private ChangeCandidates find(String topic, String id, @Nullable Instant due) {
+    ChangeCandidates found = ChangeCandidates.find(sender.client(), topic, id, due);
+    if (!found.active().isEmpty() || found.series().isPresent()) {
+      return found;
+    }
+    try {
+      var _ = IntakeWait.await(sender.client(), PATIENCE, sender.timeout(), sender.progress());
+    } catch (ConfigurationException | ServiceUnavailableException _) {
+      return found; // The result names the lag as a possible cause.
+    }
+    return ChangeCandidates.find(sender.client(), topic, id, due);
   }
 
   /**
