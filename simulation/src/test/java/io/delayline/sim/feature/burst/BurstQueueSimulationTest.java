@@ -41,7 +41,7 @@ class BurstQueueSimulationTest {
 
   /** The trickle is written before, during and after the burst, and shares its due second. */
   private static double trickleLateness(ScenarioConfig config, int due) {
-    Scenario s = burst(config, 24_000, due);
+    Scenario s = burst(config, 27_000, due);
     List<SimLedger.TrackedRecord> trickle =
         IntStream.range(0, 60)
             .mapToObj(i -> s.env().produce(i * 0.2, due + i % 6 * 0.7 - i * 0.2, "t1"))
