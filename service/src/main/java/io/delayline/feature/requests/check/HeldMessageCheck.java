@@ -23,13 +23,17 @@ record HeldMessageCheck(
   @Override
   public void check(DelayedMessage message, Consumer<Verdict> callback) {
     if (CancellationCheck.canBeCancelled(message)) {
-      check(message, callback, () -> usual.check(message, callback));
+      check(message, false, callback, () -> usual.check(message, callback));
     } else {
       usual.check(message, callback);
     }
   }
 
-  private void check(DelayedMessage message, Consumer<Verdict> callback, Runnable otherwise) {
+  private void check(
+      DelayedMessage message,
+      boolean isOccurrence,
+      Consumer<Verdict> callback,
+      Runnable otherwise) {
     RecordOrigin origin = message.source().origin();
     if (partitions.holds(origin, message.target().topic(), message.dueSecond())) {
       callback.accept(new Verdict.Wait("intake has not read the cancels in its partition"));
@@ -39,10 +43,11 @@ record HeldMessageCheck(
           () -> resolver.readCancelled(CancelKey.of(message)),
           cancels -> {
             RecordPosition position = RecordPosition.of(message.source());
-            if (cancels.containsForCertain(position)) {
+            CancelVerdict verdict = CancelVerdict.of(position, isOccurrence, cancels, null);
+            if (verdict == CancelVerdict.CANCELLED) {
               suppressed.increment();
               callback.accept(CANCELLED);
-            } else if (cancels.hasUnknownOrder(position)) {
+            } else if (verdict == CancelVerdict.ORDER_UNKNOWN) {
               callback.accept(MarkerCheck.ORDER_UNKNOWN);
             } else {
               otherwise.run();
@@ -56,7 +61,7 @@ record HeldMessageCheck(
 
   @Override
   public void checkOccurrence(DelayedMessage occurrence, Consumer<Verdict> callback) {
-    check(occurrence, callback, () -> usual.checkOccurrence(occurrence, callback));
+    check(occurrence, true, callback, () -> usual.checkOccurrence(occurrence, callback));
   }
 
   @Override

@@ -13,6 +13,7 @@ import io.delayline.runtime.MeterNames;
 import io.delayline.sim.harness.MutedLogs;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
+import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.engine.Seeds;
 import io.delayline.sim.harness.fault.CallFaultSchedule.CallFault;
 import io.delayline.sim.harness.fault.CallPhase;
@@ -164,6 +165,25 @@ class StuckPartitionSimulationTest {
     s.run(200 + Guarantees.AFTER_OUTAGE);
 
     assertThat(definitions).allSatisfy(each -> assertThat(each.outputs).isEmpty());
+  }
+
+  @Test
+  void aDefinitionInAStuckPartitionIgnoresAMoveThatIsTooLate() {
+    Scenario s = scenario(ShopLoad.CONFIG);
+    var shop = new ShopLoad(s);
+    shop.probes(1, 5, 190); // These close the seconds without the partition.
+    SeriesWorkload series = s.env().series();
+    Timetable times = Timetable.every(60, 100).until(150);
+    series.define("s", "t0", on(1, 10), times);
+    shop.ids.move("s", on(2, 30), 100, 50);
+    series.stop("s", "t0", on(1, 25));
+    SeriesWorkload.Request definition = series.define("s", "t0", on(2, 40), times);
+    s.env().stalls().offline(List.of(partition(2)), START, 200);
+
+    s.run(200 + Guarantees.AFTER_OUTAGE);
+
+    assertThat(series.isCancelled("s", SimEnvironment.instant(100))).isFalse();
+    assertThat(definition.outputs).hasSize(1);
   }
 
   @Test
