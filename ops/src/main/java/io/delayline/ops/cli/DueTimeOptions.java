@@ -1,7 +1,10 @@
 package io.delayline.ops.cli;
 
 import io.delayline.model.Header;
+import io.delayline.ops.client.TimeArguments;
 import io.delayline.ops.send.DueHeaders;
+import java.time.Instant;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -18,7 +21,7 @@ final class DueTimeOptions {
       paramLabel = "TIME",
       description =
           "Due at this time: epoch milliseconds, or RFC 3339 with an offset"
-              + " (2026-01-01T00:00:00Z).")
+              + " (2028-01-01T00:00:00Z).")
   private @Nullable String time;
 
   @Option(
@@ -40,5 +43,9 @@ final class DueTimeOptions {
       return DueHeaders.at(time);
     }
     return level == null ? null : DueHeaders.level(level.toString());
+  }
+
+  Optional<Instant> until() {
+    return Optional.ofNullable(time).map(TimeArguments::absolute);
   }
 }

@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.delayline.feature.requests.headers.SeriesHeaderParser;
 import io.delayline.model.Header;
 import io.delayline.model.PrintableText;
+import io.delayline.ops.client.NewDueTime;
 import io.delayline.ops.send.OutgoingRecord;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,11 @@ final class RecordOptions {
 
   @ArgGroup(exclusive = true)
   private DueTimeOptions due = new DueTimeOptions();
+
+  @Option(
+      names = "--deliver-now",
+      description = "Accept an --until that is over a minute past, and so deliver at once.")
+  private boolean deliverNow;
 
   @Mixin private RepeatOptions repeat = new RepeatOptions();
 
@@ -74,6 +81,11 @@ final class RecordOptions {
       throw new IllegalArgumentException(
           "The due time is missing. Give one of --for, --until or --level. For a series, give"
               + " --every or --cron.");
+    }
+    if (!isSeries) { // A series skips the occurrences that are past.
+      due.until()
+          .ifPresent(time ->
+              new NewDueTime(time, Instant.now()).confirmed(deliverNow, "add --deliver-now"));
     }
     if (partition != null && partition < 0) {
       throw new IllegalArgumentException(

@@ -60,7 +60,7 @@ import picocli.CommandLine.Option;
 
         Examples:
           delayline send orders --for 5s --key customer-7 --value '{"order": 42}'
-          delayline send emails --until 2027-01-01T09:00:00+01:00 --file card.html
+          delayline send emails --until 2028-01-01T09:00:00+01:00 --file card.html
           delayline send reports --cron '0 9 * * 1-5' --zone UTC --key day --id day
           printf 'a\\nb\\nc\\n' | delayline send orders --for 1s --lines
           delayline send orders --jsonl --file reminders.jsonl --dry-run

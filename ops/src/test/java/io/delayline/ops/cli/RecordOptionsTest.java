@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,10 +27,34 @@ class RecordOptionsTest {
   void writesTargetAndTimeAsHeaders() {
     assertThat(headers("orders", "--for", "5s"))
         .containsExactly("delay-topic=orders", "delay-for=5s");
-    assertThat(headers("orders", "--until", "2026-01-01T00:00:00Z"))
-        .containsExactly("delay-topic=orders", "delay-until=2026-01-01T00:00:00Z");
+    assertThat(headers("orders", "--until", "2099-01-01T00:00:00Z"))
+        .containsExactly("delay-topic=orders", "delay-until=2099-01-01T00:00:00Z");
     assertThat(headers("orders", "--level", "3"))
         .containsExactly("delay-topic=orders", "delay-level=3");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void sendsWithAPastTimeOnlyOnRequest(boolean needsDue) {
+    String past = Instant.now().truncatedTo(ChronoUnit.SECONDS).minusSeconds(90).toString();
+
+    assertThatThrownBy(() -> parse("t", "--until", past).record(needsDue))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContainingAll(past, "a delivery at once", "add --deliver-now");
+    assertThat(headers("t", "--until", past, "--deliver-now")).contains("delay-until=" + past);
+  }
+
+  @Test
+  void acceptsATimeThatHasJustPassed() {
+    String now = Instant.now().minusSeconds(1).toString();
+
+    assertThat(headers("t", "--until", now)).contains("delay-until=" + now);
+  }
+
+  @Test
+  void letsASeriesStartInThePast() {
+    assertThat(headers("t", "--id", "x", "--every", "1d", "--until", "2020-01-01T09:00:00Z"))
+        .contains("delay-until=2020-01-01T09:00:00Z");
   }
 
   @Test
