@@ -7,6 +7,7 @@ import io.delayline.local.RelayProcess;
 import io.delayline.local.Topics;
 import io.delayline.local.drill.Site;
 import io.delayline.testkit.ScaledTimes;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -90,6 +91,10 @@ class OpsCommandsIT {
     return cli.run(0, command);
   }
 
+  private static String positionOf(String code) throws IOException {
+    return cli.json("dead-letters show --code " + code).at("/letters/0/position").asText();
+  }
+
   private static String script(String script) {
     BashRunner.ScriptResult result = OpsTestDeployment.shell(settings).run(script);
     assertThat(result.exitCode()).as(result.output()).isZero();
@@ -120,7 +125,7 @@ class OpsCommandsIT {
   }
 
   @Test
-  void resendsDeadLettersOnceWithCorrectedHeaders() {
+  void resendsDeadLettersOnceWithCorrectedHeaders() throws IOException {
     await("dead-letters list", "2 dead letters");
     String list = script("localstack/launch dead-letters list");
     assertThat(list).contains("TARGET_UNKNOWN for ordres", "BAD_TIME for orders");
@@ -130,6 +135,9 @@ class OpsCommandsIT {
     assertThat(run("dead-letters show --code BAD_TIME"))
         .contains("tomorrow", "delay-id: wrong", "state: open")
         .doesNotContain("secret");
+    String showLost = "dead-letters show " + positionOf("TARGET_UNKNOWN");
+    String showWrong = "dead-letters show " + positionOf("BAD_TIME");
+    assertThat(run(showLost)).contains("state: open");
 
     Instant due = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     String resend =
@@ -147,14 +155,18 @@ class OpsCommandsIT {
     assertThat(run(resend + " --yes")).contains("1 sent, 0 failed");
     assertThat(run(resend + " --yes")).contains("0 dead letters to resend; 1 already resent");
     assertThat(run("dead-letters show --code TARGET_UNKNOWN")).contains("state: resent");
+    assertThat(run(showLost)).contains("state: resent");
+    assertThat(run(showWrong)).contains("state: open");
     await("find orders --id lost --due " + due, "DELIVERED");
 
     String resendWrong = "dead-letters resend --code BAD_TIME --set delay-for=1s --yes";
     assertThat(run("dead-letters dismiss --since 1h --yes"))
         .contains("1 dead letters to dismiss; 1 already resent", "1 dismissed");
     assertThat(run("dead-letters show --code BAD_TIME")).contains("state: dismissed");
+    assertThat(run(showWrong)).contains("state: dismissed");
     assertThat(run(resendWrong)).contains("0 dead letters to resend", "Undo the dismissal first");
     assertThat(run("dead-letters dismiss --since 1h --undo --yes")).contains("1 reopened");
+    assertThat(run(showWrong)).contains("state: open");
     assertThat(run(resendWrong)).contains("1 sent, 0 failed");
     assertThat(run("dead-letters list")).contains(", 2 already resent");
   }

@@ -40,6 +40,7 @@ class PolicyDeadLettersIT {
           .contains("RETRIES_EXHAUSTED")
           .doesNotContain("canary");
       assertThat(cli.run(0, "dead-letters show --payload")).contains("Cannot parse canary");
+      assertThat(cli.run(0, "dead-letters show policy-failed-0-0")).contains("state: open");
     }
   }
 }

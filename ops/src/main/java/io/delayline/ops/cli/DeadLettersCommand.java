@@ -7,6 +7,7 @@ import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.QueryJson;
 import io.delayline.ops.client.RecordView;
 import io.delayline.ops.client.ReplicaRules;
+import io.delayline.ops.client.TopicScanner.ScanLimit;
 import io.delayline.ops.deadletter.DeadLetterDetails;
 import io.delayline.ops.deadletter.DeadLetterFilter;
 import io.delayline.ops.deadletter.DeadLetterListing;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -122,9 +124,9 @@ public final class DeadLettersCommand {
       List<String> lines = new ArrayList<>();
       DeadLetterFilter filter = options.toFilter(Instant.now());
       DeadLetterListing listing =
-          DeadLetterListing.find(
-              client,
-              filter.positions().isEmpty() ? filter : DeadLetterFilter.at(filter.positions()));
+          filter.positions().isEmpty()
+              ? DeadLetterListing.find(client, filter)
+              : DeadLetterListing.at(client, Set.copyOf(filter.positions()), ScanLimit.NONE);
       for (RecordOrigin position : selectPositions(listing, filter, limit)) {
         Optional<DeadLetterDetails> letter =
             client

@@ -13,11 +13,6 @@ public record DeadLetterFilter(
     List<String> codes,
     Optional<Instant> since,
     Optional<Instant> until) {
-  public static DeadLetterFilter at(Collection<RecordOrigin> positions) {
-    return new DeadLetterFilter(
-        positions, Optional.empty(), List.of(), Optional.empty(), Optional.empty());
-  }
-
   public boolean matches(DeadLetterMetadata letter) {
     return (positions.isEmpty() || positions.contains(letter.position()))
         && topic.stream().allMatch(letter.target()::equals)

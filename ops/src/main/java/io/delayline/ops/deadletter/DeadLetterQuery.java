@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +79,7 @@ public record DeadLetterQuery(DeploymentClient client) {
             .map(letter ->
                 DeadLetterDetails.of(
                     letter,
-                    newest(DeadLetterFilter.at(List.of(position))).stateAt(position),
+                    DeadLetterListing.at(client, Set.of(position), PAGE_SCAN).stateAt(position),
                     payload))
         : Optional.empty();
   }
