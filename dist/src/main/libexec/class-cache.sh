@@ -13,7 +13,7 @@ readonly RETRY_MINUTES=10
 # Adds JVM options to the caller's array "options". The caller must then start Java with exec.
 use_class_cache() {
   local command=$1 java=$3 classpath=$4 key directory
-  [[ $command =~ ^(send|find|cancel|reschedule)$ ]] || return 0
+  [[ $command =~ ^(send|find|cancel|reschedule|backlog|dead-letters)$ ]] || return 0
   # This selects zstd's JNI binding. Its other binding generates classes at every start, which no archive can hold.
   options+=(-Djdk.util.jar.enableMultiRelease=false)
   # Agents, other collectors and the user's own archives can conflict with this one.

@@ -12,17 +12,21 @@ import javax.net.ssl.SSLContext;
  * log, because SLF4J prints a warning if two threads race to initialize it.
  */
 final class LibraryPreloader {
+  private static final Set<String> READ_ROWS =
+      Set.of("find", "cancel", "reschedule", "pending", "export");
+  private static final Set<String> READ_NO_ROWS = Set.of("send", "backlog", "dead-letters");
+
   private LibraryPreloader() {}
 
   /** Does nothing for a command that may not need the libraries. */
   static void startFor(String command) {
-    if (Set.of("send", "find", "cancel", "reschedule", "pending", "export").contains(command)) {
+    if (READ_ROWS.contains(command) || READ_NO_ROWS.contains(command)) {
       // FutureTask swallows a failure. The command fails again when it uses the library, and
       // reports the error then.
       Thread.ofPlatform()
           .daemon()
           .name("preloader")
-          .start(new FutureTask<>(() -> preload(!command.equals("send"))));
+          .start(new FutureTask<>(() -> preload(READ_ROWS.contains(command))));
     }
   }
 
