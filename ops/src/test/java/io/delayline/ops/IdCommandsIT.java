@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.delayline.client.DelayedRecordFactory;
 import io.delayline.local.drill.Site;
 import io.delayline.model.RecordOrigin;
+import io.delayline.ops.change.CancelAndRescheduleService;
+import io.delayline.ops.change.ChangeResult;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.QueryJson;
 import io.delayline.ops.client.TopicScanner;
 import io.delayline.ops.console.ConsoleOptions;
 import io.delayline.ops.console.ConsoleServer;
 import io.delayline.ops.terminal.TerminalText;
+import io.delayline.order.WriteOrder;
 import io.delayline.testkit.PromotedSite;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -24,12 +27,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -290,6 +296,25 @@ class IdCommandsIT {
     }
     assertThat(post("cancel", Map.of("topic", indexed, "id", "order-42 ")))
         .contains("starts or ends with a space");
+  }
+
+  /** The id's partition is unknown until a replica has read a message, so timestamps decide. */
+  @RepeatedTest(10)
+  void aCancelIsStampedClearlyBetweenTheMessagesBeforeAndAfterIt() {
+    String id = UUID.randomUUID().toString();
+    RecordOrigin before = send(indexed, id, "delay-for=30d");
+    ChangeResult cancel =
+        CancelAndRescheduleService.run(
+            client, Duration.ofMinutes(1), changes -> changes.cancel(indexed, id, null));
+    RecordOrigin after = send(indexed, id, "delay-for=30d");
+
+    Instant requested = timestampOf(Objects.requireNonNull(cancel.request()));
+    assertThat(timestampOf(before)).isBefore(requested.minus(WriteOrder.UNKNOWN_WITHIN));
+    assertThat(timestampOf(after)).isAfter(requested.plus(WriteOrder.UNKNOWN_WITHIN));
+  }
+
+  private static Instant timestampOf(RecordOrigin position) {
+    return client.readRecord(position).orElseThrow().timestamp();
   }
 
   private static RecordOrigin send(String topic, String id, String... headers) {

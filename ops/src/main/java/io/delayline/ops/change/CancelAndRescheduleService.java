@@ -1,5 +1,6 @@
 package io.delayline.ops.change;
 
+import io.delayline.ops.client.Deadline;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.ReplicaRules;
 import io.delayline.ops.find.MessageFinder;
@@ -32,7 +33,9 @@ public record CancelAndRescheduleService(
       Duration timeout,
       Consumer<String> progress,
       Function<CancelAndRescheduleService, T> change) {
+    Deadline separation = Deadline.after(ChangeRequestSender.SEPARATION);
     try (var rules = ReplicaRules.read(client)) {
+      separation.await();
       return change.apply(new CancelAndRescheduleService(rules.client(), timeout, progress));
     }
   }

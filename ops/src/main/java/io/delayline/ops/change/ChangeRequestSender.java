@@ -13,6 +13,7 @@ import io.delayline.ops.client.TopicScanner;
 import io.delayline.ops.deadletter.DeadLetterListing;
 import io.delayline.ops.deadletter.DeadLetterMetadata;
 import io.delayline.order.RecordPosition;
+import io.delayline.order.WriteOrder;
 import io.delayline.relay.headers.DeferrableRecords;
 import io.delayline.relay.intake.PartitionOffsets;
 import io.delayline.runtime.ConfigurationException;
@@ -44,6 +45,12 @@ import org.jspecify.annotations.Nullable;
  * @param progress receives a short status whenever that changes
  */
 record ChangeRequestSender(DeploymentClient client, Duration timeout, Consumer<String> progress) {
+  /**
+   * How far a request is kept from the records that the caller writes before and after the change.
+   * Their partition can be unknown, and then only the timestamps show the order.
+   */
+  static final Duration SEPARATION = WriteOrder.UNKNOWN_WITHIN.plusMillis(20);
+
   private static final long FIRST_PAUSE_MILLIS = 25;
   private static final long MAX_PAUSE_MILLIS = 1_000;
   private static final Duration CLOCK_SKEW_MARGIN = Duration.ofMinutes(2);
@@ -93,6 +100,7 @@ record ChangeRequestSender(DeploymentClient client, Duration timeout, Consumer<S
     if (requests.isEmpty()) {
       return List.of();
     }
+    Deadline separation = Deadline.after(SEPARATION);
     var decided = new AtomicInteger();
     Runnable onResult = () -> progress.accept(status(requests, decided.incrementAndGet()));
     progress.accept(status(requests, 0));
@@ -112,6 +120,7 @@ record ChangeRequestSender(DeploymentClient client, Duration timeout, Consumer<S
       Thread.currentThread().interrupt();
       throw new IllegalStateException("Interrupted; the request may still take effect.", e);
     }
+    separation.await();
     return requests.stream()
         .map(each -> Objects.requireNonNullElseGet(each.result, () -> timedOut(each)))
         .toList();

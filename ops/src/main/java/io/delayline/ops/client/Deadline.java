@@ -2,6 +2,7 @@ package io.delayline.ops.client;
 
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /** A time limit on the monotonic clock. */
 public record Deadline(long startNanos, Duration limit) {
@@ -12,6 +13,17 @@ public record Deadline(long startNanos, Duration limit) {
   }
 
   public boolean hasPassed() {
-    return Duration.ofNanos(System.nanoTime() - startNanos).compareTo(limit) >= 0;
+    return !remaining().isPositive();
+  }
+
+  /** Waits until the limit has passed. It ignores interrupts, so the limit must be short. */
+  public void await() {
+    while (!hasPassed()) {
+      LockSupport.parkNanos(remaining().toNanos());
+    }
+  }
+
+  private Duration remaining() {
+    return limit.minusNanos(System.nanoTime() - startNanos);
   }
 }
