@@ -138,6 +138,10 @@ class OpsCommandsIT {
     String showLost = "dead-letters show " + positionOf("TARGET_UNKNOWN");
     String showWrong = "dead-letters show " + positionOf("BAD_TIME");
     assertThat(run(showLost)).contains("state: open");
+    String origin = cli.json(showLost).at("/letters/0/origin").asText();
+    assertThat(cli.run(1, "dead-letters show " + origin))
+        .contains(origin + " not found")
+        .doesNotContain("rejected at");
 
     Instant due = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     String resend =

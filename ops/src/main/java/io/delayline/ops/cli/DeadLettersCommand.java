@@ -129,14 +129,15 @@ public final class DeadLettersCommand {
               : DeadLetterListing.at(client, Set.copyOf(filter.positions()), ScanLimit.NONE);
       for (RecordOrigin position : selectPositions(listing, filter, limit)) {
         Optional<DeadLetterDetails> letter =
-            client
-                .readRecord(position)
+            new DeadLetterQuery(client)
+                .read(position)
                 .map(record -> DeadLetterDetails.of(record, listing.stateAt(position), payload));
         letter.ifPresentOrElse(shown.letters()::add, () -> shown.notFound().add(position));
         lines.addAll(
             letter
                 .map(found -> DeadLetterText.details(found, payload))
-                .orElse(List.of(position + " not found")));
+                .orElse(
+                    List.of(position + " not found: there is no dead letter at this position")));
       }
       output.print(shown, lines);
       return shown.notFound().isEmpty() ? 0 : 1;

@@ -71,17 +71,21 @@ public record DeadLetterQuery(DeploymentClient client) {
     return DeadLetterListing.scan(client, filter.since(), PAGE_SCAN, filter::matches);
   }
 
-  /** Reads one dead letter; empty if no dead-letter topic has a record at this position. */
+  /** Reads one dead letter; empty if no dead-letter topic has one at this position. */
   public Optional<DeadLetterDetails> show(RecordOrigin position, boolean payload) {
     return client.deadLetterTopics().contains(position.topic())
-        ? client
-            .readRecord(position)
+        ? read(position)
             .map(letter ->
                 DeadLetterDetails.of(
                     letter,
                     DeadLetterListing.at(client, Set.of(position), PAGE_SCAN).stateAt(position),
                     payload))
         : Optional.empty();
+  }
+
+  /** Returns empty if this position has no record, or one that is not a dead letter. */
+  public Optional<SourceRecord> read(RecordOrigin position) {
+    return client.readRecord(position).filter(record -> DeadLetterMetadata.of(record).isPresent());
   }
 
   /** Reads the keys, values and headers of a page's dead letters that Kafka still has. */

@@ -6,6 +6,6 @@ public enum DeadLetterState {
   RESENT,
   DISMISSED,
 
-  /** The scan for its markers was incomplete, or the record is not a dead letter. */
+  /** The scan for its markers was incomplete, or its topic is not known as a dead-letter topic. */
   UNKNOWN
 }
