@@ -63,13 +63,23 @@ final class FindReport {
 
   /** Adds messages, and after them their replacements. */
   FindReport withMessages(List<MessageFacts> messages) {
-    List<MessageFacts> first = messages.stream().limit(IdFacts.MAX_MESSAGES).toList();
-    if (first.size() < messages.size()) {
-      notes.add(MessageStatusText.onlyTheLast(IdFacts.MAX_MESSAGES));
-    }
+    List<MessageFacts> first = limited(messages);
     entries.addAll(entriesOf(first));
     first.forEach(message -> entries.addAll(entriesOf(movesOf(message))));
     return this;
+  }
+
+  /** Adds messages that the id index omits. They never displace one that it has. */
+  FindReport withShortDelays(List<MessageFacts> messages) {
+    entriesOf(limited(messages)).reversed().forEach(this::insert);
+    return this;
+  }
+
+  private List<MessageFacts> limited(List<MessageFacts> messages) {
+    if (messages.size() > IdFacts.MAX_MESSAGES) {
+      notes.add(MessageStatusText.onlyTheLast(IdFacts.MAX_MESSAGES));
+    }
+    return messages.stream().limit(IdFacts.MAX_MESSAGES).toList();
   }
 
   private Verdict verdictOf(MessageFacts message) {

@@ -147,13 +147,16 @@ public record MessageFinder(FindSources sources, FindOptions options) {
         .orElseGet(() -> findLatest(id, scans.of(state.selector()), unindexed(state, written)));
   }
 
-  /** Searches only if the index says that nothing of the id arrives, because that would mislead. */
-  private static List<IndexedMessage> unindexed(
+  /**
+   * The search is slow on a busy topic. It runs on request, or if the index says that nothing of
+   * the id arrives, because that would mislead.
+   */
+  private List<IndexedMessage> unindexed(
       IdState state, Function<IdSelector, List<IndexedMessage>> written) {
     if (!state.isFromIndex()
         || !state.selector().isWholeId()
         || state.series().isPresent()
-        || !state.active().isEmpty()) {
+        || (!state.active().isEmpty() && options.since() == null)) {
       return List.of();
     }
     Set<RecordPosition> indexed =
@@ -189,14 +192,16 @@ public record MessageFinder(FindSources sources, FindOptions options) {
       IdFacts id, Optional<UnindexedIdSearch> scan, List<IndexedMessage> unindexed) {
     IdSelector selector = id.state.selector();
     scan.ifPresent(found -> found.warnings().forEach(id.kafka::warn));
-    List<MessageFacts> messages = new ArrayList<>(unindexed.stream().map(id::of).toList());
-    messages.addAll(id.latest());
+    List<MessageFacts> messages = new ArrayList<>(id.latest());
     scan.filter(_ -> selector.isWholeId())
         .ifPresent(found ->
             found
                 .otherDueTimes()
                 .forEach(due -> messages.add(id.of(new MessageId(selector.delayId(), due)))));
-    FindReport report = new FindReport(id).withMessages(messages);
+    FindReport report =
+        new FindReport(id)
+            .withMessages(messages)
+            .withShortDelays(unindexed.stream().map(id::of).toList());
     return (selector.isWholeId() ? report.withUnindexedRecords() : report)
         .orAbsent(scan.map(UnindexedIdSearch::checked).orElse(List.of(MessageStatusText.ID_INDEX)))
         .build(
