@@ -9,6 +9,7 @@ import io.delayline.model.RecordOrigin;
 import io.delayline.ops.change.CancelAndRescheduleService;
 import io.delayline.ops.change.ChangeResult;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.client.IntakeWait;
 import io.delayline.ops.client.QueryJson;
 import io.delayline.ops.client.TopicScanner;
 import io.delayline.ops.console.ConsoleOptions;
@@ -253,6 +254,16 @@ class IdCommandsIT {
   }
 
   @Test
+  void aSearchSinceATimeFindsAShortDelayBesideAPendingMessage() {
+    park(indexed, "mixed", "delay-until=" + due);
+    send(indexed, "mixed", "delay-for=1s");
+    Awaitility.await()
+        .untilAsserted(() ->
+            assertThat(run(0, "find --since 1h", indexed, "mixed"))
+                .containsSubsequence("DELIVERED", "PARKED"));
+  }
+
+  @Test
   void showsTheAttemptsAndTheDeadLetterOfExhaustedRetries() {
     send(indexed, "failing", "delay-retry=fast");
     send(indexed, "failing", "delay-retry=fast", "delayed-attempt=1");
@@ -274,6 +285,31 @@ class IdCommandsIT {
     assertThat(run(0, "reschedule --for 1d --due " + due.plusSeconds(2), indexed, "thrice"))
         .containsOnlyOnce("moved ")
         .doesNotContain("cancelled");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"value, --value b", "key, --value a --key other", "header, --value a --header h=1"})
+  void movesNeitherOfTwoDifferentMessagesWithOneDueTime(String id, String content) {
+    sendTwice(id, "--value a", content);
+
+    assertThat(run(2, "reschedule --for 1d", indexed, id))
+        .contains("differ in their content", "nothing was changed", "Cancel them");
+    assertThat(run(2, "reschedule --for 1d --due " + due, indexed, id)).contains("differ");
+    assertThat(run(0, "cancel", indexed, id)).contains("CANCELLED");
+  }
+
+  @Test
+  void movesAMessageThatWasSentTwice() {
+    sendTwice("repeated", "--value a", "--value a");
+
+    assertThat(run(0, "reschedule --for 1d", indexed, "repeated")).contains("MOVED");
+  }
+
+  private void sendTwice(String id, String first, String second) {
+    run(0, "send --until " + due + " " + first, indexed, id);
+    run(0, "send --until " + due + " " + second, indexed, id);
+    Awaitility.await()
+        .until(() -> IntakeWait.await(client, Duration.ZERO, Duration.ZERO, _ -> {}) == 0);
   }
 
   @Test

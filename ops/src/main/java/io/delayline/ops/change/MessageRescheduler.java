@@ -22,6 +22,7 @@ import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -59,7 +60,7 @@ record MessageRescheduler(ChangeRequestSender sender) {
     List<Instant> dueTimes = movable.stream().map(IndexedMessage::due).distinct().toList();
     if (dueTimes.size() > 1) {
       throw new IllegalArgumentException(
-          "Several pending messages have this id, so nothing was changed. Give the due time of the one to move. The latest are due at %s."
+          "Several pending messages have this id, so nothing was changed. Give the due time of the one to move (--due). The latest are due at %s."
               .formatted(
                   dueTimes.stream()
                       .limit(MAX_NAMED)
@@ -82,11 +83,30 @@ record MessageRescheduler(ChangeRequestSender sender) {
     if (SeriesHeaderParser.isSeries(original.get().source().headers())) {
       return SERIES_NOT_MOVED; // This command's settings may lack the id index.
     }
+    if (!movable.stream().skip(1).allMatch(other -> repeats(other, original.get()))) {
+      throw new IllegalArgumentException(
+          "Several pending messages have this id and due time, but differ in their content, so"
+              + " nothing was changed. A move would keep only one. Cancel them, and send each again"
+              + " with an id of its own.");
+    }
     return replace(
         found.byId() ? found : found.only(pending.subject()),
         pending,
         original.get(),
         newDue.plusNanos(999_999).truncatedTo(ChronoUnit.MILLIS));
+  }
+
+  /** Returns whether one copy can stand for both messages, as after a producer's repeated send. */
+  private boolean repeats(IndexedMessage other, DelayedMessage original) {
+    ProducerRecord<byte[], byte[]> kept = copy(original);
+    return new MessageContentReader(sender.client())
+        .read(other)
+        .map(MessageRescheduler::copy)
+        .filter(dropped ->
+            Arrays.equals(dropped.key(), kept.key())
+                && Arrays.equals(dropped.value(), kept.value())
+                && dropped.headers().equals(kept.headers()))
+        .isPresent();
   }
 
   /** A message that was just sent is found only once a replica has stored it. */
