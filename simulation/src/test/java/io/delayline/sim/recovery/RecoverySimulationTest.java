@@ -80,6 +80,12 @@ class RecoverySimulationTest {
     run(666_678_927, true);
   }
 
+  /** A damaged table refuses a cancel, the message arrives, and its target is then compacted. */
+  @Test
+  void mayRepeatAnUnverifiedMessageWhoseCancelWasRefused() {
+    run(803_152_248, true);
+  }
+
   static LongStream queueSeeds() {
     return Seeds.exploredOrFirst(5);
   }

@@ -4,6 +4,7 @@ import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.index.IndexRange;
+import io.delayline.feature.requests.marker.MarkerState;
 import io.delayline.model.ApplicationId;
 import io.delayline.model.Header;
 import io.delayline.model.MessageId;
@@ -61,6 +62,7 @@ final class RecoveryWorkload {
 
   private final Set<TrackedRecord> forbidden = new HashSet<>();
   private final Set<TrackedRecord> cancelledBeforeRecovery = new HashSet<>();
+  private final Set<MessageId> refusedBeforeRecovery = new HashSet<>();
   private boolean hasWrongClocks;
 
   RecoveryWorkload(Scenario scenario, Incident incident) {
@@ -68,10 +70,13 @@ final class RecoveryWorkload {
     this.env = scenario.env();
     this.incident = incident;
     this.ids = new IdIndexWorkload(env);
-    incident.onFinalTable = this::noteCancelledMessages;
+    incident.onFinalTable = this::noteMarkers;
   }
 
-  private void noteCancelledMessages() {
+  private void noteMarkers() {
+    env.table().contents().markers().entrySet().stream()
+        .filter(each -> each.getValue() == MarkerState.TOO_LATE)
+        .forEach(each -> refusedBeforeRecovery.add(each.getKey().subject().id()));
     requests.entrySet().stream()
         .filter(each -> seconds(each.getValue().created) < env.now())
         .map(Map.Entry::getKey)
@@ -403,10 +408,19 @@ final class RecoveryWorkload {
     return isTableDamagedAt(seconds(record.firstDeliveredAt()));
   }
 
+  /**
+   * On a damaged table, a replica can refuse a timely cancel whose write was never confirmed. That
+   * decision is final, and the events have no success that a recovery could restore instead.
+   */
+  private boolean wasRefusedWithoutAResult(TrackedRecord record) {
+    return refusedBeforeRecovery.contains(new MessageId(record.id, record.due))
+        && resultsOf(record).isEmpty();
+  }
+
   /** Only its marker and its event show that a late request has succeeded during a wait. */
   private boolean staysCancelled(
       TrackedRecord record, boolean cancelled, boolean writtenInTime, boolean knowsResults) {
-    if (!knowsResults && wasDeliveredOnDamagedTable(record)) {
+    if ((!knowsResults || wasRefusedWithoutAResult(record)) && wasDeliveredOnDamagedTable(record)) {
       return false;
     }
     boolean keepsMarker = !incident.damagesTable() && incident.copy != Incident.Copy.IN_PLACE;
