@@ -24,7 +24,8 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ExtendWith(SharedWorldExtension.class)
 @ResourceLock(value = TestLocks.CPU, mode = ResourceAccessMode.READ)
 class BackfillIT {
-  private static final int BACKFILL = 3_000;
+  /** Even an idle machine needs far longer to index this many than the test waits. */
+  private static final int BACKFILL = 8_000;
 
   @Test
   void aQuietTargetOvertakesAndTheNextOwnerDoesNotRepeatIt(World world) {
