@@ -32,7 +32,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -303,6 +306,26 @@ class IdCommandsIT {
     sendTwice("repeated", "--value a", "--value a");
 
     assertThat(run(0, "reschedule --for 1d", indexed, "repeated")).contains("MOVED");
+  }
+
+  @Test
+  void saysThatARepeatedMessageHasNoContentToCompare(OpsTestDeployment deployment)
+      throws Exception {
+    String soon = "delay-until=" + Instant.now().plusSeconds(600).truncatedTo(ChronoUnit.SECONDS);
+    RecordOrigin first = send(indexed, "expired", soon);
+    RecordOrigin second = send(indexed, "expired", soon);
+    Awaitility.await()
+        .until(() -> IntakeWait.await(client, Duration.ZERO, Duration.ZERO, _ -> {}) == 0);
+    try (var admin = Admin.create(Map.of("bootstrap.servers", deployment.bootstrap()))) {
+      var partition = new TopicPartition(first.topic(), first.partition());
+      admin
+          .deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(second.offset())))
+          .all()
+          .get();
+    }
+
+    assertThat(cli.run("reschedule --for 1d " + indexed + " --id expired").output())
+        .contains("REJECTED", "Neither the table nor the delay topic has");
   }
 
   private void sendTwice(String id, String first, String second) {

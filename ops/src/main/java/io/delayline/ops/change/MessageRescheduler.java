@@ -43,6 +43,12 @@ record MessageRescheduler(ChangeRequestSender sender) {
           "The id belongs to a series, so nothing was changed. To change its schedule, send its"
               + " definition again. To move one occurrence, cancel it by its due time and send a"
               + " message with another id.");
+  private static final ChangeResult NO_CONTENT =
+      ChangeResult.of(
+          ChangeOutcome.REJECTED,
+          null,
+          "Neither the table nor the delay topic has the message's content, so nothing was changed."
+              + " Send the content again with the header delay-replaces.");
 
   ChangeResult reschedule(String topic, String id, @Nullable Instant due, Instant newDue) {
     ChangeCandidates found = find(topic, id, due);
@@ -72,22 +78,25 @@ record MessageRescheduler(ChangeRequestSender sender) {
       return ChangeResult.of(
           ChangeOutcome.TOO_LATE, null, ChangeResult.LATE_TIMESTAMP + " Nothing was changed.");
     }
-    Optional<DelayedMessage> original = new MessageContentReader(sender.client()).read(pending);
+    var contents = new MessageContentReader(sender.client());
+    Optional<DelayedMessage> original = contents.read(pending);
     if (original.isEmpty()) {
-      return ChangeResult.of(
-          ChangeOutcome.REJECTED,
-          null,
-          "Neither the table nor the delay topic has the message's content, so nothing was changed."
-              + " Send the content again with the header delay-replaces.");
+      return NO_CONTENT;
     }
     if (SeriesHeaderParser.isSeries(original.get().source().headers())) {
       return SERIES_NOT_MOVED; // This command's settings may lack the id index.
     }
-    if (!movable.stream().skip(1).allMatch(other -> repeats(other, original.get()))) {
-      throw new IllegalArgumentException(
-          "Several pending messages have this id and due time, but differ in their content, so"
-              + " nothing was changed. A move would keep only one. Cancel them, and send each again"
-              + " with an id of its own.");
+    for (IndexedMessage other : movable.subList(1, movable.size())) {
+      Optional<DelayedMessage> dropped = contents.read(other);
+      if (dropped.isEmpty()) {
+        return NO_CONTENT;
+      }
+      if (!hasSameContent(copy(dropped.get()), copy(original.get()))) {
+        throw new IllegalArgumentException(
+            "Several pending messages have this id and due time, but differ in their content, so"
+                + " nothing was changed. A move would keep only one. Cancel them, and send each"
+                + " again with an id of its own.");
+      }
     }
     return replace(
         found.byId() ? found : found.only(pending.subject()),
@@ -97,16 +106,11 @@ record MessageRescheduler(ChangeRequestSender sender) {
   }
 
   /** Returns whether one copy can stand for both messages, as after a producer's repeated send. */
-  private boolean repeats(IndexedMessage other, DelayedMessage original) {
-    ProducerRecord<byte[], byte[]> kept = copy(original);
-    return new MessageContentReader(sender.client())
-        .read(other)
-        .map(MessageRescheduler::copy)
-        .filter(dropped ->
-            Arrays.equals(dropped.key(), kept.key())
-                && Arrays.equals(dropped.value(), kept.value())
-                && dropped.headers().equals(kept.headers()))
-        .isPresent();
+  private static boolean hasSameContent(
+      ProducerRecord<byte[], byte[]> dropped, ProducerRecord<byte[], byte[]> kept) {
+    return Arrays.equals(dropped.key(), kept.key())
+        && Arrays.equals(dropped.value(), kept.value())
+        && dropped.headers().equals(kept.headers());
   }
 
   /** A message that was just sent is found only once a replica has stored it. */
