@@ -7,7 +7,9 @@ import io.delayline.feature.journal.JournalEntry;
 import io.delayline.local.Topics;
 import io.delayline.local.drill.Site;
 import io.delayline.model.HeaderNames;
+import io.delayline.model.RecordOrigin;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.deadletter.RejectedRecord;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -25,10 +27,7 @@ class PolicyDeadLettersIT {
   void listsThePolicysTopicAndWithholdsTheFailure(OpsTestDeployment deployment) {
     try (Site site = deployment.newSite("policy");
         var client = DeploymentClient.create(null, site.environment())) {
-      deployment.world().topics().create(List.of("policy-failed"), 1, Topics.LOG_APPEND_TIME);
-      Map<String, String> replicas = new HashMap<>(client.config().recordedValues());
-      replicas.put("DELAYLINE_RETRY_SLOW", "1m; dead-letter=policy-failed");
-      client.table().journal().put(new JournalEntry.Settings(Instant.now(), replicas, true));
+      addPolicy(deployment, client, "policy-failed");
       var letter = new ProducerRecord<byte[], byte[]>("policy-failed", "canary".getBytes(UTF_8));
       letter.headers().add(HeaderNames.DELAYED_ERROR, "RETRIES_EXHAUSTED".getBytes(UTF_8));
       letter.headers().add(HeaderNames.FAILURE, "Cannot parse canary".getBytes(UTF_8));
@@ -42,5 +41,39 @@ class PolicyDeadLettersIT {
       assertThat(cli.run(0, "dead-letters show --payload")).contains("Cannot parse canary");
       assertThat(cli.run(0, "dead-letters show policy-failed-0-0")).contains("state: open");
     }
+  }
+
+  @Test
+  void showsADeadLetterAsResentIfItsDuplicateInThePolicysTopicWas(OpsTestDeployment deployment) {
+    try (Site site = deployment.newSite("twice");
+        var client = DeploymentClient.create(null, site.environment())) {
+      addPolicy(deployment, client, "twice-failed");
+      String ownTopic = client.config().deadLetterTopics().iterator().next();
+      RecordOrigin own = reject(client, ownTopic);
+      RecordOrigin duplicate = reject(client, "twice-failed");
+      String hash = RejectedRecord.of(client.readRecord(duplicate).orElseThrow()).hash();
+      var marker = new ProducerRecord<byte[], byte[]>("twice-failed", null);
+      marker.headers().add(HeaderNames.DELAYED_RESENT_HASH, hash.getBytes(UTF_8));
+      client.produce(List.of(marker));
+
+      assertThat(new InProcessCli(site.environment()).run(0, "dead-letters show " + own))
+          .contains("state: resent");
+    }
+  }
+
+  private static RecordOrigin reject(DeploymentClient client, String topic) {
+    var letter = new ProducerRecord<byte[], byte[]>(topic, new byte[0]);
+    letter.headers().add(HeaderNames.DELAYED_ERROR, "RETRIES_EXHAUSTED".getBytes(UTF_8));
+    letter.headers().add(HeaderNames.DELAYED_ORIGIN, "delay-0-7".getBytes(UTF_8));
+    letter.headers().add(HeaderNames.DELAYED_CREATED, "1700000000000".getBytes(UTF_8));
+    return client.produce(List.of(letter)).getFirst().origin();
+  }
+
+  private static void addPolicy(
+      OpsTestDeployment deployment, DeploymentClient client, String topic) {
+    deployment.world().topics().create(List.of(topic), 1, Topics.LOG_APPEND_TIME);
+    Map<String, String> replicas = new HashMap<>(client.config().recordedValues());
+    replicas.put("DELAYLINE_RETRY_SLOW", "1m; dead-letter=" + topic);
+    client.table().journal().put(new JournalEntry.Settings(Instant.now(), replicas, true));
   }
 }

@@ -1,7 +1,5 @@
 package io.delayline.ops.deadletter;
 
-import io.delayline.model.Header;
-import io.delayline.model.HeaderNames;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.client.DeploymentClient;
@@ -14,7 +12,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -36,11 +33,6 @@ public record DeadLetterListing(
 
   private static final Comparator<DeadLetterMetadata> OLDEST_FIRST =
       Comparator.comparing(DeadLetterCursor::of);
-
-  private interface Scan {
-    /** Returns whether every record was visited. */
-    boolean visit(Predicate<SourceRecord> visitor);
-  }
 
   /**
    * Scans all dead-letter topics to their end. Throws as {@link TopicScanner} does.
@@ -67,35 +59,26 @@ public record DeadLetterListing(
       Optional<Instant> since,
       ScanLimit limit,
       Predicate<DeadLetterMetadata> filter) {
-    return collect(
-        visitor ->
-            TopicScanner.scan(client.kafka(), client.deadLetterTopics(), since, limit, visitor),
-        filter);
+    return collect(client, since, limit, _ -> false, filter);
   }
 
   /**
-   * Like {@link #scan}, for the dead letters at these positions. It reads only their topics, which
-   * also have their markers, and parses no other dead letter.
+   * Like {@link #scan}, for the dead letters at these positions. It parses no other dead letter,
+   * but reads every topic, because a duplicate in another one may have been resent.
    */
   public static DeadLetterListing at(
       DeploymentClient client, Set<RecordOrigin> positions, ScanLimit limit) {
-    Set<String> topics =
-        positions.stream().map(RecordOrigin::topic).collect(Collectors.toCollection(TreeSet::new));
-    if (!client.config().deadLetterTopics().containsAll(topics)) {
-      topics.retainAll(client.deadLetterTopics());
-    }
     Predicate<SourceRecord> isOtherLetter =
-        record ->
-            !positions.contains(record.origin())
-                && Header.lastText(record.headers(), HeaderNames.DELAYED_ERROR).isPresent();
-    return collect(
-        visitor ->
-            TopicScanner.scan(
-                client.kafka(), topics, Optional.empty(), limit, isOtherLetter.or(visitor)),
-        letter -> positions.contains(letter.position()));
+        record -> !positions.contains(record.origin()) && DeadLetterMetadata.isDeadLetter(record);
+    return collect(client, Optional.empty(), limit, isOtherLetter, _ -> true);
   }
 
-  private static DeadLetterListing collect(Scan scan, Predicate<DeadLetterMetadata> filter) {
+  private static DeadLetterListing collect(
+      DeploymentClient client,
+      Optional<Instant> since,
+      ScanLimit limit,
+      Predicate<SourceRecord> skip,
+      Predicate<DeadLetterMetadata> filter) {
     List<DeadLetterMetadata> letters = new ArrayList<>();
     ResendMarkers markers = new ResendMarkers();
     Predicate<SourceRecord> visitor =
@@ -109,7 +92,9 @@ public record DeadLetterListing(
           }
           return letters.size() <= MAX_RESULTS;
         };
-    boolean complete = scan.visit(visitor);
+    boolean complete =
+        TopicScanner.scan(
+            client.kafka(), client.deadLetterTopics(), since, limit, skip.or(visitor));
     return new DeadLetterListing(
         letters.stream().sorted(OLDEST_FIRST).toList(),
         positions(letters.stream().filter(markers::covers).toList()),

@@ -40,18 +40,17 @@ public record DeadLetterMetadata(
     RejectedRecord record) {
   /** Parses a dead letter; returns empty for other records, such as resend markers. */
   public static Optional<DeadLetterMetadata> of(SourceRecord record) {
-    List<Header> headers = HeaderNormalizer.effective(record.headers());
-    String code = TerminalText.header(headers, HeaderNames.DELAYED_ERROR);
-    if (code.isEmpty()) {
+    if (!isDeadLetter(record)) {
       return Optional.empty();
     }
+    List<Header> headers = HeaderNormalizer.effective(record.headers());
     String origin = TerminalText.header(headers, HeaderNames.DELAYED_ORIGIN);
     String id = TerminalText.header(headers, HeaderNames.ID);
     return Optional.of(
         new DeadLetterMetadata(
             record.origin(),
             record.timestamp(),
-            code,
+            TerminalText.header(headers, HeaderNames.DELAYED_ERROR),
             TerminalText.header(headers, HeaderNames.DELAYED_ERROR_DETAIL),
             origin,
             TerminalText.header(headers, HeaderNames.TOPIC),
@@ -59,6 +58,10 @@ public record DeadLetterMetadata(
             InstantParser.parse(TerminalText.header(headers, HeaderNames.UNTIL)),
             record.size(),
             RejectedRecord.of(record)));
+  }
+
+  static boolean isDeadLetter(SourceRecord record) {
+    return !TerminalText.header(record.headers(), HeaderNames.DELAYED_ERROR).isEmpty();
   }
 
   /**
