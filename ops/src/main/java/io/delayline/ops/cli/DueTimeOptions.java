@@ -4,6 +4,7 @@ import io.delayline.model.Header;
 import io.delayline.ops.client.TimeArguments;
 import io.delayline.ops.send.DueHeaders;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -20,8 +21,8 @@ final class DueTimeOptions {
       names = "--until",
       paramLabel = "TIME",
       description =
-          "Due at this time: epoch milliseconds, or RFC 3339 with an offset"
-              + " (2028-01-01T00:00:00Z).")
+          "Due at this time: RFC 3339 with an offset (2028-01-01T00:00:00Z), epoch milliseconds"
+              + " or 'in 2h'.")
   private @Nullable String time;
 
   @Option(
@@ -40,12 +41,19 @@ final class DueTimeOptions {
       return DueHeaders.after(duration);
     }
     if (time != null) {
-      return DueHeaders.at(time);
+      return DueHeaders.at(absolute(time));
     }
     return level == null ? null : DueHeaders.level(level.toString());
   }
 
   Optional<Instant> until() {
-    return Optional.ofNullable(time).map(TimeArguments::absolute);
+    return Optional.ofNullable(time).map(text -> TimeArguments.absolute(absolute(text)));
+  }
+
+  /** Resolves a time relative to now, which the header cannot express. */
+  private static String absolute(String text) {
+    return TimeArguments.requireOneMeaning(text).isPresent()
+        ? text
+        : TimeArguments.future(text, Instant.now()).truncatedTo(ChronoUnit.MILLIS).toString();
   }
 }

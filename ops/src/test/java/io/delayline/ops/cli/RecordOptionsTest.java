@@ -44,6 +44,22 @@ class RecordOptionsTest {
     assertThat(headers("t", "--until", past, "--deliver-now")).contains("delay-until=" + past);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"in 2h", "2h"})
+  void acceptsATimeRelativeToNow(String time) {
+    Instant earliest = Instant.now().truncatedTo(ChronoUnit.MILLIS).plusSeconds(7_200);
+
+    String due = headers("t", "--until", time).getLast().replace("delay-until=", "");
+
+    assertThat(Instant.parse(due)).isBetween(earliest, Instant.now().plusSeconds(7_200));
+  }
+
+  @Test
+  void sendsWithARelativeTimeInThePastOnlyOnRequest() {
+    assertThatThrownBy(() -> record("t", "--until", "1h ago"))
+        .hasMessageContaining("add --deliver-now");
+  }
+
   @Test
   void acceptsATimeThatHasJustPassed() {
     String now = Instant.now().minusSeconds(1).toString();
