@@ -62,7 +62,8 @@ public final class DeadLettersCommand {
       sortOptions = false,
       description =
           "Lists dead letters, oldest first, with counts by error code and target topic, and the"
-              + " five most frequent causes of each group.%n")
+              + " five most frequent causes of each group. If a group has open dead letters, its"
+              + " causes count only those.%n")
   int list(
       @Mixin DeadLetterFilterOptions options,
       @Option(

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
     description =
         "Shows where a message waits, or whether it was delivered, cancelled, moved, purged or"
             + " rejected. Without --due, it shows the last ten messages of the id, and its"
-            + " series.%n",
+            + " series. A delay under 5 s may be shown only with --since.%n",
     footer =
         """
 

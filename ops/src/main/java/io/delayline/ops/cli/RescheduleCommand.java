@@ -17,7 +17,8 @@ import picocli.CommandLine.TypeConversionException;
     name = "reschedule",
     description =
         "Moves a pending message to another time, with its key, value and headers, and waits for"
-            + " the result. If several have the id, choose one with --due.%n",
+            + " the result. If several have the id, choose one with --due. Equal messages with one"
+            + " due time become one message.%n",
     footer =
         """
 
