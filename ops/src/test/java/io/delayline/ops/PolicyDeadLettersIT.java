@@ -61,6 +61,18 @@ class PolicyDeadLettersIT {
     }
   }
 
+  @Test
+  void showsADeadLetterAlthoughThePolicysTopicIsMissing(OpsTestDeployment deployment) {
+    try (Site site = deployment.newSite("gone");
+        var client = DeploymentClient.create(null, site.environment())) {
+      recordPolicy(client, "gone-failed");
+      RecordOrigin own = reject(client, client.config().deadLetterTopics().iterator().next());
+
+      assertThat(new InProcessCli(site.environment()).run(0, "dead-letters show " + own))
+          .contains("RETRIES_EXHAUSTED", "state: unknown");
+    }
+  }
+
   private static RecordOrigin reject(DeploymentClient client, String topic) {
     var letter = new ProducerRecord<byte[], byte[]>(topic, new byte[0]);
     letter.headers().add(HeaderNames.DELAYED_ERROR, "RETRIES_EXHAUSTED".getBytes(UTF_8));
@@ -72,6 +84,10 @@ class PolicyDeadLettersIT {
   private static void addPolicy(
       OpsTestDeployment deployment, DeploymentClient client, String topic) {
     deployment.world().topics().create(List.of(topic), 1, Topics.LOG_APPEND_TIME);
+    recordPolicy(client, topic);
+  }
+
+  private static void recordPolicy(DeploymentClient client, String topic) {
     Map<String, String> replicas = new HashMap<>(client.config().recordedValues());
     replicas.put("DELAYLINE_RETRY_SLOW", "1m; dead-letter=" + topic);
     client.table().journal().put(new JournalEntry.Settings(Instant.now(), replicas, true));

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 
 /**
  * The dead letters that match a filter.
@@ -64,13 +65,18 @@ public record DeadLetterListing(
 
   /**
    * Like {@link #scan}, for the dead letters at these positions. It parses no other dead letter,
-   * but reads every topic, because a duplicate in another one may have been resent.
+   * but reads every topic, because a duplicate in another one may have been resent. If a topic is
+   * missing or forbidden, the states are unknown.
    */
   public static DeadLetterListing at(
       DeploymentClient client, Set<RecordOrigin> positions, ScanLimit limit) {
     Predicate<SourceRecord> isOtherLetter =
         record -> !positions.contains(record.origin()) && DeadLetterMetadata.isDeadLetter(record);
-    return collect(client, Optional.empty(), limit, isOtherLetter, _ -> true);
+    try {
+      return collect(client, Optional.empty(), limit, isOtherLetter, _ -> true);
+    } catch (ConfigurationException | TopicAuthorizationException _) {
+      return new DeadLetterListing(List.of(), Set.of(), Set.of(), false);
+    }
   }
 
   private static DeadLetterListing collect(
