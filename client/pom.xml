@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.delayline</groupId>
     <artifactId>delayline-parent</artifactId>
-    <version>0.9.0</version>
+    <version>0.10.0</version>
   </parent>
 
   <artifactId>delayline-client</artifactId>

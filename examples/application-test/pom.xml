@@ -12,7 +12,7 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <delayline.version>0.9.0</delayline.version>
+    <delayline.version>0.10.0</delayline.version>
     <kafka.version>4.4.0</kafka.version>
   </properties>
 

@@ -18,7 +18,7 @@
 
   <properties>
     <java.version>17</java.version>
-    <delayline.version>0.9.0</delayline.version>
+    <delayline.version>0.10.0</delayline.version>
   </properties>
 
   <!-- The versions that Kafka asks for have security advisories. -->
