@@ -1,7 +1,7 @@
 package io.delayline.loadtest.drill;
 
-import io.delayline.loadtest.deployment.StorageDamage;
 import io.delayline.local.drill.Arrival;
+import io.delayline.local.drill.StorageDamage;
 import io.delayline.model.HeaderNames;
 import io.delayline.testkit.ScaledTimes;
 import io.delayline.testkit.Sleep;

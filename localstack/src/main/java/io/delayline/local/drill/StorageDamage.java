@@ -1,4 +1,4 @@
-package io.delayline.loadtest.deployment;
+package io.delayline.local.drill;
 
 import static java.util.stream.Collectors.toMap;
 
@@ -6,7 +6,6 @@ import io.delayline.local.Directories;
 import io.delayline.local.Queues;
 import io.delayline.local.Tables;
 import io.delayline.local.World;
-import io.delayline.local.drill.Site;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -47,14 +46,18 @@ public record StorageDamage(World world, Site site) {
     try (Admin admin = site.kafka().admin()) {
       var offsets = admin.listConsumerGroupOffsets(site.group());
       var committed =
-          Futures.await(offsets.partitionsToOffsetAndMetadata(), "read the offsets")
+          offsets
+              .partitionsToOffsetAndMetadata()
+              .toCompletionStage()
+              .toCompletableFuture()
+              .join()
               .entrySet()
               .stream()
               .collect(
                   toMap(
                       Map.Entry::getKey,
                       commit -> RecordsToDelete.beforeOffset(commit.getValue().offset())));
-      Futures.await(admin.deleteRecords(committed).all(), "delete the committed records");
+      admin.deleteRecords(committed).all().toCompletionStage().toCompletableFuture().join();
     }
   }
 
