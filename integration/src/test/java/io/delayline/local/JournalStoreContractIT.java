@@ -23,6 +23,8 @@ class JournalStoreContractIT extends JournalStoreContract {
   private static final Path FIXTURE = Path.of("src/test/resources/journal-v1.jsonl");
   private static final Path INSTALLATION_FIXTURE =
       Path.of("src/test/resources/journal-installation-v1.jsonl");
+  private static final Path RESUMPTION_FIXTURE =
+      Path.of("src/test/resources/journal-resumption-v1.jsonl");
 
   @RegisterExtension static final DynamoTableFixture TABLE = new DynamoTableFixture();
 
@@ -54,6 +56,26 @@ class JournalStoreContractIT extends JournalStoreContract {
   @Test
   void readsTheEntriesOfAnInstallationInFormatVersion1() throws IOException {
     assertThat(read(Files.readString(INSTALLATION_FIXTURE))).isEqualTo(INSTALLATION_ENTRIES);
+  }
+
+  @Test
+  void writesSavedOffsetsAndCreationTimesInFormatVersion1() throws IOException {
+    RESUMPTION_ENTRIES.forEach(store()::put);
+
+    assertThat(TABLE.lines())
+        .containsExactlyInAnyOrderElementsOf(Files.readAllLines(RESUMPTION_FIXTURE));
+  }
+
+  @Test
+  void readsSavedOffsetsAndCreationTimesInFormatVersion1() throws IOException {
+    assertThat(read(Files.readString(RESUMPTION_FIXTURE))).isEqualTo(RESUMPTION_ENTRIES);
+  }
+
+  @Test
+  void skipsSavedOffsetsOfWhichOneIsMalformed() throws IOException {
+    String damaged = Files.readString(RESUMPTION_FIXTURE).replace("42 regular", "x regular");
+
+    assertThat(read(damaged)).isEqualTo(RESUMPTION_ENTRIES.subList(1, 3));
   }
 
   /** The last replacement damages the sort keys of the kinds that have no other attribute. */

@@ -57,6 +57,25 @@ public sealed interface JournalEntry {
       implements JournalEntry {}
 
   /**
+   * The consumer group's offsets in a delay topic. It replaces the earlier entry of its log, and is
+   * returned only by a read from the epoch on.
+   *
+   * @param log the ids of the cluster and the topic
+   */
+  record SavedOffsets(Instant at, String log, Map<Integer, Commit> partitions)
+      implements JournalEntry {
+    /** What the group has committed in one partition. */
+    public record Commit(long offset, String metadata) {}
+  }
+
+  /**
+   * The installation uses the table or the queue that AWS has created at a certain time.
+   *
+   * @param resource {@code table}, or {@code queue:} and the name
+   */
+  record Creation(Instant at, String resource, Instant createdAt) implements JournalEntry {}
+
+  /**
    * An operator has allowed replicas to start without a queue, a delay topic or a bucket.
    *
    * @param resource {@code queue:}, {@code topic:} or {@code bucket:}, and the name

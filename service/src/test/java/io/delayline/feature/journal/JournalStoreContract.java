@@ -7,6 +7,7 @@ import io.delayline.feature.journal.JournalEntry.Overflow;
 import io.delayline.feature.journal.JournalEntry.PurgesRestored;
 import io.delayline.feature.journal.JournalEntry.QueueSettings;
 import io.delayline.feature.journal.JournalEntry.Regrouped;
+import io.delayline.feature.journal.JournalEntry.SavedOffsets;
 import io.delayline.feature.journal.JournalEntry.Settings;
 import java.time.Instant;
 import java.util.List;
@@ -53,11 +54,26 @@ public abstract class JournalStoreContract {
           new JournalEntry.GroupOffsets(AT.plusSeconds(1), "blue/topic", Optional.of(AT)),
           new JournalEntry.RemovalAccepted(AT, "bucket:tier"));
 
+  /** Like {@link #ENTRIES}, for the kinds that outlive the offsets, the table or a queue. */
+  protected static final List<JournalEntry> RESUMPTION_ENTRIES =
+      List.of(
+          new SavedOffsets(
+              AT,
+              "blue/topic",
+              Map.of(
+                  0,
+                  new SavedOffsets.Commit(42, "regular-v1:0 blue/topic"),
+                  11,
+                  new SavedOffsets.Commit(0, ""))),
+          new JournalEntry.Creation(AT, "table", AT.minusSeconds(3_600)),
+          new JournalEntry.Creation(AT.plusSeconds(1), "queue:delay", AT.minusSeconds(60)));
+
   /** Returns the same, initially empty store throughout a test. */
   protected abstract JournalStore store();
 
   protected static List<JournalEntry> readAll(JournalStore store) {
-    return Stream.concat(ENTRIES.stream(), INSTALLATION_ENTRIES.stream())
+    return Stream.of(ENTRIES, INSTALLATION_ENTRIES, RESUMPTION_ENTRIES)
+        .flatMap(List::stream)
         .map(JournalEntry::getClass)
         .distinct()
         .<JournalEntry>flatMap(kind -> store.read(kind, Instant.EPOCH).stream())
@@ -69,6 +85,17 @@ public abstract class JournalStoreContract {
     INSTALLATION_ENTRIES.reversed().forEach(store()::put);
 
     assertThat(readAll(store())).isEqualTo(INSTALLATION_ENTRIES);
+  }
+
+  @Test
+  void keepsOnlyTheLastOffsetsThatWereSavedForEachLog() {
+    var other = new SavedOffsets(AT, "blue/other", Map.of(0, new SavedOffsets.Commit(1, "")));
+    store().put(other);
+    store().put(new SavedOffsets(AT.plusSeconds(1), "blue/topic", other.partitions()));
+
+    RESUMPTION_ENTRIES.forEach(store()::put);
+
+    assertThat(readAll(store())).containsAll(RESUMPTION_ENTRIES).contains(other).hasSize(4);
   }
 
   @Test

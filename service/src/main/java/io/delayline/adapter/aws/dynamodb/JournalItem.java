@@ -6,6 +6,7 @@ import static io.delayline.adapter.aws.dynamodb.StrictAttributeConverter.TEXT_MA
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.delayline.feature.journal.JournalEntry;
+import io.delayline.feature.journal.JournalEntry.SavedOffsets;
 import io.delayline.model.Sha256;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,6 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +49,8 @@ final class JournalItem extends AbstractKeyedItem {
           Map.entry(JournalEntry.QueueSettings.class, "queue"),
           Map.entry(JournalEntry.Owner.class, "owner"),
           Map.entry(JournalEntry.GroupOffsets.class, "offsets"),
+          Map.entry(SavedOffsets.class, "commits1"),
+          Map.entry(JournalEntry.Creation.class, "created1"),
           Map.entry(JournalEntry.RemovalAccepted.class, "removal"),
           Map.entry(JournalEntry.Lag.class, "lag"),
           Map.entry(JournalEntry.CheckpointCreated.class, "checkpoint"),
@@ -54,6 +59,10 @@ final class JournalItem extends AbstractKeyedItem {
           Map.entry(JournalEntry.Overflow.class, "overflow"),
           Map.entry(JournalEntry.Regrouped.class, "regrouped"),
           Map.entry(JournalEntry.PurgesRestored.class, "purges"));
+
+  /** A partition, its offset and the metadata. */
+  private static final Pattern COMMIT =
+      Pattern.compile("(\\d{1,9}) (\\d{1,18}) (.*)", Pattern.DOTALL);
 
   private @Nullable Map<String, String> settings;
   private @Nullable String queue;
@@ -90,6 +99,12 @@ final class JournalItem extends AbstractKeyedItem {
         item.oldest = it.lostAfter().map(Instant::toEpochMilli).orElse(null);
         item.expiresAt = null;
       }
+      case SavedOffsets it -> item.setOffsets(it);
+      case JournalEntry.Creation it -> {
+        item.resource = it.resource();
+        item.oldest = it.createdAt().toEpochMilli();
+        item.expiresAt = null;
+      }
       case JournalEntry.RemovalAccepted it -> item.resource = it.resource();
       case JournalEntry.CopyAdopted it -> item.oldest = it.copiedAt().toEpochMilli();
       case JournalEntry.Lag it -> item.oldest = Math.max(0, it.oldest().toEpochMilli());
@@ -100,16 +115,35 @@ final class JournalItem extends AbstractKeyedItem {
           JournalEntry.CheckpointCreated _,
           JournalEntry.QueueLost _ -> {}
     }
-    String content =
-        "%s %s %s %s".formatted(item.settings, item.newTable, item.oldest, item.checksums)
-            + Stream.of(item.queue, item.resource, item.group, item.move)
-                .filter(Objects::nonNull)
-                .map(String::valueOf)
-                .collect(Collectors.joining(" "));
-    byte[] hash = Sha256.newDigest().digest(content.getBytes(UTF_8));
     item.partitionKey = partitionKey(entry.getClass());
-    item.sortKey = sortKeyPrefix(entry.at()) + HexFormat.of().formatHex(hash, 0, 8);
+    item.sortKey =
+        entry instanceof SavedOffsets saved
+            ? sortKeyPrefix(Instant.EPOCH) + hash(saved.log())
+            : sortKeyPrefix(entry.at()) + hash(item.content());
     return item;
+  }
+
+  private void setOffsets(SavedOffsets saved) {
+    resource = saved.log();
+    oldest = saved.at().toEpochMilli();
+    expiresAt = null;
+    Map<String, String> commits = new TreeMap<>();
+    saved
+        .partitions()
+        .forEach((partition, it) -> commits.put("" + partition, it.offset() + " " + it.metadata()));
+    settings = commits;
+  }
+
+  private String content() {
+    return "%s %s %s %s".formatted(settings, newTable, oldest, checksums)
+        + Stream.of(queue, resource, group, move)
+            .filter(Objects::nonNull)
+            .map(String::valueOf)
+            .collect(Collectors.joining(" "));
+  }
+
+  private static String hash(String text) {
+    return HexFormat.of().formatHex(Sha256.newDigest().digest(text.getBytes(UTF_8)), 0, 8);
   }
 
   static String partitionKey(Class<? extends JournalEntry> kind) {
@@ -145,6 +179,8 @@ final class JournalItem extends AbstractKeyedItem {
                   ? null
                   : new JournalEntry.GroupOffsets(
                       at, resource, Optional.ofNullable(oldest).map(Instant::ofEpochMilli));
+          case "commits1" -> toSavedOffsets();
+          case "created1" -> toCreation(at);
           case "removal" ->
               resource == null ? null : new JournalEntry.RemovalAccepted(at, resource);
           case "lag" ->
@@ -164,5 +200,28 @@ final class JournalItem extends AbstractKeyedItem {
           default -> null;
         };
     return Optional.ofNullable(entry);
+  }
+
+  private @Nullable JournalEntry toCreation(Instant at) {
+    return resource == null || oldest == null
+        ? null
+        : new JournalEntry.Creation(at, resource, Instant.ofEpochMilli(oldest));
+  }
+
+  private @Nullable JournalEntry toSavedOffsets() {
+    if (resource == null || oldest == null || settings == null) {
+      return null;
+    }
+    Map<Integer, SavedOffsets.Commit> commits = new TreeMap<>();
+    for (Map.Entry<String, String> partition : settings.entrySet()) {
+      Matcher parts = COMMIT.matcher(partition.getKey() + " " + partition.getValue());
+      if (!parts.matches()) {
+        return null;
+      }
+      commits.put(
+          Integer.valueOf(parts.group(1)),
+          new SavedOffsets.Commit(Long.parseLong(parts.group(2)), parts.group(3)));
+    }
+    return new SavedOffsets(Instant.ofEpochMilli(oldest), resource, commits);
   }
 }
