@@ -70,7 +70,7 @@ public final class KafkaClientFactory {
   }
 
   /** Creates a consumer without a group, for scanning whole topics. */
-  Consumer<byte[], byte[]> toolConsumer() {
+  public Consumer<byte[], byte[]> toolConsumer() {
     return open(
         "consumer", settings.consumer(), () -> new KafkaConsumer<>(settings.forToolConsumer()));
   }
@@ -90,7 +90,12 @@ public final class KafkaClientFactory {
   }
 
   public ProducerWithMetadata producer(Map<String, Object> config) {
-    return open("producer", settings.producer(), () -> NoAutoCreateProducerFactory.open(config));
+    return open(
+        "producer",
+        settings.producer(),
+        () ->
+            NoAutoCreateProducerFactory.open(
+                config, id -> settings.cluster().accepts(ClusterPin.Client.PRODUCER, id)));
   }
 
   public ClusterAdmin admin(Duration timeout) {

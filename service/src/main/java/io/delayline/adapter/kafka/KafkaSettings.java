@@ -29,7 +29,8 @@ public record KafkaSettings(
     Map<String, String> common,
     Map<String, String> consumer,
     Map<String, String> producer,
-    Map<String, String> admin) {
+    Map<String, String> admin,
+    ClusterPin cluster) {
   /** Allows for key, headers and batch overhead. Added a second time for dead-letter headers. */
   public static final int HEADROOM_BYTES = 64 << 10;
 
@@ -121,6 +122,19 @@ public record KafkaSettings(
     consumer = Map.copyOf(consumer);
     producer = Map.copyOf(producer);
     admin = Map.copyOf(admin);
+  }
+
+  /** Creates settings whose clients may reach any cluster. */
+  public KafkaSettings(
+      Map<String, String> common,
+      Map<String, String> consumer,
+      Map<String, String> producer,
+      Map<String, String> admin) {
+    this(common, consumer, producer, admin, ClusterPin.NONE);
+  }
+
+  public KafkaSettings pinnedBy(ClusterPin pin) {
+    return new KafkaSettings(common, consumer, producer, admin, pin);
   }
 
   /** Returns the reason why a client setting cannot be overridden; empty if it can. */
@@ -395,6 +409,6 @@ public record KafkaSettings(
   public KafkaSettings withConsumerClientId(String clientId) {
     Map<String, String> changed = new HashMap<>(consumer);
     changed.put(CLIENT_ID_CONFIG, clientId);
-    return new KafkaSettings(common, changed, producer, admin);
+    return new KafkaSettings(common, changed, producer, admin, cluster);
   }
 }

@@ -155,19 +155,22 @@ public final class KafkaMessageSource implements MessageSource {
     lag.start(admin, Sleeper.real(), System::nanoTime);
     var group = new GroupProgressReader(admin, groupId, topics, System::nanoTime);
     var lanes = new LaneMembers(settings.consumerClientId());
-    return new KafkaMessageSource(
-        consumer,
-        internals,
-        () -> ReadAheadConsumer.open(settings),
-        lag,
-        group::read,
-        () -> group.describeGroup().map(found -> found.members().size()).orElse(0),
-        () -> group.describeGroup().filter(lanes::allAgree).isPresent(),
-        () -> group.describeGroup().filter(LaneMembers::allHonourCancels).isPresent(),
-        topics,
-        settings.maxSafeStall(),
-        rack,
-        System::nanoTime);
+    var source =
+        new KafkaMessageSource(
+            consumer,
+            internals,
+            () -> ReadAheadConsumer.open(settings),
+            lag,
+            group::read,
+            () -> group.describeGroup().map(found -> found.members().size()).orElse(0),
+            () -> group.describeGroup().filter(lanes::allAgree).isPresent(),
+            () -> group.describeGroup().filter(LaneMembers::allHonourCancels).isPresent(),
+            topics,
+            settings.maxSafeStall(),
+            rack,
+            System::nanoTime);
+    source.positions.stayIn(settings.cluster());
+    return source;
   }
 
   /**

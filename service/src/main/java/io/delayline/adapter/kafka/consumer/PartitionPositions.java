@@ -1,5 +1,6 @@
 package io.delayline.adapter.kafka.consumer;
 
+import io.delayline.adapter.kafka.ClusterPin;
 import io.delayline.adapter.kafka.KafkaErrorClassifier;
 import io.delayline.adapter.kafka.internals.ConsumerInternals;
 import io.delayline.model.SourceLog;
@@ -80,6 +81,7 @@ final class PartitionPositions {
   private final Set<TopicPartition> invalidated = new HashSet<>();
   private final Map<String, SourceLog> logs = new HashMap<>();
   private Predicate<String> isHeld = _ -> false;
+  private Predicate<Cluster> isOwnCluster = _ -> true;
   private Optional<String> failure = Optional.empty();
   private Optional<Supplier<Instant>> lastIrregular = Optional.empty();
   private InstantSource wall = InstantSource.fixed(Instant.EPOCH);
@@ -96,6 +98,11 @@ final class PartitionPositions {
 
   void hold(Predicate<String> topics) {
     isHeld = topics;
+  }
+
+  /** Makes all partitions invalid for good once another cluster has answered. */
+  void stayIn(ClusterPin pin) {
+    isOwnCluster = it -> pin.accepts(ClusterPin.Client.CONSUMER, it.clusterResource().clusterId());
   }
 
   void add(Collection<TopicPartition> partitions) {
@@ -149,7 +156,8 @@ final class PartitionPositions {
       OffsetAndMetadata next,
       Cluster fetchedFrom) {
     PositionState state = state(partition);
-    if (isRecreated(state, fetchedFrom.topicId(partition.topic()))) {
+    if (!isOwnCluster.test(fetchedFrom)
+        || isRecreated(state, fetchedFrom.topicId(partition.topic()))) {
       return false;
     }
     if (records.stream().anyMatch(record -> reusesReadAheadOffset(record, state))) {
@@ -216,7 +224,7 @@ final class PartitionPositions {
         states.keySet().stream()
             .filter(each -> !isValid(each) && cluster.partition(each) != null)
             .collect(Collectors.toSet());
-    if (invalid.isEmpty()) {
+    if (!isOwnCluster.test(cluster) || invalid.isEmpty()) {
       return;
     }
     try {
@@ -324,8 +332,10 @@ final class PartitionPositions {
   /** Records the result of a poll. */
   void update(ConsumerRecords<?, ?> polled) {
     Cluster cluster = internals.cluster();
+    boolean isOwn = isOwnCluster.test(cluster);
     states.forEach((partition, state) -> {
-      if (state.valid && !advance(partition, state, polled, cluster.topicId(partition.topic()))) {
+      if (state.valid
+          && !(isOwn && advance(partition, state, polled, cluster.topicId(partition.topic())))) {
         invalidate(partition);
       }
     });
@@ -406,6 +416,7 @@ final class PartitionPositions {
       PositionState state = states.get(partition);
       if (state != null
           && state.valid
+          && isOwnCluster.test(cluster)
           && cluster.partition(partition) != null
           && !isRecreated(state, cluster.topicId(source.topic()))) {
         offsets.put(

@@ -3,6 +3,7 @@ package io.delayline.adapter.kafka.internals;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.ApiVersions;
 import org.apache.kafka.clients.ClientUtils;
 import org.apache.kafka.clients.KafkaClient;
@@ -13,10 +14,14 @@ import org.apache.kafka.clients.producer.internals.ProducerInterceptors;
 import org.apache.kafka.clients.producer.internals.ProducerMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.internals.ClusterResourceListeners;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.MetadataRequest;
+import org.apache.kafka.common.requests.MetadataResponse;
 import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.internals.LogContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates producers whose metadata requests never auto-create topics.
@@ -38,8 +43,14 @@ public final class NoAutoCreateProducerFactory {
    * @throws KafkaException if the settings are invalid
    */
   public static ProducerWithMetadata open(Map<String, Object> settings) {
+    return open(settings, _ -> true);
+  }
+
+  /** Opens a producer that sees no topics, and so sends nothing, in a cluster with another id. */
+  public static ProducerWithMetadata open(
+      Map<String, Object> settings, Predicate<@Nullable String> acceptsCluster) {
     ProducerConfig config = new ProducerConfig(settings);
-    ProducerMetadata metadata = new NoAutoCreateMetadata(config);
+    ProducerMetadata metadata = new NoAutoCreateMetadata(config, acceptsCluster);
     ClientUtils.maybeBootstrapMetadataSynchronously(
         config, config.getList(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG), metadata);
     try {
@@ -78,7 +89,9 @@ public final class NoAutoCreateProducerFactory {
   }
 
   private static final class NoAutoCreateMetadata extends ProducerMetadata {
-    NoAutoCreateMetadata(ProducerConfig config) {
+    private final Predicate<@Nullable String> acceptsCluster;
+
+    NoAutoCreateMetadata(ProducerConfig config, Predicate<@Nullable String> acceptsCluster) {
       super(
           config.getLong(ProducerConfig.RETRY_BACKOFF_MS_CONFIG),
           config.getLong(ProducerConfig.RETRY_BACKOFF_MAX_MS_CONFIG),
@@ -86,6 +99,19 @@ public final class NoAutoCreateProducerFactory {
           config.getLong(ProducerConfig.METADATA_MAX_IDLE_CONFIG),
           new LogContext(),
           new ClusterResourceListeners());
+      this.acceptsCluster = acceptsCluster;
+    }
+
+    @Override
+    public synchronized void update(
+        int requestVersion, MetadataResponse response, boolean isPartialUpdate, long nowMs) {
+      if (acceptsCluster.test(response.clusterId())) {
+        super.update(requestVersion, response, isPartialUpdate, nowMs);
+      } else {
+        var brokers = new MetadataResponseData().setBrokers(response.data().duplicate().brokers());
+        var withoutTopics = new MetadataResponse(brokers, ApiKeys.METADATA.latestVersion());
+        super.update(requestVersion, withoutTopics, false, nowMs);
+      }
     }
 
     @Override

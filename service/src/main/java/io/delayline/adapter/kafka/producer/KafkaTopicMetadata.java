@@ -1,6 +1,7 @@
 package io.delayline.adapter.kafka.producer;
 
 import io.delayline.adapter.kafka.ClusterAdmin;
+import io.delayline.adapter.kafka.ClusterPin;
 import io.delayline.adapter.kafka.KafkaClientFactory;
 import io.delayline.adapter.kafka.KafkaErrorClassifier;
 import io.delayline.adapter.kafka.KafkaSettings;
@@ -36,16 +37,20 @@ public final class KafkaTopicMetadata implements TopicMetadataLookup, AutoClosea
 
   private final ClusterAdmin admin;
   private final RecoveringProducer producers;
+  private final ClusterPin cluster;
 
-  KafkaTopicMetadata(ClusterAdmin admin, RecoveringProducer producers) {
+  KafkaTopicMetadata(ClusterAdmin admin, RecoveringProducer producers, ClusterPin cluster) {
     this.admin = admin;
     this.producers = producers;
+    this.cluster = cluster;
   }
 
   /** Opens an admin client. Lookups load metadata into the sender's producer. */
   public static KafkaTopicMetadata open(KafkaSettings settings, RecordSender sender) {
     return new KafkaTopicMetadata(
-        new KafkaClientFactory(settings).admin(REQUEST_TIMEOUT), sender.producers());
+        new KafkaClientFactory(settings).admin(REQUEST_TIMEOUT),
+        sender.producers(),
+        settings.cluster());
   }
 
   /** The admin client, which start-up shares so that it opens no further connections. */
@@ -76,7 +81,11 @@ public final class KafkaTopicMetadata implements TopicMetadataLookup, AutoClosea
       Thread.currentThread().interrupt();
       throw new ServiceUnavailableException("Describing topic " + topic + " was interrupted", e);
     }
-    return partitions(topic);
+    int partitions = partitions(topic);
+    if (cluster.hasChanged()) { // A topic that is missing there must not cause dead letters.
+      throw new ServiceUnavailableException("Another Kafka cluster has answered");
+    }
+    return partitions;
   }
 
   @Override

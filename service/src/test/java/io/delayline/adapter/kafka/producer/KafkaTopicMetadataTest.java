@@ -1,9 +1,12 @@
 package io.delayline.adapter.kafka.producer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.delayline.adapter.kafka.ClusterAdmin;
+import io.delayline.adapter.kafka.ClusterPin;
 import io.delayline.adapter.kafka.internals.ProducerWithMetadata;
+import io.delayline.model.ServiceUnavailableException;
 import io.delayline.relay.delivery.TopicMetadataLookup;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -35,13 +38,15 @@ class KafkaTopicMetadataTest {
   private final MockProducer<byte[], byte[]> producer =
       new MockProducer<>(
           orders(), true, null, new ByteArraySerializer(), new ByteArraySerializer());
+  private final ClusterPin cluster = new ClusterPin(_ -> {});
   private final KafkaTopicMetadata topics =
       new KafkaTopicMetadata(
           new ClusterAdmin(unauthorizedAdmin(), Duration.ofSeconds(1), Optional::empty),
           new RecoveringProducer(
               () -> new ProducerWithMetadata(producer, KafkaTopicMetadataTest::orders),
               Duration.ofSeconds(1),
-              () -> 0));
+              () -> 0),
+          cluster);
 
   private static Cluster orders() {
     Node node = new Node(1, "broker", 9092);
@@ -66,6 +71,18 @@ class KafkaTopicMetadataTest {
   @Test
   void usesTheProducerIfTheAdminClientIsUnauthorized() {
     assertThat(topics.partitions("orders")).isEqualTo(2);
+  }
+
+  @Test
+  void confirmsNothingOnceAnotherClusterHasAnswered() {
+    assertThat(cluster.accepts(ClusterPin.Client.CONSUMER, "blue")).isTrue();
+    assertThat(cluster.accepts(ClusterPin.Client.CONSUMER, null)).isTrue();
+    assertThat(topics.confirmPartitions("orders")).isEqualTo(2);
+
+    assertThat(cluster.accepts(ClusterPin.Client.CONSUMER, "green")).isFalse();
+
+    assertThatThrownBy(() -> topics.confirmPartitions("orders"))
+        .isInstanceOf(ServiceUnavailableException.class);
   }
 
   @Test
