@@ -6,56 +6,28 @@ import static org.awaitility.Awaitility.await;
 import io.delayline.local.KafkaBroker;
 import io.delayline.local.RelayProcess;
 import io.delayline.local.Topics;
-import io.delayline.local.World;
 import io.delayline.local.drill.KafkaClients;
 import io.delayline.local.drill.Site;
-import io.delayline.testkit.ScaledTimes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Starts real replicas with settings that would strand, repeat or misdeliver messages, and follows
  * the advice that they give. See "Changing an installation" in docs/deployment.md.
  */
-@Tag("slow")
-@ExtendWith(OpsTestDeployment.DeploymentResolver.class)
-class ChangedInstallationIT {
-  private static final String ACCEPT = "setup --accept-change";
-
-  private final World world;
-  private final Map<String, String> settings = new HashMap<>(ScaledTimes.EIGHT_SECONDS);
-  private Site site;
-  private String target;
-  private KafkaClients kafka;
-
-  @SuppressWarnings("NullAway.Init") // Each test first creates its installation.
+class ChangedInstallationIT extends AbstractInstallationScenario {
   ChangedInstallationIT(OpsTestDeployment deployment) {
-    world = deployment.world();
-  }
-
-  @AfterEach
-  void close() {
-    site.close();
+    super(deployment);
   }
 
   @Test
@@ -75,75 +47,6 @@ class ChangedInstallationIT {
     assertThat(cli(0, "check")).contains("All is well.");
     settings.remove("DELAYLINE_GROUP_ID");
     assertRefused("belongs to the consumer group 'renamed-group-2'");
-  }
-
-  @Test
-  void expiredOffsetsRepeatNothingAndARecoverySetsThem() throws Exception {
-    String advice = startWithoutOffsets("recovered-offsets");
-    String recover = find("'delayline (recover [^']*)'", advice);
-    assertThat(cli(1, recover)).contains("needs all replicas stopped");
-    site.running().forEach(RelayProcess::stop);
-
-    cli(0, recover);
-
-    assertResumes();
-  }
-
-  @Test
-  void anOperatorCanChooseWhereToStartAfterTheOffsetsHaveExpired() throws Exception {
-    String advice = startWithoutOffsets("chosen-offsets");
-    var time =
-        OffsetSpec.forTimestamp(Instant.parse(find("--to-datetime (\\S+)", advice)).toEpochMilli());
-    site.running().forEach(RelayProcess::stop);
-
-    // These are the calls of kafka-consumer-groups.sh.
-    try (Admin admin = kafka.admin()) {
-      Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
-      for (OffsetSpec spec : List.of(OffsetSpec.latest(), time)) {
-        var request =
-            IntStream.range(0, Site.PARTITIONS)
-                .mapToObj(partition -> new TopicPartition(site.delayTopic(), partition))
-                .collect(Collectors.toMap(partition -> partition, _ -> spec));
-        admin.listOffsets(request).all().get().entrySet().stream()
-            .filter(found -> found.getValue().offset() >= 0)
-            .forEach(it -> offsets.put(it.getKey(), new OffsetAndMetadata(it.getValue().offset())));
-      }
-      admin.alterConsumerGroupOffsets(site.group(), offsets).all().get();
-    }
-
-    assertResumes();
-  }
-
-  /** Returns the problem that a replica reports while it delivers what was parked before. */
-  private String startWithoutOffsets(String name) throws Exception {
-    RelayProcess old = install(name);
-    deliver("first");
-    send("parked", "25s");
-    await().atMost(Site.START_LIMIT).until(() -> !site.rows().rows().isEmpty());
-    long parkedAt = Instant.now().getEpochSecond();
-    await().atMost(Site.START_LIMIT).until(() -> site.rows().frontier() > parkedAt + 9);
-    old.stop();
-    try (Admin admin = kafka.admin()) {
-      admin.deleteConsumerGroups(List.of(site.group())).all().get();
-    }
-    send("unread", "0s");
-    String lost = "has lost its offsets in the delay topic";
-    assertThat(cli(1, "check")).contains(lost);
-
-    RelayProcess relay = start();
-
-    awaitExactly("first", "parked");
-    assertThat(relay.isReady()).isTrue();
-    assertThat(relay.metrics()).containsPattern("(?m)^delayline_kafka_lag\\S* 0.0$");
-    String problems = relay.status().path("problems").toString();
-    assertThat(problems).contains(lost);
-    return problems;
-  }
-
-  private void assertResumes() throws Exception {
-    RelayProcess relay = start();
-    awaitExactly("first", "parked", "unread");
-    assertThat(relay.status().path("problems").toString()).doesNotContain("offsets");
   }
 
   @Test
@@ -226,6 +129,49 @@ class ChangedInstallationIT {
   }
 
   @Test
+  void aGroupWhoseFormerTableIsUnknownGoesOnOnlyAfterAnOperatorHasSetItsOffsets() throws Exception {
+    RelayProcess old = install("unknown");
+    deliver("first");
+    old.stop();
+    send("unread", "0s");
+    settings.put("DELAYLINE_TOPIC", site.delayTopic());
+    settings.put("DELAYLINE_GROUP_ID", site.group());
+    site.close();
+    site = Site.in(world, "unknown-successor");
+
+    assertRefused("The table 'unknown-successor-table' is new");
+    assertThat(cli(1, ACCEPT))
+        .contains("--group unknown --all-topics --reset-offsets --to-current");
+    try (Admin admin = kafka.admin()) { // These are the calls of that command.
+      var offsets = admin.listConsumerGroupOffsets("unknown").partitionsToOffsetAndMetadata().get();
+      offsets.replaceAll((_, commit) -> new OffsetAndMetadata(commit.offset()));
+      admin.alterConsumerGroupOffsets("unknown", offsets).all().get();
+    }
+
+    start();
+    awaitExactly("first", "unread");
+  }
+
+  @Test
+  void anotherInstallationsTopicIsReusedOnlyFromWhereTheOperatorChooses() throws Exception {
+    RelayProcess old = install("former");
+    deliver("first");
+    old.stop();
+    String topic = site.delayTopic();
+    site.close();
+    site = Site.in(world, "successor");
+    settings.put("DELAYLINE_TOPIC", topic);
+
+    String advice = assertRefused("'former' has read the delay topic", "delayline export");
+    assertThat(cli(1, ACCEPT)).contains("The change was not accepted", "delayline export");
+    resetOffsets(advice, "--to-latest");
+    start();
+
+    send(TestRelayFixture.record(topic, "second", "delay-topic=" + target, "delay-for=0s"));
+    awaitExactly("first", "second");
+  }
+
+  @Test
   void aRemovedTopicWithUnreadRecordsNeedsToBeAccepted() throws Exception {
     create("left");
     site.createDelayTopic("left-other", Site.PARTITIONS);
@@ -292,59 +238,9 @@ class ChangedInstallationIT {
     deliver("after");
   }
 
-  private void create(String name) {
-    site = Site.in(world, name);
-    site.useDefaultFeatures();
-    kafka = site.kafka();
-    target = site.target("orders", 1);
-  }
-
-  private RelayProcess install(String name) {
-    create(name);
-    return start();
-  }
-
-  private RelayProcess start() {
-    RelayProcess relay = site.start(settings);
-    relay.awaitReady(Site.START_LIMIT);
-    return relay;
-  }
-
-  /** Asserts that a replica and {@code check} give the same refusal, and returns it. */
-  private String assertRefused(String... texts) {
-    RelayProcess relay = site.start(settings);
-    await().atMost(Site.START_LIMIT).until(() -> !relay.isAlive() || relay.isReady());
-    assertThat(relay.isAlive()).as(relay.log()).isFalse();
-    assertThat(relay.log()).contains(texts);
-    assertThat(cli(1, "check")).contains(texts);
-    return relay.log();
-  }
-
   private void followSettings(String refusal) {
     for (String setting : find("run '([^']*) delayline run'", refusal).split(" ", -1)) {
       settings.put(setting.split("=", 2)[0], setting.split("=", 2)[1]);
-    }
-  }
-
-  private static String find(String pattern, String text) {
-    Matcher found = Pattern.compile(pattern).matcher(text);
-    assertThat(found.find()).as(text).isTrue();
-    return found.group(1);
-  }
-
-  private String cli(int exitCode, String arguments) {
-    return new InProcessCli(site.environment()).with(settings).run(exitCode, arguments);
-  }
-
-  private void send(String key, String delay) throws Exception {
-    send(
-        TestRelayFixture.record(
-            site.delayTopic(), key, "delay-topic=" + target, "delay-for=" + delay));
-  }
-
-  private void send(ProducerRecord<byte[], byte[]> record) throws Exception {
-    try (var producer = kafka.producer(Map.of())) {
-      producer.send(record).get();
     }
   }
 
@@ -355,25 +251,5 @@ class ChangedInstallationIT {
     send(new ProducerRecord<>(small.topic(), null, small.key(), value, small.headers()));
     await().atMost(Site.START_LIMIT).until(() -> !site.rows().rows().isEmpty());
     assertThat(relay.metrics()).containsPattern("delayline_s3_calls\\S*PutObject\\S* [1-9]");
-  }
-
-  private void deliver(String key) throws Exception {
-    send(key, "0s");
-    await().atMost(Site.START_LIMIT).until(() -> delivered().contains(key));
-  }
-
-  private void awaitExactly(String... keys) {
-    await().atMost(Site.START_LIMIT).until(() -> delivered().containsAll(List.of(keys)));
-    await()
-        .during(Duration.ofSeconds(3))
-        .atMost(Site.START_LIMIT)
-        .failFast(() -> assertThat(delivered()).containsExactlyInAnyOrder(keys))
-        .until(() -> true);
-  }
-
-  private List<String> delivered() {
-    return TestRelayFixture.read(kafka, target).stream()
-        .map(record -> TestRelayFixture.text(record.key()))
-        .toList();
   }
 }

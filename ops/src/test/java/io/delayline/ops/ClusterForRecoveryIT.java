@@ -11,6 +11,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -46,7 +47,7 @@ class ClusterForRecoveryIT {
 
     try (site;
         DeploymentClient client = DeploymentClient.create(null, relaySettings())) {
-      var kafka = new ClusterForRecovery(client, now);
+      var kafka = new ClusterForRecovery(client, now, Set::of);
 
       assertThat(kafka.completeSince(intact)).isEmpty();
       assertThat(kafka.completeSince(compacted)).contains(Instant.MAX);

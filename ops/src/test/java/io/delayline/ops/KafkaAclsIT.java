@@ -270,7 +270,7 @@ class KafkaAclsIT {
 
   private void readHowCompleteTopicsAre() {
     try (DeploymentClient client = client("reader")) {
-      var kafka = new ClusterForRecovery(client, Instant.now());
+      var kafka = new ClusterForRecovery(client, Instant.now(), Set::of);
       softly.assertThat(kafka.completeSince("delay.billing.dlt")).isEmpty();
 
       softly.assertThat(kafka.completeSince("invoices")).isEmpty();
@@ -287,7 +287,7 @@ class KafkaAclsIT {
     softly.assertThat(offsets(admin)).isEmpty();
 
     try (DeploymentClient client = client("relay")) {
-      var kafka = new ClusterForRecovery(client, Instant.now());
+      var kafka = new ClusterForRecovery(client, Instant.now(), Set::of);
       softly
           .assertThatThrownBy(() -> kafka.completeSince("invoices"))
           .hasMessageContainingAll("DescribeConfigs", "topic invoices");

@@ -20,6 +20,7 @@ import io.delayline.feature.installation.Findings;
 import io.delayline.feature.installation.Installation;
 import io.delayline.feature.installation.OffsetGuard;
 import io.delayline.feature.installation.Pause;
+import io.delayline.feature.installation.ReplacementCheck;
 import io.delayline.feature.installation.StartCheck;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.TimeZoneRules;
@@ -223,13 +224,14 @@ final class InstallationCheck {
         return; // The other installation's settings are no former settings of this one.
       }
       report(verdict.changes(), problems::add);
+      report(new ReplacementCheck(own, wall).checkQueues(), problems::add);
       report(
           InstallationFactory.removedTopicCheck(own, aws.objects(), Host.real()).run(),
           problems::add);
       // Only a start ends this finding, so it must not fail the check before one.
       report(new DowntimeCheck(own, wall).run(), this::warning);
       var offsets = new OffsetGuard(own, StartCheck.Caller.COMMAND, wall, this::warning);
-      offsets.check();
+      offsets.start(Pause.real()).forEach(this::warning);
       problems.addAll(offsets.problems());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -1,6 +1,7 @@
 package io.delayline.app;
 
 import io.delayline.adapter.aws.dynamodb.DynamoStores;
+import io.delayline.adapter.aws.dynamodb.TableCreationReader;
 import io.delayline.adapter.aws.sqs.SqsQueueOwners;
 import io.delayline.adapter.kafka.ClusterAdmin;
 import io.delayline.adapter.kafka.KafkaClientFactory;
@@ -15,6 +16,7 @@ import io.delayline.feature.installation.InstallationTable;
 import io.delayline.feature.installation.OffsetGuard;
 import io.delayline.feature.installation.Pause;
 import io.delayline.feature.installation.RemovedTopicCheck;
+import io.delayline.feature.installation.ReplacementMonitor;
 import io.delayline.feature.installation.StartCheck;
 import io.delayline.feature.tier.ObjectStore;
 import io.delayline.resilience.ResilientObjectStore;
@@ -49,7 +51,7 @@ public final class InstallationFactory {
     return new Installation(
         config.installation(),
         groupId,
-        table(table),
+        table(table, aws),
         new KafkaConsumerGroups(admin, KafkaAdapters.settings(config)),
         new SqsQueueOwners(aws.sqs(), aws.registry()),
         name ->
@@ -58,16 +60,27 @@ public final class InstallationFactory {
                 _ ->
                     // A denied call on another table must not raise this installation's alarms.
                     DynamoStores.openIfExists(aws.dynamo(), name, new SimpleMeterRegistry())
-                        .map(InstallationFactory::table)));
+                        .map(other -> table(other, aws))));
   }
 
   /** Opens the installation for a command, and closes its clients after the action. */
   public static void examine(Config config, Examination action) throws InterruptedException {
+    var _ =
+        ask(
+            config,
+            own -> {
+              action.run(own);
+              return true;
+            });
+  }
+
+  /** Like {@link #examine}, for an action with a result. */
+  public static <T> T ask(Config config, Question<T> question) throws InterruptedException {
     String group = ConsumerGroupCheck.resolveGroupId(config, log::warn);
     var clients = new KafkaClientFactory(KafkaAdapters.settings(config));
     try (var aws = AwsResources.create(config.newSkewMonitor(), config, new SimpleMeterRegistry());
         ClusterAdmin admin = clients.admin(ServiceAdapters.ADMIN_TIMEOUT)) {
-      action.run(create(config, group, aws, aws.table(), admin));
+      return question.answer(create(config, group, aws, aws.table(), admin));
     }
   }
 
@@ -76,10 +89,18 @@ public final class InstallationFactory {
     void run(Installation own) throws InterruptedException;
   }
 
-  private static InstallationTable table(DynamoStores table) {
+  /** What a command wants to know of an installation. */
+  public interface Question<T> {
+    T answer(Installation own) throws InterruptedException;
+  }
+
+  private static InstallationTable table(DynamoStores table, AwsResources aws) {
+    // The relay's own calls count the failures of a missing table.
+    var creation = new TableCreationReader(aws.dynamo(), table.name(), new SimpleMeterRegistry());
     DynamoStores stores = table.withRetries();
     return new InstallationTable(
         stores.name(),
+        creation::read,
         stores.journal(),
         stores.markerStore(),
         stores.checkpoints(),
@@ -93,10 +114,10 @@ public final class InstallationFactory {
   /**
    * Runs the checks before a replica receives or reads anything, and claims its resources.
    *
-   * @return false if a stop was requested meanwhile
+   * @return the guard of the delay topics; empty if a stop was requested meanwhile
    * @throws ConfigurationException if the replica would strand, repeat or misdeliver messages
    */
-  static boolean admit(
+  static Optional<OffsetGuard> admit(
       Installation own, ObjectStore objects, Config config, ReplicaLifecycle lifecycle, Host host)
       throws InterruptedException {
     boolean refuses = config.service().refusesSharedResources();
@@ -108,7 +129,7 @@ public final class InstallationFactory {
       verdict = check.run(onWait, lifecycle::awaitStop);
     }
     if (lifecycle.stopRequested()) {
-      return false;
+      return Optional.empty();
     }
     verdict.ownership().warnings().forEach(line -> log.warn("{}", line));
     if (refuses && !verdict.refusals().isEmpty()) {
@@ -119,9 +140,16 @@ public final class InstallationFactory {
     changes.show(verdict.changes());
     lifecycle.addProblemSource(changes::problems);
     host.start("changes", () -> repeat(changes::repeat, lifecycle));
-    if (verdict.transientFailures().isEmpty()) { // Otherwise it would prolong the wait.
+    OffsetGuard offsets = guardOffsets(own, lifecycle, host);
+    var replacements =
+        new ReplacementMonitor(
+            own, host.wall(), refuses ? lifecycle::fail : it -> log.error("Note that {}.", it));
+    if (verdict.transientFailures().isEmpty()) { // Otherwise they would prolong the wait.
       reportDowntime(own, lifecycle, host);
+      replacements.check();
     }
+    lifecycle.addProblemSource(replacements::problems);
+    host.start("replacements", () -> repeat(replacements::repeat, lifecycle));
     var removed = new ChangeMonitor(removedTopicCheck(own, objects, host)::run);
     lifecycle.addProblemSource(removed::problems);
     host.start(
@@ -130,7 +158,7 @@ public final class InstallationFactory {
           removed.check(); // It can make thousands of reads, which must not delay the start.
           repeat(removed::repeat, lifecycle);
         });
-    return true;
+    return Optional.of(offsets);
   }
 
   private static void reportDowntime(Installation own, ReplicaLifecycle lifecycle, Host host) {
@@ -141,13 +169,13 @@ public final class InstallationFactory {
         () -> host.wall().instant().isBefore(end) ? downtime.problems() : List.of());
   }
 
-  /** Decides which delay topics have lost their offsets, before the replica's first tick. */
-  static OffsetGuard guardOffsets(Installation own, ReplicaLifecycle lifecycle, Host host) {
+  private static OffsetGuard guardOffsets(Installation own, ReplicaLifecycle lifecycle, Host host)
+      throws InterruptedException {
     var warnings = new RateLimitedLogger(host.nanos(), log::warn);
     var guard =
         new OffsetGuard(
             own, StartCheck.Caller.REPLICA, host.wall(), line -> warnings.log("offsets", line));
-    guard.check();
+    guard.start(lifecycle::awaitStop).forEach(line -> log.warn("{}", line));
     guard.problems().forEach(line -> log.error("{}", line));
     lifecycle.addProblemSource(guard::problems);
     host.start("offsets", () -> repeat(guard::repeat, lifecycle));

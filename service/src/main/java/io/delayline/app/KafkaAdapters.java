@@ -1,6 +1,7 @@
 package io.delayline.app;
 
 import io.delayline.adapter.kafka.ClientSettingsValidator;
+import io.delayline.adapter.kafka.ClusterPin;
 import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.adapter.kafka.admin.ConsumerGroupMembers;
 import io.delayline.adapter.kafka.consumer.KafkaMessageSource;
@@ -26,7 +27,8 @@ public record KafkaAdapters(
     RecordSender targets,
     RecordSender deadLetters,
     Optional<RecordSender> events,
-    KafkaTopicMetadata topics) {
+    KafkaTopicMetadata topics,
+    ClusterPin cluster) {
   /** Dead letters are rare, so their producer gets the delivery buffer size divided by this. */
   private static final int DEAD_LETTER_SHARE = 4;
 
@@ -39,11 +41,11 @@ public record KafkaAdapters(
    * @param httpPort advertised through the consumer group
    * @throws io.delayline.runtime.ConfigurationException if a client rejects its settings
    */
-  static KafkaAdapters open(Config config, String groupId, int httpPort) {
-    KafkaSettings settings = settings(config);
+  static KafkaAdapters open(Config config, String groupId, int httpPort, ClusterPin cluster) {
+    KafkaSettings settings = settings(config).pinnedBy(cluster);
     Duration timeout = config.kafka().deliveryTimeout();
     long buffer = config.inFlight().bytesPerSide();
-    KafkaMessageSource source = openSource(config, groupId, httpPort);
+    KafkaMessageSource source = openSource(config, groupId, httpPort, cluster);
     RecordSender targets = RecordSender.forTargets(settings, timeout, buffer);
     return new KafkaAdapters(
         source,
@@ -54,12 +56,15 @@ public record KafkaAdapters(
             .cancellation()
             .eventsTopic()
             .map(topic -> RecordSender.forEvents(settings, timeout, EVENT_BYTES)),
-        KafkaTopicMetadata.open(settings, targets));
+        KafkaTopicMetadata.open(settings, targets),
+        cluster);
   }
 
-  private static KafkaMessageSource openSource(Config config, String groupId, int httpPort) {
+  private static KafkaMessageSource openSource(
+      Config config, String groupId, int httpPort, ClusterPin cluster) {
     KafkaSettings member =
-        ConsumerGroupMembers.advertise(settings(config), AdvertisedAddress.of(config), httpPort);
+        ConsumerGroupMembers.advertise(
+            settings(config).pinnedBy(cluster), AdvertisedAddress.of(config), httpPort);
     if (config.cancellation().mode().honoursMarkers()) {
       member = LaneMembers.advertise(member, config.rules().topicTargets());
     }
@@ -71,7 +76,13 @@ public record KafkaAdapters(
   KafkaAdapters withSource(Config config, String groupId, int httpPort) {
     source.close();
     return new KafkaAdapters(
-        openSource(config, groupId, httpPort), reader, targets, deadLetters, events, topics);
+        openSource(config, groupId, httpPort, cluster),
+        reader,
+        targets,
+        deadLetters,
+        events,
+        topics,
+        cluster);
   }
 
   public static KafkaSettings settings(Config config) {

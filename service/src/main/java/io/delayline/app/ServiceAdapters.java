@@ -5,6 +5,7 @@ import io.delayline.adapter.aws.sqs.SqsDelayQueue;
 import io.delayline.adapter.aws.sqs.SqsQueueSettingsReader;
 import io.delayline.adapter.aws.sqs.SqsTickQueue;
 import io.delayline.adapter.kafka.ClusterAdmin;
+import io.delayline.adapter.kafka.ClusterPin;
 import io.delayline.adapter.kafka.admin.TopicValidator;
 import io.delayline.adapter.kafka.producer.KafkaDeadLetterSink;
 import io.delayline.adapter.kafka.producer.KafkaEmitter;
@@ -65,7 +66,9 @@ record ServiceAdapters(
       return Optional.empty();
     }
     MeterRegistry registry = telemetry.registry();
-    KafkaAdapters kafka = KafkaAdapters.open(config, group.get(), telemetry.server().port());
+    KafkaAdapters kafka =
+        KafkaAdapters.open(
+            config, group.get(), telemetry.server().port(), new ClusterPin(lifecycle::fail));
     KafkaAdapters.warnings(config).forEach(warning -> log.warn("{}", warning));
     ClockSkewMonitor clock = config.newSkewMonitor();
     AwsResources aws = AwsResources.create(clock, config, registry);
@@ -84,12 +87,13 @@ record ServiceAdapters(
             : Optional.empty();
     Supplier<SettingsResolver> resolver = () -> SettingsResolver.of(table.orElseThrow());
     // The first result is not recorded, because a replica that is refused must leave no trace.
-    boolean isAdmitted =
+    Optional<OffsetGuard> admitted =
         own.isPresent()
-            && connector.connect("DynamoDB", () -> resolver.get().resolve(config)).isPresent()
-            && InstallationFactory.admit(own.get(), aws.objects(), config, lifecycle, host);
+                && connector.connect("DynamoDB", () -> resolver.get().resolve(config)).isPresent()
+            ? InstallationFactory.admit(own.get(), aws.objects(), config, lifecycle, host)
+            : Optional.empty();
     Optional<Config> effective =
-        isAdmitted
+        admitted.isPresent()
             ? connector.connect(
                 "DynamoDB", () -> resolver.get().resolveAndRecord(config, host.wall()))
             : Optional.empty();
@@ -104,7 +108,7 @@ record ServiceAdapters(
       kafka = kafka.withSource(effective.get(), group.get(), telemetry.server().port());
     }
     Gauge.builder(MeterNames.KAFKA_LAG, kafka.source()::lag).register(registry);
-    OffsetGuard offsets = InstallationFactory.guardOffsets(own.get(), lifecycle, host);
+    OffsetGuard offsets = admitted.orElseThrow();
     kafka.source().hold(offsets::holds);
     return Optional.of(
         new ServiceAdapters(

@@ -8,8 +8,10 @@ import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.TimeArguments;
 import io.delayline.ops.recovery.ClusterForRecovery;
+import io.delayline.ops.recovery.FullComparison;
 import io.delayline.ops.recovery.PurgeWait;
 import io.delayline.ops.recovery.QueueRecovery;
+import io.delayline.ops.recovery.RecoveredInstallation;
 import io.delayline.ops.recovery.Recovery;
 import io.delayline.ops.recovery.RecoveryBucket;
 import io.delayline.ops.recovery.RecoveryContext;
@@ -28,6 +30,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -72,7 +75,7 @@ final class RecoverCommand implements Callable<Integer> {
       paramLabel = "NAME",
       description =
           "A copy of the table from before the damage; --dry-run says which time to restore. The"
-              + " copy is only read, unless it has the name of the installation's table.")
+              + " copy is only read, unless it is the installation's table.")
   private @Nullable String restoredTable;
 
   @Option(
@@ -111,13 +114,17 @@ final class RecoverCommand implements Callable<Integer> {
     }
     try (DeploymentClient shell = connection.createClient()) {
       String name = shell.config().parking().table();
-      boolean tableIsCopy = name.equals(restoredTable);
-      Optional<RecoveryTable> copy =
+      Optional<RecoveryTable> namedCopy =
           Optional.ofNullable(restoredTable).map(restored -> openCopy(shell, restored));
       Optional<RecoveryTable> table =
           AwsSetup.missing(shell.config()).contains("table " + name)
               ? Optional.empty()
               : Optional.of(open(shell, name));
+      boolean tableIsCopy =
+          restoredTable == null
+              ? table.isPresent() && new RecoveredInstallation(shell.config()).isTableRestored()
+              : name.equals(restoredTable);
+      Optional<RecoveryTable> copy = tableIsCopy ? table : namedCopy;
       var settings =
           new ReplicaSettings(
               table.filter(_ -> !tableIsCopy).map(own -> own.stores().journal()),
@@ -129,7 +136,9 @@ final class RecoverCommand implements Callable<Integer> {
         List<String> missing = AwsSetup.missing(client.config());
         Optional<String> deletedBucket =
             client.config().tier().bucket().filter(bucket -> missing.contains("bucket " + bucket));
-        var kafka = new ClusterForRecovery(client, options.damagedAt());
+        var kafka =
+            new ClusterForRecovery(
+                client, options.damagedAt(), () -> heldTopics(client, table, options));
         kafka.checkOffsetPermission(dryRun);
         List<JournalStore> journals =
             Stream.concat(table.stream(), copy.stream())
@@ -151,9 +160,16 @@ final class RecoverCommand implements Callable<Integer> {
                 Host.real());
         var recovery = Recovery.survey(context, table, dryRun);
         adviseOnDuration(options, now);
-        return recover(recovery, client, missing, journals, context.copy().isPresent());
+        return recover(recovery, client, missing, journals, context);
       }
     }
+  }
+
+  private static Set<String> heldTopics(
+      DeploymentClient client, Optional<RecoveryTable> table, RecoveryOptions options) {
+    return table.isEmpty()
+        ? Set.of()
+        : new RecoveredInstallation(client.config()).topicsHeldSince(options.damagedAt());
   }
 
   private void adviseOnDuration(RecoveryOptions options, Instant now) {
@@ -240,8 +256,8 @@ final class RecoverCommand implements Callable<Integer> {
       DeploymentClient client,
       List<String> missing,
       List<JournalStore> journals,
-      boolean hasCopy) {
-    boolean plansFirst = dryRun || !confirmed || !hasCopy;
+      RecoveryContext context) {
+    boolean plansFirst = dryRun || !confirmed || context.copy().isEmpty();
     if (plansFirst) {
       output.printText(RecoveryText.plan(recovery.plan(), hasCreated ? List.of() : missing));
     }
@@ -258,7 +274,11 @@ final class RecoverCommand implements Callable<Integer> {
     try {
       createMissing(client, missing, journals);
       RecoveryTable table = open(client, client.config().parking().table());
+      var installation = new RecoveredInstallation(client.config());
       recovery.restoreRequests(table);
+      if (recovery instanceof FullComparison) {
+        installation.acceptTable();
+      }
       RecoveryPlan plan = recovery.plan();
       if (!plansFirst) {
         output.printText(RecoveryText.plan(plan, missing));
@@ -270,6 +290,7 @@ final class RecoverCommand implements Callable<Integer> {
         searchFurther(recovery);
         recovery.restoreMessages(table);
       }
+      installation.acceptQueues(context.options().damagedAt());
       plan = recovery.plan();
       output.print(
           new RecoveryReport(plan, missing, plan.gaps().isEmpty()), RecoveryText.result(plan));

@@ -25,7 +25,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -44,18 +46,24 @@ public final class ClusterForRecovery implements RecoveryKafka {
   private final Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
   private final Map<TopicPartition, ReadAheadMetadata> readAhead = new HashMap<>();
   private Map<TopicPartition, OffsetAndMetadata> committed = Map.of();
-  private boolean expired;
+  private final Set<String> heldTopics;
+
+  /** The partitions whose offsets the recovery sets. */
+  private Set<TopicPartition> expired = Set.of();
 
   /**
    * @param damagedAt where expired offsets are set
+   * @param heldTopics the topics whose offsets have expired, even if the group has some in others
    * @throws ConfigurationException if the delay topics or the group's offsets may not be read
    */
-  public ClusterForRecovery(DeploymentClient client, Instant damagedAt) {
+  public ClusterForRecovery(
+      DeploymentClient client, Instant damagedAt, Supplier<Set<String>> heldTopics) {
     this.kafka = client.kafka();
     this.group = client.groupId();
     this.damagedAt = damagedAt;
     this.topics = client.config().topics().delayTopics();
     RecoveryPermissions.requireReads(kafka, topics, group, TIMEOUT);
+    this.heldTopics = heldTopics.get();
     readOffsets();
   }
 
@@ -64,10 +72,18 @@ public final class ClusterForRecovery implements RecoveryKafka {
     List<PartitionLag> partitions = partitions();
     partitions.forEach(partition -> ends.put(key(partition), partition.end()));
     readAhead.clear();
-    expired = partitions.stream().allMatch(partition -> partition.committed().isEmpty());
+    boolean hasNone = partitions.stream().allMatch(partition -> partition.committed().isEmpty());
+    expired =
+        partitions.stream()
+            .filter(it -> it.committed().isEmpty() && (hasNone || heldTopics.contains(it.topic())))
+            .map(ClusterForRecovery::key)
+            .collect(Collectors.toSet());
     try (ClusterAdmin admin = admin()) {
       committed = admin.committedOffsets(group);
-      offsets.putAll(expired ? offsetsAt(admin, damagedAt) : committed);
+      offsets.putAll(committed);
+      if (haveOffsetsExpired()) {
+        offsets.putAll(offsetsAt(admin, damagedAt));
+      }
     }
     offsets.forEach((partition, commit) ->
         ReadAheadMetadata.of(commit).ifPresent(ahead -> readAhead.put(partition, ahead)));
@@ -80,7 +96,7 @@ public final class ClusterForRecovery implements RecoveryKafka {
    * @throws ConfigurationException if the permission is missing
    */
   public void checkOffsetPermission(boolean dryRun) {
-    if (expired && !RecoveryPermissions.mayCommit(kafka, group, TIMEOUT)) {
+    if (haveOffsetsExpired() && !RecoveryPermissions.mayCommit(kafka, group, TIMEOUT)) {
       String problem =
           KafkaProblems.denied("Read", "AlterGroup", "group " + group)
               + " The recovery needs it to set the expired offsets. Grant it to your principal.";
@@ -133,8 +149,9 @@ public final class ClusterForRecovery implements RecoveryKafka {
   /** The end offsets were read first, so a record that is written meanwhile is not skipped. */
   private Map<TopicPartition, OffsetAndMetadata> offsetsAt(ClusterAdmin admin, Instant time) {
     Map<TopicPartition, Long> found = new HashMap<>(ends);
+    found.keySet().retainAll(expired);
     admin
-        .listOffsets(ends.keySet(), OffsetSpec.forTimestamp(time.toEpochMilli()))
+        .listOffsets(expired, OffsetSpec.forTimestamp(time.toEpochMilli()))
         .forEach((partition, offset) ->
             found.merge(partition, offset < 0 ? Long.MAX_VALUE : offset, Math::min));
     return found.entrySet().stream()
@@ -196,20 +213,24 @@ public final class ClusterForRecovery implements RecoveryKafka {
 
   @Override
   public boolean haveOffsetsExpired() {
-    return expired;
+    return !expired.isEmpty();
   }
 
   @Override
   public void raiseExpiredOffset(SourcePartition partition, long offset) {
-    offsets.computeIfPresent(
-        new TopicPartition(partition.topic(), partition.partition()),
-        (_, earlier) -> new OffsetAndMetadata(Math.max(earlier.offset(), offset)));
+    var key = new TopicPartition(partition.topic(), partition.partition());
+    if (expired.contains(key)) {
+      offsets.computeIfPresent(
+          key, (_, earlier) -> new OffsetAndMetadata(Math.max(earlier.offset(), offset)));
+    }
   }
 
   @Override
   public void commitExpiredOffsets() {
     try (ClusterAdmin admin = admin()) {
-      admin.commitOffsets(group, offsets);
+      Map<TopicPartition, OffsetAndMetadata> restored = new HashMap<>(offsets);
+      restored.keySet().retainAll(expired);
+      admin.commitOffsets(group, restored);
     }
   }
 }

@@ -57,8 +57,8 @@ public interface RecoveryKafka {
   int runningReplicas();
 
   /**
-   * Whether the group has no offsets. The records before the damage then count as settled, and
-   * {@link #commitExpiredOffsets} makes that true.
+   * Whether the group has lost the offsets of a topic. Its records before the damage then count as
+   * settled, and {@link #commitExpiredOffsets} makes that true.
    */
   boolean haveOffsetsExpired();
 

@@ -63,10 +63,27 @@ public record ChangeAcceptance(
                 .formatted(resource, result));
       });
     }
-    if (steps.isEmpty()) {
+    steps.forEach(Runnable::run);
+    if (!acceptReplacements() && steps.isEmpty()) {
       out.accept("These settings make no change that needs to be accepted.");
     }
-    steps.forEach(Runnable::run);
+  }
+
+  /** Returns whether the table or a queue was replaced. */
+  private boolean acceptReplacements() {
+    var replacements = new ReplacementCheck(own, wall);
+    boolean isTableReplaced = replacements.acceptTable();
+    if (isTableReplaced) {
+      out.accept(
+          "Accepted the table '%s' as it is. Messages and cancels that it lacks stay lost unless you run 'delayline recover'."
+              .formatted(own.table().name()));
+    }
+    List<String> queues = replacements.acceptQueues(Instant.EPOCH);
+    queues.forEach(queue ->
+        out.accept(
+            "Accepted the recreated queue '%s'. Messages of the deleted queue stay lost unless you run 'delayline recover'."
+                .formatted(queue)));
+    return isTableReplaced || !queues.isEmpty();
   }
 
   /** Waits until the former replicas have stopped, and returns the step that replaces them. */
@@ -75,8 +92,7 @@ public record ChangeAcceptance(
     String cluster = own.groups().clusterId();
     boolean isSameCluster =
         owner.map(Owner::cluster).or(own::clusterOfTopicLogs).filter(cluster::equals).isPresent();
-    Set<String> groups = new TreeSet<>();
-    own.otherReaders(own.unreadTopics()).forEach(reader -> groups.add(reader.group()));
+    Set<String> groups = formerGroupsInTopics(history);
     Optional<String> formerGroup =
         owner
             .map(Owner::group)
@@ -95,6 +111,9 @@ public record ChangeAcceptance(
     awaitStop(
         "Another consumer group is still reading the delay topics",
         () -> own.otherReaders(own.unreadTopics()).stream().anyMatch(it -> it.isRunning()));
+    if (!isSameCluster) {
+      requireNoMirror(groups);
+    }
     Set<String> tables = new TreeSet<>();
     for (QueueSetting queue : own.settings().queues()) {
       Optional<String> table = own.otherOwner(queue.queue());
@@ -105,7 +124,47 @@ public record ChangeAcceptance(
         requireDelivered(other.get(), queue);
       }
     }
+    // A tag with this table's name is from a deleted table of the same name.
+    if (own.table().isUnused()
+        && own.settings().queues().stream()
+            .allMatch(it -> own.queues().table(it.queue()).isEmpty())) {
+      throw unknownFormerTable();
+    }
     return () -> move(groups, tables);
+  }
+
+  /** Only a queue's tag names the table with which the group has run. */
+  private ConfigurationException unknownFormerTable() {
+    return refused(
+        "The consumer group '%s' has run with another table, but no queue of these settings names it, so messages may still wait there. Keep the former queues while you change the table. For a second environment, set DELAYLINE_GROUP_ID and DELAYLINE_TOPIC to its own. If the former table no longer exists, or 'delayline export' has moved its messages, run %s, and start the replicas."
+            .formatted(own.groupId(), OffsetReset.toCurrent(own.groupId())));
+  }
+
+  /**
+   * Returns the groups under which this table's replicas have read the delay topics. Another
+   * installation's offsets are never copied, because its waiting messages would stay behind.
+   */
+  private Set<String> formerGroupsInTopics(List<RecordedPeriod> history) {
+    Set<String> names = new TreeSet<>();
+    history.forEach(period -> names.add(period.settings().group()));
+    own.table().journal().read(Owner.class, Instant.EPOCH).forEach(it -> names.add(it.group()));
+    Set<String> groups = new TreeSet<>();
+    for (ConsumerGroups.TopicReader reader : own.otherReaders(own.unreadTopics())) {
+      // The table has the name without the quotes that a group of an early release may have kept.
+      if (names.contains(reader.group().replaceAll("^[\"']|[\"']$", ""))) {
+        groups.add(reader.group());
+      } else if (reader.isRunning() || own.groups().hasRecords(reader.topic())) {
+        throw refused(OwnershipCheck.topicRefusal(own, reader));
+      }
+    }
+    return groups;
+  }
+
+  private void requireNoMirror(Set<String> formerGroups) {
+    List<String> mirrors = new MirrorCheck(own, formerGroups).refusals();
+    if (!mirrors.isEmpty()) {
+      throw refused(mirrors.getFirst());
+    }
   }
 
   private void move(Set<String> formerGroups, Set<String> formerTables) {
@@ -115,10 +174,10 @@ public record ChangeAcceptance(
               .formatted(String.join("' and '", formerGroups)));
     }
     var claim = new ResourceClaim(own, wall);
+    claim.claimTable(true);
     if (!formerTables.isEmpty()) {
       claim.claimQueues(formerTables::contains);
     }
-    claim.claimTable(true);
     out.accept(
         "The table '%s' and the queues now belong to the consumer group '%s' in the Kafka cluster %s."
             .formatted(own.table().name(), own.groupId(), own.groups().clusterId()));

@@ -1,6 +1,9 @@
 package io.delayline.feature.installation;
 
+import io.delayline.feature.journal.JournalEntry.SavedOffsets.Commit;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -15,6 +18,13 @@ public interface ConsumerGroups {
    */
   record TopicReader(String group, String topic, boolean isRunning) {}
 
+  /**
+   * The oldest record of a partition.
+   *
+   * @param isCreateTime whether its producer has chosen the timestamp
+   */
+  record FirstRecord(Instant timestamp, boolean isCreateTime) {}
+
   String clusterId();
 
   /** Returns the hosts of a group's members; empty if the group does not exist. */
@@ -22,6 +32,18 @@ public interface ConsumerGroups {
 
   /** Returns the topics in which a group has committed an offset. */
   Set<String> committedTopics(String group);
+
+  /** Returns what a group has committed in a topic, by partition. */
+  Map<Integer, Commit> commits(String group, String topic);
+
+  /** Sets a group's offsets in a topic. The group must have no members. */
+  void commit(String group, String topic, Map<Integer, Commit> partitions);
+
+  /** Returns the offset after the last record, by partition. */
+  Map<Integer, Long> endOffsets(String topic);
+
+  /** Returns the oldest record of each partition in which a group has no offset. */
+  List<FirstRecord> firstRecordsWithoutOffset(String group, String topic);
 
   /** Whether a replica, and not a tool, has made one of a group's commits in these topics. */
   boolean hasReplicaCommits(String group, Set<String> topics);
@@ -49,8 +71,9 @@ public interface ConsumerGroups {
   boolean hasRecords(String topic);
 
   /**
-   * Returns the groups of replicas in these topics, as far as this principal may describe them.
-   * Other applications' groups are omitted. The call examines every group of the cluster.
+   * Returns the groups of replicas with offsets in these topics, as far as this principal may
+   * describe them. Other applications' groups are omitted. The call reads every group's offsets in
+   * these topics.
    */
   List<TopicReader> readers(Set<String> topics);
 

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -29,10 +30,12 @@ import java.util.stream.Stream;
  * What a table says about the installation that uses it. Every method reads the table, and throws
  * {@link io.delayline.model.ServiceUnavailableException} if that fails.
  *
+ * @param createdAt asks DynamoDB when it has created the table
  * @param parser reads the values of a settings entry in the journal
  */
 public record InstallationTable(
     String name,
+    Supplier<Instant> createdAt,
     JournalStore journal,
     MarkerStore markers,
     CheckpointStore checkpoints,

@@ -141,7 +141,7 @@ final class OwnershipCheck {
 
   private void refuseNewTable() {
     findings.refusal(
-        "The table '%s' is new, but the consumer group '%s' has run with another one. The replica would neither deliver the messages in that table nor honour its cancels. Set DELAYLINE_TABLE back, or run 'delayline recover' if that table is lost. For a second environment, set DELAYLINE_GROUP_ID and DELAYLINE_TOPIC to its own. To go on with an empty table, stop all replicas and run %s."
+        "The table '%s' is new, but the consumer group '%s' has run with another one. The replica would neither deliver the messages in that table nor honour its cancels. Set DELAYLINE_TABLE back, or run 'delayline recover' if that table is lost. For a second environment, set DELAYLINE_GROUP_ID and DELAYLINE_TOPIC to its own. To go on with an empty table, wait until the former one has no messages left or move them with 'delayline export', stop all replicas, and run %s."
             .formatted(own.table().name(), own.groupId(), ChangeAcceptance.COMMAND));
   }
 
@@ -151,20 +151,23 @@ final class OwnershipCheck {
         own.otherReaders(searchesAll ? own.settings().delayTopics() : unread)) {
       if (reader.isRunning()
           || (unread.contains(reader.topic()) && own.groups().hasRecords(reader.topic()))) {
-        findings.refusal(
-            "The consumer group '%s' %s the delay topic '%s', but DELAYLINE_GROUP_ID is '%s'. The replica would deliver that group's messages again, including cancelled ones. For a second environment, set DELAYLINE_TOPIC to its own, and create that with 'delayline setup'. To take the topic over, stop the replicas of both groups and run %s, which copies the offsets."
-                .formatted(
-                    reader.group(),
-                    reader.isRunning() ? "is reading" : "has read",
-                    reader.topic(),
-                    own.groupId(),
-                    ChangeAcceptance.COMMAND));
+        findings.refusal(topicRefusal(own, reader));
       }
     }
     if (searchesAll) {
       // This call is not made at every start, because its denials would fill the audit log.
       own.groups().requireAllVisible();
     }
+  }
+
+  static String topicRefusal(Installation own, ConsumerGroups.TopicReader reader) {
+    return "The consumer group '%s' %s the delay topic '%s', but DELAYLINE_GROUP_ID is '%s'. The replica would deliver that group's messages again, including cancelled ones. For a second environment, set DELAYLINE_TOPIC to its own, and create that with 'delayline setup'. To move that installation's waiting messages here, run 'delayline export' with its settings, and send the result to this installation's own delay topic. If that installation no longer exists, you can reuse the topic without its present records: stop all replicas, and run %s."
+        .formatted(
+            reader.group(),
+            reader.isRunning() ? "is reading" : "has read",
+            reader.topic(),
+            own.groupId(),
+            new OffsetReset(own.groupId(), reader.topic()).toLatest());
   }
 
   private void checkQueue(QueueSetting queue, String owner) {

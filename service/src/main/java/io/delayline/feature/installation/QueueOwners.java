@@ -1,5 +1,6 @@
 package io.delayline.feature.installation;
 
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -20,4 +21,7 @@ public interface QueueOwners {
    * does not exist, which it may also say to a caller without permission.
    */
   Optional<Long> messages(String queue);
+
+  /** Returns the second in which SQS has created the queue; empty if it does not exist. */
+  Optional<Instant> createdAt(String queue);
 }

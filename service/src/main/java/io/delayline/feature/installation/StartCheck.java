@@ -102,6 +102,9 @@ public final class StartCheck {
   private Verdict read() {
     var check = new OwnershipCheck(own, activity);
     Findings ownership = check.run(caller == Caller.COMMAND);
+    ownership.check(
+        "the table was restored from a backup",
+        () -> new ReplacementCheck(own, wall).tableRefusal().ifPresent(ownership::refusal));
     if (!ownership.refusals().isEmpty() || check.isUndecided()) {
       return new Verdict(ownership, new Findings(), !check.isUndecided());
     }

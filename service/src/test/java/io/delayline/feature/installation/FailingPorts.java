@@ -61,6 +61,10 @@ final class FailingPorts {
   private InstallationTable around(InstallationTable table) {
     return new InstallationTable(
         table.name(),
+        () -> {
+          maybeFail("describeTable", table.name());
+          return table.createdAt().get();
+        },
         around(JournalStore.class, table.journal()),
         around(MarkerStore.class, table.markers()),
         around(CheckpointStore.class, table.checkpoints()),

@@ -13,6 +13,7 @@ import io.delayline.feature.tier.ReferenceRowFactory;
 import io.delayline.runtime.Sleeper;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -131,6 +132,41 @@ class FailingReadingsTest {
       guard.checkAndRecord();
     }
     assertThat(guard.problems()).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @MethodSource("runs")
+  void afterAnyOutageATopicIsHeldOrHasItsSavedOffsets(int run) throws Exception {
+    Random random = random(run);
+    Installation own = account.start();
+    var saved = account.commits;
+    account.members.clear();
+    account.lags.clear();
+    account.commits = Map.of();
+    account.clock.advance(Duration.ofDays(8));
+    int outage = random.nextInt(30);
+
+    OffsetGuard guard = account.startGuard(failures(random, 0, outage, false).around(own));
+
+    assertThat(guard.holds("delay")).isEqualTo(!account.commits.equals(saved));
+    account.clock.advance(Duration.ofSeconds(outage));
+    assertThat(account.startGuard(own).holds("delay")).as("after a restart").isFalse();
+    assertThat(account.commits("delayline", "delay")).isEqualTo(saved);
+  }
+
+  @ParameterizedTest
+  @MethodSource("runs")
+  void noOutageLetsAReplicaKeepRunningOnARestoredTable(int run) throws Exception {
+    Random random = random(run);
+    Installation own = account.start();
+    account.createdAt.put("delayline", account.clock.instant().plusSeconds(1));
+    Installation failing = failures(random, 0, random.nextInt(200), false).around(own);
+    List<String> stops = new ArrayList<>(admit(failing, List.of()));
+
+    new ReplacementMonitor(failing, account.clock, stops::add)
+        .repeat(account.runFor(Duration.ofSeconds(220)));
+
+    assertThat(stops).isNotEmpty().allMatch(reason -> reason.contains("restored from a backup"));
   }
 
   @ParameterizedTest

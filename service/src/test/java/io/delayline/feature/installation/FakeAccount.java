@@ -5,6 +5,7 @@ import io.delayline.config.Config;
 import io.delayline.config.ConfigReader;
 import io.delayline.config.RecordedSettings;
 import io.delayline.feature.journal.JournalEntry;
+import io.delayline.feature.journal.JournalEntry.SavedOffsets.Commit;
 import io.delayline.model.CallRefusedException;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.order.DelayTopicLog;
@@ -35,6 +36,7 @@ final class FakeAccount implements ConsumerGroups, QueueOwners {
   /** The lag in each topic in which a group has offsets, by group. */
   final Map<String, Map<String, Long>> lags = new HashMap<>();
 
+  private final Set<String> groupsSetByTool = new HashSet<>();
   private final Map<Map<String, String>, InstallationSettings> parsed = new HashMap<>();
 
   String cluster = "blue";
@@ -46,6 +48,16 @@ final class FakeAccount implements ConsumerGroups, QueueOwners {
   /** Changes when the topics are recreated. */
   String topicGeneration = "";
 
+  /** What every group with offsets in a topic has committed there. */
+  Map<Integer, Commit> commits = Map.of(0, new Commit(5, "regular-v1:0 blue/id"));
+
+  Map<Integer, Long> endOffsets = Map.of(0, 9L);
+  List<FirstRecord> firstRecords = List.of();
+
+  /** By the name of a table or queue. Others were created before the test. */
+  final Map<String, Instant> createdAt = new HashMap<>();
+
+  boolean hasTopicIds = true;
   long deletedUnread;
   int secondsWaited;
   boolean deniesCounts;
@@ -90,6 +102,7 @@ final class FakeAccount implements ConsumerGroups, QueueOwners {
           var table = new TestTable(new TableItems(name));
           return new InstallationTable(
               name,
+              () -> createdAt.getOrDefault(name, Instant.EPOCH),
               table.journal(),
               table.markers(),
               table.checkpoints(),
@@ -128,6 +141,7 @@ final class FakeAccount implements ConsumerGroups, QueueOwners {
     }
     if (recordsOwner) {
       guard(started).checkAndRecord();
+      new ReplacementMonitor(started, clock, _ -> {}).check();
     }
     members.put(started.groupId(), List.of("10.0.0.7"));
     tick(started);
@@ -167,9 +181,25 @@ final class FakeAccount implements ConsumerGroups, QueueOwners {
     };
   }
 
+  /** Returns a pause that lets a loop run for this long. */
+  Pause runFor(Duration time) {
+    Instant end = clock.instant().plus(time);
+    return interval -> {
+      clock.advance(interval);
+      return clock.instant().isAfter(end);
+    };
+  }
+
   OffsetGuard guard(Installation own) {
     var guard = new OffsetGuard(own, StartCheck.Caller.REPLICA, clock, _ -> {});
     guard.check();
+    return guard;
+  }
+
+  /** Like {@link #guard}, but restores the offsets as a starting replica does. */
+  OffsetGuard startGuard(Installation own) throws InterruptedException {
+    var guard = new OffsetGuard(own, StartCheck.Caller.REPLICA, clock, _ -> {});
+    guard.start(pause(() -> {}));
     return guard;
   }
 
@@ -177,6 +207,12 @@ final class FakeAccount implements ConsumerGroups, QueueOwners {
     long second = clock.instant().truncatedTo(ChronoUnit.MINUTES).plusSeconds(900).getEpochSecond();
     running.table().checkpoints().createFrontier(new Frontier(second, 4));
     running.table().checkpoints().raiseFrontier(second);
+  }
+
+  /** Does what {@code kafka-consumer-groups.sh --reset-offsets} does. */
+  void resetOffsets(String group, String topic) {
+    groupsSetByTool.add(group);
+    commit(group, topic, commits);
   }
 
   /** Makes the following calls go to an empty cluster. */
@@ -202,8 +238,38 @@ final class FakeAccount implements ConsumerGroups, QueueOwners {
   }
 
   @Override
+  public Map<Integer, Commit> commits(String group, String topic) {
+    return committedTopics(group).contains(topic) ? commits : Map.of();
+  }
+
+  @Override
+  public void commit(String group, String topic, Map<Integer, Commit> partitions) {
+    if (!members(group).isEmpty()) {
+      throw new ServiceUnavailableException("The group has members");
+    }
+    lags.computeIfAbsent(group, _ -> new HashMap<>()).put(topic, 0L);
+    commits = partitions;
+  }
+
+  @Override
+  public Map<Integer, Long> endOffsets(String topic) {
+    return endOffsets;
+  }
+
+  @Override
+  public List<FirstRecord> firstRecordsWithoutOffset(String group, String topic) {
+    return committedTopics(group).contains(topic) ? List.of() : firstRecords;
+  }
+
+  @Override
+  public Optional<Instant> createdAt(String queue) {
+    return Optional.of(createdAt.getOrDefault(queue, Instant.EPOCH));
+  }
+
+  @Override
   public boolean hasReplicaCommits(String group, Set<String> topics) {
-    return committedTopics(group).stream().anyMatch(topics::contains);
+    return !groupsSetByTool.contains(group)
+        && committedTopics(group).stream().anyMatch(topics::contains);
   }
 
   @Override
@@ -222,7 +288,7 @@ final class FakeAccount implements ConsumerGroups, QueueOwners {
 
   @Override
   public String logId(String topic) {
-    return cluster + "/" + topic + topicGeneration;
+    return cluster + "/" + topic + (hasTopicIds ? "-id" + topicGeneration : "");
   }
 
   @Override

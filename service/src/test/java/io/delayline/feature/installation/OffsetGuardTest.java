@@ -62,7 +62,7 @@ class OffsetGuardTest {
     Installation own = account.installation();
     assertThat(account.refusals()).isEmpty();
     account.guard(own).checkAndRecord();
-    own.table().markers().putTopicLog(new DelayTopicLog("delay", "blue/delay", Instant.EPOCH));
+    own.table().markers().putTopicLog(new DelayTopicLog("delay", "blue/delay-id", Instant.EPOCH));
 
     assertThat(account.guard(own).holds("delay")).isFalse();
   }

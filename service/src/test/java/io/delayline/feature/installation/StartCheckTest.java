@@ -261,20 +261,79 @@ class StartCheckTest {
   }
 
   @Test
-  void aDelayTopicOfAnotherGroupIsTakenOverWithItsOffsets() throws Exception {
+  void aDelayTopicOfAnotherInstallationIsReusedOnlyWithOffsetsOfItsOwn() throws Exception {
     String[] second = withOwnAws("GROUP_ID", "second");
     assertThat(account.refusals(second))
         .singleElement()
         .asString()
-        .contains("'delayline' is reading the delay topic 'delay'", "'second'", "DELAYLINE_TOPIC");
-    assertThatThrownBy(() -> account.accept(second)).hasMessageContaining("still reading");
+        .contains("'delayline' is reading the delay topic 'delay'", "'second'", "DELAYLINE_TOPIC")
+        .doesNotContain("--accept-change");
+    assertThatThrownBy(() -> account.accept(second)).hasMessageContaining("is reading");
 
     account.members.clear();
     assertThat(account.refusals(second)).singleElement().asString().contains("has read");
+    assertThatThrownBy(() -> account.accept(second))
+        .hasMessageContainingAll("delayline export", "--group second --topic delay");
+    assertThat(account.committedTopics("second")).isEmpty();
 
-    account.accept(second);
+    account.resetOffsets("second", "delay");
     assertThat(account.refusals(second)).isEmpty();
-    assertThat(account.committedTopics("second")).containsExactly("delay");
+  }
+
+  @Test
+  void aRenamedGroupDoesNotTakeAnotherInstallationsTopicAlong() {
+    account.members.clear();
+    account.lags.put("theirs", Map.of("shared", 1L));
+
+    assertThatThrownBy(() -> account.accept("GROUP_ID", "renamed", "TOPIC", "delay,shared"))
+        .hasMessageContaining("'theirs' has read the delay topic 'shared'");
+    assertThat(account.committedTopics("renamed")).isEmpty();
+  }
+
+  @Test
+  void aGroupCanBeRenamedTwice() throws Exception {
+    account.members.clear();
+    account.accept("GROUP_ID", "second");
+
+    account.accept("GROUP_ID", "third");
+
+    assertThat(account.refusals("GROUP_ID", "third")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "-86400, true, true",
+    "30, true, true",
+    "61, true, false",
+    "-901, false, true",
+    "-899, false, false"
+  })
+  void aMoveNeedsOffsetsInATopicThatMayBeAMirror(int second, boolean isCreateTime, boolean refuses)
+      throws Exception {
+    Instant written = Instant.parse("2027-03-01T09:00:00Z").plusSeconds(second);
+    account.switchCluster("green");
+    account.firstRecords = List.of(new ConsumerGroups.FirstRecord(written, isCreateTime));
+
+    if (refuses) {
+      assertThatThrownBy(account::accept)
+          .hasMessageContainingAll("mirror", "--to-datetime 2027-03-01T09:00:00", "--to-earliest");
+      assertThat(account.refusals()).hasSize(1);
+      account.resetOffsets("delayline", "delay");
+    }
+    account.accept();
+
+    assertThat(account.refusals()).isEmpty();
+  }
+
+  @Test
+  void aMirrorThatHasCopiedTheOffsetsOfTheFormerGroupIsAccepted() throws Exception {
+    account.switchCluster("green");
+    account.firstRecords = List.of(new ConsumerGroups.FirstRecord(Instant.EPOCH, true));
+    account.lags.put("delayline", Map.of("delay", 0L));
+
+    account.accept("GROUP_ID", "renamed");
+
+    assertThat(account.committedTopics("renamed")).containsExactly("delay");
   }
 
   @Test
@@ -293,8 +352,21 @@ class StartCheckTest {
         .asString()
         .contains("The table 'other' is new", "delayline recover", "--accept-change");
 
-    account.accept(OWN_AWS);
+    assertThatThrownBy(() -> account.accept(OWN_AWS))
+        .hasMessageContainingAll("messages may still wait there", "--to-current");
+    account.resetOffsets("delayline", "delay");
     assertThat(account.refusals(OWN_AWS)).isEmpty();
+  }
+
+  @Test
+  void anEmptyTableWithTheNameOfADeletedOneCanBeAccepted() throws Exception {
+    account.members.clear();
+    account.tables.clear();
+    assertThat(account.refusals()).singleElement().asString().contains("is new");
+
+    account.accept();
+
+    assertThat(account.refusals()).isEmpty();
   }
 
   @Test

@@ -35,15 +35,20 @@ final class TableValidator {
    */
   static List<String> validate(
       DynamoDbClient dynamo, String region, DynamoMetrics metrics, String table) {
-    AwsResourceProbe probe =
-        new AwsResourceProbe(
-            metrics.calls(), "table '" + table + "'", region, DynamoErrorCodes.MISSING_TABLE);
-    check(
-        table,
-        probe.call(
-            DynamoAction.DESCRIBE_TABLE,
-            () -> dynamo.describeTable(request -> request.tableName(table)).table()));
+    AwsResourceProbe probe = probe(region, metrics, table);
+    check(table, describe(dynamo, probe, table));
     return probe.call(DynamoAction.DESCRIBE_TTL, () -> ttlWarnings(dynamo, table));
+  }
+
+  static AwsResourceProbe probe(String region, DynamoMetrics metrics, String table) {
+    return new AwsResourceProbe(
+        metrics.calls(), "table '" + table + "'", region, DynamoErrorCodes.MISSING_TABLE);
+  }
+
+  static TableDescription describe(DynamoDbClient dynamo, AwsResourceProbe probe, String table) {
+    return probe.call(
+        DynamoAction.DESCRIBE_TABLE,
+        () -> dynamo.describeTable(request -> request.tableName(table)).table());
   }
 
   private static void check(String table, TableDescription description) {

@@ -8,6 +8,7 @@ import io.delayline.model.PrintableText;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.resilience.CallRetrier;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,14 +66,26 @@ public final class SqsQueueOwners implements QueueOwners {
 
   @Override
   public Optional<Long> messages(String queue) {
-    return call(
-            SqsAction.GET_QUEUE_ATTRIBUTES,
-            queue,
-            url -> sqs.getQueueAttributes(r -> r.queueUrl(url).attributeNames(COUNTS)).attributes())
+    return attributes(queue, COUNTS)
         .map(counts ->
             COUNTS.stream()
                 .mapToLong(name -> Long.parseLong(counts.getOrDefault(name, "0")))
                 .sum());
+  }
+
+  @Override
+  public Optional<Instant> createdAt(String queue) {
+    return attributes(queue, List.of(QueueAttributeName.CREATED_TIMESTAMP))
+        .map(attributes -> attributes.get(QueueAttributeName.CREATED_TIMESTAMP))
+        .map(seconds -> Instant.ofEpochSecond(Long.parseLong(seconds)));
+  }
+
+  private Optional<Map<QueueAttributeName, String>> attributes(
+      String queue, List<QueueAttributeName> names) {
+    return call(
+        SqsAction.GET_QUEUE_ATTRIBUTES,
+        queue,
+        url -> sqs.getQueueAttributes(r -> r.queueUrl(url).attributeNames(names)).attributes());
   }
 
   /** Returns empty if the queue does not exist. */

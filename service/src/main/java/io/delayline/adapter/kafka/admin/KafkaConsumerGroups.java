@@ -4,6 +4,7 @@ import io.delayline.adapter.kafka.ClusterAdmin;
 import io.delayline.adapter.kafka.KafkaProblems;
 import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.feature.installation.ConsumerGroups;
+import io.delayline.feature.journal.JournalEntry.SavedOffsets.Commit;
 import io.delayline.model.CallRefusedException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -106,13 +107,56 @@ public record KafkaConsumerGroups(ClusterAdmin admin, KafkaSettings settings)
         .entrySet()
         .removeIf(it ->
             !topics.contains(it.getKey().topic()) || it.getValue().equals(before.get(it.getKey())));
-    return !highest.isEmpty()
-        && call(
-            "Setting the offsets of Kafka consumer group " + to,
-            () -> {
-              admin.commitOffsets(to, highest);
-              return true;
-            });
+    if (!highest.isEmpty()) {
+      commit(to, highest);
+    }
+    return !highest.isEmpty();
+  }
+
+  @Override
+  public Map<Integer, Commit> commits(String group, String topic) {
+    return offsets(group).entrySet().stream()
+        .filter(it -> it.getKey().topic().equals(topic))
+        .collect(
+            Collectors.toMap(
+                it -> it.getKey().partition(),
+                it -> new Commit(it.getValue().offset(), it.getValue().metadata())));
+  }
+
+  @Override
+  public void commit(String group, String topic, Map<Integer, Commit> partitions) {
+    commit(
+        group,
+        partitions.entrySet().stream()
+            .collect(
+                Collectors.toMap(
+                    it -> new TopicPartition(topic, it.getKey()),
+                    it ->
+                        new OffsetAndMetadata(it.getValue().offset(), it.getValue().metadata()))));
+  }
+
+  private void commit(String group, Map<TopicPartition, OffsetAndMetadata> offsets) {
+    call(
+        "Setting the offsets of Kafka consumer group " + group,
+        () -> {
+          admin.commitOffsets(group, offsets);
+          return true;
+        });
+  }
+
+  @Override
+  public Map<Integer, Long> endOffsets(String topic) {
+    return offsetsOfPartitions(topic, Map.of()).stream()
+        .collect(Collectors.toMap(it -> it.partition(), it -> it.end()));
+  }
+
+  @Override
+  public List<FirstRecord> firstRecordsWithoutOffset(String group, String topic) {
+    var partitions =
+        offsetsOfPartitions(topic, offsets(group)).stream()
+            .filter(it -> it.committed().isEmpty())
+            .toList();
+    return call("Reading Kafka topic " + topic, () -> FirstRecordReader.read(settings, partitions));
   }
 
   @Override
@@ -200,15 +244,21 @@ public record KafkaConsumerGroups(ClusterAdmin admin, KafkaSettings settings)
   }
 
   /**
-   * Replicas are known by the log id in their commits or, until they commit, by their client id.
+   * Replicas are known by the log id in their commits or, if a tool has made those, by their client
+   * id.
    */
   private List<TopicReader> listReaders(Set<String> topics) {
     ClusterAdmin search = admin.withTimeout(SEARCH_TIMEOUT);
-    List<String> groups = search.consumerGroups();
+    List<String> all = search.consumerGroups();
+    if (all.isEmpty()) {
+      return List.of();
+    }
+    var offsets = search.committedOffsets(all, partitions(topics));
+    List<String> groups =
+        all.stream().filter(group -> !offsets.getOrDefault(group, Map.of()).isEmpty()).toList();
     if (groups.isEmpty()) {
       return List.of();
     }
-    var offsets = search.committedOffsets(groups, partitions(topics));
     Predicate<OffsetAndMetadata> isOfReplica = replicaCommits(admin.clusterId());
     List<TopicReader> readers = new ArrayList<>();
     Map<String, ConsumerGroupDescription> described = search.describeGroups(groups);

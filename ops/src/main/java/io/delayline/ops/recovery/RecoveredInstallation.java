@@ -1,0 +1,50 @@
+package io.delayline.ops.recovery;
+
+import io.delayline.app.InstallationFactory;
+import io.delayline.config.Config;
+import io.delayline.feature.installation.Installation;
+import io.delayline.feature.installation.ReplacementCheck;
+import io.delayline.ops.table.BulkRetrier;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Set;
+import java.util.function.Function;
+import org.apache.kafka.common.errors.InterruptException;
+
+/**
+ * The damage that the replicas' own checks have found, and that a recovery ends. The table must
+ * exist.
+ */
+public record RecoveredInstallation(Config config) {
+  public boolean isTableRestored() {
+    return ask(own -> replacements(own).isRestoredTable());
+  }
+
+  public Set<String> topicsHeldSince(Instant time) {
+    return ask(own -> own.topicsHeldSince(time));
+  }
+
+  /** Lets the replicas start on the table, which must have its cancels again. */
+  public void acceptTable() {
+    var _ = ask(own -> replacements(own).acceptTable());
+  }
+
+  /** Ends the problems of the queues whose loss a recovery from this time on has covered. */
+  public void acceptQueues(Instant damagedAt) {
+    var _ = ask(own -> replacements(own).acceptQueues(damagedAt));
+  }
+
+  private static ReplacementCheck replacements(Installation own) {
+    return new ReplacementCheck(own, InstantSource.system());
+  }
+
+  private <T> T ask(Function<Installation, T> question) {
+    return BulkRetrier.SHARED.get(() -> {
+      try {
+        return InstallationFactory.ask(config, question::apply);
+      } catch (InterruptedException e) {
+        throw new InterruptException(e);
+      }
+    });
+  }
+}

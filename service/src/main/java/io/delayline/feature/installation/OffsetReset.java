@@ -1,0 +1,42 @@
+package io.delayline.feature.installation;
+
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+
+/** Words the commands with which an operator chooses where a group starts in a delay topic. */
+record OffsetReset(String group, String topic) {
+  /** The format that {@code kafka-consumer-groups.sh} reads. */
+  private static final DateTimeFormatter KAFKA_TIME =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
+
+  static String format(Instant time) {
+    return KAFKA_TIME.format(time);
+  }
+
+  /** Keeps the group's positions, and removes the metadata that shows a replica's commit. */
+  static String toCurrent(String group) {
+    return command(group, "--all-topics", "--to-current");
+  }
+
+  String toTime(Instant time) {
+    return command("--to-datetime " + format(time));
+  }
+
+  String toEarliest() {
+    return command("--to-earliest");
+  }
+
+  String toLatest() {
+    return command("--to-latest");
+  }
+
+  private String command(String position) {
+    return command(group, "--topic " + topic, position);
+  }
+
+  private static String command(String group, String topics, String position) {
+    return "'kafka-consumer-groups.sh --bootstrap-server BROKERS --group %s %s --reset-offsets %s --execute'"
+        .formatted(group, topics, position);
+  }
+}
