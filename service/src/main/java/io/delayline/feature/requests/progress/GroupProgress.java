@@ -196,6 +196,29 @@ final class GroupProgress {
                 || each.getValue().closableForOthers() > readAt);
     return awaited()
         .min(sparesOthers.thenComparingLong(each -> each.getValue().closableBefore()))
-        .map(each -> new Laggard(each.getKey(), each.getValue().cause(updatedAtNanos)));
+        .map(this::laggard)
+        .map(this::allowForOverload);
+  }
+
+  private Laggard laggard(Map.Entry<SourcePartition, PartitionWatch> partition) {
+    return new Laggard(partition.getKey(), partition.getValue().cause(updatedAtNanos));
+  }
+
+  /**
+   * An overloaded owner does not reach all of its partitions, and commits nothing in those that
+   * wait for their turn. The other partitions then show the cause.
+   */
+  private Laggard allowForOverload(Laggard slowest) {
+    if (slowest.cause() != PartitionWatch.Cause.NO_COMMITS) {
+      return slowest;
+    }
+    if (partitions.values().stream().anyMatch(each -> each.isCatchingUp(updatedAtNanos))) {
+      return new Laggard(slowest.partition(), PartitionWatch.Cause.BACKLOG);
+    }
+    return awaited()
+        .map(this::laggard)
+        .filter(each -> each.cause() == PartitionWatch.Cause.BUSY_OWNER)
+        .findFirst()
+        .orElse(slowest);
   }
 }

@@ -55,6 +55,9 @@ final class PartitionWatch {
   /** When a transaction last kept messages waiting, or was about to. */
   private OptionalLong longTransactionAtNanos = OptionalLong.empty();
 
+  /** When the owner last read on in a backlog that kept messages waiting, or was about to. */
+  private OptionalLong catchingUpAtNanos = OptionalLong.empty();
+
   /** Since when it is known that the cause of the stall is not a failure of the whole group. */
   private OptionalLong aloneSinceNanos = OptionalLong.empty();
 
@@ -65,6 +68,8 @@ final class PartitionWatch {
 
   void update(MessageSource.PartitionProgress reading, Instant time, long nanos) {
     long committed = reading.committed().next();
+    long soon = time.plus(GroupProgress.ABOUT_TO_WAIT).getEpochSecond();
+    boolean wasBehind = closableBefore <= soon;
     // A commit usually has no progress, because its owner adds that only while the offset lags.
     RequestProgress requests =
         reading
@@ -80,11 +85,14 @@ final class PartitionWatch {
     requests.byTarget().forEach((name, each) -> closableByTarget.put(name, closableWith(each)));
     updateActivity(
         requests.awaitedOffset(committed, time), requests.busyAt(), reading.end(), nanos);
+    if (wasBehind && hasChanged && !isBusy()) {
+      catchingUpAtNanos = OptionalLong.of(nanos);
+    }
     isOffline = reading.end().isEmpty();
     isBlocked = reading.isBlockedAt(awaitedOffset);
     if (isBehindTransaction()) {
       transactionAtNanos = OptionalLong.of(nanos);
-      if (closableBefore <= time.plus(GroupProgress.ABOUT_TO_WAIT).getEpochSecond()) {
+      if (closableBefore <= soon) {
         longTransactionAtNanos = transactionAtNanos;
       }
     }
@@ -167,6 +175,12 @@ final class PartitionWatch {
   boolean followsLongTransaction(long nanos) {
     return longTransactionAtNanos.isPresent()
         && nanos - longTransactionAtNanos.getAsLong() < CATCH_UP_TIME.toNanos();
+  }
+
+  /** Returns whether the owner is reading a backlog, or has just finished one. */
+  boolean isCatchingUp(long nanos) {
+    return catchingUpAtNanos.isPresent()
+        && nanos - catchingUpAtNanos.getAsLong() < STALLED_AFTER.toNanos();
   }
 
   boolean isBusy() {

@@ -66,7 +66,7 @@ public final class WaitProblems {
       case NO_COMMITS ->
           "No replica commits offsets in "
               + partition
-              + ". Check that a replica owns it and may read it.";
+              + ". Check that a replica owns it, may read it, and has CPU time to spare.";
       case BACKLOG ->
           "Intake is working through a backlog in "
               + partition

@@ -42,6 +42,35 @@ class GroupProgressTest {
   }
 
   @Test
+  void aPartitionThatWaitsForItsTurnUnderOverloadHasABacklog() {
+    runUntil(1_100, time -> List.of(at(START + (time - START) / 4), STILL));
+
+    assertThat(group.slowest())
+        .contains(new Laggard(new SourcePartition("delay", 1), Cause.BACKLOG));
+  }
+
+  @Test
+  void aPartitionHasNoCommitsOnlyOnceTheOthersHaveCaughtUp() {
+    runUntil(1_100, _ -> List.of(STILL, STILL));
+    assertThat(group.slowest().map(Laggard::cause)).contains(Cause.NO_COMMITS);
+
+    runUntil(1_105, time -> List.of(at(time), STILL));
+    assertThat(group.slowest().map(Laggard::cause)).contains(Cause.BACKLOG);
+
+    runUntil(1_115, time -> List.of(at(time), STILL));
+    assertThat(group.slowest())
+        .contains(new Laggard(new SourcePartition("delay", 1), Cause.NO_COMMITS));
+  }
+
+  @Test
+  void aBusyOwnerIsTheCauseForThePartitionsThatItDoesNotReach() {
+    runUntil(1_100, time -> List.of(STILL, still(START, 0, time)));
+
+    assertThat(group.slowest())
+        .contains(new Laggard(new SourcePartition("delay", 1), Cause.BUSY_OWNER));
+  }
+
+  @Test
   void closesNothingUntilIntakeHasPassedTheFirstReading() {
     assertThat(runUntil(1_100, time -> List.of(at(time - 101)))).isEqualTo(30);
   }
