@@ -18,7 +18,8 @@ import java.util.Map;
  * Finds the cancel mode and the id index with which a replica runs on a table.
  *
  * <ul>
- *   <li>A setting that is not set keeps what the table last ran with. A new table has both on.
+ *   <li>A setting that is not set takes the table's last value other than {@code off} or {@code
+ *       obey}. A new table has both on, and a table that never had a feature stays without it.
  *   <li>{@code off} becomes {@code obey} on a table that may hold cancels.
  *   <li>{@code on} waits for the replicas that ignore cancels, if the table may have any.
  * </ul>
@@ -41,18 +42,19 @@ public record SettingsResolver(
     // A replica records its settings before it creates the checkpoint. Reading in the opposite
     // order keeps a replica that starts beside the first one from taking the table for an old one.
     boolean isUnused = isUnused();
-    List<Config> history = history();
+    List<Map<String, String>> entries = entries();
+    List<Config> history = parse(entries);
     if (history.isEmpty() && isUnused) {
       return configured.withCancellation(configured.cancellation().mode(), configured);
     }
-    Config last = history.isEmpty() ? RecordedSettings.parse(Map.of()) : history.getLast();
+    Config defaults = RecordedSettings.defaultsAfter(entries);
     CancelMode mode =
-        switch (configured.chosenCancelMode().orElse(modeOf(last))) {
+        switch (configured.chosenCancelMode().orElse(modeOf(defaults))) {
           case OFF -> mayHoldCancels(history) ? CancelMode.OBEY : CancelMode.OFF;
           case OBEY -> CancelMode.OBEY;
           case ON, TURNING_ON -> isTurnedOn(history) ? CancelMode.ON : CancelMode.TURNING_ON;
         };
-    return configured.withCancellation(mode, last);
+    return configured.withCancellation(mode, defaults);
   }
 
   /** Like {@link #resolve}, for a replica that is about to start. Records the result. */
@@ -62,7 +64,23 @@ public record SettingsResolver(
     return effective;
   }
 
-  /** Describes the effective settings, for the log and for {@code delayline check}. */
+  /**
+   * Describes the effective settings for {@code delayline check}, whose shell may lack a variable
+   * that the replicas have.
+   */
+  String describeChange(Config effective) {
+    String next = describe(RecordedSettings.parseCancellation(effective.recordedValues()));
+    return parse(entries()).reversed().stream()
+        .findFirst()
+        .map(SettingsResolver::describe)
+        .filter(last -> !last.equals(next))
+        .map(last ->
+            "the replicas last ran with %s; these settings change that to %s"
+                .formatted(last, describe(effective)))
+        .orElseGet(() -> describe(effective));
+  }
+
+  /** Describes the effective settings. */
   static String describe(Config effective) {
     String mode =
         switch (modeOf(effective)) {
@@ -77,7 +95,7 @@ public record SettingsResolver(
 
   /** Returns whether replicas have accepted requests since the last one that ignored cancels. */
   boolean isTurnedOn() {
-    return isTurnedOn(history());
+    return isTurnedOn(parse(entries()));
   }
 
   private boolean isTurnedOn(List<Config> history) {
@@ -103,10 +121,14 @@ public record SettingsResolver(
     return checkpoints.frontier().isEmpty() && checkpoints.cursors().isEmpty();
   }
 
-  private List<Config> history() {
+  private List<Map<String, String>> entries() {
     return journal.read(JournalEntry.Settings.class, Instant.EPOCH).stream()
-        .map(entry -> RecordedSettings.parseCancellation(entry.values()))
+        .map(JournalEntry.Settings::values)
         .toList();
+  }
+
+  private static List<Config> parse(List<Map<String, String>> entries) {
+    return entries.stream().map(RecordedSettings::parseCancellation).toList();
   }
 
   private static CancelMode modeOf(Config config) {

@@ -310,7 +310,7 @@ final class ConfigKeys {
   static final ConfigKey<Config.CancelMode> CANCEL =
       CANCELLATION.define(
           "CANCEL",
-          "what the table last ran with; on for a new table",
+          "on for a new table, and for one that has had it on",
           ConfigValueType.cancelMode(),
           "Whether records may cancel and replace messages. Once a table has had cancellation on,"
               + " 'off' rejects new requests but honours earlier cancels, as 'obey' always does."
@@ -332,7 +332,7 @@ final class ConfigKeys {
   static final ConfigKey<TopicPatterns> ID_INDEX =
       CANCELLATION.define(
           "ID_INDEX",
-          "what the table last ran with; on for a new table with cancellation",
+          "the table's last value other than off, if it has one; on for a new table with cancellation",
           ConfigValueType.topicSelection(),
           "The targets whose messages can be found, cancelled and replaced by delay-id alone. Each"
               + " of their messages with a delay-id costs one more DynamoDB write and read.");

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * The settings that replicas record in the journal: those that describe the installation, or decide
@@ -73,6 +74,37 @@ public final class RecordedSettings {
         .keySet()
         .retainAll(List.of(ConfigKeys.CANCEL.variable(), ConfigKeys.ID_INDEX.variable()));
     return parse(values);
+  }
+
+  /**
+   * Returns the cancel mode and the id index for a replica that does not set them. Each is the last
+   * value that has turned its feature on, because {@code off} and {@code obey} last only while they
+   * are set. If there is none, the latest value stays.
+   *
+   * @param history the values of the journal's entries, oldest first
+   */
+  public static Config defaultsAfter(List<Map<String, String>> history) {
+    Map<String, String> values = new TreeMap<>(history.isEmpty() ? Map.of() : history.getLast());
+    restore(values, ConfigKeys.CANCEL, history, it -> it.mode().acceptsCancels());
+    restore(values, ConfigKeys.ID_INDEX, history, it -> !it.idIndex().isEmpty());
+    return parseCancellation(values);
+  }
+
+  /**
+   * The search ends at an entry without the variable. Up to 0.8.0, an operator turned a feature off
+   * by removing its variable, and an upgrade must not undo that.
+   */
+  private static void restore(
+      Map<String, String> values,
+      ConfigKey<?> key,
+      List<Map<String, String>> history,
+      Predicate<Config.CancellationSettings> isOn) {
+    history.reversed().stream()
+        .takeWhile(entry -> entry.containsKey(key.variable()))
+        .filter(entry -> isOn.test(parseCancellation(entry).cancellation()))
+        .findFirst()
+        .map(entry -> entry.get(key.variable()))
+        .ifPresent(value -> values.put(key.variable(), value));
   }
 
   /**

@@ -112,6 +112,70 @@ class SettingsResolverTest {
     assertThat(start(settings)).as("after a restart").isEqualTo(effective);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "-;ID_INDEX=off, ON on",
+    "-;ID_INDEX=off;ID_INDEX=off LEVELS=1m;ID_INDEX=off, ON on",
+    "ID_INDEX=orders.*;ID_INDEX=off, ON orders.*",
+    "-;ID_INDEX=orders;ID_INDEX=off, ON orders",
+    "ID_INDEX=off;ID_INDEX=on;ID_INDEX=off, ON on",
+    "-;CANCEL=off, ON on",
+    "-;CANCEL=obey, ON on",
+    "ID_INDEX=orders;CANCEL=off ID_INDEX=off;CANCEL=obey, ON orders",
+    "CANCEL=off;CANCEL=obey, OBEY off",
+    "CANCEL=off;ID_INDEX=off, OFF off"
+  })
+  void removingOffRestoresTheValueBeforeIt(String starts, String effective) {
+    for (String settings : starts.split(";")) {
+      start(settings);
+      createFrontier();
+    }
+
+    assertThat(start("-")).isEqualTo(effective);
+    int recorded = entries().size();
+    assertThat(start("-")).as("after a restart").isEqualTo(effective);
+    assertThat(entries()).hasSize(recorded);
+  }
+
+  /** 0.9.0 recorded both values in every entry. For 0.8.0, an absent value was off. */
+  @ParameterizedTest
+  @CsvSource({
+    "CANCEL=on ID_INDEX=on;CANCEL=on ID_INDEX=off, ON on",
+    "CANCEL=on ID_INDEX=orders;CANCEL=obey ID_INDEX=off, ON orders",
+    "CANCEL=packed ID_INDEX=on;CANCEL=off ID_INDEX=off, TURNING_ON on",
+    "CANCEL=on;CANCEL=on ID_INDEX=off, ON off",
+    "-;CANCEL=off ID_INDEX=off, OFF off",
+    "CANCEL=on ID_INDEX=on;-;CANCEL=obey ID_INDEX=off, OBEY off"
+  })
+  void removingAnOffThatAnEarlierReleaseHasRecordedRestoresTheValueBeforeIt(
+      String history, String effective) {
+    ranWith(history.split(";"));
+
+    assertThat(start("-")).isEqualTo(effective);
+  }
+
+  @Test
+  void offStaysForAsLongAsItIsSet() {
+    start("-");
+    start("CANCEL=off ID_INDEX=off");
+
+    assertThat(start("CANCEL=off ID_INDEX=off")).isEqualTo("OBEY off");
+    assertThat(start("ID_INDEX=off")).isEqualTo("ON off");
+  }
+
+  @Test
+  void aCheckInAShellWithoutTheVariableSaysThatTheReplicasHaveOff() {
+    start("-");
+    start("ID_INDEX=off");
+
+    assertThat(resolver.describeChange(resolver.resolve(config("-"))))
+        .isEqualTo(
+            "the replicas last ran with cancellation on, and DELAYLINE_ID_INDEX=off; these settings"
+                + " change that to cancellation on, and DELAYLINE_ID_INDEX=on");
+    assertThat(resolver.describeChange(resolver.resolve(config("ID_INDEX=off"))))
+        .isEqualTo("cancellation on, and DELAYLINE_ID_INDEX=off");
+  }
+
   @Test
   void aUsedTableWithoutAJournalStaysOff() {
     createFrontier();

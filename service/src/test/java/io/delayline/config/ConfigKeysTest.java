@@ -70,10 +70,10 @@ class ConfigKeysTest {
       DELAYLINE_METRIC_TARGETS | none; all targets are counted together | topic name (comma-separated), 1 to 249 characters from a-z, A-Z, 0-9, '.', '_', '-'; not beginning with '__'; no duplicates; at most 50
       DELAYLINE_MAX_REPLICAS | none; the limit is unknown | replicas, 1 to 1000
       DELAYLINE_REPLICA_RATE | 10000 | records per second, 1 to 10000000
-      DELAYLINE_CANCEL | what the table last ran with; on for a new table | one word, off or obey or on or packed
+      DELAYLINE_CANCEL | on for a new table, and for one that has had it on | one word, off or obey or on or packed
       DELAYLINE_CANCEL_WINDOW | 10s | duration, 5s to 15m
       DELAYLINE_CANCEL_MAX_WAIT | none; a message waits until they are read | duration, 0ms to 1d
-      DELAYLINE_ID_INDEX | what the table last ran with; on for a new table with cancellation | off, on or glob of topic names (comma-separated), characters of topic names, '*' for any of them, '?' for one
+      DELAYLINE_ID_INDEX | the table's last value other than off, if it has one; on for a new table with cancellation | off, on or glob of topic names (comma-separated), characters of topic names, '*' for any of them, '?' for one
       DELAYLINE_EVENTS_TOPIC | none; no events are published | topic name, 1 to 249 characters from a-z, A-Z, 0-9, '.', '_', '-'; not beginning with '__'
       DELAYLINE_HISTORY | off | one word, off or on
       """;
