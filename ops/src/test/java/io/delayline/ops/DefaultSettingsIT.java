@@ -68,6 +68,22 @@ class DefaultSettingsIT {
   }
 
   @Test
+  void removingOffRestoresTheIdIndexAndCancellation() {
+    install("reverted", UNSET).stop();
+    RelayProcess tried = start(Map.of("DELAYLINE_ID_INDEX", "off"));
+    assertThat(cli(1, "cancel %s --id paid")).contains("The id index is off");
+    tried.stop();
+    start(OFF).stop();
+
+    start(UNSET);
+
+    cli(0, "send %s --key paid --id paid --for 30s");
+    cli(0, "send %s --key last --for 33s");
+    cli(0, "cancel %s --id paid");
+    assertThat(deliveredUntilLast()).containsExactly("last");
+  }
+
+  @Test
   void oneDeploymentTurnsCancellationOn() {
     install("turned-on", OFF).stop();
     RelayProcess old = start(UNSET);
@@ -75,7 +91,8 @@ class DefaultSettingsIT {
     RelayProcess next = start(ON);
     site.awaitServing(List.of(old, next));
     cli(0, "send %s --key early --id early --for 1h");
-    assertThat(cli(1, "cancel %s --id early")).contains("wait until that deployment is complete");
+    assertThat(cli(1, "cancel %s --id early"))
+        .contains("is turning cancellation on", "wait until that deployment is complete");
 
     old.stop();
     await().atMost(Site.START_LIMIT).until(() -> next.log().contains("requests are now accepted"));

@@ -338,8 +338,8 @@ class IdCommandsIT {
   @Test
   void namesAnUnknownTopicAndASpaceAroundTheId() throws Exception {
     for (String command : List.of("find", "cancel", "reschedule --for 1d")) {
-      // A new replica accepts requests only some time after it serves.
-      await(command + " ordres --id a", "Topic ordres does not exist.");
+      assertThat(cli.run(command + " ordres --id a").output())
+          .contains("Topic ordres does not exist.");
       assertThat(run(1, command + " --due " + due, "ordres", "a"))
           .contains("Topic ordres does not exist.");
     }

@@ -97,12 +97,6 @@ class PurgeCommandIT {
       var settings = Map.of("DELAYLINE_CANCEL", "on", "DELAYLINE_ID_INDEX", "on");
       site.awaitServing(List.of(site.start(settings)));
       InProcessCli indexed = cli.with(settings);
-      // The commands learn the replica's settings from the journal.
-      Awaitility.await()
-          .atMost(TIMEOUT)
-          .untilAsserted(() ->
-              assertThat(indexed.run("cancel %s --id unused".formatted(target)).output())
-                  .doesNotContain("Cancellation is off"));
       for (String id : List.of("running", "stopped")) {
         indexed.run(0, "send %s --id %s --every 1h --value x".formatted(target, id));
       }

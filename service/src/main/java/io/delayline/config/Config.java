@@ -128,6 +128,10 @@ public record Config(
     String byDefault = previous.cancellation.idIndex().isEmpty() ? "off" : "on";
     Map<String, String> values = new TreeMap<>(recordedValues);
     values.put(ConfigKeys.CANCEL.variable(), mode.recordedAs);
+    values.remove(RecordedSettings.TURNING_ON);
+    if (mode == CancelMode.TURNING_ON) {
+      values.put(RecordedSettings.TURNING_ON, "1");
+    }
     values.putIfAbsent(index, previous.recordedValues.getOrDefault(index, byDefault));
     CancellationSettings parsed = RecordedSettings.parse(values).cancellation();
     return new Config(

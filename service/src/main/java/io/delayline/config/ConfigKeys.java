@@ -332,7 +332,8 @@ final class ConfigKeys {
   static final ConfigKey<TopicPatterns> ID_INDEX =
       CANCELLATION.define(
           "ID_INDEX",
-          "the table's last value other than off, if it has one; on for a new table with cancellation",
+          "the table's last value other than off, if it has one; on for a new table with"
+              + " cancellation",
           ConfigValueType.topicSelection(),
           "The targets whose messages can be found, cancelled and replaced by delay-id alone. Each"
               + " of their messages with a delay-id costs one more DynamoDB write and read.");

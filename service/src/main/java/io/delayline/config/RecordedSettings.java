@@ -45,7 +45,18 @@ public final class RecordedSettings {
   /** The recorded settings were valid for the heap of the replica that recorded them. */
   private static final long UNLIMITED_HEAP = 1L << 50;
 
+  /**
+   * Marks an entry whose {@code obey} stands for {@link Config.CancelMode#TURNING_ON}. Releases up
+   * to 0.9.0 ignore it.
+   */
+  static final String TURNING_ON = "turningOn";
+
   private RecordedSettings() {}
+
+  /** Whether the replica that recorded these values accepts requests as soon as it may. */
+  public static boolean isTurningOn(Map<String, String> recorded) {
+    return recorded.containsKey(TURNING_ON);
+  }
 
   /** Whether a variable such as {@code DELAYLINE_TOPIC} is recorded. */
   public static boolean includes(String variable) {

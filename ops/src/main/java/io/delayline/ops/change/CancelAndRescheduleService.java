@@ -34,7 +34,7 @@ public record CancelAndRescheduleService(
       Consumer<String> progress,
       Function<CancelAndRescheduleService, T> change) {
     Deadline separation = Deadline.after(ChangeRequestSender.SEPARATION);
-    try (var rules = ReplicaRules.read(client)) {
+    try (var rules = ReplicaRules.forRequests(() -> ReplicaRules.read(client))) {
       separation.await();
       return change.apply(new CancelAndRescheduleService(rules.client(), timeout, progress));
     }

@@ -1,5 +1,6 @@
 package io.delayline.ops.change;
 
+import io.delayline.config.Config.CancelMode;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.feature.requests.marker.CancelKey;
@@ -54,10 +55,14 @@ record ChangeCandidates(
    */
   static ChangeCandidates find(
       DeploymentClient client, String topic, String id, @Nullable Instant due) {
-    if (!client.config().cancellation().mode().acceptsCancels()) {
+    CancelMode mode = client.config().cancellation().mode();
+    if (!mode.acceptsCancels()) {
       throw new ConfigurationException(
-          "Cancellation is off. Set DELAYLINE_CANCEL=on for the replicas, and wait until that"
-              + " deployment is complete.");
+          mode == CancelMode.TURNING_ON
+              ? "A deployment is turning cancellation on. The replicas reject requests while any of"
+                  + " them ignores cancels, so wait until that deployment is complete."
+              : "Cancellation is off. Set DELAYLINE_CANCEL=on for the replicas, and wait until that"
+                  + " deployment is complete.");
     }
     IdState state = read(client, IdSelector.meaningsOf(topic, id, due));
     IdSelector selector = state.selector();

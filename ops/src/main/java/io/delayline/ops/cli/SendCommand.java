@@ -181,7 +181,10 @@ final class SendCommand implements Callable<Integer> {
   private int run(RecordSource records, OutgoingRecord defaults, StopSignal stop) {
     try (DeploymentClient client = connection.createClient();
         TopicAdmin admin = client.topicsAsProducer();
-        ReplicaRules rules = readRules(client);
+        ReplicaRules rules =
+            mayBeRequests(defaults)
+                ? ReplicaRules.forRequests(() -> readRules(client))
+                : readRules(client);
         var progress = ProgressReporter.start(dryRun ? "Checking" : "Sending")) {
       RecordChecker checker = checker(rules, admin, defaults.target());
       KnownIds ids = input.hasLines() ? knownIds(records, defaults, rules, progress) : null;
@@ -232,6 +235,14 @@ final class SendCommand implements Callable<Integer> {
   private boolean mayHaveFixedTimes(OutgoingRecord defaults) {
     Header due = defaults.due();
     return due == null || due.name().equals(HeaderNames.UNTIL);
+  }
+
+  private boolean mayBeRequests(OutgoingRecord defaults) {
+    return input.hasLines()
+        || defaults.headers().stream()
+            .map(Header::name)
+            .anyMatch(
+                name -> HeaderNames.SERIES.contains(name) || HeaderNames.CANCELLING.contains(name));
   }
 
   private ReplicaRules readRules(DeploymentClient client) {

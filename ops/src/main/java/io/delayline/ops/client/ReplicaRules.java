@@ -12,6 +12,7 @@ import io.delayline.model.TargetRules;
 import io.delayline.model.TopicPatterns;
 import io.delayline.relay.headers.MessageDecoder;
 import io.delayline.runtime.ConfigurationException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * The rules by which the replicas accept records, from the settings that they last recorded in the
@@ -31,6 +33,30 @@ import java.util.Set;
 public record ReplicaRules(
     DeploymentClient client, RequestDecoder decoder, Optional<String> warning)
     implements AutoCloseable {
+  /** A replica records within a few seconds that it accepts requests. */
+  private static final Duration ROLLOUT_WAIT = Duration.ofSeconds(10);
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+
+  /**
+   * Reads the rules for a command that sends requests. While cancellation is turning on, it waits
+   * briefly, because the replicas may accept requests before the journal says so.
+   */
+  public static ReplicaRules forRequests(Supplier<ReplicaRules> read) {
+    return forRequests(read, Deadline.after(ROLLOUT_WAIT), POLL_INTERVAL);
+  }
+
+  static ReplicaRules forRequests(Supplier<ReplicaRules> read, Deadline deadline, Duration pause) {
+    ReplicaRules rules = read.get();
+    while (rules.client.config().cancellation().mode() == Config.CancelMode.TURNING_ON
+        && !deadline.hasPassed()) {
+      rules.close();
+      Deadline.after(pause).await();
+      rules = read.get();
+    }
+    return rules;
+  }
+
   /** Reads the rules for the command's delay topics. A failure only makes them unknown. */
   public static ReplicaRules read(DeploymentClient own) {
     return read(own, own.config().topics().delayTopics());
@@ -61,6 +87,9 @@ public record ReplicaRules(
       return unknown(own, "No replica has recorded its settings in table %s.".formatted(table));
     }
     Config replicas = DeploymentClient.readConfig(replace(own.settings(), history.getLast()));
+    if (RecordedSettings.isTurningOn(history.getLast().values())) {
+      replicas = replicas.withCancellation(Config.CancelMode.TURNING_ON, replicas);
+    }
     if (Collections.disjoint(replicas.topics().delayTopics(), delayTopics)) {
       return unknown(
           own,

@@ -51,7 +51,7 @@ public record SmokeRunner(
   public List<SmokePathResult> run(Set<SmokePath> paths) throws InterruptedException {
     var _ = new DelayTopicSelector(client.config()).require(target); // fails before any call
     try (var progress = ProgressReporter.start("Smoke test");
-        var rules = ReplicaRules.read(client);
+        var rules = ReplicaRules.forRequests(() -> ReplicaRules.read(client));
         var purge = new SmokePurge(client, target);
         var producer = OperatorClients.producer(client.kafka())) {
       var factory = new SmokeRecordFactory(knownSettings(rules), target, maxLateness);
