@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
 
 /**
  * Selects the resources whose absence from the settings can refuse a start. Only the settings that
- * the table last ran with count, so the restart of a replica is never refused.
+ * the table last ran with count, so the restart of a replica is never refused. That also holds
+ * after an abandoned deployment, because the running replicas then record their settings again.
  */
 record Removals(Installation own, List<RecordedPeriod> history, InstantSource wall) {
   /** How long a deployment may be rolled back, and how long an accepted removal may be deployed. */

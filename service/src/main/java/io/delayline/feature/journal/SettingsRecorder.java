@@ -8,7 +8,8 @@ import java.util.Map;
 
 /**
  * Keeps the replicas' settings in the journal. Later replicas take their defaults from these
- * entries, so a replica writes its entry before it acts on it. Every method throws {@link
+ * entries, so a replica writes its entry before it acts on it; {@link RunningSettingsRecorder}
+ * corrects the latest entry if that replica does not stay. Every method throws {@link
  * io.delayline.model.ServiceUnavailableException} if a call fails, and can be repeated.
  */
 public record SettingsRecorder(JournalStore store, InstantSource wall) {

@@ -17,11 +17,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult;
+import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -157,6 +159,14 @@ final class GroupProgressReader {
     } catch (KafkaException e) {
       return Optional.empty();
     }
+  }
+
+  /** Returns no ids if the group cannot be described. */
+  Set<String> memberIds() {
+    return describeGroup().stream()
+        .flatMap(found -> found.members().stream())
+        .map(MemberDescription::consumerId)
+        .collect(Collectors.toSet());
   }
 
   /** Omits deleted topics, which have no requests left to wait for, and collects denied ones. */

@@ -32,7 +32,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -73,7 +72,7 @@ public final class KafkaMessageSource implements MessageSource {
   private final Supplier<ReadAheadConsumer> openReadAhead;
   private final ConsumerLagMonitor lag;
   private final Supplier<Map<SourcePartition, PartitionProgress>> groupProgress;
-  private final IntSupplier groupSize;
+  private final Supplier<Set<String>> memberIds;
   private final BooleanSupplier membersSupportLanes;
   private final BooleanSupplier membersHonourCancels;
   private final PollPacer pacer;
@@ -85,6 +84,7 @@ public final class KafkaMessageSource implements MessageSource {
   private @Nullable RebalanceForwarder listener;
   private Optional<ReadAheadConsumer> readAhead = Optional.empty();
   private SourceLogReporter logs = new SourceLogReporter(_ -> {});
+  private volatile String memberId = "";
   private long metadataRequestedAt;
   private @Nullable String commitError;
   private OptionalLong commitPendingSince = OptionalLong.empty();
@@ -99,7 +99,7 @@ public final class KafkaMessageSource implements MessageSource {
       Supplier<ReadAheadConsumer> openReadAhead,
       ConsumerLagMonitor lag,
       Supplier<Map<SourcePartition, PartitionProgress>> groupProgress,
-      IntSupplier groupSize,
+      Supplier<Set<String>> memberIds,
       BooleanSupplier membersSupportLanes,
       BooleanSupplier membersHonourCancels,
       Collection<String> topics,
@@ -114,7 +114,7 @@ public final class KafkaMessageSource implements MessageSource {
     this.openReadAhead = openReadAhead;
     this.lag = lag;
     this.groupProgress = groupProgress;
-    this.groupSize = groupSize;
+    this.memberIds = memberIds;
     this.membersSupportLanes = membersSupportLanes;
     this.membersHonourCancels = membersHonourCancels;
     this.pacer = new PollPacer(nanos);
@@ -161,7 +161,7 @@ public final class KafkaMessageSource implements MessageSource {
         () -> ReadAheadConsumer.open(settings),
         lag,
         group::read,
-        () -> group.describeGroup().map(found -> found.members().size()).orElse(0),
+        group::memberIds,
         () -> group.describeGroup().filter(lanes::allAgree).isPresent(),
         () -> group.describeGroup().filter(LaneMembers::allHonourCancels).isPresent(),
         topics,
@@ -192,7 +192,15 @@ public final class KafkaMessageSource implements MessageSource {
 
   @Override
   public int groupSize() {
-    return groupSize.getAsInt();
+    return memberIds.get().size();
+  }
+
+  public Optional<Set<String>> otherMembers() {
+    if (memberId.isEmpty()) {
+      return Optional.empty();
+    }
+    Set<String> others = new HashSet<>(memberIds.get());
+    return others.remove(memberId) ? Optional.of(others) : Optional.empty();
   }
 
   @Override
@@ -540,6 +548,7 @@ public final class KafkaMessageSource implements MessageSource {
 
     @Override
     public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
+      memberId = consumer.groupMetadata().memberId();
       positions.add(partitions);
       positions.initialize();
       lag.assigned(positions.assigned());

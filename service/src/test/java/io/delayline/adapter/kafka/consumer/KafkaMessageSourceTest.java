@@ -77,7 +77,7 @@ class KafkaMessageSourceTest {
           () -> new ReadAheadConsumer(ahead, internals, () -> nanos),
           new ConsumerLagMonitor("group", List.of("delay"), Set.of()),
           Map::of,
-          () -> 0,
+          Set::of,
           () -> false,
           () -> false,
           List.of("delay"),
