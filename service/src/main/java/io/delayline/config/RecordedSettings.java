@@ -24,6 +24,7 @@ public final class RecordedSettings {
           ConfigKeys.HORIZON,
           ConfigKeys.DELAY_QUEUE,
           ConfigKeys.BURST_QUEUE,
+          ConfigKeys.BURST_WRITES,
           ConfigKeys.LEAD,
           ConfigKeys.SHORT_DELAY_MAX,
           ConfigKeys.BUNDLE_BYTES,

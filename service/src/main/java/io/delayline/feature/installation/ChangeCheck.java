@@ -22,10 +22,25 @@ public record ChangeCheck(Installation own, InstantSource wall) {
   /** A former queue or delay topic is examined for as long as SQS can keep a message. */
   private static final Duration FORMER_RESOURCE_AGE = Duration.ofDays(14);
 
+  /** How long after a change the former replicas may still write, or SQS's counts lag. */
+  private static final Duration RECENT_CHANGE = Duration.ofMinutes(15);
+
   public Findings run() {
     var findings = new Findings();
     findings.check("the settings have changed", () -> compare(own.table().history(), findings));
     return findings;
+  }
+
+  /**
+   * Returns when these settings last replaced others in the journal. Returns empty if they are not
+   * the latest, or the only ones.
+   */
+  Optional<Instant> latestSince() {
+    return own.table().history().reversed().stream()
+        .filter(period -> !period.settings().equals(own.settings()))
+        .findFirst()
+        .map(RecordedPeriod::until)
+        .filter(Instant.MAX::isAfter);
   }
 
   private void compare(List<RecordedPeriod> history, Findings findings) {
@@ -51,6 +66,9 @@ public record ChangeCheck(Installation own, InstantSource wall) {
           var former =
               new Former(resource, period.settings(), removed.contains(resource), findings);
           findings.check(former.question(), () -> check(former));
+          if (period.until().isAfter(wall.instant().minus(RECENT_CHANGE))) {
+            findings.settingsHaveChanged();
+          }
         }
       }
     }
@@ -115,6 +133,8 @@ public record ChangeCheck(Installation own, InstantSource wall) {
    * Says why messages would stay in a former queue, if they would.
    *
    * @param isLatest whether any running replicas still have the queue
+   * @throws ServiceUnavailableException for about two minutes at most, while a count of zero for a
+   *     queue of the latest settings shows nothing
    */
   Optional<String> obstacle(QueueSetting queue, long messages, boolean isLatest) {
     String found;
@@ -123,11 +143,23 @@ public record ChangeCheck(Installation own, InstantSource wall) {
     } else if (isLatest && queue.isDelayQueue() && !own.groups().members(own.groupId()).isEmpty()) {
       found = "still gets the messages of the running replicas";
     } else {
+      if (isLatest) {
+        requireCurrentCounts(queue);
+      }
       return Optional.empty();
     }
     return Optional.of(
         "The former queue '%s' %s, which no replica with these settings delivers. Set %s back to it. To go on with the change, run 'DELAYLINE_BURST_QUEUE=%s DELAYLINE_BURST_WRITES=off delayline run', or deploy these two settings, until that queue is empty."
             .formatted(queue.name(), found, queue.variable(), queue.queue()));
+  }
+
+  private void requireCurrentCounts(QueueSetting queue) {
+    Optional<Instant> end = new QueueCountLag(own, wall).end(queue);
+    if (end.isPresent() && !isKnownToBeReused(queue)) {
+      throw new ServiceUnavailableException(
+          "Replicas have just used the queue '%s', and SQS's counts can lag by a minute. Try again after %s."
+              .formatted(queue.name(), Instant.ofEpochSecond(end.get().getEpochSecond() + 1)));
+    }
   }
 
   private boolean isKnownToBeReused(QueueSetting queue) {

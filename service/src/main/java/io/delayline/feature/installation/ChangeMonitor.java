@@ -2,7 +2,9 @@ package io.delayline.feature.installation;
 
 import io.delayline.runtime.Backoff;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -20,6 +22,8 @@ public final class ChangeMonitor {
 
   /** The number of checks after a change of the settings. They span about 15 minutes. */
   private static final int CHECKS_DURING_DEPLOYMENT = 5;
+
+  private static final Duration JOURNAL_INTERVAL = Duration.ofMinutes(2);
 
   private final Supplier<Findings> check;
   private Set<String> failedChecks = Set.of();
@@ -66,6 +70,33 @@ public final class ChangeMonitor {
         return;
       }
       check();
+    }
+  }
+
+  /**
+   * Like {@link #repeat}, but blocks until the stop. It checks again whenever the journal has
+   * returned to these settings, because an abandoned deployment can leave messages behind.
+   */
+  public void follow(ChangeCheck changes, Pause pause) throws InterruptedException {
+    Optional<Instant> checked = Optional.empty();
+    repeat(pause);
+    while (!pause.await(JOURNAL_INTERVAL)) {
+      Optional<Instant> since = latestSince(changes);
+      if (since.isPresent() && !since.equals(checked)) {
+        checked = since;
+        isDeployingChange = false;
+        check();
+        repeat(pause);
+      }
+    }
+  }
+
+  private static Optional<Instant> latestSince(ChangeCheck changes) {
+    try {
+      return changes.latestSince();
+    } catch (RuntimeException e) { // The entry may be of a later release.
+      log.debug("Reading the recorded settings failed", e);
+      return Optional.empty();
     }
   }
 

@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.delayline.feature.journal.JournalEntry;
+import io.delayline.feature.journal.RunningSettingsRecorder;
+import io.delayline.feature.journal.SettingsRecorder;
 import io.delayline.feature.tier.ReferenceRowFactory;
+import io.delayline.runtime.FakeHost;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -85,6 +89,81 @@ class ChangeCheckTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"DELAY_QUEUE, delayline-delay", "BURST_QUEUE, burst"})
+  void aCountOfZeroJustAfterTheReplicasHaveStoppedDecidesNothing(String setting, String former)
+      throws Exception {
+    account.start("BURST_QUEUE", "burst");
+    account.members.clear();
+    String[] changed = {"BURST_QUEUE", "burst", setting, "new"};
+    assertThatThrownBy(() -> account.accept(changed)).hasMessageContaining("Try again after");
+
+    StartCheck.Verdict verdict =
+        account.admit(
+            account.installation(changed),
+            () -> account.queued.put(former, account.secondsWaited < 55 ? 0L : 3L));
+
+    assertThat(verdict.refusals()).singleElement().asString().contains("about 3");
+  }
+
+  @Test
+  void anEmptyQueueCanBeRenamedAtTheTimeThatTheWaitNames() throws Exception {
+    account.start("DELAY_QUEUE", "old");
+    account.members.clear();
+    account.clock.advance(Duration.ofSeconds(119));
+    assertThatThrownBy(account::accept)
+        .hasMessageContaining("Try again after 2027-03-01T09:02:01Z");
+
+    account.clock.advance(Duration.ofSeconds(2));
+
+    assertStartsAfter(0);
+    assertThat(account.accept()).singleElement().asString().contains("has no messages");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"20, true, 40", "20, false, 40", "60, true, 0", "60, false, 0"})
+  void aDrainedQueueCanBeRemovedAMinuteAfterItsWritesWereTurnedOff(
+      int drainSeconds, boolean isRolling, int waitSeconds) throws Exception {
+    account.start("DELAY_QUEUE", "old");
+    account.clock.advance(Duration.ofDays(2));
+    account.tick(account.start("BURST_QUEUE", "old", "BURST_WRITES", "off"));
+    account.clock.advance(Duration.ofSeconds(drainSeconds));
+    if (!isRolling) {
+      account.members.clear();
+    }
+
+    assertStartsAfter(waitSeconds);
+  }
+
+  @Test
+  void aFrontierFarAheadDoesNotProlongTheWaitForTheCounts() throws Exception {
+    Installation old = account.start("DELAY_QUEUE", "old");
+    old.table().checkpoints().raiseFrontier(account.clock.instant().getEpochSecond() + 3_600);
+    account.members.clear();
+    account.clock.advance(Duration.ofMinutes(3));
+
+    assertStartsAfter(0);
+  }
+
+  private void assertStartsAfter(int seconds) throws InterruptedException {
+    StartCheck.Verdict verdict = account.admit(account.installation(), () -> {});
+    assertThat(verdict.refusals()).isEmpty();
+    assertThat(verdict.isDecided()).isTrue();
+    assertThat(account.secondsWaited).isEqualTo(seconds);
+  }
+
+  @Test
+  void aReplicaThatStartsJustAfterAChangeCountsTheFormerQueueAgain() throws Exception {
+    account.start("BURST_QUEUE", "bursts");
+    var monitor = new ChangeMonitor(new ChangeCheck(account.start(), account.clock)::run);
+    monitor.check();
+    account.queued.put("bursts", 1L);
+
+    monitor.repeat(_ -> !monitor.problems().isEmpty());
+
+    assertThat(monitor.problems()).singleElement().asString().contains("'bursts'");
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"hidden", "denied"})
   void aFormerQueueThatTheReplicaCannotSeeIsRefusedUntilItsRemovalIsAccepted(String queue)
       throws Exception {
@@ -129,6 +208,52 @@ class ChangeCheckTest {
     account.clock.advance(Duration.ofHours(25));
 
     assertThat(account.refusals()).singleElement().asString().contains("'added'");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"BURST_QUEUE, added", "S3_BUCKET, added", "TOPIC, 'delay,added'"})
+  void theRunningSettingsStartLongAfterAnAbandonedDeploymentAndReportWhatItHasLeft(
+      String setting, String value) throws Exception {
+    Installation running = account.start();
+    var journal = new SettingsRecorder(running.table().journal(), account.clock);
+    Map<String, String> values = journal.history().getLast().values();
+    var recorder =
+        new RunningSettingsRecorder(
+            journal,
+            () -> values,
+            () -> Optional.of(Set.of()),
+            new FakeHost(account.clock).nanos());
+    var changes = new ChangeCheck(running, account.clock);
+    var monitor = new ChangeMonitor(changes::run);
+    monitor.check();
+    fill(account.start(setting, value));
+
+    Instant end = account.clock.instant().plus(Duration.ofMinutes(10));
+    monitor.follow(
+        changes,
+        time -> {
+          account.clock.advance(time);
+          recorder.recordIfDue();
+          return account.clock.instant().isAfter(end);
+        });
+    assertThat(monitor.problems()).as("while it runs").singleElement().asString().contains("added");
+
+    account.clock.advance(Duration.ofDays(2));
+    assertThat(account.refusals()).isEmpty();
+    assertThat(problems()).singleElement().asString().contains("'added'");
+  }
+
+  @Test
+  void anOldReplicaDoesNotReportWhatItsSuccessorsRead() throws Exception {
+    var changes = new ChangeCheck(account.start(), account.clock);
+    var monitor = new ChangeMonitor(changes::run);
+    monitor.check();
+    fill(account.start("BURST_QUEUE", "added"));
+    List<Integer> shown = new ArrayList<>();
+
+    monitor.follow(changes, _ -> shown.add(monitor.problems().size()) && shown.size() == 3);
+
+    assertThat(shown).containsExactly(0, 0, 0);
   }
 
   @Test
