@@ -71,7 +71,7 @@ class DefaultSettingsIT {
   void removingOffRestoresTheIdIndexAndCancellation() {
     install("reverted", UNSET).stop();
     RelayProcess tried = start(Map.of("DELAYLINE_ID_INDEX", "off"));
-    assertThat(cli(1, "cancel %s --id paid")).contains("The id index is off");
+    assertThat(cli(2, "cancel %s --id paid")).contains("The id index is off");
     tried.stop();
     start(OFF).stop();
 
