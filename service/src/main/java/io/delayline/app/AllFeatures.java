@@ -24,6 +24,7 @@ import io.delayline.relay.queue.QueueRouter;
 import io.delayline.runtime.WorkerLoop;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -98,12 +99,17 @@ final class AllFeatures implements Features {
 
   @Override
   public RecoveryLog recoveryLog() {
-    return journal.recoveryLog(() -> rollout.current().recordedValues());
+    return journal.recoveryLog(this::recordedValues);
+  }
+
+  private Map<String, String> recordedValues() {
+    return rollout.current().recordedValues();
   }
 
   @Override
   public List<WorkerLoop> loops() {
-    WorkerLoop counts = BacklogFactory.createLoop(context, backlog, journal.createStep());
+    WorkerLoop counts =
+        BacklogFactory.createLoop(context, backlog, journal.createStep(this::recordedValues));
     return Stream.concat(Stream.of(counts), rollout.createLoop().stream()).toList();
   }
 

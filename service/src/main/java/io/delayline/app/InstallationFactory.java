@@ -115,10 +115,11 @@ public final class InstallationFactory {
       throw new ConfigurationException(verdict.refusals());
     }
     verdict.ownership().problems().forEach(line -> log.warn("{}", line));
-    var changes = new ChangeMonitor(new ChangeCheck(own, host.wall())::run);
+    var changeCheck = new ChangeCheck(own, host.wall());
+    var changes = new ChangeMonitor(changeCheck::run);
     changes.show(verdict.changes());
     lifecycle.addProblemSource(changes::problems);
-    host.start("changes", () -> repeat(changes::repeat, lifecycle));
+    host.start("changes", () -> repeat(pause -> changes.follow(changeCheck, pause), lifecycle));
     if (verdict.transientFailures().isEmpty()) { // Otherwise it would prolong the wait.
       reportDowntime(own, lifecycle, host);
     }

@@ -5,6 +5,8 @@ import io.delayline.feature.journal.IrregularRecords;
 import io.delayline.feature.journal.JournalRecoveryLog;
 import io.delayline.feature.journal.JournalWriter;
 import io.delayline.feature.journal.QueueSettingsRecorder;
+import io.delayline.feature.journal.RunningSettingsRecorder;
+import io.delayline.feature.journal.SettingsRecorder;
 import io.delayline.relay.RecoveryLog;
 import io.delayline.relay.RelayListener;
 import io.delayline.runtime.LoopStep;
@@ -42,8 +44,8 @@ final class JournalFactory {
     context.ports().source().reportIrregularRecords(irregular::last, context.wall());
   }
 
-  /** Returns the step that records the queues' settings and writes the journal's entries. */
-  LoopStep createStep() {
+  /** Returns the step that records changed settings and writes the journal's entries. */
+  LoopStep createStep(Supplier<Map<String, String>> settings) {
     Config config = context.config();
     List<String> queues =
         new ArrayList<>(List.of(config.shortDelay().delayQueue(), config.parking().tickQueue()));
@@ -51,8 +53,16 @@ final class JournalFactory {
     var recorder =
         new QueueSettingsRecorder(
             queues, context.ports().queueSettings(), context.ports().journal(), context.host());
+    // Installations that share a table would overwrite each other's settings in turn.
+    boolean ownsTable = config.service().refusesSharedResources();
+    var running =
+        new RunningSettingsRecorder(
+            new SettingsRecorder(context.ports().journal(), context.wall()),
+            settings,
+            context.ports().source()::otherMembers,
+            context.nanos());
     return () -> {
-      if (recorder.recordIfDue()) {
+      if (recorder.recordIfDue() || (ownsTable && running.recordIfDue())) {
         // Ends the step here, because the timeouts of all its calls together would look like a
         // stall.
         return true;

@@ -117,8 +117,7 @@ public final class RelayCommands implements RelayCli.CommandHandler {
       SettingsResolver table = SettingsResolver.of(aws.table());
       try {
         Config effective = table.resolve(config);
-        findings.accept(
-            new CheckFinding(CheckFinding.Kind.FOUND, SettingsResolver.describe(effective)));
+        findings.accept(new CheckFinding(CheckFinding.Kind.FOUND, table.describeChange(effective)));
         return effective;
       } catch (ConfigurationException e) {
         findings.accept(new CheckFinding(CheckFinding.Kind.PROBLEM, messageOf(e)));

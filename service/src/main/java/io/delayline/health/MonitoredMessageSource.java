@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -139,6 +140,11 @@ public record MonitoredMessageSource(MessageSource delegate, MonitoredResource t
   @Override
   public int groupSize() {
     return delegate.groupSize();
+  }
+
+  @Override
+  public Optional<Set<String>> otherMembers() {
+    return delegate.otherMembers();
   }
 
   @Override

@@ -10,6 +10,7 @@ import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -139,6 +140,14 @@ public interface MessageSource extends AutoCloseable {
   /** Asks the brokers for the number of members. Returns 0 if that is unknown. Thread-safe. */
   default int groupSize() {
     return 0;
+  }
+
+  /**
+   * Asks the brokers for the ids of the other members. Returns empty if they are unknown, or if
+   * this consumer is no member. Thread-safe.
+   */
+  default Optional<Set<String>> otherMembers() {
+    return Optional.empty();
   }
 
   /**

@@ -195,6 +195,7 @@ public final class KafkaMessageSource implements MessageSource {
     return memberIds.get().size();
   }
 
+  @Override
   public Optional<Set<String>> otherMembers() {
     if (memberId.isEmpty()) {
       return Optional.empty();
