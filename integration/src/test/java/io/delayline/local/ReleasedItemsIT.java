@@ -9,16 +9,21 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.delayline.adapter.aws.dynamodb.DynamoStores;
+import io.delayline.app.ReplicaFixture;
+import io.delayline.app.SettingsResolver;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
 import io.delayline.compat.BundleDump;
 import io.delayline.compat.FixtureMessages;
 import io.delayline.compat.Released;
+import io.delayline.config.Config;
+import io.delayline.config.RecordedSettings;
 import io.delayline.feature.backlog.BacklogMinute;
 import io.delayline.feature.journal.JournalEntry;
 import io.delayline.feature.purge.PurgeRule;
 import io.delayline.feature.purge.PurgeRules;
 import io.delayline.feature.requests.check.CancelStatusQuery;
+import io.delayline.feature.requests.check.CancelVerdict;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexEntry.EntryKind;
 import io.delayline.feature.requests.index.IndexKey;
@@ -30,6 +35,7 @@ import io.delayline.feature.requests.marker.Lane;
 import io.delayline.feature.requests.marker.MarkerPack;
 import io.delayline.feature.requests.marker.MarkerRange;
 import io.delayline.feature.requests.marker.MarkerState;
+import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.feature.requests.series.SeriesContinuation;
 import io.delayline.feature.requests.series.SeriesState;
 import io.delayline.model.ApplicationId;
@@ -40,6 +46,7 @@ import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.model.SourceRecord;
+import io.delayline.model.TopicPatterns;
 import io.delayline.order.DelayTopicLog;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.checkpoint.Cursor;
@@ -259,6 +266,22 @@ class ReleasedItemsIT {
   }
 
   @Test
+  void skippedPartitionsAreCompatible() throws IOException {
+    assertWrites(
+        "0.9.0/skipped-partitions",
+        table -> {
+          table.markerStore().raiseWatermark(Lane.ALL, SECOND - 60);
+          table.markerStore().raiseSkipped(SECOND - 30);
+        });
+
+    var released = load("0.9.0/skipped-partitions").markerStore();
+    assertThat(released.readWatermarks().ofAll()).isEqualTo(SECOND - 60);
+    assertThat(released.readWatermarks().skippedBefore()).isEqualTo(SECOND - 30);
+    released.raiseSkipped(SECOND);
+    assertThat(released.readWatermarks().skippedBefore()).isEqualTo(SECOND);
+  }
+
+  @Test
   void frontierAndCursorsAreCompatible() throws IOException {
     Cursor start = Cursor.at(SECOND - 2);
     Cursor withinSecond = new Cursor(SECOND - 2, "delay-3-100 #0123456789abcdef");
@@ -348,6 +371,51 @@ class ReleasedItemsIT {
         .containsExactly(replacement, cancel);
     assertThat(FixtureMarkers.read(released.markerStore(), MarkerRange.all(marker.shard())))
         .isEqualTo(Map.of(marker, MarkerState.ASKED));
+  }
+
+  @Test
+  void skipsAndDueTimesFromSettingsAreCompatible() throws IOException {
+    IndexKey key = new IndexKey("orders", new ApplicationId("größe 😀@#"));
+    IndexEntry first =
+        indexEntry(key, EntryKind.MESSAGE, 9, Optional.of(key.delayId() + "#1"))
+            .withDueFromSettings(true);
+    IndexEntry readAgain =
+        first.withScheduled(Optional.of(new MessageId(key.delayId() + "#1", DUE.plusSeconds(5))));
+    IndexEntry skip =
+        IndexEntry.skip(
+            subject(key.delayId()), new RecordPosition(CREATED, new RecordOrigin("delay", 3, 10)));
+
+    assertWrites(
+        "0.9.0/id-index",
+        table ->
+            List.of(first, readAgain, skip)
+                .forEach(entry -> table.idIndex().put(entry, EXPIRES_AT)));
+
+    assertThat(load("0.9.0/id-index").idIndex().entriesOf(key, 9))
+        .containsExactlyInAnyOrder(first, readAgain, skip);
+  }
+
+  /** The list item states an inherited phase as {@code delay-until}, and the entry does not. */
+  @Test
+  void keptPhasesAreCompatible() throws IOException {
+    IndexEntry entry = definition(20, Map.of("delay-every", "1h"));
+    DelayedMessage occurrence = new Occurrence(firstOccurrence(entry)).inPhaseWith(entry).message();
+
+    assertWrites(
+        "0.9.0/kept-phase",
+        table -> {
+          table.idIndex().put(entry, EXPIRES_AT);
+          table.idIndex().putDefinition(occurrence);
+          table.idIndex().claim(entry, DUE, "0", DUE.plusSeconds(5));
+        });
+
+    var released = load("0.9.0/kept-phase").idIndex();
+    IndexEntry stored = released.state(entry).orElseThrow().definition();
+    IndexEntry listed = released.list(Optional.empty(), Optional.empty(), 9).getFirst();
+    assertThat(List.of(stored, listed))
+        .map(each -> Occurrence.recurrenceOf(each).orElseThrow().after(DUE).orElseThrow())
+        .containsOnly(DUE.plusSeconds(3_600));
+    assertThat(released.definition(entry)).get().usingRecursiveComparison().isEqualTo(occurrence);
   }
 
   /** A later version may write further items, which 0.3.0 never reads. */
@@ -477,6 +545,29 @@ class ReleasedItemsIT {
   }
 
   @Test
+  void markersOfUnknownOrderAreCompatible() throws IOException {
+    var position = new RecordPosition(CREATED, new RecordOrigin("delay", 3, 9));
+    var single = new CancelMarker(subject("single"), CancelMarker.Scope.UNKNOWN_ORDER, position);
+    var packed = new CancelMarker(subject("packed"), CancelMarker.Scope.UNKNOWN_ORDER, position);
+
+    assertWrites(
+        "0.9.0/unknown-order",
+        table -> {
+          var store = table.markerStore();
+          store.putAll(List.of(single), Duration.ofDays(14));
+          store.decide(single, MarkerState.CANCELLED);
+          store.putPacks(List.of(FixtureMarkers.secondPack(List.of(packed))), Duration.ofDays(14));
+        });
+
+    var status = new CancelStatusQuery(load("0.9.0/unknown-order").markerStore(), Sleeper::real);
+    var other = new RecordPosition(CREATED, new RecordOrigin("delay", 3, 8));
+    for (CancelKey subject : List.of(single.subject(), packed.subject())) {
+      assertThat(status.verdict(subject, position, false)).isEqualTo(CancelVerdict.ORDER_UNKNOWN);
+      assertThat(status.verdict(subject, other, false)).isEqualTo(CancelVerdict.NOT_CANCELLED);
+    }
+  }
+
+  @Test
   void packsAreCompatible() throws IOException {
     var position = new RecordPosition(CREATED, new RecordOrigin("delay", 3, 12_345_678_901L));
     MarkerPack undecided = FixtureMarkers.logPack(markersOfEachForm("undecided", position), 1);
@@ -600,6 +691,47 @@ class ReleasedItemsIT {
             new JournalEntry.CheckpointCreated(DUE),
             new JournalEntry.QueueLost(DUE),
             new JournalEntry.CopyAdopted(DUE, CREATED)));
+  }
+
+  @Test
+  void journalOfOwnersOffsetsAndRemovalsIsCompatible() throws IOException {
+    String log = "MkU3OEVBNTcwNTJENDM2Qg/b8tRS7h4TJ2Vt43Dp85v2A";
+
+    assertJournalIsCompatible(
+        "0.9.0/journal",
+        List.of(
+            new JournalEntry.Owner(CREATED, "MkU3OEVBNTcwNTJENDM2Qg", "delayline", false),
+            new JournalEntry.Owner(DUE, "Zq0c_1XhQ-u9kLw3nE7aPg", "delayline.eu", true),
+            new JournalEntry.GroupOffsets(CREATED, log, Optional.empty()),
+            new JournalEntry.GroupOffsets(DUE, log, Optional.of(CREATED)),
+            new JournalEntry.RemovalAccepted(CREATED, "queue:delayline-bursts"),
+            new JournalEntry.RemovalAccepted(CREATED.plusSeconds(1), "topic:delay.eu"),
+            new JournalEntry.RemovalAccepted(DUE, "bucket:delayline")));
+  }
+
+  /** Since 0.9.0, an entry has the effective cancel mode and id index even if they were not set. */
+  @Test
+  void effectiveSettingsAreCompatible() throws IOException {
+    assertWrites(
+        "0.9.0/effective-settings",
+        table -> {
+          var resolver =
+              new SettingsResolver(table.journal(), table.checkpoints(), table.markerStore());
+          Config first = resolver.resolve(ReplicaFixture.config(Map.of()));
+          table.journal().put(new JournalEntry.Settings(CREATED, first.recordedValues(), true));
+          Config second =
+              resolver.resolve(
+                  ReplicaFixture.config(Map.of("CANCEL", "off", "ID_INDEX", "orders,billing.*")));
+          table.journal().put(new JournalEntry.Settings(DUE, second.recordedValues(), false));
+        });
+
+    var released = load("0.9.0/effective-settings").journal();
+    assertThat(released.read(JournalEntry.Settings.class, Instant.EPOCH))
+        .map(entry -> RecordedSettings.parse(entry.values()).cancellation())
+        .map(settings -> List.of(settings.mode(), settings.idIndex()))
+        .containsExactly(
+            List.of(Config.CancelMode.ON, TopicPatterns.ALL),
+            List.of(Config.CancelMode.OBEY, new TopicPatterns(List.of("orders", "billing.*"))));
   }
 
   private static void assertJournalIsCompatible(String fixture, List<JournalEntry> entries)

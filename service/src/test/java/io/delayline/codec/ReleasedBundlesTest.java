@@ -9,10 +9,16 @@ import io.delayline.compat.Released;
 import io.delayline.model.Bundle;
 import io.delayline.model.ChunkReference;
 import io.delayline.model.DelayedMessage;
+import io.delayline.model.Header;
+import io.delayline.model.RecordOrigin;
+import io.delayline.model.RejectReason;
+import io.delayline.model.Rejection;
+import io.delayline.model.SourceRecord;
 import io.delayline.relay.payload.PayloadChunker;
 import io.delayline.relay.payload.PayloadOffloader;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,6 +86,43 @@ class ReleasedBundlesTest {
             .map(line -> Base64.getDecoder().decode(line.split(" ", -1)[2]))
             .toList();
     assertThat(chunking.join(reference, contents)).usingRecursiveComparison().isEqualTo(message);
+  }
+
+  @Test
+  void readsAndWritesWaitingDeadLetters() throws Exception {
+    String fixture = "0.9.0/sqs/waiting-dead-letters.txt";
+    var record =
+        new SourceRecord(
+            new RecordOrigin("delay", 3, 9),
+            FixtureMessages.CREATED,
+            new byte[] {7},
+            new byte[] {1, 0, -1},
+            List.of(
+                Header.of("delay-id", "größe 😀@#"),
+                Header.of("delay-every", "often"),
+                Header.of("delayed-escaped-own", "x"),
+                Header.of("delayed-error", "EXPIRED")));
+    List<Rejection> rejections =
+        List.of(
+            new Rejection(RejectReason.BAD_TIME, "No duration.", Optional.empty()),
+            new Rejection(RejectReason.BAD_HEADER, "No policy.", Optional.of("orders.dlt")));
+    String written =
+        BundleBase64.of(
+            pack(
+                rejections.stream()
+                    .map(rejection -> WaitingDeadLetter.of(record, rejection, FixtureMessages.DUE))
+                    .toList()));
+    Released.recordIfRequested(fixture, List.of(written));
+    String released = Released.lines(fixture).getFirst();
+
+    List<DelayedMessage> read = codec.decode(BundleBase64.parse(released));
+    assertThat(read).allMatch(WaitingDeadLetter::is);
+    assertThat(read).map(WaitingDeadLetter::rejectionOf).isEqualTo(rejections);
+    assertThat(read)
+        .map(WaitingDeadLetter::recordOf)
+        .usingRecursiveFieldByFieldElementComparator()
+        .containsExactly(record, record);
+    assertThat(BundleDump.of(written)).isEqualTo(BundleDump.of(released));
   }
 
   private Bundle pack(List<DelayedMessage> messages) {

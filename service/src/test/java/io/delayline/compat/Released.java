@@ -19,7 +19,7 @@ public final class Released {
 
   /** The directory of each release, oldest first. It holds only what that release added. */
   private static final List<String> RELEASES =
-      List.of("", "0.2.0/", "0.3.0/", "0.4.0/", "0.5.0/", "0.6.0/", "0.7.0/", "0.8.0/");
+      List.of("", "0.2.0/", "0.3.0/", "0.4.0/", "0.5.0/", "0.6.0/", "0.7.0/", "0.8.0/", "0.9.0/");
 
   /** The checkout under test. Tests run in the directory of their module. */
   public static final Path REPOSITORY = Path.of("..").toAbsolutePath().normalize();

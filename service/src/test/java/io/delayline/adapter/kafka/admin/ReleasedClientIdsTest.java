@@ -47,6 +47,17 @@ class ReleasedClientIdsTest {
         replicas().map(each -> LaneMembers.advertise(each, targets)));
   }
 
+  /** Some brokers read options from the client id, so a comma precedes the suffix. */
+  @Test
+  void writesTheClientIdsOfReplicasWithOptions() {
+    var settings =
+        new KafkaSettings(Map.of(), Map.of("client.id", "relay,ws_az=eu-1a"), Map.of(), Map.of());
+
+    Released.assertIdentical(
+        "0.9.0/kafka/client-ids.txt",
+        List.of(LaneMembers.advertise(settings, Map.of()).consumerClientId()));
+  }
+
   private static void assertCompatible(String fixture, Stream<KafkaSettings> replicas) {
     List<String> written =
         replicas.map(settings -> settings.consumer().getOrDefault("client.id", "")).toList();

@@ -113,6 +113,25 @@ class ReleasedCommitMetadataTest {
     assertThat(read(fixture)).containsExactly(handover);
   }
 
+  @Test
+  void readsAndWritesTheProgressOfTargetPrefixes() {
+    String fixture = "0.9.0/kafka/request-progress.txt";
+    Map<String, Applied> targets =
+        Map.of(
+            "billing.t*",
+            new Applied(800, 1_800_000_000),
+            "orders",
+            new Applied(900, 1_800_000_005),
+            RequestProgress.OTHER_TARGETS,
+            new Applied(9_000, RequestProgress.NEVER));
+    var progress = new RequestProgress(800, 1_800_000_000, 0, targets, 1_800_000_002);
+    ReadAheadMetadata form = withProgress(SettledRanges.NONE, progress);
+
+    Released.assertIdentical(fixture, List.of(form.format(COMMITTED)));
+
+    assertThat(read(fixture)).containsExactly(form);
+  }
+
   private static ReadAheadMetadata withProgress(SettledRanges ranges, RequestProgress progress) {
     return new ReadAheadMetadata(
         9_000, 4, 0, "2025b", ranges, "cluster/topic", Optional.of(progress));
