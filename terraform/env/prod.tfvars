@@ -26,7 +26,7 @@ log_retention_days = 90
 
 settings = {
   # Cancel and reschedule: up to 1.50 USD per million cancelled messages, and about 4 USD per task and month while messages have ids.
-  # This line and DELAYLINE_ID_INDEX repeat a new table's defaults. Keep them while you may roll back to 0.8.0, where both default to off.
+  # This line and DELAYLINE_ID_INDEX repeat a new table's defaults.
   DELAYLINE_CANCEL = "packed"
 
   # Find and cancel by id alone: 0.75 USD per million messages with a delay-id, and more CPU. A list of targets limits the index to them.
@@ -40,7 +40,7 @@ settings = {
   DELAYLINE_EVENTS_TOPIC = "delay.events"
 }
 
-# Keeps other records on time during a burst: 1 USD per task and month. This is the default, except in 0.8.0.
+# Keeps other records on time during a burst: 1 USD per task and month. This is the default.
 burst_queue = "on"
 
 # Stores long delays and large records in S3: 0.023 USD per GB and month. Under load, requests cost 0.05 instead of 2.57 USD per million records.

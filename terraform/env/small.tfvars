@@ -30,13 +30,13 @@ partitions         = 4                    # for each of the three topics; MSK Se
 monitoring         = "alarms"
 log_retention_days = 7
 cost_alarm_usd     = 5
-burst_queue        = "on" # the default, except in 0.8.0
+burst_queue        = "on" # the default
 
 # Stores long delays and large records in S3 whenever that is cheaper than DynamoDB.
 s3_tier = "on"
 
 settings = {
-  # The first two repeat a new table's defaults. Keep them while you may roll back to 0.8.0, where both default to off.
+  # The first two repeat a new table's defaults.
   DELAYLINE_CANCEL       = "packed"
   DELAYLINE_ID_INDEX     = "on"
   DELAYLINE_EVENTS_TOPIC = "delay.events"

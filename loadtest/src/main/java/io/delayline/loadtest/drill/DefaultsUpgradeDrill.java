@@ -9,9 +9,8 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * Upgrades an installation that never set {@code DELAYLINE_CANCEL}, and rolls it back. The release
- * ran without cancellation, so the current replicas must leave it off: it would raise the bill, and
- * the release would not honour the cancels after the rollback.
+ * Upgrades an installation that sets nothing but its resources and times, and rolls it back. Each
+ * version must start without a problem, find the other's messages by id, and honour its cancels.
  */
 final class DefaultsUpgradeDrill implements Drill {
   private static final int PER_SECOND = 50;
@@ -21,6 +20,12 @@ final class DefaultsUpgradeDrill implements Drill {
 
   /** The longest delay of the records that are parked before a deployment. */
   private static final int STORED_DELAY_MILLIS = 60_000;
+
+  /** Outlasts a deployment, so that only the incoming version can drop the messages. */
+  private static final Duration CANCELLED_DELAY = Duration.ofSeconds(150);
+
+  /** Leaves a replica 15 s to read a cancel before the default cancel window begins. */
+  private static final Duration CANCEL_LEAD = Duration.ofSeconds(25);
 
   private static final int STORED_RECORDS = 200;
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
@@ -32,7 +37,7 @@ final class DefaultsUpgradeDrill implements Drill {
 
   @Override
   public String description() {
-    return "The same without DELAYLINE_CANCEL; cancellation must stay off.";
+    return "The same with the default settings, and with cancels by id across the versions.";
   }
 
   @Override
@@ -47,30 +52,51 @@ final class DefaultsUpgradeDrill implements Drill {
         0,
         MAX_DELAY_MILLIS,
         () -> {
-          deploy(context, RelayJar.find());
-          awaitRejectedCancel(context);
-          deploy(context, released);
+          deploy(context, "upgrade", RelayJar.find());
+          deploy(context, "rollback", released);
         });
+    DrillContext.await(
+        "the replicas should drop every cancelled message",
+        CANCELLED_DELAY.plus(TIMEOUT),
+        () -> context.counters().sum("delayline_records_cancelled_total") >= cancels(context));
     return 0;
   }
 
-  private static void deploy(DrillContext context, Path incoming) {
+  /** The ledger lacks the cancelled messages, so delivering one fails the drill. */
+  private static void deploy(DrillContext context, String name, Path incoming) {
     context.send(STORED_RECORDS, MAX_DELAY_MILLIS, STORED_DELAY_MILLIS);
+    Instant due = Instant.now().plus(CANCELLED_DELAY);
+    Map<String, String> headers = Map.of(HeaderNames.UNTIL, Long.toString(due.toEpochMilli()));
+    context.requests().send(context.target(), "before-" + name, headers);
+    context.requests().send(context.target(), "after-" + name, headers);
+    cancel(context, "before-" + name);
     for (int left = context.replicas().size(); left > 0; left--) {
       context.start(incoming, ScaledTimes.THIRTEEN_SECONDS);
       context.awaitServing();
       context.stopOldest();
     }
+    if (Instant.now().plus(CANCEL_LEAD).isBefore(due)) {
+      cancel(context, "after-" + name);
+    } else {
+      context.ledger().promise(RequestSender.promise("after-" + name, due.toEpochMilli()));
+      context.reportTimingProblem(
+          "the " + name + " outlasted the message to cancel; rerun on a less busy machine");
+    }
+    for (ProxiedReplica replica : context.replicas()) {
+      DrillContext.await(
+          replica.name() + " should have no problem after the " + name,
+          TIMEOUT,
+          () -> replica.process().status().required("problems").isEmpty());
+    }
   }
 
-  private static void awaitRejectedCancel(DrillContext context) {
-    String due = Instant.now().plus(Duration.ofHours(1)).toString();
-    context
-        .requests()
-        .send(context.target(), "kept", Map.of(HeaderNames.CANCEL, "true", HeaderNames.UNTIL, due));
-    DrillContext.await(
-        "the upgraded replicas should reject a cancel",
-        TIMEOUT,
-        () -> context.counters().sum("delayline_records_rejected_total") > 0);
+  private static void cancel(DrillContext context, String id) {
+    double before = cancels(context);
+    context.requests().send(context.target(), id, Map.of(HeaderNames.CANCEL, "true"));
+    DrillContext.await("a replica should cancel " + id, TIMEOUT, () -> cancels(context) > before);
+  }
+
+  private static double cancels(DrillContext context) {
+    return context.counters().count("delayline.cancels", "answer", "cancelled");
   }
 }

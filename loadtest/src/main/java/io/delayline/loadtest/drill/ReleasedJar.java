@@ -16,9 +16,9 @@ import java.util.jar.Manifest;
  * ~/.cache/delayline/released/<commit>}.
  */
 public final class ReleasedJar {
-  public static final String VERSION = "0.8.0";
+  public static final String VERSION = "0.9.0";
 
-  private static final String COMMIT = "b541277c9d409e976edb03a0f1d1eda2d4458b5d";
+  private static final String COMMIT = "8c491222a08aa59300c6f6339bedf8d34cbe54ab";
   private static final String OVERRIDE = "DELAYLINE_RELEASED_JAR";
   private static final int COMMAND_TIMEOUT_MINUTES = 15;
 

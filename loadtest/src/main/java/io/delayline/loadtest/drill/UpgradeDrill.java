@@ -14,8 +14,8 @@ import java.util.function.ToDoubleFunction;
 
 /**
  * Replaces two released replicas with current ones, one at a time and under load, and then rolls
- * back in the same way. Packed cancels, the id index, series and a purge are in effect throughout.
- * No record may be duplicated, and no cancelled record may be delivered.
+ * back in the same way. Cancels, the id index, series and a purge are in effect throughout. No
+ * record may be duplicated, and no cancelled record may be delivered.
  */
 final class UpgradeDrill implements Drill {
   private static final String CHUNKED = "deliver a chunked record";
@@ -50,9 +50,6 @@ final class UpgradeDrill implements Drill {
           "drop a purged record",
           counters -> counters.sum("delayline_records_purged_total"));
 
-  private static final Map<String, String> CANCELLATION =
-      Map.of("DELAYLINE_CANCEL", "packed", "DELAYLINE_ID_INDEX", "on");
-
   @Override
   public String name() {
     return "upgrade";
@@ -71,6 +68,7 @@ final class UpgradeDrill implements Drill {
   @Override
   public int run(DrillContext context) {
     Path released = ReleasedJar.find();
+    context.site().useDefaultFeatures();
     start(context, released);
     start(context, released);
     var features = new SeriesAndPurge(context);
@@ -145,7 +143,7 @@ final class UpgradeDrill implements Drill {
   private static void start(DrillContext context, Path jar) {
     Map<String, String> settings = new HashMap<>(ScaledTimes.THIRTEEN_SECONDS);
     settings.putAll(context.enableCancellation());
-    settings.putAll(CANCELLATION);
+    settings.remove("DELAYLINE_CANCEL"); // It is on by default.
     context.start(jar, settings);
   }
 

@@ -106,7 +106,7 @@ final class NewReplicaRun {
         load.cancelPercent > 0
             ? Map.of(
                 "DELAYLINE_CANCEL",
-                "packed", // with "on", 0.8.0 writes no packs
+                "on",
                 "DELAYLINE_ID_INDEX",
                 "on",
                 "DELAYLINE_EVENTS_TOPIC",

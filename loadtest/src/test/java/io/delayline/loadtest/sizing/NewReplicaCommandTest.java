@@ -12,7 +12,7 @@ class NewReplicaCommandTest {
 
     assertThatIllegalArgumentException()
         .isThrownBy(command::call)
-        .withMessage("--with accepts only 0.8.0.");
+        .withMessage("--with accepts only 0.9.0.");
   }
 
   @Test
