@@ -28,11 +28,14 @@ final class LiveDeliveryView {
   private final DeploymentClient client;
   private final boolean demo;
   private final RelayWarnings warnings;
+  private final TimeoutRetrier retrier;
   private final DeliveryTableFormatter table;
   private final DeliveryWatcher watcher;
 
   /** Starts to watch the target and dead-letter topics, and every topic that is created later. */
-  LiveDeliveryView(DeploymentClient client, DevOptions options, RelayWarnings warnings) {
+  LiveDeliveryView(
+      DeploymentClient client, DevOptions options, RelayWarnings warnings, TimeoutRetrier retrier) {
+    this.retrier = retrier;
     this.client = client;
     this.demo = options.demo();
     this.warnings = warnings;
@@ -45,7 +48,8 @@ final class LiveDeliveryView {
 
   void run() {
     try (watcher) {
-      Set<String> missing = demo ? sendSamples() : new HashSet<>();
+      Set<String> missing =
+          demo ? retrier.call("Sending the samples", this::sendSamples) : new HashSet<>();
       System.out.println(table.header());
       if (demo) {
         showSamples(missing);

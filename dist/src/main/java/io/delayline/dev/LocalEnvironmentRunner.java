@@ -22,19 +22,23 @@ import java.util.Optional;
 
 /** Starts a local environment, prints its deliveries and shuts it down. */
 final class LocalEnvironmentRunner {
-  private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);
   static final String BUCKET = "delayline";
 
   private final Path directory;
   private final LocalPorts ports;
   private final DevOptions options;
   private final CloseableStack resources = new CloseableStack();
+  private final TimeoutRetrier retrier;
   private volatile Optional<Path> logs = Optional.empty();
 
   LocalEnvironmentRunner(Path directory, LocalPorts ports, DevOptions options) {
     this.directory = directory;
     this.ports = ports;
     this.options = options;
+    this.retrier =
+        new TimeoutRetrier(
+            () -> options.cluster().isEmpty() && !resources.isClosing(),
+            warning -> System.out.println("warning  " + warning));
   }
 
   /** Blocks until the JVM exits; a shutdown hook stops all components in order. */
@@ -66,25 +70,27 @@ final class LocalEnvironmentRunner {
           options.cluster().isEmpty() ? "Kafka, " : "", count(ports.http().size(), "replica"));
       System.out.println(options.profile().description());
       progress.update("Kafka and the emulators");
-      World world = resources.open(() -> startWorld(data.path()));
+      World world =
+          retrier.call("The services' start", () -> resources.open(() -> startWorld(data.path())));
       Map<String, String> settings = relaySettings(world);
       DeploymentClient client = resources.open(() -> DeploymentClient.create(null, settings));
 
       progress.update("creating topics");
-      resources.run(() -> world.setUp(jar, settings));
-      createTargets(client);
+      retrier.run("The setup", () -> world.setUp(jar, settings));
+      retrier.run("Creating the target topics", () -> createTargets(client));
 
-      progress.update("waiting for the replicas");
       LocalReplicaGroup replicas =
-          resources.open(
-              () -> LocalReplicaGroup.start(world, jar, ports.http(), settings, resources));
-      replicas.awaitReady(READY_TIMEOUT);
+          resources.open(() -> LocalReplicaGroup.start(world, jar, ports.http(), settings));
+      replicas.awaitReady(progress::update, () -> requireEmulator(world));
+      progress.update("opening the console and the topics");
       ConfigSources.configureAwsSdk(settings);
       ConsoleServer console =
           resources.open(() -> ConsoleServer.start(client, ConsoleOptions.local(ports.console())));
       // Opened before the banner, so that it sees what the user does after reading the banner.
-      var view =
-          new LiveDeliveryView(client, options, new RelayWarnings(replicas.logs(data.path())));
+      var warnings = new RelayWarnings(replicas.logs(data.path()));
+      LiveDeliveryView view =
+          retrier.call(
+              "Opening the topics", () -> new LiveDeliveryView(client, options, warnings, retrier));
 
       // For a replica that the user adds.
       settings.put("DELAYLINE_HTTP_PORT", String.valueOf(Ports.free()));
@@ -92,14 +98,26 @@ final class LocalEnvironmentRunner {
       String replicaCommand = RelayEnvFile.write(data.path(), settings).command(jar);
       new StartupBanner(world, options, replicas.http(), console.uri(), data.path(), replicaCommand)
           .print(Duration.ofNanos(System.nanoTime() - startNanos));
+      replicas.reportExits(resources);
       return view;
+    }
+  }
+
+  /** The other services run in this process. */
+  private static void requireEmulator(World world) {
+    if (world.dynamo() instanceof DynamoDbEmulator emulator) {
+      emulator.requireAlive();
     }
   }
 
   private World startWorld(Path data) {
     var layout =
         new WorldOptions(
-            data, BrokerOptions.defaults().onPort(ports.kafka()), ports.sqs(), ports.dynamo());
+            data,
+            BrokerOptions.defaults().onPort(ports.kafka()),
+            ports.sqs(),
+            ports.dynamo(),
+            WorldOptions.NO_TIMEOUT);
     return options
         .cluster()
         .map(cluster -> World.startWithCluster(layout, cluster.bootstrap()))

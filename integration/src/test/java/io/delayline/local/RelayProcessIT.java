@@ -3,6 +3,7 @@ package io.delayline.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.delayline.local.process.ProcessReaper;
 import io.delayline.local.process.SetupCommandRunner;
 import java.io.IOException;
 import java.io.InputStream;
@@ -102,12 +103,24 @@ class RelayProcessIT {
   void setupFailureIncludesTheOutput() {
     Path log = directory.resolve("setup.log");
 
-    SetupCommandRunner.run(jar, Map.of(), log);
+    setUp(Map.of(), log, TIMEOUT);
 
     assertThat(log).content().contains("arguments --setup");
-    assertThatThrownBy(() -> SetupCommandRunner.run(jar, Map.of("FAIL_SETUP", "yes"), log))
+    assertThatThrownBy(() -> setUp(Map.of("FAIL_SETUP", "yes"), log, TIMEOUT))
         .isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining("--setup of the relay failed: arguments --setup");
+        .hasMessageMatching("--setup of the relay failed with exit code \\d: arguments --setup");
+  }
+
+  @Test
+  void setupTimesOut() {
+    assertThatThrownBy(() -> setUp(Map.of(), directory.resolve("slow.log"), Duration.ZERO))
+        .hasMessageContaining("timed out after PT0S");
+  }
+
+  private static void setUp(Map<String, String> environment, Path log, Duration timeout) {
+    try (ProcessReaper reaper = ProcessReaper.start()) {
+      SetupCommandRunner.run(jar, environment, log, timeout, reaper);
+    }
   }
 
   private static RelayProcess start(String name, Map<String, String> environment) {

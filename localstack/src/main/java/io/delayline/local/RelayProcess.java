@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -78,10 +80,7 @@ public final class RelayProcess implements AutoCloseable {
   public void awaitReady(Duration timeout) {
     long deadline = System.nanoTime() + timeout.toNanos();
     while (!isReady()) {
-      if (!isAlive()) {
-        throw new IllegalStateException(
-            name + " ended with exit code " + process.exitValue() + lastLines());
-      }
+      requireAlive();
       if (System.nanoTime() > deadline) {
         throw new IllegalStateException(name + " is not ready after " + timeout + lastLines());
       }
@@ -89,11 +88,30 @@ public final class RelayProcess implements AutoCloseable {
     }
   }
 
+  /** Throws with the end of the replica's log if its process has ended. */
+  public void requireAlive() {
+    if (!isAlive()) {
+      throw new IllegalStateException(
+          name + " ended with exit code " + process.exitValue() + lastLines());
+    }
+  }
+
   /** Whether {@code /health/ready} returns 200. */
   public boolean isReady() {
+    return whyNotReady().join().isEmpty();
+  }
+
+  /** Asks {@code /health/ready} for its reasons. The result is empty if the replica is ready. */
+  public CompletableFuture<Optional<String>> whyNotReady() {
     return http.get(base.resolve("/health/ready"), PROBE_TIMEOUT)
-        .handle((response, failure) -> failure == null && response.statusCode() == 200)
-        .join();
+        .handle((response, failure) -> {
+          if (failure != null) {
+            return Optional.of("its process runs, but does not answer yet");
+          }
+          return response.statusCode() == 200
+              ? Optional.empty()
+              : Optional.of(String.join("; ", response.body().lines().skip(1).toList()));
+        });
   }
 
   /** The response of {@code /api/status}. */

@@ -5,6 +5,7 @@ import io.delayline.local.emulator.SqsEmulator;
 import io.delayline.local.process.ProcessReaper;
 import io.delayline.local.process.SetupCommandRunner;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -39,6 +40,7 @@ public final class World implements AutoCloseable {
   private static final String KAFKA_DATA = "kafka";
 
   private final Path directory;
+  private final Duration startTimeout;
   private final @Nullable KafkaBroker kafka;
   private final String bootstrap;
   private final AwsApi sqs;
@@ -48,8 +50,13 @@ public final class World implements AutoCloseable {
   private @Nullable S3Emulator s3;
 
   private World(
-      Path directory, @Nullable KafkaBroker kafka, String bootstrap, AwsApi sqs, AwsApi dynamo) {
-    this.directory = directory;
+      WorldOptions options,
+      @Nullable KafkaBroker kafka,
+      String bootstrap,
+      AwsApi sqs,
+      AwsApi dynamo) {
+    this.directory = options.directory();
+    this.startTimeout = options.startTimeout();
     this.kafka = kafka;
     this.bootstrap = bootstrap;
     this.sqs = sqs;
@@ -67,7 +74,7 @@ public final class World implements AutoCloseable {
     Path log = options.directory().resolve("dynamodb.log");
     return start(
         options,
-        () -> SqsEmulator.start(options.sqsPort()),
+        () -> SqsEmulator.start(options.sqsPort(), options.startTimeout()),
         () -> DynamoDbEmulator.start(options.dynamoPort(), log));
   }
 
@@ -80,13 +87,12 @@ public final class World implements AutoCloseable {
     try (ParallelStarter starting = new ParallelStarter()) {
       Path directory = options.directory();
       Future<KafkaBroker> kafka =
-          starting.submit(() -> KafkaBroker.start(directory.resolve(KAFKA_DATA), options.kafka()));
+          starting.submit(() -> KafkaBroker.start(directory.resolve(KAFKA_DATA), options.broker()));
       Future<? extends AwsApi> queues = starting.submit(sqs);
       Future<? extends AwsApi> tables = starting.submit(dynamo);
       starting.await();
       KafkaBroker broker = kafka.resultNow();
-      return new World(
-              directory, broker, broker.bootstrap(), queues.resultNow(), tables.resultNow())
+      return new World(options, broker, broker.bootstrap(), queues.resultNow(), tables.resultNow())
           .createResources();
     }
   }
@@ -96,11 +102,12 @@ public final class World implements AutoCloseable {
     DynamoDbEmulator.requireNodeJs();
     Path log = options.directory().resolve("dynamodb.log");
     try (ParallelStarter starting = new ParallelStarter()) {
-      Future<? extends AwsApi> queues = starting.submit(() -> SqsEmulator.start(options.sqsPort()));
+      Future<? extends AwsApi> queues =
+          starting.submit(() -> SqsEmulator.start(options.sqsPort(), options.startTimeout()));
       Future<? extends AwsApi> tables =
           starting.submit(() -> DynamoDbEmulator.start(options.dynamoPort(), log));
       starting.await();
-      return new World(options.directory(), null, bootstrap, queues.resultNow(), tables.resultNow())
+      return new World(options, null, bootstrap, queues.resultNow(), tables.resultNow())
           .createResources();
     }
   }
@@ -182,7 +189,8 @@ public final class World implements AutoCloseable {
 
   /** Like {@link #setUp(Path)}, with configuration overrides. */
   public void setUp(Path jar, Map<String, String> overrides) {
-    SetupCommandRunner.run(jar, environmentWith(overrides), directory.resolve("setup.log"));
+    Path log = directory.resolve("setup.log");
+    SetupCommandRunner.run(jar, environmentWith(overrides), log, startTimeout, reaper);
   }
 
   /**

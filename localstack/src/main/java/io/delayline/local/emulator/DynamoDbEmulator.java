@@ -94,6 +94,16 @@ public final class DynamoDbEmulator implements AwsApi {
     }
   }
 
+  /** Throws with the emulator's errors if its process has ended. */
+  public void requireAlive() {
+    if (!process.isAlive()) {
+      throw new IllegalStateException(
+          "The DynamoDB emulator ended with exit code %d. %s"
+              .formatted(process.exitValue(), errorLog())
+              .strip());
+    }
+  }
+
   long pid() {
     return process.pid();
   }

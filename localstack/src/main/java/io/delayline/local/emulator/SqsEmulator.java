@@ -4,7 +4,9 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.delayline.local.AwsApi;
 import io.delayline.local.Ports;
+import io.delayline.local.WorldOptions;
 import java.net.URI;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.pekko.actor.ActorRef;
@@ -30,12 +32,14 @@ public final class SqsEmulator implements AwsApi {
   private static final FiniteDuration CLOSE_TIMEOUT = FiniteDuration.create(10, TimeUnit.SECONDS);
 
   private final int port;
+  private final Duration startTimeout;
   private final ActorSystem actors;
   private final ActorRef queues;
   private @Nullable SQSRestServer server;
 
-  private SqsEmulator(int port) {
+  private SqsEmulator(int port, Duration startTimeout) {
     this.port = port;
+    this.startTimeout = startTimeout;
     ClassLoader loader = SqsEmulator.class.getClassLoader();
     Config quiet =
         ConfigFactory.parseString(
@@ -54,7 +58,12 @@ public final class SqsEmulator implements AwsApi {
    * @param port 0 picks a free port
    */
   public static SqsEmulator start(int port) {
-    SqsEmulator started = new SqsEmulator(port == 0 ? Ports.free() : port);
+    return start(port, WorldOptions.START_TIMEOUT);
+  }
+
+  /** Like {@link #start(int)}, with another timeout. */
+  public static SqsEmulator start(int port, Duration timeout) {
+    SqsEmulator started = new SqsEmulator(port == 0 ? Ports.free() : port, timeout);
     try {
       started.start();
       return started;
@@ -84,7 +93,17 @@ public final class SqsEmulator implements AwsApi {
             .withSQSLimits(ElasticMqLimits.STRICT)
             .withAWSRegion(REGION)
             .start();
-    starting.waitUntilStarted();
+    try {
+      Await.ready(
+          starting.startFuture(),
+          FiniteDuration.create(startTimeout.toMillis(), TimeUnit.MILLISECONDS));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("Interrupted while the SQS emulator started", e);
+    } catch (TimeoutException e) {
+      throw new IllegalStateException("The SQS emulator did not start within " + startTimeout, e);
+    }
+    starting.waitUntilStarted(); // Throws the cause of a failure.
     server = starting;
   }
 
