@@ -52,7 +52,8 @@ class CancelOffIT {
       assertThat(run.apply("cancel %s --id soon".formatted(indexed))).contains("CANCELLED: ");
 
       site.running().forEach(RelayProcess::stop);
-      site.awaitServing(List.of(site.start(Map.of("DELAYLINE_ID_INDEX", indexed))));
+      site.awaitServing(
+          List.of(site.start(Map.of("DELAYLINE_CANCEL", "off", "DELAYLINE_ID_INDEX", indexed))));
 
       for (String target : List.of(indexed, plain)) {
         assertThat(run.apply("find %s --id gone --due %s".formatted(target, later)))

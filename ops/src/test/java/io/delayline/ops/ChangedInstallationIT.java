@@ -294,7 +294,6 @@ class ChangedInstallationIT {
 
   private void create(String name) {
     site = Site.in(world, name);
-    site.useDefaultFeatures();
     kafka = site.kafka();
     target = site.target("orders", 1);
   }

@@ -88,7 +88,6 @@ class DefaultSettingsIT {
 
   private RelayProcess install(String name, Map<String, String> settings) {
     site = Site.in(world, name);
-    site.useDefaultFeatures();
     target = site.target("orders", 1);
     return start(settings);
   }

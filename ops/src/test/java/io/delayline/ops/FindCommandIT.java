@@ -69,7 +69,7 @@ class FindCommandIT {
     settings.put("DELAYLINE_TICK_PERIOD", "1s");
     settings.put("DELAYLINE_TICK_VISIBILITY", "2s");
     settings.put("DELAYLINE_MAX_CLOCK_SKEW", "1s");
-    settings.put("DELAYLINE_CANCEL", "on");
+    settings.put("DELAYLINE_ID_INDEX", "off"); // IdCommandsIT finds messages through the index.
     settings.put("DELAYLINE_CANCEL_WINDOW", "24s");
     settings.put("DELAYLINE_EVENTS_TOPIC", site.target("events", 2));
     settings.put("DELAYLINE_HISTORY", "on");

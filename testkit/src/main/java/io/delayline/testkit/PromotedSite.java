@@ -25,6 +25,7 @@ public final class PromotedSite {
 
   /** For a site on which no replica has run. */
   public static void writeCheckpoint(Site site) {
+    site.inheritDefaults();
     long second = Instant.now().getEpochSecond() + SECONDS_AHEAD;
     for (int shard = 0; shard < SHARDS; shard++) {
       site.rows().cursor(shard, second);

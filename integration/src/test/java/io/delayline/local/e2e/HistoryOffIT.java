@@ -24,20 +24,20 @@ class HistoryOffIT {
     try (Site site = PromotedSite.in(world, "history-off")) {
       String target = site.target("target", 1);
       String eventsTopic = site.target("events", 1);
-      site.start(Map.of("DELAYLINE_CANCEL", "on", "DELAYLINE_EVENTS_TOPIC", eventsTopic));
+      site.start(Map.of("DELAYLINE_EVENTS_TOPIC", eventsTopic));
       try (KafkaProducer<byte[], byte[]> producer = site.kafka().producer(Map.of());
           TestConsumer delivered = new TestConsumer(site.kafka(), List.of(target));
           TestConsumer events = new TestConsumer(site.kafka(), List.of(eventsTopic))) {
         TestRecordBuilder.to(target, "delay-for", "0ms").send(producer, site.delayTopic());
         delivered.await(1);
         // The cancel's event comes after any history event of the delivered record.
-        TestRecordBuilder.to(
-                target,
-                "delay-until",
-                Long.toString(Instant.now().plusSeconds(3_600).toEpochMilli()))
-            .header("delay-id", "reminder")
-            .header("delay-cancel", "true")
-            .send(producer, site.delayTopic());
+        String due = Long.toString(Instant.now().plusSeconds(3_600).toEpochMilli());
+        TestRecordBuilder reminder =
+            TestRecordBuilder.to(target, "delay-until", due)
+                .header("delay-id", "reminder")
+                .partition(0);
+        reminder.send(producer, site.delayTopic());
+        reminder.header("delay-cancel", "true").send(producer, site.delayTopic());
         events.await("the cancelled event", HistoryOffIT::isCancelled);
 
         assertThat(events.readFor(Duration.ZERO)).allMatch(HistoryOffIT::isCancelled);

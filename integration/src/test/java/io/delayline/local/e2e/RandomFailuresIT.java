@@ -42,7 +42,6 @@ class RandomFailuresIT {
         AwsProxy sqs = AwsProxy.ofSqs(world.sqs().endpoint());
         Site site = Site.in(world, "random-throttling")) {
       Map<String, String> environment = new HashMap<>(ScaledTimes.TWENTY_SECONDS);
-      environment.put("DELAYLINE_CANCEL", "on");
       for (AwsProxy proxy : List.of(dynamo, sqs)) {
         proxy.fault(Faults.throttled().withProbability(RATE, new Random(2)));
         environment.putAll(proxy.environment());
@@ -62,11 +61,12 @@ class RandomFailuresIT {
     }
   }
 
-  /** Sends short, parked and chunked records. Each has an id, so cancel markers are read for it. */
+  /** Sends short, parked and chunked records. Some have ids, and some are cancelled. */
   private Verdict deliverLoad(Site site) {
     Ledger ledger = new Ledger();
     String target = site.target("target", 4);
-    try (Sender sender = new Sender(site.kafka(), site.delayTopic(), ledger);
+    try (Sender sender =
+            new Sender(site.kafka(), site.delayTopic(), ledger, Sender.Ids.SOME_WITH_CANCELS);
         TargetTopicReader verifier = new TargetTopicReader(site.kafka(), List.of(target), ledger)) {
       for (int second = 0; second < 10; second++) {
         sender.sendSpread(target, 100, 200, 5_000, 20_000, random);

@@ -10,8 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The deployment of a load test or drill: a {@link Site} with target topics and common replica
- * settings.
+ * The deployment of a load test: a {@link Site} with target topics and common replica settings.
+ * Cancellation and the id index are off unless the settings turn them on. Most workloads use ids
+ * only to track their records, and would otherwise measure how fast the emulator indexes them.
  */
 public final class TestDeployment implements AutoCloseable {
   private static final int TARGET_PARTITIONS = 8;
@@ -43,6 +44,8 @@ public final class TestDeployment implements AutoCloseable {
       int targetPartitions) {
     this.site = Site.in(testbed.world(), name);
     this.settings = new HashMap<>(settings);
+    this.settings.putIfAbsent("DELAYLINE_CANCEL", "off");
+    this.settings.putIfAbsent("DELAYLINE_ID_INDEX", "off");
     this.settings.computeIfPresent(BURST_QUEUE, (_, suffix) -> name + "-" + suffix);
     this.burstQueue =
         Optional.ofNullable(this.settings.get(BURST_QUEUE))

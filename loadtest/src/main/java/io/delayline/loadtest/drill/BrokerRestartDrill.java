@@ -59,6 +59,7 @@ record BrokerRestartDrill(
     SecureCluster cluster = context.testbed().cluster();
     List<BrokerProcess> brokers = cluster.brokers().subList(0, context.scale().choose(1, 3));
     context.startOneOrTwo(cluster.environment());
+    context.awaitFirstPromotion();
     context.underLoad(
         RECORDS_PER_SECOND,
         3_000,

@@ -16,9 +16,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
  * already in SQS. The next replica must not repeat those.
  */
 record BulkCancelDrill(String name, String description) implements Drill {
-  private static final String INDEXED_TOPIC = "indexed";
-  private static final Map<String, String> SETTINGS =
-      Map.of("DELAYLINE_CANCEL", "on", "DELAYLINE_ID_INDEX", INDEXED_TOPIC);
+  private static final String BULK_TARGET = "bulk";
   private static final int DELAYS = 1_000;
   private static final int CANCELS_PER_DELAY = 5;
 
@@ -27,7 +25,7 @@ record BulkCancelDrill(String name, String description) implements Drill {
 
   @Override
   public int run(DrillContext context) {
-    ProxiedReplica first = context.start(SETTINGS);
+    ProxiedReplica first = context.start(Map.of());
     context.awaitServing();
     first.dynamo().fault(Faults.slow(Duration.ofMillis(20)));
     send(context);
@@ -36,7 +34,7 @@ record BulkCancelDrill(String name, String description) implements Drill {
       context.reportProblem("the cancels were finished before the stop, so it tested nothing");
     }
     context.stopOldest();
-    context.start(SETTINGS);
+    context.start(Map.of());
     context.awaitServing();
     return 0;
   }
@@ -47,7 +45,7 @@ record BulkCancelDrill(String name, String description) implements Drill {
       for (int i = 0; i < DELAYS * CANCELS_PER_DELAY; i++) {
         byte[] id = ("id" + i).getBytes(UTF_8);
         var cancel = new ProducerRecord<>(context.site().delayTopic(), id, new byte[0]);
-        cancel.headers().add(HeaderNames.TOPIC, INDEXED_TOPIC.getBytes(UTF_8));
+        cancel.headers().add(HeaderNames.TOPIC, BULK_TARGET.getBytes(UTF_8));
         cancel.headers().add(HeaderNames.ID, id);
         cancel.headers().add(HeaderNames.CANCEL, "true".getBytes(UTF_8));
         var _ = producer.send(cancel);

@@ -85,7 +85,6 @@ final class CancelIsolationDrill implements Drill {
   private static void start(DrillContext context, BillingTraffic billing) {
     String shared = context.site().delayTopic();
     Map<String, String> settings = new HashMap<>(context.enableCancellation());
-    settings.put("DELAYLINE_ID_INDEX", "on");
     settings.put("DELAYLINE_TOPIC", shared + "," + billing.ownDelayTopic());
     settings.put(
         "DELAYLINE_TOPIC_TARGETS",

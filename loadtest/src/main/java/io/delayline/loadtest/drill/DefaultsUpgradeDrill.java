@@ -38,7 +38,6 @@ final class DefaultsUpgradeDrill implements Drill {
   @Override
   public int run(DrillContext context) {
     Path released = ReleasedJar.find();
-    context.site().useDefaultFeatures();
     context.start(released, ScaledTimes.THIRTEEN_SECONDS);
     context.start(released, ScaledTimes.THIRTEEN_SECONDS);
     context.awaitServing();

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.delayline.loadtest.deployment.LocalTestbed;
 import io.delayline.loadtest.deployment.OperatorShell;
 import io.delayline.loadtest.deployment.StorageDamage;
-import io.delayline.loadtest.deployment.TestDeployment;
 import io.delayline.local.drill.Arrival;
 import io.delayline.local.drill.AwsProxy;
 import io.delayline.local.drill.Counters;
@@ -19,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +28,8 @@ import java.util.function.BooleanSupplier;
 import org.awaitility.Awaitility;
 
 /**
- * Gives a drill control of a {@link TestDeployment}: sends traffic, stops or kills replicas, and
- * collects failures.
+ * Gives a drill control of a {@link Site}: sends traffic, stops or kills replicas, and collects
+ * failures. A part of the traffic has ids, and a part of that is cancelled in time.
  */
 final class DrillContext implements AutoCloseable {
   private static final Duration SHUTDOWN_BUDGET = Duration.ofSeconds(25);
@@ -45,7 +45,6 @@ final class DrillContext implements AutoCloseable {
   private static final int TIER_DELAY_MILLIS = 30_000;
 
   private final LocalTestbed testbed;
-  private final TestDeployment deployment;
   private final Site site;
   private final DrillScale scale;
   private final Ledger ledger = new Ledger();
@@ -62,11 +61,9 @@ final class DrillContext implements AutoCloseable {
   DrillContext(LocalTestbed testbed, String name, DrillScale scale) {
     this.testbed = testbed;
     this.scale = scale;
-    this.deployment =
-        new TestDeployment(testbed, name, Map.of(), List.of("target"), TARGET_PARTITIONS);
-    this.site = deployment.site();
-    this.target = deployment.targets().getFirst();
-    this.sender = new Sender(site.kafka(), site.delayTopic(), ledger);
+    this.site = Site.in(testbed.world(), name);
+    this.target = site.target("target", TARGET_PARTITIONS);
+    this.sender = new Sender(site.kafka(), site.delayTopic(), ledger, Sender.Ids.SOME_WITH_CANCELS);
     this.requests = new RequestSender(site);
   }
 
@@ -98,10 +95,12 @@ final class DrillContext implements AutoCloseable {
     return requests;
   }
 
-  /** Creates the events topic, and returns the settings for it and for cancels. */
+  /**
+   * Creates the events topic, and returns the setting that reports the results of cancels there.
+   */
   Map<String, String> enableCancellation() {
     testbed.world().topics().create(List.of(eventsTopic()), 1, Map.of());
-    return Map.of("DELAYLINE_CANCEL", "on", "DELAYLINE_EVENTS_TOPIC", eventsTopic());
+    return Map.of("DELAYLINE_EVENTS_TOPIC", eventsTopic());
   }
 
   private String eventsTopic() {
@@ -190,7 +189,7 @@ final class DrillContext implements AutoCloseable {
     environment.putAll(dynamo.environment());
     environment.putAll(tierSettings);
     environment.putAll(settings);
-    ProxiedReplica replica = new ProxiedReplica(deployment.start(jar, environment), sqs, dynamo);
+    ProxiedReplica replica = new ProxiedReplica(site.start(jar, environment), sqs, dynamo);
     replicas.add(replica);
     return replica;
   }
@@ -213,6 +212,21 @@ final class DrillContext implements AutoCloseable {
   /** Waits until every replica is ready and owns partitions. */
   void awaitServing() {
     site.awaitServing(replicas.stream().map(ProxiedReplica::process).toList());
+  }
+
+  /**
+   * Waits until the first tick has read its 3,600 empty keys. They saturate the DynamoDB emulator,
+   * which would delay the records with ids, and the commits behind them.
+   */
+  void awaitFirstPromotion() {
+    await(
+        "the first tick is promoted",
+        Site.START_LIMIT,
+        () -> {
+          long frontier = site.rows().frontier();
+          return frontier > Instant.now().getEpochSecond()
+              && Collections.min(site.rows().cursors()) >= frontier;
+        });
   }
 
   /**
@@ -344,7 +358,8 @@ final class DrillContext implements AutoCloseable {
         Duration.ofSeconds(60),
         () -> {
           Counters counters = counters();
-          return counters.sum("delayline_records_accepted_total") >= ledger.promised()
+          return counters.sum("delayline_records_accepted_total")
+                  >= ledger.promised() + ledger.cancels()
               && counters.sum("delayline_uncommitted") == 0;
         });
   }
@@ -361,7 +376,7 @@ final class DrillContext implements AutoCloseable {
   public void close() {
     try (sender;
         requests) {
-      deployment.close();
+      site.close();
     } finally {
       replicas().forEach(this::retire);
     }

@@ -6,6 +6,7 @@ import io.delayline.local.drill.Lateness;
 import io.delayline.local.drill.TargetTopicReader;
 import io.delayline.local.drill.Verdict;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -49,6 +50,7 @@ record DrillResult(
       }
       Verdict verdict = context.ledger().verdict();
       problems.addAll(verdict.broken());
+      checkCancelsWereTested(context, verdict);
       checkDuplicates(context, verdict, faults);
       drill.verify(context);
       long inSlices = context.tierRecords("stored");
@@ -82,6 +84,15 @@ record DrillResult(
                   context.site().rows().waiting().size(),
                   context.counters().sum("delayline_uncommitted"),
                   context.counters().report()));
+    }
+  }
+
+  private static void checkCancelsWereTested(DrillContext context, Verdict verdict) {
+    if (context.ledger().cancels() > 0 && verdict.timelyCancels() == 0) {
+      context.reportTimingProblem("no cancel was written in time; rerun on a less busy machine");
+    }
+    if (Instant.now().isBefore(context.ledger().lastCancelledDue())) {
+      context.reportProblem("the drill ended before its cancelled records were due");
     }
   }
 
@@ -125,6 +136,10 @@ record DrillResult(
                 late.quantile(0.5),
                 late.quantile(0.99),
                 late.max());
+    figures += ", with ids %d ms".formatted(verdict.latenessWithIds().max());
+    if (verdict.timelyCancels() > 0) {
+      figures += ", " + verdict.timelyCancels() + " cancelled in time";
+    }
     if (inSlices > 0) {
       figures += ", " + inSlices + " in S3 slices";
     }

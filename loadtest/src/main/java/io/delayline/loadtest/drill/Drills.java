@@ -14,6 +14,9 @@ final class Drills {
   private static final int PARKED_TO = 16_000;
   private static final String REFERENCE_ROW = ReferenceRowFactory.SORT_KEY_PREFIX;
 
+  /** Tells a write of rows from one to the id index. */
+  private static final String ROW = "\"bundle\"";
+
   static final List<Drill> ALL =
       List.of(
           new KillAtCallDrill(
@@ -27,7 +30,7 @@ final class Drills {
               "kill -9 after rows are written, before the frontier check.",
               context ->
                   RequestBreakpoint.after("BatchWriteItem")
-                      .withBody(context.hasTier() ? REFERENCE_ROW : "PutRequest"),
+                      .withBody(context.hasTier() ? REFERENCE_ROW : ROW),
               PARKED_FROM,
               PARKED_TO),
           new KillAtCallDrill(

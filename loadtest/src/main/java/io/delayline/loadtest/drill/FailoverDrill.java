@@ -12,6 +12,7 @@ record FailoverDrill(String name, String description) implements Drill {
   @Override
   public int run(DrillContext context) {
     context.startTwo(Map.of());
+    context.awaitFirstPromotion();
     context.underLoad(
         200,
         3_000,

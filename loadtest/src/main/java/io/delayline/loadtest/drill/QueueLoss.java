@@ -2,12 +2,12 @@ package io.delayline.loadtest.drill;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.delayline.local.drill.Arrival;
 import io.delayline.local.drill.Fault;
 import io.delayline.model.HeaderNames;
 import io.delayline.testkit.Sleep;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,10 +49,12 @@ record QueueLoss(DrillContext context, SeriesTraffic series) {
     int records = context.scale().choose(50, 1_000);
     context.send(records, 17_000, 19_000);
     context.send(records, 5_000, 9_000);
+    Instant parkedDue = Instant.now().plusSeconds(19);
     Cancelled cancelled = sendCancelled(cancelledTarget);
     context.awaitAccepted();
+    Instant lastDue = Collections.max(List.of(parkedDue, cancelled.due()));
     DrillContext.await(
-        "all rows are promoted", TIMEOUT, () -> context.site().rows().waiting().isEmpty());
+        "the rows are promoted", TIMEOUT, () -> !context.site().rows().hasWaitingUntil(lastDue));
 
     replicas.forEach(context::allowDuplicates);
     if (context.hasTier()) {
@@ -109,6 +111,6 @@ record QueueLoss(DrillContext context, SeriesTraffic series) {
   }
 
   private long delivered() {
-    return context.arrivals(context.target()).stream().map(Arrival::delayedId).distinct().count();
+    return context.ledger().countExpected(context.arrivals(context.target()));
   }
 }

@@ -58,7 +58,6 @@ record RecoverDrill(Map<String, String> overrides) implements Drill {
     // rows are deleted.
     Map<String, String> settings = new HashMap<>(ScaledTimes.THIRTEEN_SECONDS);
     settings.putAll(context.enableCancellation());
-    settings.put("DELAYLINE_ID_INDEX", "on");
     settings.putAll(overrides);
     Instant launched = Instant.now();
     context.startOneOrTwo(settings);

@@ -26,7 +26,11 @@ final class RequestSender implements AutoCloseable {
   static Promise promise(String id, long due) {
     byte[] content = id.getBytes(UTF_8);
     return new Promise(
-        id + "@" + due, due, Arrival.fingerprint(content, content), System.currentTimeMillis());
+        id + "@" + due,
+        due,
+        Arrival.fingerprint(content, content),
+        System.currentTimeMillis(),
+        true);
   }
 
   /** Returns the due time that ends the id of a delivered record. */

@@ -16,7 +16,7 @@ record SigtermDrill(String name, String description) implements Drill {
   public int run(DrillContext context) {
     context.startTwo(Map.of());
     int stops = context.scale().choose(3, 10);
-    Instant backlogDue = Instant.now().plus(context.scale().seconds(90, 300));
+    Instant backlogDue = Instant.now().plus(context.scale().seconds(120, 330));
     sendBacklog(context, backlogDue);
     int depth = context.site().queue().messages();
     context.underLoad(

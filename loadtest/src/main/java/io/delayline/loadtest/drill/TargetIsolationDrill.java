@@ -54,6 +54,7 @@ final class TargetIsolationDrill implements Drill {
   @Override
   public int run(DrillContext context) {
     context.startOneOrTwo(Map.of());
+    context.awaitFirstPromotion();
     context.send(PER_SECOND, 0, 2_000); // warm-up
     Sleep.forDuration(Duration.ofSeconds(4));
     KafkaBroker first = context.testbed().world().kafka();

@@ -4,7 +4,6 @@ import io.delayline.testkit.PromotedSite;
 import io.delayline.testkit.Sleep;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -50,8 +49,7 @@ record TimelyCancelDrill(
 
   @Override
   public int run(DrillContext context) {
-    Map<String, String> settings = new HashMap<>(context.enableCancellation());
-    settings.put("DELAYLINE_ID_INDEX", "on");
+    Map<String, String> settings = context.enableCancellation();
     PromotedSite.writeCheckpoint(context.site());
     Instant launched = Instant.now();
     ProxiedReplica replica = context.start(settings);

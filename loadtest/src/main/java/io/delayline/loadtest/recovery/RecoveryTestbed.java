@@ -66,7 +66,7 @@ final class RecoveryTestbed implements AutoCloseable {
   }
 
   Sender sender(Ledger ledger) {
-    return new Sender(site.kafka(), site.delayTopic(), ledger);
+    return new Sender(site.kafka(), site.delayTopic(), ledger, Sender.Ids.ALL);
   }
 
   /** Sends records with ids and random delays, and waits until their offsets are committed. */

@@ -1,11 +1,14 @@
 package io.delayline.local.drill;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -13,7 +16,12 @@ import java.util.stream.Stream;
 
 /** Compares the records sent with the records delivered, by {@code delayed-id}. Thread-safe. */
 public final class Ledger {
+  /** A cancel that is in the delay topic this long before the due time must take effect. */
+  static final Duration CANCEL_MARGIN = Duration.ofSeconds(30);
+
   private final Map<String, Promise> promises = new LinkedHashMap<>();
+  private final Map<String, Promise> cancelled = new LinkedHashMap<>();
+  private final Set<String> cancelledInTime = new HashSet<>();
   private final Map<String, List<Arrival>> arrivals = new LinkedHashMap<>();
 
   /** Registers a record that is about to be written to the delay topic. */
@@ -26,6 +34,29 @@ public final class Ledger {
     }
   }
 
+  /** Registers a record that will be cancelled. It may arrive unless the cancel proves timely. */
+  synchronized void expectCancel(Promise record) {
+    cancelled.put(record.delayedId(), record);
+  }
+
+  /** Notes the time, in epoch milliseconds, at which the broker acknowledged a record's cancel. */
+  synchronized void cancelWritten(Promise record, long acknowledgedMillis) {
+    if (acknowledgedMillis <= record.dueMillis() - CANCEL_MARGIN.toMillis()) {
+      cancelledInTime.add(record.delayedId());
+    }
+  }
+
+  /** The number of records that were sent to be cancelled. */
+  public synchronized int cancels() {
+    return cancelled.size();
+  }
+
+  /** The time before which it proves nothing that no cancelled record has arrived. */
+  public synchronized Instant lastCancelledDue() {
+    return Instant.ofEpochMilli(
+        cancelled.values().stream().mapToLong(Promise::dueMillis).max().orElse(0));
+  }
+
   /** Registers a record read from a target topic. */
   public synchronized void arrived(Arrival arrival) {
     arrivals.computeIfAbsent(arrival.delayedId(), id -> new ArrayList<>()).add(arrival);
@@ -36,12 +67,21 @@ public final class Ledger {
     return arrivals.keySet().containsAll(promises.keySet());
   }
 
+  /** How many of the expected records are among these, without registering them. */
+  public synchronized long countExpected(List<Arrival> read) {
+    return read.stream().map(Arrival::delayedId).distinct().filter(promises::containsKey).count();
+  }
+
   public synchronized long promised() {
     return promises.size();
   }
 
   public synchronized Verdict verdict() {
-    List<Promise> expected = List.copyOf(promises.values());
+    // A record that arrives after a late cancel must not be early or altered either.
+    List<Promise> expected =
+        Stream.concat(
+                promises.values().stream(), cancelled.values().stream().filter(this::hasArrived))
+            .toList();
     IndexedDeliveryLedger indexed = new IndexedDeliveryLedger(expected.size());
     int once = 0;
     for (int i = 0; i < expected.size(); i++) {
@@ -59,8 +99,11 @@ public final class Ledger {
         ids(expected, indexed::isEarly),
         ids(expected, indexed::isAltered),
         unexpectedIds(),
+        cancelledInTime.size(),
+        arrivals.keySet().stream().filter(cancelledInTime::contains).toList(),
         indexed.duplicates(),
-        lateness(promise -> true));
+        lateness(promise -> true),
+        lateness(Promise::hasId));
   }
 
   private static List<String> ids(List<Promise> expected, IntPredicate filter) {
@@ -126,9 +169,11 @@ public final class Ledger {
   }
 
   private Stream<Promise> arrived(Predicate<Promise> filter) {
-    return promises.values().stream()
-        .filter(filter)
-        .filter(promise -> arrivals.containsKey(promise.delayedId()));
+    return promises.values().stream().filter(filter).filter(this::hasArrived);
+  }
+
+  private boolean hasArrived(Promise promise) {
+    return arrivals.containsKey(promise.delayedId());
   }
 
   private List<Arrival> deliveriesOf(Promise promise) {
@@ -136,7 +181,9 @@ public final class Ledger {
   }
 
   private List<String> unexpectedIds() {
-    return arrivals.keySet().stream().filter(id -> !promises.containsKey(id)).toList();
+    return arrivals.keySet().stream()
+        .filter(id -> !promises.containsKey(id) && !cancelled.containsKey(id))
+        .toList();
   }
 
   private static long earliestMillis(List<Arrival> deliveries) {

@@ -20,7 +20,7 @@ import software.amazon.awssdk.services.sqs.SqsClient;
 
 /**
  * An isolated deployment in a {@link World}: a delay topic, dead-letter topic, queues, table and
- * consumer group, and the replicas that use them.
+ * consumer group, and the replicas that use them. The replicas run with the default settings.
  */
 public final class Site implements AutoCloseable {
   public static final Duration START_LIMIT = Duration.ofMinutes(3);
@@ -39,9 +39,7 @@ public final class Site implements AutoCloseable {
   private final TableProbe rows;
   private final List<RelayProcess> relays = new ArrayList<>();
 
-  /** Every record of a drill has an id, and the emulator is too slow to index them all. */
-  private Map<String, String> featuresOff =
-      Map.of("DELAYLINE_CANCEL", "off", "DELAYLINE_ID_INDEX", "off");
+  private Map<String, String> inheritedSettings = Map.of();
 
   private Site(World world, String name) {
     this.world = world;
@@ -163,9 +161,12 @@ public final class Site implements AutoCloseable {
     return environment;
   }
 
-  /** Leaves cancellation and the id index to the table, unless a replica's settings name them. */
-  public void useDefaultFeatures() {
-    featuresOff = Map.of();
+  /**
+   * Gives replicas the cancellation and the id index of a new table, although the test has written
+   * a checkpoint. They would take such a table for one that has run without both.
+   */
+  public void inheritDefaults() {
+    inheritedSettings = Map.of("DELAYLINE_CANCEL", "on", "DELAYLINE_ID_INDEX", "on");
   }
 
   /** Starts a replica without waiting for readiness. Blocks while too many others are starting. */
@@ -176,7 +177,9 @@ public final class Site implements AutoCloseable {
   /** Like {@link #start(Map)}, with another version of the relay. */
   public RelayProcess start(Path jar, Map<String, String> overrides) {
     Map<String, String> all = environment();
-    all.putAll(featuresOff);
+    if (!"off".equals(overrides.get("DELAYLINE_CANCEL"))) {
+      all.putAll(inheritedSettings);
+    }
     all.putAll(overrides);
     String replica = name + "-" + (relays.size() + 1);
     RelayProcess relay = ReplicaStartLimiter.start(() -> world.startRelay(jar, replica, all));

@@ -2,6 +2,7 @@ package io.delayline.local.drill;
 
 import io.delayline.local.Tables;
 import io.delayline.local.World;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,10 +55,16 @@ public final class TableProbe implements AutoCloseable {
         .toList();
   }
 
+  /** Whether a row is {@link #waiting} that is due at or before this time. */
+  public boolean hasWaitingUntil(Instant due) {
+    return waiting().stream()
+        .anyMatch(row -> Long.parseLong(text(row, "pk").split("#", 2)[0]) <= due.getEpochSecond());
+  }
+
   /** The checkpoint items: frontier and cursors. */
   public List<Map<String, AttributeValue>> control() {
     return items().stream()
-        .filter(item -> isCheckpoint(item) && !text(item, "sk").startsWith("log1#"))
+        .filter(item -> isCheckpoint(item) && text(item, "sk").matches("frontier|cursor#.*"))
         .toList();
   }
 

@@ -1,6 +1,7 @@
 package io.delayline.local.drill;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 
@@ -17,12 +18,14 @@ public final class TargetTopicReader implements AutoCloseable {
   }
 
   /**
-   * Reads until every expected record is delivered or the timeout expires; does not throw on
-   * timeout.
+   * Reads until every expected record is delivered and every cancelled one is overdue, or the
+   * timeout expires; does not throw on timeout.
    */
   public void readUntilComplete(Duration timeout) {
     long end = System.nanoTime() + timeout.toNanos();
-    while (!ledger.complete() && System.nanoTime() - end < 0) {
+    Instant cancelledDue = ledger.lastCancelledDue();
+    while ((!ledger.complete() || Instant.now().isBefore(cancelledDue))
+        && System.nanoTime() - end < 0) {
       poll();
     }
   }

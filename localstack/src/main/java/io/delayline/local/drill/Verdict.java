@@ -6,14 +6,17 @@ import java.util.List;
 /**
  * The result of comparing sent and delivered records.
  *
- * @param sent records written to the delay topic
+ * @param sent records that must be delivered
  * @param once records delivered exactly once
  * @param lost ids never delivered
  * @param early ids delivered at least once before their due time
  * @param altered ids delivered with a different key or value
  * @param unasked ids delivered but not expected
+ * @param timelyCancels further records, which were cancelled in time
+ * @param revived ids delivered despite a timely cancel
  * @param duplicates deliveries after the first of each record
  * @param lateness time from due to first delivery
+ * @param latenessWithIds the same for the records with a {@code delay-id}, which wait for cancels
  */
 public record Verdict(
     int sent,
@@ -22,8 +25,11 @@ public record Verdict(
     List<String> early,
     List<String> altered,
     List<String> unasked,
+    int timelyCancels,
+    List<String> revived,
     long duplicates,
-    Lateness lateness) {
+    Lateness lateness,
+    Lateness latenessWithIds) {
 
   /** Describes each violation of the guarantees that must hold under any failure. */
   public List<String> broken() {
@@ -33,6 +39,7 @@ public record Verdict(
     addViolation(early, "early", violations);
     addViolation(altered, "altered", violations);
     addViolation(unasked, "unexpected", violations);
+    addViolation(revived, "delivered despite a timely cancel", violations);
     return violations;
   }
 
@@ -42,7 +49,7 @@ public record Verdict(
     }
   }
 
-  /** Fails if nothing was sent, or any record was lost, early, altered or unexpected. */
+  /** Fails if nothing was sent, or any record was lost, early, altered, unexpected or revived. */
   public void assertPromisesKept() {
     List<String> violations = broken();
     if (!violations.isEmpty()) {
@@ -59,7 +66,15 @@ public record Verdict(
 
   @Override
   public String toString() {
-    return "%d sent, %d delivered once, %d duplicates, %d lost, %d early, %d altered, %s"
-        .formatted(sent, once, duplicates, lost.size(), early.size(), altered.size(), lateness);
+    return "%d sent, %d delivered once, %d duplicates, %d lost, %d early, %d altered, %s, with ids %d ms"
+        .formatted(
+            sent,
+            once,
+            duplicates,
+            lost.size(),
+            early.size(),
+            altered.size(),
+            lateness,
+            latenessWithIds.max());
   }
 }

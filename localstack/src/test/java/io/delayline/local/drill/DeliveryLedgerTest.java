@@ -40,8 +40,39 @@ class DeliveryLedgerTest {
     assertThat(ledger.verdict().lateness().max()).isEqualTo(10);
   }
 
+  @Test
+  void onlyACancelThirtySecondsBeforeTheDueTimeMustTakeEffect() {
+    cancel("dropped", DUE - 30_000);
+    cancel("revived", DUE - 30_000);
+    cancel("late and dropped", DUE - 29_999);
+    cancel("late and delivered", DUE - 29_999);
+
+    deliver("revived", DUE, FINGERPRINT);
+    deliver("late and delivered", DUE, FINGERPRINT);
+
+    assertThat(ledger.complete()).isTrue();
+    assertThat(ledger.verdict().timelyCancels()).isEqualTo(2);
+    assertThat(ledger.verdict().broken())
+        .containsExactly("delivered despite a timely cancel: [revived]");
+  }
+
+  @Test
+  void aRecordWithALateCancelMustNotBeEarly() {
+    cancel("late", DUE);
+
+    deliver("late", DUE - 1, FINGERPRINT);
+
+    assertThat(ledger.verdict().early()).containsExactly("late");
+  }
+
+  private void cancel(String id, long acknowledgedMillis) {
+    Promise record = new Promise(id, DUE, FINGERPRINT, 0, true);
+    ledger.expectCancel(record);
+    ledger.cancelWritten(record, acknowledgedMillis);
+  }
+
   private void expect(String id) {
-    ledger.promise(new Promise(id, DUE, FINGERPRINT, 0));
+    ledger.promise(new Promise(id, DUE, FINGERPRINT, 0, true));
   }
 
   private void deliver(String id, long appendedMillis, long fingerprint) {
