@@ -68,11 +68,11 @@ final class UpgradeDrill implements Drill {
   @Override
   public int run(DrillContext context) {
     Path released = ReleasedJar.find();
-    context.site().useDefaultFeatures();
     start(context, released);
     start(context, released);
     var features = new SeriesAndPurge(context);
     context.awaitServing();
+    context.awaitFirstPromotion();
     Instant began = Instant.now();
     Instant stored = deploy(context, features, RelayJar.find(), STORED_DELAY);
     Duration upgradeTime = Duration.between(began, Instant.now());
@@ -143,7 +143,6 @@ final class UpgradeDrill implements Drill {
   private static void start(DrillContext context, Path jar) {
     Map<String, String> settings = new HashMap<>(ScaledTimes.THIRTEEN_SECONDS);
     settings.putAll(context.enableCancellation());
-    settings.remove("DELAYLINE_CANCEL"); // It is on by default.
     context.start(jar, settings);
   }
 
