@@ -50,7 +50,6 @@ abstract class AbstractInstallationScenario {
 
   void create(String name) {
     site = Site.in(world, name);
-    site.useDefaultFeatures();
     kafka = site.kafka();
     target = site.target("orders", 1);
   }
