@@ -6,8 +6,10 @@ import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.SourceRecord;
 import io.delayline.model.TargetRules;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,16 +17,20 @@ import java.util.TreeMap;
 
 /**
  * Decides which targets have so few deferrable records that the read-ahead may handle them, so that
- * they need not wait for another target's backfill. They share a small room. A target may take only
- * as much of it as it leaves free, so that any number of bulks leave some for a single record.
- * Single-threaded.
+ * they need not wait for another target's backfill. They share a small room. If it does not suffice
+ * for all, a target may have an equal share. All targets of an import are then refused together,
+ * and their records no longer count, so the room is free again. Single-threaded.
  */
 final class QuietTargets {
+  private static final int MAX_PER_TARGET = 150;
+  private static final int ROOM = 4 * MAX_PER_TARGET;
+
   /**
-   * Small beside the quarter of the limits that {@link IntakeBackPressure} leaves to the
-   * read-ahead.
+   * Includes the records of refused targets. It is half of the quarter of the default limits that
+   * {@link IntakeBackPressure} leaves to the read-ahead. A target may take half of the free units,
+   * so some always remain for others.
    */
-  private static final int ROOM = 300;
+  private static final int MAX_UNITS = 2 * ROOM;
 
   /** A record takes one unit of the room, and one more for each this many bytes. */
   private static final int UNIT_BYTES = 16 << 10;
@@ -38,6 +44,9 @@ final class QuietTargets {
   private record Holder(String target, int units, InFlightRecord record) {}
 
   private final List<Holder> holders = new ArrayList<>();
+
+  /** The targets that were refused while some of their records were still unfinished. */
+  private final Set<String> refused = new HashSet<>();
 
   /**
    * Chooses among the deferrable records of a fetch, and enters the choices in their partitions.
@@ -72,23 +81,57 @@ final class QuietTargets {
         .orElse("");
   }
 
-  /** Returns the targets whose units all fit. The smallest targets go first. */
+  /** Returns the targets whose fetched units all fit. */
   private Set<String> select(Map<String, Integer> fetched) {
     holders.removeIf(holder -> holder.record().isFinished());
-    Map<String, Integer> held = new HashMap<>();
-    holders.forEach(holder -> held.merge(holder.target(), holder.units(), Integer::sum));
-    int free = ROOM - holders.stream().mapToInt(Holder::units).sum();
+    Map<String, Integer> needed = candidates(fetched);
+    int limit = limitFor(needed.values());
+    int free = MAX_UNITS - holders.stream().mapToInt(Holder::units).sum();
     List<Map.Entry<String, Integer>> wanted = new ArrayList<>(fetched.entrySet());
     wanted.sort(Map.Entry.comparingByValue());
     Set<String> quiet = new HashSet<>();
     for (Map.Entry<String, Integer> target : wanted) {
       int units = target.getValue();
-      if (held.getOrDefault(target.getKey(), 0) + units <= free - units) {
+      if (needed.getOrDefault(target.getKey(), Integer.MAX_VALUE) <= limit
+          && units <= free - units) {
         quiet.add(target.getKey());
         free -= units;
+      } else {
+        refused.add(target.getKey());
       }
     }
     return quiet;
+  }
+
+  /**
+   * Returns the units that each target would have, without the refused targets. If the room does
+   * not suffice, those that go on writing are refused before any that has just begun.
+   */
+  private Map<String, Integer> candidates(Map<String, Integer> fetched) {
+    Map<String, Integer> needed = new HashMap<>();
+    holders.forEach(holder -> needed.merge(holder.target(), holder.units(), Integer::sum));
+    refused.retainAll(needed.keySet());
+    List<String> continuing = needed.keySet().stream().filter(fetched::containsKey).toList();
+    needed.keySet().removeIf(target -> refused.contains(target) && !fetched.containsKey(target));
+    fetched.forEach((target, units) -> needed.merge(target, units, Integer::sum));
+    int limit = limitFor(needed.values());
+    continuing.stream()
+        .filter(target -> needed.getOrDefault(target, 0) > limit)
+        .toList()
+        .forEach(needed::remove);
+    return needed;
+  }
+
+  /** Returns how many units each target may have. Those that need too many in any case get none. */
+  private static int limitFor(Collection<Integer> needed) {
+    IntSummaryStatistics candidates =
+        needed.stream()
+            .mapToInt(Integer::intValue)
+            .filter(it -> it <= MAX_PER_TARGET)
+            .summaryStatistics();
+    return candidates.getSum() <= ROOM
+        ? MAX_PER_TARGET
+        : (int) Math.max(1, ROOM / candidates.getCount());
   }
 
   /** Counts a chosen record until it is finished. */

@@ -10,6 +10,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class QuietTargetsTest {
@@ -32,6 +33,26 @@ class QuietTargetsTest {
     assertThat(new QuietTargets().choose(fetched, partitions))
         .map(QuietTargets.Choice::overtakes)
         .containsExactly(false, false, true, true);
+  }
+
+  @Test
+  void anImportThatFillsTheRoomWithOneFetchLeavesItToASmallerTarget() {
+    var partitions =
+        new AssignedPartitions(
+            Duration.ofSeconds(10),
+            () -> 0,
+            new SimpleMeterRegistry().counter("reread"),
+            IntakeExtension.NONE);
+    partitions.assign(List.of(new SourcePartition("delay", 0)));
+    List<SourceRecord> fetched =
+        IntStream.range(0, 810)
+            .mapToObj(i -> record(i, i < 800 ? "tenant-" + i % 40 : "shop", 100))
+            .toList();
+
+    assertThat(new QuietTargets().choose(fetched, partitions))
+        .filteredOn(QuietTargets.Choice::overtakes)
+        .hasSize(10)
+        .allMatch(choice -> choice.target().equals("shop"));
   }
 
   private static SourceRecord record(long offset, String target, int bytes) {

@@ -242,6 +242,34 @@ class TargetIsolationSimulationTest {
     assertThat(new InvariantChecker(teams.s.env()).duplicates()).isEmpty();
   }
 
+  /**
+   * The import's targets take turns, or follow each other in runs. The quiet target writes one
+   * timeout, or twenty, among the first thousands of its records.
+   */
+  @ParameterizedTest
+  @CsvSource({"40, 1, 1", "40, 1, 20", "40, 10, 20", "40, 100, 20", "100, 1, 1"})
+  void aQuietTargetOvertakesAnImportForManyTargets(int targets, int run, int atOnce) {
+    Teams teams = teams(config(1), DELAY_TOPIC);
+    limitCalls(teams);
+    List<String> tenants =
+        IntStream.range(0, targets * run).mapToObj(i -> "billing.tenant-" + i / run).toList();
+    tenants.forEach(name -> teams.s.env().targetTopics().create(name, 1));
+    List<SourcePartition> partitions = teams.billing.oneOrAllPartitions();
+    teams.billing.bulk(BulkKind.BACKFILL, BULK, partitions, START, tenants);
+    teams.writeTimeouts(BULK_END, 4);
+    double age = 880;
+    for (double after : List.of(0.05, 0.1, 0.2, 0.4, 1.0, 3.0, 10.0)) {
+      for (int i = 0; i < atOnce; i++) {
+        var place = new Placement(partitions.getFirst().partition(), START + after - age, age);
+        teams.shop.message(place, 901);
+      }
+    }
+
+    teams.runUntilCaughtUp(BULK_END + TIMEOUT);
+
+    teams.assertIsolated(Guarantees.BESIDE_A_BACKFILL, "An import for " + targets + " targets");
+  }
+
   /** With an equal share of the calls, the shop could not keep up with ten timeouts a second. */
   @ParameterizedTest
   @CsvSource({"20, 0.1, false", "45, 1, false", "45, 1, true"})
