@@ -110,11 +110,10 @@ final class LaggingTeam {
     env.backlogs().add(load.target(), from, to);
     List<String> targets = List.of(load.target());
     if (!settings.has(Feature.OWN_DELAY_TOPIC) && random.nextInt(4) == 0) {
-      // Their names do not fit into a commit. They are few, because each slow lookup stands for
-      // many records, and the backlog of each must still be larger than those of other teams.
-      targets = IntStream.range(0, 6).mapToObj(i -> load.target() + ".x".repeat(115) + i).toList();
+      // Their names do not fit into a commit.
+      targets = IntStream.range(10, 50).mapToObj(i -> load.target() + ".tenant-" + i).toList();
       targets.forEach(name -> env.targetTopics().create(name, 1));
-      descriptions.add("6 targets");
+      descriptions.add("40 targets");
     }
     load.bulk(kind, records, partitions, from, targets);
     if (kind == BulkKind.BACKFILL) {

@@ -128,7 +128,7 @@ public final class SimFleet {
   }
 
   private void kill(SimReplica member, double restartAfter) {
-    env.ledger().allowDuplicate(member.inFlight().all(), "killed");
+    env.ledger().allowRereading(member.inFlight().all(), "killed");
     env.ledger()
         .addTrace(member.inFlight().all(), member.process(), "killed with the record in flight");
     member.process().end();
@@ -144,7 +144,7 @@ public final class SimFleet {
     if (member == null) {
       return;
     }
-    env.ledger().allowDuplicate(member.inFlight().all(), "process paused");
+    env.ledger().allowRereading(member.inFlight().all(), "process paused");
     member.process().pauseUntil(env.scheduler().now() + SimEnvironment.nanos(seconds));
     note(Cause.CRASH);
     env.scheduler().at(member.process().pausedUntil(), () -> note(Cause.HANDOVER));
@@ -162,7 +162,7 @@ public final class SimFleet {
     member.stop(() -> {
       member.source().evict();
       if (member.hasUnfinishedWrites()) {
-        env.ledger().allowDuplicate(member.inFlight().all(), "a last write timed out");
+        env.ledger().allowRereading(member.inFlight().all(), "a last write timed out");
       } else {
         env.ledger().allowDuplicate(member.pagesWithExpiredLeases(), "assignment lease expired");
       }

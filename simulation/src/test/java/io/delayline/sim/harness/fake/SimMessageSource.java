@@ -325,7 +325,7 @@ public final class SimMessageSource implements MessageSource {
 
   private void allowDuplicate(SourcePartition partition, String reason) {
     allowLostResults(partition);
-    env.ledger().allowDuplicate(inFlight.lost(partition), reason);
+    env.ledger().allowRereading(inFlight.lost(partition), reason);
   }
 
   /** Tracks partition ownership and forwards rebalances to the replica. */
@@ -358,11 +358,11 @@ public final class SimMessageSource implements MessageSource {
         List<Integer> uncommitted = inFlight.lost(partition);
         env.ledger().addTrace(uncommitted, process, "uncommitted at revocation");
         if (lastCommitFailed) {
-          env.ledger().allowDuplicate(uncommitted, "the last commit failed");
+          env.ledger().allowRereading(uncommitted, "the last commit failed");
         } else {
           env.abandonedWrites().handedOver(uncommitted, env.now() - start, process);
           env.ledger()
-              .allowDuplicate(
+              .allowRereading(
                   uncommitted.stream()
                       .filter(number ->
                           throttledAtLastCommit.contains(number)

@@ -44,9 +44,7 @@ public final class SlowCallChains {
         disruptions.accept(new Disruption(Disruption.Cause.SLOW_CALLS, from, end));
       }
     } else if (before != null) {
-      // A call that is almost slow does not break the chain.
-      double lastSlowEnd = end - start > ORDINARY_CALLS ? end : before.lastSlowEnd();
-      chains.add(new Chain(before.from(), lastSlowEnd, end));
+      chains.add(new Chain(before.from(), before.lastSlowEnd(), end));
     }
   }
 

@@ -54,7 +54,7 @@ public final class AbandonedWriteTracker {
     for (FailedWrite write : unfinished.values()) {
       if (write.by().equals(by) && seconds > RemoteOperation.SEND.timeout().toSeconds()) {
         env.ledger()
-            .allowDuplicate(
+            .allowRereading(
                 uncommitted.stream().filter(write.records()::contains).toList(),
                 "a failed write and its send outlasted the handover");
       }

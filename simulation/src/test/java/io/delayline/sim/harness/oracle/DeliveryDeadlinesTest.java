@@ -121,14 +121,14 @@ class DeliveryDeadlinesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0.4, 0", "0.9, 1"})
-  void aChainOutlastsACallThatIsAlmostSlow(double third, int chains) {
+  @CsvSource({"0.1, 1", "0.4, 0", "0.6, 2"})
+  void aCallThatIsAlmostSlowEndsAChain(double second, int chains) {
     List<Disruption> noted = new ArrayList<>();
     var calls = new SlowCallChains(noted::add);
 
     calls.onCall(RemoteOperation.READ_MARKERS, 0, 0.6);
-    calls.onCall(RemoteOperation.READ_MARKERS, 0.6, 1);
-    calls.onCall(RemoteOperation.READ_MARKERS, 1, 1 + third);
+    calls.onCall(RemoteOperation.READ_MARKERS, 0.6, 0.6 + second);
+    calls.onCall(RemoteOperation.READ_MARKERS, 0.6 + second, 1.5 + second);
 
     assertThat(noted).hasSize(chains);
   }

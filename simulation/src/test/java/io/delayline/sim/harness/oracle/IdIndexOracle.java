@@ -44,7 +44,7 @@ public record IdIndexOracle(
         .filter(record ->
             record.tracked().rejectedBy.isEmpty()
                 || record.tracked().hasUnknownOrder
-                || byRequest.containsKey(record.origin()))
+                || (record.tracked().mayBeReadAgain && byRequest.containsKey(record.origin())))
         .sorted(Comparator.comparing(IdRecord::tracked, writeOrder).reversed())
         .forEachOrdered(record -> {
           var later = laterRequests.computeIfAbsent(record.id(), _ -> new HashMap<>());

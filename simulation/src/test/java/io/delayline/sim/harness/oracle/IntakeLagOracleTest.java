@@ -44,6 +44,23 @@ class IntakeLagOracleTest {
     assertThat(allowedLateness(record)).isEqualTo(allowed);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "0, 200, 160, 205, true",
+    "1, 200, 160, 205, false",
+    "0, 110, 105, 115, false",
+    "0, 200, 90, 205, false",
+    "0, 200, 110, 120, false",
+    "0, 200, 160, 240, false",
+    "0, 200, 250, 205, false"
+  })
+  void aRefusedMarkerTakesEffectOnlyWhileAStuckPartitionHoldsItsMessage(
+      int partition, double stallEnd, double due, double now, boolean holds) {
+    env.stalls().offline(List.of(shared(0)), 100, stallEnd);
+
+    assertThat(new StuckPartitions(env).mayHold(shared(partition), due, now)).isEqualTo(holds);
+  }
+
   @Test
   void withoutListsEveryTargetWaits() {
     env = new Scenario(0, WITHOUT_LISTS).env();

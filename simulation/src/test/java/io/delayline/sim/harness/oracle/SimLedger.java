@@ -60,6 +60,9 @@ public final class SimLedger {
     /** Whether its first outcome was a dead letter, so that any delivery is a duplicate. */
     boolean wasRejectedFirst;
 
+    /** Whether a replica has lost the record's partition before it could commit the offset. */
+    public boolean mayBeReadAgain;
+
     public int allowedDuplicates;
     public int sqsDuplicates;
     public boolean altered;
@@ -246,6 +249,12 @@ public final class SimLedger {
     TrackedRecord entry = entries.get(number);
     return entry.appends.stream().anyMatch(append -> append.by().equals(process))
         || entry.rejectedBy.contains(process);
+  }
+
+  /** Like {@link #allowDuplicate}, for a fault that makes a replica read the records again. */
+  public void allowRereading(Collection<Integer> records, String reason) {
+    records.forEach(number -> entries.get(number).mayBeReadAgain = true);
+    allowDuplicate(records, reason);
   }
 
   /** Allows one more delivery of each record, because of a fault that can cause a duplicate. */

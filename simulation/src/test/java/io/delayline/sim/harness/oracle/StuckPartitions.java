@@ -36,6 +36,37 @@ record StuckPartitions(SimEnvironment env) {
   }
 
   /**
+   * Returns whether a message of the partition may still wait at this time, although the replicas
+   * have given the partition up and closed the message's second.
+   */
+  boolean mayHold(SourcePartition partition, double due, double now) {
+    return env.stalls().all().stream()
+        .filter(stall -> stall.partitions().contains(partition))
+        .anyMatch(stall -> {
+          double noticedEnd = stall.to() + Guarantees.FAILOVER;
+          return stuckAt(stall, partition) <= Math.min(now, noticedEnd)
+              && stall.from() <= due
+              && due <= noticedEnd + Guarantees.TIMELY_REQUEST
+              && now <= readBy(stall);
+        });
+  }
+
+  /** Other failures can keep the replicas from catching up after the stall. */
+  private double readBy(PartitionStall stall) {
+    Stream<Disruption> lags =
+        Stream.concat(
+            env.stalls().all().stream()
+                .map(each -> new Disruption(Disruption.Cause.INTAKE_LAG, each.from(), each.to())),
+            env.backlogs().all().stream()
+                .map(each -> new Disruption(Disruption.Cause.INTAKE_LAG, each.from(), each.to())));
+    List<Disruption> all =
+        Stream.of(lags, env.disruptions().stream(), env.faults().outages())
+            .flatMap(it -> it)
+            .toList();
+    return new FailureTable(all).deadline(stall.to(), 0, _ -> true, false);
+  }
+
+  /**
    * Returns the parts of a stall in which the messages of other partitions may wait. Any other
    * failure can make the replicas count again from its end.
    */

@@ -15,8 +15,10 @@ import io.delayline.sim.harness.engine.SimProcess;
 import io.delayline.testkit.table.ItemKey;
 import io.delayline.testkit.table.TableItem;
 import io.delayline.testkit.table.TableItems;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -73,15 +75,20 @@ public final class TableWriteObserver implements TableItems.ChangeListener {
 
   /** A closed second refuses a marker, which a stuck partition's owner then puts into effect. */
   private boolean cancelsHeldMessage(TableCall call, TableItem before, TableItem after) {
-    return call == TableCall.PUT_MARKER
-        && attribute(before, "state").s().equals("too_late")
-        && attribute(after, "state").s().equals("cancelled")
-        && env.stalls().all().stream()
-            .flatMap(stall -> stall.partitions().stream())
-            .anyMatch(partition ->
-                attribute(after, "by")
-                    .s()
-                    .matches(partition.topic() + "~?-" + partition.partition() + "-.*"));
+    if (call != TableCall.PUT_MARKER || !attribute(before, "state").s().equals("too_late")) {
+      return false;
+    }
+    List<CancelMarker> cancelled = new ArrayList<>();
+    forEachCancelled(after, cancelled::add);
+    return cancelled.stream()
+        .anyMatch(marker ->
+            env.topics().partitions().stream()
+                .filter(it ->
+                    attribute(after, "by").s().matches(it.topic() + "~?-" + it.partition() + "-.*"))
+                .anyMatch(it ->
+                    new StuckPartitions(env)
+                        .mayHold(
+                            it, SimEnvironment.seconds(marker.subject().id().due()), env.now())));
   }
 
   /** A marker stays in effect after it expires or moves, but not if its state is overwritten. */
