@@ -5,6 +5,7 @@ import io.delayline.app.StorageFactory.Parking;
 import io.delayline.app.StorageFactory.Storage;
 import io.delayline.model.Route;
 import io.delayline.relay.DeliveryHold;
+import io.delayline.relay.drain.BundleCopier;
 import io.delayline.relay.drain.BundleDeleter;
 import io.delayline.relay.drain.BundleRerouter;
 import io.delayline.relay.drain.DecodeQueue;
@@ -16,9 +17,11 @@ import io.delayline.relay.drain.LeaseManager;
 import io.delayline.relay.drain.LeaseTimes;
 import io.delayline.relay.drain.LeasedRecordSender;
 import io.delayline.relay.drain.PostponedBundles;
+import io.delayline.relay.drain.ProbeRetrier;
 import io.delayline.relay.drain.QueueDrainer;
 import io.delayline.relay.drain.ReceivedBatchProcessor;
 import io.delayline.relay.park.OverflowParker;
+import io.delayline.relay.payload.PayloadRenewer;
 import io.delayline.relay.queue.DelayQueue;
 import io.delayline.relay.queue.QueueWriter;
 import io.delayline.runtime.CallPurpose;
@@ -31,7 +34,6 @@ import io.delayline.runtime.WorkerLoop;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Builds the drain, which receives bundles from SQS and passes them on to delivery. */
@@ -121,30 +123,28 @@ final class DrainFactory {
     var leases = new LeaseManager(queue, context.clock(), host, sleeper, times);
     List<WorkerLoop> workers = new ArrayList<>();
     workers.add(new WorkerLoop(loopPrefix + "leases", leases, sleeper, host));
-    var share =
-        new InFlightShare(
-            queue.limits().inFlight(),
-            context.config().scaling().maxReplicas(),
-            context.ports().source()::groupSize,
-            host.threads(),
-            host.nanos());
-    PostponedBundles postponed = createPostponedBundles(queue, share, loopPrefix, workers);
+    InFlightShare share = createShare(queue);
+    Sleeper waits = host.newSleeper();
+    DeliveryHold hold = features.hold().orElse(DeliveryHold.NONE);
+    var postponed =
+        new PostponedBundles(
+            queue, hold, storage.packer(), times, share, context.clock(), host, waits);
     Buffer buffer = buffers.create(storage.drainBudget(), budget, leases);
     workers.addAll(buffer.loops());
     EarlyBundleBuffer early = buffer.bundles();
+    ReceivedBatchProcessor processor =
+        createProcessor(createFinalizer(queue, postponed, share), leases, budget, early);
+    var retrier = new ProbeRetrier(postponed, processor, this::mayDeliver);
+    workers.add(new WorkerLoop(loopPrefix + "postponed", retrier, waits, host));
     var standby = new OnDemandWorkerLoops(Tuning.STANDBY_RECEIVERS, host);
     var drainer =
         new QueueDrainer(
             queue,
             times.duration(),
-            createProcessor(createFinalizer(queue, postponed, share), leases, budget, early),
+            processor,
             budget,
             host.nanos(),
-            () ->
-                features.isGateReady()
-                    && delivery.cluster().available()
-                    && context.clock().isTrusted()
-                    && !early.hasPriority(),
+            () -> mayDeliver() && !early.hasPriority(),
             standby::activateOne);
     List<WorkerLoop> receivers = new ArrayList<>();
     IntStream.rangeClosed(1, Tuning.RECEIVERS)
@@ -153,18 +153,17 @@ final class DrainFactory {
     return new QueueDrain(receivers, workers, leases, postponed, early);
   }
 
-  private PostponedBundles createPostponedBundles(
-      DelayQueue queue, InFlightShare share, String loopPrefix, List<WorkerLoop> workers) {
-    Host host = context.host();
-    Sleeper sleeper = host.newSleeper();
-    Optional<DeliveryHold> hold = features.hold();
-    var postponed =
-        new PostponedBundles(
-            queue, hold.orElse(DeliveryHold.NONE), share, context.clock(), host, sleeper);
-    if (hold.isPresent()) {
-      workers.add(new WorkerLoop(loopPrefix + "postponed", postponed, sleeper, host));
-    }
-    return postponed;
+  private boolean mayDeliver() {
+    return features.isGateReady() && delivery.cluster().available() && context.clock().isTrusted();
+  }
+
+  private InFlightShare createShare(DelayQueue queue) {
+    return new InFlightShare(
+        queue.limits().inFlight(),
+        context.config().scaling().maxReplicas(),
+        context.ports().source()::groupSize,
+        context.host().threads(),
+        context.nanos());
   }
 
   private DecodeQueue createDecodeQueue(InFlightBudget budget) {
@@ -211,11 +210,15 @@ final class DrainFactory {
 
   private LeaseFinalizer createFinalizer(
       DelayQueue queue, PostponedBundles postponed, InFlightShare share) {
+    Host host = context.host();
     return new LeaseFinalizer(
         queue,
-        new BundleDeleter(queue, context.host()),
+        new BundleDeleter(queue, host),
         storage.queue().withPurpose(CallPurpose.DRAIN),
-        storage.packer(),
+        new BundleCopier(
+            queue,
+            storage.packer(),
+            new PayloadRenewer(storage.payloads(), host.wall(), host::newSleeper)),
         postponed,
         share,
         context.nanos(),

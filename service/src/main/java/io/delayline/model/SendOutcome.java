@@ -29,11 +29,21 @@ public sealed interface SendOutcome {
    * @param unknown whether the send may have taken effect, as after a timeout or a broken
    *     connection; a retry can then create a duplicate
    * @param retryAfter the remaining time of a {@link ShortWaitException}
+   * @param deadLetterFault present if a dead letter has failed. Records with the same target and
+   *     the same fault can be expected to succeed at the same time.
    */
-  record Retriable(String cause, boolean unknown, Optional<Duration> retryAfter)
+  record Retriable(
+      String cause,
+      boolean unknown,
+      Optional<Duration> retryAfter,
+      Optional<String> deadLetterFault)
       implements SendOutcome {
     public Retriable(String cause, boolean unknown) {
-      this(cause, unknown, Optional.empty());
+      this(cause, unknown, Optional.empty(), Optional.empty());
+    }
+
+    public Retriable withDeadLetterFault(String fault) {
+      return new Retriable(cause, unknown, retryAfter, Optional.of(fault));
     }
   }
 
@@ -51,7 +61,7 @@ public sealed interface SendOutcome {
   static Retriable notApplied(RuntimeException cause) {
     Optional<Duration> retryAfter =
         cause instanceof ShortWaitException wait ? Optional.of(wait.remaining()) : Optional.empty();
-    return new Retriable(String.valueOf(cause.getMessage()), false, retryAfter);
+    return new Retriable(String.valueOf(cause.getMessage()), false, retryAfter, Optional.empty());
   }
 
   /** Returns a retriable failure that may have taken effect. */

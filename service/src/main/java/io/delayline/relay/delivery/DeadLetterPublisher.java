@@ -3,6 +3,7 @@ package io.delayline.relay.delivery;
 import io.delayline.model.DeadLetter;
 import io.delayline.model.OnceOnlyCallback;
 import io.delayline.model.PrintableText;
+import io.delayline.model.Rejection;
 import io.delayline.model.SendOutcome;
 import io.delayline.runtime.BoundedExecutor;
 import io.delayline.runtime.CircuitBreaker;
@@ -79,17 +80,26 @@ public final class DeadLetterPublisher {
       DeadLetterTopicState topic, DeadLetter letter, Consumer<SendOutcome> callback) {
     Optional<CircuitBreaker.CallPermit> ticket = topic.breaker.tryAcquire();
     if (ticket.isEmpty()) {
-      callback.accept(SendOutcome.notApplied("the dead-letter topic's circuit breaker is open"));
+      callback.accept(
+          SendOutcome.notApplied("the dead-letter topic's circuit breaker is open")
+              .withDeadLetterFault(topic.faultOf(letter, TopicFailure.UNAVAILABLE)));
       return;
     }
-    DeadLetterSend send = new DeadLetterSend(topic, ticket.get(), nanos.getAsLong());
+    DeadLetterSend send = new DeadLetterSend(letter, topic, ticket.get(), nanos.getAsLong());
     OnceOnlyCallback once = new OnceOnlyCallback(outcome -> onOutcome(send, outcome, callback));
     once.runGuarded(() -> deadLetters.send(letter, once));
   }
 
   /** A send in flight, with its start time on the monotonic clock. */
   private record DeadLetterSend(
-      DeadLetterTopicState topic, CircuitBreaker.CallPermit ticket, long startNanos) {}
+      DeadLetter letter,
+      DeadLetterTopicState topic,
+      CircuitBreaker.CallPermit ticket,
+      long startNanos) {
+    String fault(TopicFailure failure) {
+      return topic.faultOf(letter, failure);
+    }
+  }
 
   private void onOutcome(DeadLetterSend send, SendOutcome outcome, Consumer<SendOutcome> callback) {
     switch (outcome) {
@@ -101,18 +111,23 @@ public final class DeadLetterPublisher {
       case SendOutcome.Retriable later -> {
         send.ticket.onFailure();
         send.topic.recordFailure(TopicFailure.UNAVAILABLE, later.cause());
-        callback.accept(later);
+        callback.accept(later.withDeadLetterFault(send.fault(TopicFailure.UNAVAILABLE)));
       }
       case SendOutcome.PermanentFailure(var reason) -> {
-        if (nanos.getAsLong() - send.startNanos < FAST_REJECTION.toNanos()) {
+        boolean isFast = nanos.getAsLong() - send.startNanos < FAST_REJECTION.toNanos();
+        if (isFast) {
           send.ticket.onSuccess();
         } else {
           send.ticket.onFailure();
         }
         send.topic.recordFailure(TopicFailure.RECORD_REJECTED, reason.detail());
+        TopicFailure failure =
+            isFast && !reason.unauthorized()
+                ? TopicFailure.RECORD_REJECTED
+                : TopicFailure.UNAVAILABLE;
         callback.accept(
-            SendOutcome.notApplied(
-                "the dead-letter topic rejected the record: " + reason.detail()));
+            SendOutcome.notApplied("the dead-letter topic rejected the record: " + reason.detail())
+                .withDeadLetterFault(send.fault(failure)));
       }
     }
   }
@@ -153,6 +168,12 @@ public final class DeadLetterPublisher {
 
     DeadLetterTopicState(String name) {
       this.name = name;
+    }
+
+    /** Includes the rejection, because its target may accept a record before this topic does. */
+    String faultOf(DeadLetter letter, TopicFailure kind) {
+      Rejection rejection = letter.rejection();
+      return name + " " + kind + " " + rejection.reason() + " " + rejection.unauthorized();
     }
 
     /** A success does not clear the warning about another, rejected record. */

@@ -7,9 +7,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -56,6 +58,8 @@ final class BundleLease {
   private boolean progressed = true;
   private long idleSince;
   private boolean timedOut;
+  private Set<String> deadLetterFaults = Set.of();
+  private int failedDeadLetters;
   private Optional<Duration> deferredRelease = Optional.empty();
 
   /**
@@ -230,11 +234,36 @@ final class BundleLease {
         if (later.unknown()) {
           risk = risk.max(DuplicateRisk.MAYBE_DELIVERED);
         }
+        later.deadLetterFault().ifPresent(this::addDeadLetterFault);
       }
       case SendOutcome.PermanentFailure never ->
           throw new IllegalStateException(
               "A permanent failure must be dead-lettered first: " + never);
     }
+  }
+
+  private synchronized void addDeadLetterFault(String fault) {
+    if (failedDeadLetters++ == 0) {
+      deadLetterFaults = new HashSet<>();
+    }
+    deadLetterFaults.add(fault);
+  }
+
+  /** Returns why the dead letters have failed if every record is one, and otherwise nothing. */
+  synchronized Set<String> deadLetterFaults() {
+    return failedDeadLetters == size && noneSettled() ? Set.copyOf(deadLetterFaults) : Set.of();
+  }
+
+  /** Sorted. The names are interned, because thousands of waiting bundles repeat them. */
+  List<String> unsettledTargets() {
+    return contents instanceof LeaseContents.Records
+        ? unsettled().stream()
+            .map(index -> message(index).target().topic())
+            .distinct()
+            .sorted()
+            .map(String::intern)
+            .toList()
+        : List.of();
   }
 
   synchronized List<Integer> unsettled() {

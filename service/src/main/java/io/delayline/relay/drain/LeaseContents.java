@@ -40,7 +40,7 @@ sealed interface LeaseContents {
   }
 
   /** References to records that a {@link io.delayline.relay.BundleHandler} settles together. */
-  record References() implements LeaseContents {}
+  record References(Bundle bundle) implements LeaseContents {}
 
   /** A message that is malformed, or that only a newer release can read. */
   record Unreadable(String body, String cause) implements LeaseContents {}

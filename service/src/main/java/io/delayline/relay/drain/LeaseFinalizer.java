@@ -1,7 +1,5 @@
 package io.delayline.relay.drain;
 
-import io.delayline.codec.BundlePacker;
-import io.delayline.model.DelayedMessage;
 import io.delayline.model.SendOutcome;
 import io.delayline.relay.queue.DelayQueue;
 import io.delayline.relay.queue.DelayQueue.ReceivedMessage;
@@ -21,8 +19,8 @@ import java.util.stream.Stream;
 /**
  * Ends leases whose records all have an outcome. Deletes settled bundles, releases failed bundles
  * with exponential backoff, and requeues the remainder of partly settled bundles if the lease lasts
- * long enough. Leaves the bundles that are held back to {@link PostponedBundles}. Caches the
- * progress of every bundle whose deletion is unconfirmed. Thread-safe.
+ * long enough. Leaves the bundles that wait to {@link PostponedBundles}, and replaces old ones with
+ * a copy. Caches the progress of every bundle whose deletion is unconfirmed. Thread-safe.
  */
 public final class LeaseFinalizer {
   /** The lease time needed to requeue a bundle and delete the original, unless a call times out. */
@@ -40,7 +38,7 @@ public final class LeaseFinalizer {
   private final DelayQueue queue;
   private final BundleDeleter deleter;
   private final QueueWriter writer;
-  private final BundlePacker packer;
+  private final BundleCopier copier;
   private final RedeliveryCache progress = new RedeliveryCache();
   private final FailedBundleQuota invisible;
   private final PostponedBundles postponed;
@@ -50,7 +48,7 @@ public final class LeaseFinalizer {
       DelayQueue queue,
       BundleDeleter deleter,
       QueueWriter writer,
-      BundlePacker packer,
+      BundleCopier copier,
       PostponedBundles postponed,
       InFlightShare share,
       LongSupplier nanos,
@@ -58,7 +56,7 @@ public final class LeaseFinalizer {
     this.queue = queue;
     this.deleter = deleter;
     this.writer = writer;
-    this.packer = packer;
+    this.copier = copier;
     this.postponed = postponed;
     this.invisible = new FailedBundleQuota(share, nanos);
     this.metrics = metrics;
@@ -75,30 +73,28 @@ public final class LeaseFinalizer {
    * @param isUrgent see {@link BundleDeleter#delete}
    */
   void finish(List<BundleLease> leases, Instant now, boolean isUrgent) throws InterruptedException {
-    leases.stream()
-        .filter(lease -> !lease.allSettled())
-        .forEach(lease -> requeueRemainder(lease, now));
+    for (BundleLease lease : leases) {
+      if (!lease.allSettled()) {
+        requeueRemainder(lease, now);
+      }
+    }
     delete(leases.stream().filter(BundleLease::allSettled).toList(), isUrgent);
     release(leases.stream().filter(lease -> !lease.allSettled()).toList(), now);
   }
 
-  private void requeueRemainder(BundleLease lease, Instant now) {
-    boolean needsRequeue =
-        !lease.noneSettled() || !mayStayInFlight(lease) || postponed.needsCopy(lease, now);
-    if (!(lease.contents() instanceof LeaseContents.Records)
-        || !needsRequeue
-        || lease.isPossiblyRequeued()
-        || !lease.beginRequeue(REQUEUE_TIME)) {
+  private void requeueRemainder(BundleLease lease, Instant now) throws InterruptedException {
+    if (!needsRequeue(lease, now) || !lease.covers(REQUEUE_TIME)) {
+      return;
+    }
+    List<BundleCopier.Part> parts = copier.copy(lease, now);
+    if (parts.isEmpty() || !lease.beginRequeue(REQUEUE_TIME)) {
       return;
     }
     List<Integer> rest = lease.unsettled();
-    List<DelayedMessage> messages = rest.stream().map(lease::message).toList();
-    List<BundlePacker.PackedBundle> packed = packer.pack(messages);
-    List<SendOutcome> outcomes = writer.sendAll(toRequeue(packed, lease, now));
-    // One bundle holds one due second, so packing has kept the order of the records.
+    List<SendOutcome> outcomes = writer.sendAll(toRequeue(parts, lease, now));
     int start = 0;
-    for (int i = 0; i < packed.size(); i++) {
-      int end = start + packed.get(i).messages().size();
+    for (int i = 0; i < parts.size(); i++) {
+      int end = start + parts.get(i).records();
       lease.completeRequeue(rest.subList(start, end), outcomes.get(i));
       if (outcomes.get(i)
           instanceof SendOutcome.Acknowledged) { // otherwise released and retried later
@@ -107,6 +103,17 @@ public final class LeaseFinalizer {
       }
       start = end;
     }
+  }
+
+  private boolean needsRequeue(BundleLease lease, Instant now) {
+    // Copying a probe ends its wait, so it is put off until the other bundles are old too.
+    Duration copyAge = BundleCopier.copyAge(queue);
+    boolean mayWait =
+        postponed.waitedAsProbe(lease).filter(it -> it.compareTo(copyAge) < 0).isPresent();
+    return (copier.needsCopy(lease, now) && !mayWait)
+        || (lease.contents() instanceof LeaseContents.Records
+            && !lease.isPossiblyRequeued()
+            && (!lease.noneSettled() || !mayStayInFlight(lease)));
   }
 
   private boolean mayStayInFlight(BundleLease lease) {
@@ -122,6 +129,7 @@ public final class LeaseFinalizer {
         deleter.delete(leases.stream().map(BundleLease::incoming).toList(), isUrgent);
     for (int i = 0; i < leases.size(); i++) {
       BundleLease lease = leases.get(i);
+      postponed.onEnded(lease);
       // SQS can report success for a stale receipt handle without deleting the message.
       boolean confirmed =
           outcomes.get(i) instanceof SendOutcome.Acknowledged && lease.covers(Duration.ZERO);
@@ -137,6 +145,7 @@ public final class LeaseFinalizer {
   /** Ends a lease without calling SQS, and caches its progress. */
   void abandon(BundleLease lease) {
     lease.markLost();
+    postponed.onEnded(lease);
     progress.merge(lease.incoming().messageId(), lease.progress());
   }
 
@@ -145,9 +154,10 @@ public final class LeaseFinalizer {
     for (BundleLease lease : leases) {
       progress.merge(lease.incoming().messageId(), lease.progress());
       metrics.released.increment();
-      if (mayStayInFlight(lease) && postponed.tryAdd(lease)) {
+      if (mayStayInFlight(lease) && postponed.tryAdd(lease, now)) {
         continue;
       }
+      postponed.onEnded(lease);
       // A lease that is being renewed is released too, or the renewal would hide the bundle for a
       // whole lease.
       if (lease.covers(VISIBILITY_CHANGE_TIME) || lease.isRenewing()) {
@@ -162,21 +172,26 @@ public final class LeaseFinalizer {
   }
 
   private List<QueueEntry> toRequeue(
-      List<BundlePacker.PackedBundle> packed, BundleLease lease, Instant now) {
-    Stream<QueueEntry> entries = packed.stream().map(QueueEntry::of);
-    if (lease.noneSettled() && postponed.isHeldBack(lease)) {
+      List<BundleCopier.Part> parts, BundleLease lease, Instant now) {
+    Stream<QueueEntry> entries = parts.stream().map(BundleCopier.Part::entry);
+    if (lease.noneSettled() && postponed.waits(lease)) {
       // Passed as due, or the writer would ignore the delay and the bundle would return at once.
       int delay =
           mayStayInFlight(lease)
               ? 0
-              : (int) postponed.requeueDelay(lease, RETRY_BACKOFF.max()).toSeconds();
+              : delaySeconds(postponed.requeueDelay(lease, RETRY_BACKOFF.max()));
       return entries
           .map(each -> new QueueEntry(each.bundle(), earlier(each.due(), now), each.counts()))
           .map(each -> each.asRequeue(delay))
           .toList();
     }
-    int delay = (int) retryDelay(lease, now).toSeconds();
+    int delay = delaySeconds(retryDelay(lease, now));
     return entries.map(each -> each.asRequeue(delay)).toList();
+  }
+
+  /** A delay counts toward the retention. */
+  private int delaySeconds(Duration wanted) {
+    return (int) Math.min(wanted.toSeconds(), BundleCopier.copyAge(queue).toSeconds());
   }
 
   private static Instant earlier(Instant one, Instant other) {
@@ -184,7 +199,7 @@ public final class LeaseFinalizer {
   }
 
   /**
-   * A bundle that failed completely is requeued only to protect the in-flight quota. Requeueing
+   * A bundle that failed completely is requeued only for its age or the in-flight quota. Requeueing
    * resets the receive count, so the normal backoff would retry it every second indefinitely.
    */
   private Duration retryDelay(BundleLease lease, Instant now) {

@@ -51,7 +51,7 @@ public record LeasedRecordSender(
               message,
               (toSend, rejection, callback) ->
                   timer.schedule(new SendTask(lease, index, toSend, rejection, callback)),
-              outcome -> lease.completeSend(index, outcome));
+              outcome -> lease.completeSend(index, waitingAlone(message, outcome)));
       return;
     }
     DeliveryGate gate = deliverer.gate();
@@ -67,6 +67,13 @@ public record LeasedRecordSender(
     } else {
       send.run();
     }
+  }
+
+  /** A handler must see each of its messages regularly, so no other one's probe stands for it. */
+  private static SendOutcome waitingAlone(DelayedMessage message, SendOutcome outcome) {
+    return outcome instanceof SendOutcome.Retriable later && later.deadLetterFault().isPresent()
+        ? later.withDeadLetterFault(message.source().origin() + " " + message.id())
+        : outcome;
   }
 
   private boolean isHandled(DelayedMessage message) {

@@ -1,9 +1,11 @@
 package io.delayline.relay.drain;
 
+import io.delayline.codec.BundlePacker;
 import io.delayline.model.Route;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.SourcePartition;
 import io.delayline.relay.DeliveryHold;
+import io.delayline.relay.drain.DeadLetterWaits.Wait;
 import io.delayline.relay.queue.DelayQueue;
 import io.delayline.relay.queue.DelayQueue.ReceivedMessage;
 import io.delayline.runtime.ClockSkewMonitor;
@@ -20,16 +22,19 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /**
  * Keeps the bundles of one queue invisible while a {@link DeliveryHold} holds their messages back,
- * and then makes them visible. Only the receipt handles stay in memory. If this replica fails, SQS
- * returns the bundles after their visibility timeout.
+ * or their {@linkplain DeadLetterWaits dead letters fail}, and then makes them visible. Only the
+ * receipt handles stay in memory. If this replica fails, SQS returns the bundles after their
+ * visibility timeout.
  *
  * <p>A bundle becomes visible as soon as one of its targets resumes. Bundles beyond the {@link
  * InFlightShare} do so too, and are then requeued with a delay, which can outlast their wait. That
@@ -39,17 +44,13 @@ public final class PostponedBundles implements LoopStep {
   /**
    * The timeout grows with the wait: a long one saves calls, but a crash then delays its bundles.
    */
-  private static final int MIN_VISIBILITY_SECONDS = 15;
-
   private static final int MAX_VISIBILITY_SECONDS = 300;
+
   private static final Duration RENEW_BELOW = Duration.ofSeconds(6);
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
 
-  /**
-   * SQS keeps a message invisible for at most 12 hours after its receipt, and deletes it after its
-   * retention. A bundle that has waited this long is therefore received again and copied.
-   */
-  private static final Duration COPY_AFTER = Duration.ofHours(6);
+  /** A probe is renewed this much sooner than a lease, so that its retry needs no renewal. */
+  private static final Duration PROBE_MARGIN = Duration.ofSeconds(1);
 
   /** Arbitrary: a new bundle ends the sleep. */
   private static final Duration IDLE_SLEEP = Duration.ofSeconds(10);
@@ -60,21 +61,29 @@ public final class PostponedBundles implements LoopStep {
   /** Few enough that the receivers also keep up with the bundles that become due meanwhile. */
   private static final int EVICTIONS_PER_ITERATION = 100;
 
+  /** What a bundle waits for. */
+  private sealed interface Reason {}
+
+  /**
+   * @param partitions the partitions of the unsettled records if all of them hold their messages
+   */
+  private record Held(List<SourcePartition> partitions, long dueSecond) implements Reason {}
+
+  private record DeadLetters(Wait shared) implements Reason {}
+
   /**
    * @param targets the sorted targets of the bundle's unsettled records
-   * @param partitions the partitions of these records if all of them hold their messages
    * @param addedAt the monotonic time at which the bundle was postponed
    * @param deadline the monotonic time until which the bundle is certain to be invisible
    */
   private record Postponed(
-      ReceivedMessage incoming,
-      List<String> targets,
-      List<SourcePartition> partitions,
-      long dueSecond,
-      long addedAt,
-      long deadline) {
+      ReceivedMessage incoming, List<String> targets, Reason reason, long addedAt, long deadline) {
     Postponed until(long time) {
-      return new Postponed(incoming, targets, partitions, dueSecond, addedAt, time);
+      return new Postponed(incoming, targets, reason, addedAt, time);
+    }
+
+    boolean isProbe() {
+      return reason instanceof DeadLetters(Wait wait) && wait.hasProbe(incoming.messageId());
     }
   }
 
@@ -94,6 +103,8 @@ public final class PostponedBundles implements LoopStep {
 
   private final DelayQueue queue;
   private final DeliveryHold hold;
+  private final DeadLetterWaits deadLetters;
+  private final LeaseTimes times;
   private final InFlightShare share;
   private final ClockSkewMonitor clock;
   private final Host host;
@@ -105,28 +116,45 @@ public final class PostponedBundles implements LoopStep {
   public PostponedBundles(
       DelayQueue queue,
       DeliveryHold hold,
+      BundlePacker packer,
+      LeaseTimes times,
       InFlightShare share,
       ClockSkewMonitor clock,
       Host host,
       Sleeper sleeper) {
     this.queue = queue;
     this.hold = hold;
+    this.deadLetters = new DeadLetterWaits(packer, times.duration(), host.nanos());
+    this.times = times;
     this.share = share;
     this.clock = clock;
     this.host = host;
     this.sleeper = sleeper;
   }
 
-  /** Returns whether every unsettled record of a lease is held back. */
-  boolean isHeldBack(BundleLease lease) {
-    return lease.contents() instanceof LeaseContents.Records
-        && lease.unsettled().stream().map(lease::message).allMatch(hold::appliesTo)
-        && (holdsTargets(targetsOf(lease), dueSecondOf(lease)) || !heldPartitions(lease).isEmpty());
+  /** Returns whether a lease's bundle is held back, or shares a wait for a dead-letter topic. */
+  boolean waits(BundleLease lease) {
+    return isHeldBack(lease) || deadLetters.find(lease).isPresent();
   }
 
-  private boolean isHeldBack(Postponed bundle) {
-    return holdsTargets(bundle.targets(), bundle.dueSecond())
-        || holdsPartitions(bundle.partitions(), bundle.dueSecond());
+  /** Returns whether every unsettled record of a lease is held back. */
+  private boolean isHeldBack(BundleLease lease) {
+    return lease.contents() instanceof LeaseContents.Records
+        && lease.unsettled().stream().map(lease::message).allMatch(hold::appliesTo)
+        && (holdsTargets(lease.unsettledTargets(), dueSecondOf(lease))
+            || !heldPartitions(lease).isEmpty());
+  }
+
+  private boolean stillWaits(Postponed bundle) {
+    return switch (bundle.reason()) {
+      case Held(List<SourcePartition> partitions, long second) ->
+          holdsTargets(bundle.targets(), second) || holdsPartitions(partitions, second);
+      case DeadLetters(Wait wait) -> wait.lasts();
+    };
+  }
+
+  private Held heldBy(BundleLease lease) {
+    return new Held(heldPartitions(lease), dueSecondOf(lease));
   }
 
   private boolean holdsTargets(List<String> targets, long second) {
@@ -152,25 +180,11 @@ public final class PostponedBundles implements LoopStep {
     return lease.due().orElseThrow().getEpochSecond();
   }
 
-  /** Returns whether a waiting bundle is so old that it must be sent again. */
-  boolean needsCopy(BundleLease lease, Instant now) {
-    return lease.incoming().sentAt().isBefore(now.minus(COPY_AFTER)) && isHeldBack(lease);
-  }
-
-  /** The names are interned, because thousands of bundles repeat them. */
-  private static List<String> targetsOf(BundleLease lease) {
-    return lease.unsettled().stream()
-        .map(index -> lease.message(index).target().topic())
-        .distinct()
-        .sorted()
-        .map(String::intern)
-        .toList();
-  }
-
   /**
-   * Returns whether a bundle that is held back may be added although others have used the share up.
-   * It then displaces one of theirs, and the share is exceeded by at most a tenth meanwhile.
-   * Targets with similar numbers do not displace each other, which would only cost calls.
+   * Returns whether a bundle that waits may be added although others have used the share up. It
+   * then displaces one of theirs, and the share is exceeded by at most a tenth meanwhile. Targets
+   * with similar numbers do not displace each other, which would only cost calls. A probe keeps its
+   * place.
    *
    * @param failed the failed bundles that are in flight
    */
@@ -179,24 +193,28 @@ public final class PostponedBundles implements LoopStep {
     int limit = share.limit(used);
     return mayKeepBundles()
         && used <= limit + limit / 10
-        && isHeldBack(lease)
-        && usage.count(targetsOf(lease)) < Math.max(usage.highest(), failed - size()) * 3 / 4;
+        && waits(lease)
+        && (waitedAsProbe(lease).isPresent()
+            || usage.count(lease.unsettledTargets())
+                < Math.max(usage.highest(), failed - size()) * 3 / 4);
   }
 
-  /** Takes over the bundle of a lease if it is held back, and returns whether it did. */
-  boolean tryAdd(BundleLease lease) {
-    if (!mayKeepBundles() || !isHeldBack(lease)) {
+  /** Takes over the bundle of a lease if it has to wait, and returns whether it did. */
+  boolean tryAdd(BundleLease lease, Instant wallTime) {
+    if (!mayKeepBundles()) {
+      return false;
+    }
+    // A bundle that is not due yet may still be delivered.
+    Optional<Wait> wait =
+        lease.due().filter(wallTime::isBefore).isPresent()
+            ? Optional.empty()
+            : deadLetters.join(lease);
+    if (wait.isEmpty() && !isHeldBack(lease)) {
       return false;
     }
     long now = host.nanos().getAsLong();
-    var bundle =
-        new Postponed(
-            lease.incoming(),
-            targetsOf(lease),
-            heldPartitions(lease),
-            dueSecondOf(lease),
-            now,
-            now);
+    Reason reason = wait.<Reason>map(DeadLetters::new).orElseGet(() -> heldBy(lease));
+    var bundle = new Postponed(lease.incoming(), lease.unsettledTargets(), reason, now, now);
     OptionalLong deadline = lease.detach(RENEW_BELOW);
     boolean wasIdle = bundles.isEmpty();
     deadline.ifPresent(time -> bundles.add(bundle.until(time)));
@@ -206,14 +224,55 @@ public final class PostponedBundles implements LoopStep {
     return deadline.isPresent();
   }
 
+  /** Returns how long the wait has lasted whose probe has failed again in this lease. */
+  Optional<Duration> waitedAsProbe(BundleLease lease) {
+    return deadLetters
+        .find(lease)
+        .filter(wait -> wait.hasProbe(lease.incoming().messageId()))
+        .map(Wait::waited);
+  }
+
+  /** Must be called for each lease that ends without being added. */
+  void onEnded(BundleLease lease) {
+    deadLetters.endProbe(lease.incoming().messageId());
+  }
+
+  /**
+   * Passes on the probes that are due for a retry, each with its deadline. Only the thread that
+   * runs the loop may call this.
+   */
+  void takeDueProbes(ObjLongConsumer<ReceivedMessage> retry) {
+    long now = host.nanos().getAsLong();
+    for (Postponed bundle : List.copyOf(bundles)) {
+      if (bundle.reason() instanceof DeadLetters(Wait wait)
+          && bundle.isProbe()
+          && wait.isRetryDue()
+          && renewalTime(bundle) - now > 0
+          && mayKeepBundles()) {
+        bundles.remove(bundle);
+        retry.accept(bundle.incoming().withBody(wait.probeBody()), bundle.deadline());
+      }
+    }
+  }
+
   /** Returns the SQS delay for a waiting bundle that does not fit the in-flight quota. */
   Duration requeueDelay(BundleLease lease, Duration shortest) {
-    long waited = waitedSeconds(targetsOf(lease), heldPartitions(lease));
+    long waited =
+        isHeldBack(lease)
+            ? heldSeconds(lease.unsettledTargets(), heldPartitions(lease))
+            : deadLetters.find(lease).map(wait -> wait.waited().toSeconds()).orElse(0L);
     return Duration.ofSeconds(Math.clamp(waited, shortest.toSeconds(), Route.MAX_DELAY_SECONDS));
   }
 
+  private long waitedSeconds(List<String> targets, Reason reason) {
+    return switch (reason) {
+      case Held held -> heldSeconds(targets, held.partitions());
+      case DeadLetters(Wait wait) -> wait.waited().toSeconds();
+    };
+  }
+
   /** The shortest wait counts, so that no target is delayed for as long as another has waited. */
-  private long waitedSeconds(List<String> targets, List<SourcePartition> partitions) {
+  private long heldSeconds(List<String> targets, List<SourcePartition> partitions) {
     return Math.max(
         targets.stream().mapToLong(each -> hold.waited(each).toSeconds()).min().orElse(0),
         partitions.stream().mapToLong(each -> hold.waited(each).toSeconds()).min().orElse(0));
@@ -237,12 +296,14 @@ public final class PostponedBundles implements LoopStep {
   public boolean runOnce() throws InterruptedException {
     long now = host.nanos().getAsLong();
     bundles.removeIf(bundle -> bundle.deadline() - now <= 0); // Another replica may have it.
+    deadLetters.removeEnded();
     boolean keeps = mayKeepBundles();
+    long copyAge = BundleCopier.copyAge(queue).toNanos();
     List<Postponed> waiting = new ArrayList<>();
     List<Postponed> ready = new ArrayList<>();
     for (Postponed bundle : List.copyOf(bundles)) {
-      boolean isYoung = now - bundle.addedAt() < COPY_AFTER.toNanos();
-      (keeps && isYoung && isHeldBack(bundle) ? waiting : ready).add(bundle);
+      boolean isYoung = now - bundle.addedAt() < copyAge;
+      (keeps && isYoung && stillWaits(bundle) ? waiting : ready).add(bundle);
     }
     usage = Usage.of(waiting);
     Set<Postponed> evicted = toEvict(waiting);
@@ -263,7 +324,9 @@ public final class PostponedBundles implements LoopStep {
     return excess <= 0
         ? Set.of()
         : waiting.stream()
-            .sorted(Comparator.comparingLong(bundle -> -usage.count(bundle.targets())))
+            .sorted(
+                Comparator.comparing(Postponed::isProbe)
+                    .thenComparingLong(bundle -> -usage.count(bundle.targets())))
             .limit(Math.min(excess, EVICTIONS_PER_ITERATION))
             .collect(Collectors.toCollection(LinkedHashSet::new));
   }
@@ -271,20 +334,25 @@ public final class PostponedBundles implements LoopStep {
   private Duration renewalTimeout(List<Postponed> batch) {
     long waited =
         batch.stream()
-            .mapToLong(each -> waitedSeconds(each.targets(), each.partitions()))
+            .mapToLong(each -> waitedSeconds(each.targets(), each.reason()))
             .min()
             .orElse(0);
-    return Duration.ofSeconds(Math.clamp(waited, MIN_VISIBILITY_SECONDS, MAX_VISIBILITY_SECONDS));
+    long longest = Math.min(MAX_VISIBILITY_SECONDS, BundleCopier.copyAge(queue).toSeconds());
+    return Duration.ofSeconds(Math.max(Math.min(waited, longest), times.duration().toSeconds()));
+  }
+
+  private long renewalTime(Postponed bundle) {
+    Duration left = bundle.isProbe() ? times.renewBelow().plus(PROBE_MARGIN) : RENEW_BELOW;
+    return bundle.deadline() - left.toNanos();
   }
 
   /**
    * Returns the bundles that are about to become visible, and fills the last call with the next.
    */
-  private static List<Postponed> toRenew(List<Postponed> waiting, long now) {
-    long expiring =
-        waiting.stream().filter(bundle -> bundle.deadline() - now < RENEW_BELOW.toNanos()).count();
+  private List<Postponed> toRenew(List<Postponed> waiting, long now) {
+    long expiring = waiting.stream().filter(bundle -> renewalTime(bundle) - now <= 0).count();
     return waiting.stream()
-        .sorted(Comparator.comparingLong(bundle -> bundle.deadline() - now))
+        .sorted(Comparator.comparingLong(bundle -> renewalTime(bundle) - now))
         .limit(Math.ceilDiv(expiring, DelayQueue.MAX_BATCH) * DelayQueue.MAX_BATCH)
         .toList();
   }

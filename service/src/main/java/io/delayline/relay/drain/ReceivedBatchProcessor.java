@@ -80,8 +80,16 @@ public record ReceivedBatchProcessor(
    * @return whether every bundle is known to have been received as soon as it became visible
    */
   boolean process(List<ReceivedMessage> received, long deadline) {
+    return process(received, new ReceivedBatch(deadline, true));
+  }
+
+  /** Like {@link #process}, for a message that this replica has kept invisible since it failed. */
+  void retry(ReceivedMessage kept, long deadline) {
+    process(List.of(kept), new ReceivedBatch(deadline, false));
+  }
+
+  private boolean process(List<ReceivedMessage> received, ReceivedBatch batch) {
     metrics.received.increment(received.size());
-    var batch = new ReceivedBatch(deadline);
     try {
       received.forEach(batch::open);
       executor.execute(batch);
@@ -177,6 +185,7 @@ public record ReceivedBatchProcessor(
 
   private final class ReceivedBatch implements Runnable {
     private final long deadline;
+    private final boolean showsLag;
 
     /** Each open lease, and where its memory is charged. */
     private final Map<BundleLease, DecodeQueue> leases = new LinkedHashMap<>();
@@ -186,8 +195,9 @@ public record ReceivedBatchProcessor(
     private final RerouteBatch reroutes = rerouter.newBatch();
     private int promptBundles;
 
-    ReceivedBatch(long deadline) {
+    ReceivedBatch(long deadline, boolean showsLag) {
       this.deadline = deadline;
+      this.showsLag = showsLag;
     }
 
     void open(ReceivedMessage incoming) {
@@ -195,7 +205,7 @@ public record ReceivedBatchProcessor(
         Bundle bundle = BundleBase64.parse(incoming.body());
         if (bundle.isReference() && handler.isPresent()) {
           Consumer<BundleHandler.Lease> work = handler.get().open(bundle);
-          acquire(incoming, new References(), ordinary)
+          acquire(incoming, new References(bundle), ordinary)
               .map(HandledBundleLease::new)
               .ifPresent(work);
         } else {
@@ -242,7 +252,7 @@ public record ReceivedBatchProcessor(
       try {
         acquire(incoming, contents, ordinary)
             .ifPresent(lease -> {
-              promptBundles += lag.received(incoming, contents.due()) ? 1 : 0;
+              promptBundles += showsLag && lag.received(incoming, contents.due()) ? 1 : 0;
               if (!tryBuffer(lease, contents)) {
                 dispatch(lease, contents, messages, ordinary, reroutes);
               }

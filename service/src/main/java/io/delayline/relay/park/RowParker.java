@@ -294,7 +294,7 @@ public final class RowParker {
     void recordWrite(SendOutcome put) {
       switch (put) {
         case SendOutcome.Settled _ -> state = WriteState.WRITTEN;
-        case SendOutcome.Retriable(String cause, boolean unknown, _) ->
+        case SendOutcome.Retriable(String cause, boolean unknown, _, _) ->
             state = unknown ? WriteState.UNKNOWN : WriteState.NOT_WRITTEN;
         case SendOutcome.PermanentFailure never -> outcome = never;
       }

@@ -117,7 +117,7 @@ public final class RowRollback implements LoopStep {
     ParkedRow row = next.get().row();
     SendOutcome outcome = deleteUnlessQueueWasLost(next.get());
     finishFirst(outcome);
-    if (outcome instanceof SendOutcome.Retriable(String cause, boolean unknown, _)) {
+    if (outcome instanceof SendOutcome.Retriable(String cause, boolean unknown, _, _)) {
       throw new ServiceUnavailableException(
           "Deleting a table row that was also sent to the delay queue failed (%d pending): %s. Retrying; rows that remain are delivered twice."
               .formatted(size(), cause));

@@ -110,7 +110,7 @@ public record RowPageEnqueuer(
         JoinedRows bundle = bundles.get(i);
         switch (outcomes.get(i)) {
           case SendOutcome.Settled _ -> accepted(bundle);
-          case SendOutcome.Retriable(String cause, boolean unknown, _) -> {
+          case SendOutcome.Retriable(String cause, boolean unknown, _, _) -> {
             partlySent |= unknown;
             metrics.possibleDuplicates(unknown ? bundle.records() : 0);
             toRetry.add(bundle);

@@ -65,7 +65,7 @@ public final class TickPublisher implements LoopStep {
         posted = start;
         metrics.tickSent(wallClock.instant());
       }
-      case SendOutcome.Retriable(String cause, boolean unknown, _) ->
+      case SendOutcome.Retriable(String cause, boolean unknown, _, _) ->
           throw new ServiceUnavailableException(
               "Sending a tick to the tick queue failed: " + cause);
       case SendOutcome.PermanentFailure(var why) ->

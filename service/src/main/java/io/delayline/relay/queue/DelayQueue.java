@@ -38,7 +38,11 @@ public interface DelayQueue {
       String messageId, String receiptHandle, String body, int receiveCount, Instant sentAt) {
     /** Drops the body to save memory. Deletes and visibility changes do not need it. */
     public ReceivedMessage withoutBody() {
-      return new ReceivedMessage(messageId, receiptHandle, "", receiveCount, sentAt);
+      return withBody("");
+    }
+
+    public ReceivedMessage withBody(String text) {
+      return new ReceivedMessage(messageId, receiptHandle, text, receiveCount, sentAt);
     }
   }
 
@@ -48,12 +52,20 @@ public interface DelayQueue {
    * @param messageBytes the queue's {@code MaximumMessageSize}
    * @param batchBytes 1 MiB per batch
    * @param inFlight with this many messages received and still invisible, a long poll returns none
+   * @param retention SQS deletes a message this long after it was sent
    */
-  record QueueLimits(int messageBytes, int batchBytes, int inFlight) {
+  record QueueLimits(int messageBytes, int batchBytes, int inFlight, Duration retention) {
+    /** The maximum retention period of SQS. */
+    public static final Duration MAX_RETENTION = Duration.ofDays(14);
+
     private static final int SQS_IN_FLIGHT = 120_000;
 
     public QueueLimits(int messageBytes, int batchBytes) {
-      this(messageBytes, batchBytes, SQS_IN_FLIGHT);
+      this(messageBytes, batchBytes, SQS_IN_FLIGHT, MAX_RETENTION);
+    }
+
+    public QueueLimits withRetention(Duration period) {
+      return new QueueLimits(messageBytes, batchBytes, inFlight, period);
     }
 
     /** Splits items into batches that each fit one send, measuring their bundles as Base64. */

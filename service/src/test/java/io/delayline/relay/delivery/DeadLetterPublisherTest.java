@@ -90,7 +90,10 @@ class DeadLetterPublisherTest {
   @Test
   void sendsOneProbeAtATimeAfterATimeout() {
     deadLetters.respondOnceWith(TIMED_OUT);
-    assertThat(sendAndAwait("delay")).isEqualTo(TIMED_OUT);
+    assertThat(sendAndAwait("delay"))
+        .isEqualTo(
+            ((SendOutcome.Retriable) TIMED_OUT)
+                .withDeadLetterFault("delay.dlt UNAVAILABLE BAD_TIME false"));
     deadLetters.pauseResponses();
     outcomes.clear();
     for (int i = 0; i < 50; i++) {

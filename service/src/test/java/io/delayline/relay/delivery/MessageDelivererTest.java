@@ -323,7 +323,10 @@ class MessageDelivererTest {
             later -> assertThat(later.cause()).contains("larger than max.message"));
 
     fixture.deadLetters.respondOnceWith(SendOutcome.unknownOutcome("no response"));
-    assertThat(fixture.deliver("payments")).isEqualTo(SendOutcome.unknownOutcome("no response"));
+    assertThat(fixture.deliver("payments"))
+        .isEqualTo(
+            SendOutcome.unknownOutcome("no response")
+                .withDeadLetterFault("delay.dlt UNAVAILABLE TARGET_NOT_ALLOWED false"));
     assertThat(count(MeterNames.REJECTED, "reason", "TARGET_NOT_ALLOWED")).isZero();
 
     assertThat(fixture.deliver("payments")).isEqualTo(SendOutcome.ACKNOWLEDGED);

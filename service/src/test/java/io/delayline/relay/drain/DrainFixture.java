@@ -26,6 +26,7 @@ import io.delayline.relay.delivery.MessageDeliverer;
 import io.delayline.relay.delivery.TargetStatusCache;
 import io.delayline.relay.park.FakeOverflowSink;
 import io.delayline.relay.payload.PayloadLoader;
+import io.delayline.relay.payload.PayloadRenewer;
 import io.delayline.relay.payload.PayloadStorage;
 import io.delayline.relay.payload.PayloadStorageFixture;
 import io.delayline.relay.queue.FakeDelayQueue;
@@ -100,10 +101,14 @@ public final class DrainFixture {
       new PostponedBundles(
           queue,
           DeliveryHold.NONE,
+          packer,
+          LEASE_TIMES,
           share,
           skewMonitor,
           new FakeHost(clock),
           new FakeSleeper(clock));
+  final LeaseFinalizer finalizer;
+  final ProbeRetrier retrier;
   public final QueueDrainer drainer;
   final List<String> warnings = new ArrayList<>();
   final DrainMetrics metrics =
@@ -136,14 +141,24 @@ public final class DrainFixture {
     MessageDeliverer deliverer = delivery();
     var sender =
         new LeasedRecordSender(timer, deliverer, Optional.empty(), payloads, limits, SEND_TIME);
+    this.finalizer =
+        new LeaseFinalizer(
+            queue,
+            deleter(queue),
+            writer,
+            new BundleCopier(
+                queue, packer, new PayloadRenewer(payloads, clock, this::batchSleeper)),
+            postponed,
+            share,
+            clock::nanos,
+            metrics);
     var processor =
         new ReceivedBatchProcessor(
             codec,
             leases,
             sender,
             new BundleRerouter(codec, writer, parking, sender, limits, clock, metrics),
-            new LeaseFinalizer(
-                queue, deleter(queue), writer, packer, postponed, share, clock::nanos, metrics),
+            finalizer,
             new DecodeQueue(budget, queueBudget, Runnable::run),
             new DecodeQueue(budget, budget.newChild(Tuning.PAYLOAD_BUDGET_DIVISOR), Runnable::run),
             new QueueLagTracker(clock, clock::nanos, limits.lead()),
@@ -155,6 +170,7 @@ public final class DrainFixture {
             metrics,
             Optional.empty(),
             prefetches ? prefetch : EarlyBundleBuffer.NONE);
+    this.retrier = new ProbeRetrier(postponed, processor, () -> mayReceive);
     this.drainer =
         new QueueDrainer(
             queue,
@@ -164,6 +180,13 @@ public final class DrainFixture {
             clock::nanos,
             () -> mayReceive,
             () -> backlogReports++);
+  }
+
+  /** For bundles without large records. */
+  static BundleCopier copier(FakeDelayQueue queue) {
+    var other = new DrainFixture();
+    return new BundleCopier(
+        queue, other.packer, new PayloadRenewer(other.payloads, other.clock, other::batchSleeper));
   }
 
   /** Lingers on a clock of its own, which leaves the test's times unchanged. */

@@ -51,6 +51,8 @@ class LeaseFinalizerTest {
       new PostponedBundles(
           queue,
           new UnreadRequestHold(limit, new TransactionWaits()),
+          new BundlePacker(new BundleCodec(), 61_440),
+          DrainFixture.LEASE_TIMES,
           share,
           skewMonitor,
           new FakeHost(clock),
@@ -60,7 +62,7 @@ class LeaseFinalizerTest {
           queue,
           DrainFixture.deleter(queue),
           writer,
-          new BundlePacker(new BundleCodec(), 61_440),
+          DrainFixture.copier(queue),
           postponed,
           share,
           clock::nanos,

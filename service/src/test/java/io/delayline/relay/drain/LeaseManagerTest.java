@@ -3,6 +3,7 @@ package io.delayline.relay.drain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.codec.SampleMessages;
+import io.delayline.model.Bundle;
 import io.delayline.model.SendOutcome;
 import io.delayline.relay.queue.FakeDelayQueue.QueueCall;
 import io.delayline.runtime.FakeHost;
@@ -18,6 +19,9 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
 class LeaseManagerTest {
+  private static final LeaseContents REFERENCES =
+      new LeaseContents.References(new Bundle(new byte[] {Bundle.REFERENCE_VERSION, 0}));
+
   private static final long MAX_AGE_SECONDS = 300;
 
   private final DrainFixture fixture = new DrainFixture();
@@ -38,7 +42,7 @@ class LeaseManagerTest {
         new LeaseManager(
             fixture.queue, fixture.skewMonitor, host, sleeper, DrainFixture.LEASE_TIMES);
     for (int second = 0; second < 10; second++) {
-      leases.add(fixture.lease(new LeaseContents.References(), finished::add));
+      leases.add(fixture.lease(REFERENCES, finished::add));
       fixture.advance(Duration.ofSeconds(1));
       leases.runOnce();
     }
@@ -81,7 +85,7 @@ class LeaseManagerTest {
 
   @Test
   void aTimedOutLeaseIsNotRenewedEvenIfItIsNeverFinalized() throws Exception {
-    fixture.leases.add(fixture.lease(new LeaseContents.References(), finished::add));
+    fixture.leases.add(fixture.lease(REFERENCES, finished::add));
 
     runFor(MAX_AGE_SECONDS);
     assertThat(finished).isEmpty();
@@ -93,7 +97,7 @@ class LeaseManagerTest {
 
   @Test
   void slicesThatAreStillBeingWrittenKeepTheirLease() throws Exception {
-    BundleLease lease = fixture.lease(new LeaseContents.References(), finished::add);
+    BundleLease lease = fixture.lease(REFERENCES, finished::add);
     fixture.leases.add(lease);
     var slices = new HandledBundleLease(lease);
     assertThat(slices.begin()).isTrue();

@@ -58,12 +58,15 @@ class PostponedBundlesTest {
   private final ClockSkewMonitor skewMonitor =
       new ClockSkewMonitor(clock, clock::nanos, Duration.ofSeconds(2));
   private final FakeDelayQueue queue =
-      new FakeDelayQueue(clock, new QueueLimits(1 << 20, 1 << 20, 12 * SHARE));
+      new FakeDelayQueue(
+          clock, new QueueLimits(1 << 20, 1 << 20, 12 * SHARE, QueueLimits.MAX_RETENTION));
   private final InFlightShare share = DrainFixture.share(queue, clock, () -> replicas);
   private final PostponedBundles postponed =
       new PostponedBundles(
           queue,
           new Hold(),
+          new BundlePacker(codec, 61_440),
+          DrainFixture.LEASE_TIMES,
           share,
           skewMonitor,
           new FakeHost(clock),
@@ -79,7 +82,7 @@ class PostponedBundlesTest {
               skewMonitor,
               new Route.Limits(Duration.ofSeconds(2), Duration.ofMinutes(15)),
               new Random(1)),
-          new BundlePacker(codec, 61_440),
+          DrainFixture.copier(queue),
           postponed,
           share,
           clock::nanos,

@@ -100,6 +100,8 @@ public class FakeDelayQueue implements DelayQueue {
 
   private final FaultScript<QueueCall> script = new FaultScript<>();
   private volatile QueueLimits limits;
+  private int successfulReceives;
+  private boolean expires;
   private long nextNumber;
   private int acceptedBytes = Integer.MAX_VALUE;
 
@@ -135,7 +137,18 @@ public class FakeDelayQueue implements DelayQueue {
 
   /** Scales the quota of in-flight messages, which {@link #limits} reports. */
   public synchronized void limitInFlight(int quota) {
-    limits = new QueueLimits(limits.messageBytes(), limits.batchBytes(), quota);
+    limits = new QueueLimits(limits.messageBytes(), limits.batchBytes(), quota, limits.retention());
+  }
+
+  /** Sets the retention that {@link #limits} reports. No message expires. */
+  public synchronized void reportRetention(Duration retention) {
+    limits = limits.withRetention(retention);
+  }
+
+  /** Like {@link #reportRetention}, but each receive deletes the messages that are older. */
+  public synchronized void retainFor(Duration retention) {
+    reportRetention(retention);
+    expires = true;
   }
 
   /** How many messages are received and still invisible. Delayed messages do not count. */
@@ -158,6 +171,11 @@ public class FakeDelayQueue implements DelayQueue {
   /** How many calls of this kind have been made, the failed ones included. */
   public synchronized int calls(QueueCall call) {
     return script.calls(call);
+  }
+
+  /** How many receives have returned a message. */
+  public synchronized int successfulReceives() {
+    return successfulReceives;
   }
 
   /** How many messages the queue has, the delayed and the received ones included. */
@@ -265,6 +283,9 @@ public class FakeDelayQueue implements DelayQueue {
 
   private List<ReceivedMessage> take(int maxMessages, ReceiveOrder order, Duration visibility) {
     Instant now = clock.instant();
+    if (expires) {
+      lose(stored -> stored.sent().plus(limits.retention()).isBefore(now));
+    }
     var visible = byVisibility.headSet(new StoredMessage(Long.MAX_VALUE, "", now, now, 0), true);
     List<StoredMessage> chosen = new ArrayList<>();
     int room = Math.min(maxMessages, limits.inFlight() - inFlight());
@@ -272,6 +293,7 @@ public class FakeDelayQueue implements DelayQueue {
       chosen.add(order.choose(visible));
       visible.remove(chosen.getLast());
     }
+    successfulReceives += chosen.isEmpty() ? 0 : 1;
     return chosen.stream()
         .map(stored -> store(stored.received(now.plus(visibility))))
         .map(s -> new ReceivedMessage(s.id(), s.receipt(), s.body(), s.receives(), s.sent()))

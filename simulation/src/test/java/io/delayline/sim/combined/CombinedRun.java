@@ -103,6 +103,11 @@ public final class CombinedRun {
     if (seeds.nextInt(8) == 0) {
       faults.failDeadLetterTopic(start);
     }
+    if (seeds.nextInt(3) == 0) { // No run lasts for the hours after which a bundle is copied.
+      Duration retention = Duration.ofSeconds(seeds.nextInt(60, 240));
+      env.queue().reportRetention(retention);
+      env.burstQueue().reportRetention(retention);
+    }
   }
 
   private Duration retention(double faultsStart) {
@@ -205,7 +210,14 @@ public final class CombinedRun {
 
   @Override
   public String toString() {
-    return "settings: %s%nbulk loads: %s%nlagging: %s%nfaults: %s%ndisruptions: %s%npurges: %s"
-        .formatted(settings, workload.bulk(), workload.teams(), faults, env.disruptions(), purges);
+    return "settings: %s%nretention: %s%nbulk loads: %s%nlagging: %s%nfaults: %s%ndisruptions: %s%npurges: %s"
+        .formatted(
+            settings,
+            env.queue().limits().retention(),
+            workload.bulk(),
+            workload.teams(),
+            faults,
+            env.disruptions(),
+            purges);
   }
 }

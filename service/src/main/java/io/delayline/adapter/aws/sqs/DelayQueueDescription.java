@@ -19,9 +19,6 @@ record DelayQueueDescription(String url, DelayQueue.QueueLimits limits, List<Str
    */
   private static final int ASSUMED_MESSAGE_BYTES = BatchSplitter.MAX_BATCH_BYTES;
 
-  /** The maximum retention period of SQS. */
-  private static final Duration MAX_RETENTION = Duration.ofDays(14);
-
   DelayQueueDescription {
     warnings = List.copyOf(warnings);
   }
@@ -47,8 +44,14 @@ record DelayQueueDescription(String url, DelayQueue.QueueLimits limits, List<Str
         Math.min(
             BatchSplitter.MAX_BATCH_BYTES,
             queue.number(QueueAttributeName.MAXIMUM_MESSAGE_SIZE).orElse(ASSUMED_MESSAGE_BYTES));
-    return new DelayQueueDescription(
-        queue.url(), new DelayQueue.QueueLimits(bytes, bytes), warnings(queue));
+    var limits = new DelayQueue.QueueLimits(bytes, bytes).withRetention(retention(queue));
+    return new DelayQueueDescription(queue.url(), limits, warnings(queue));
+  }
+
+  private static Duration retention(QueueAttributes queue) {
+    int longest = (int) DelayQueue.QueueLimits.MAX_RETENTION.toSeconds();
+    return Duration.ofSeconds(
+        queue.number(QueueAttributeName.MESSAGE_RETENTION_PERIOD).orElse(longest));
   }
 
   private static List<String> warnings(QueueAttributes queue) {
@@ -58,8 +61,8 @@ record DelayQueueDescription(String url, DelayQueue.QueueLimits limits, List<Str
           "The queue '%s' does not report its MaximumMessageSize; %s bytes are assumed. No action is needed unless its real limit is lower."
               .formatted(queue.name(), ASSUMED_MESSAGE_BYTES));
     }
-    int maxRetention = (int) MAX_RETENTION.toSeconds();
-    int retention = queue.number(QueueAttributeName.MESSAGE_RETENTION_PERIOD).orElse(maxRetention);
+    long maxRetention = DelayQueue.QueueLimits.MAX_RETENTION.toSeconds();
+    long retention = retention(queue).toSeconds();
     if (retention < maxRetention) {
       warnings.add(
           "The queue '%s' keeps messages for %s s only, so a longer outage loses them; set its MessageRetentionPeriod to %s s."

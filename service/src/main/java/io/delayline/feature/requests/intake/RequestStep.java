@@ -147,7 +147,7 @@ final class RequestStep implements IntakeStep {
 
   /** A backoff could double a short wait, and make a replacement or a new series late. */
   private void retry(SendOutcome failure) {
-    if (failure instanceof SendOutcome.Retriable(_, _, var wait) && wait.isPresent()) {
+    if (failure instanceof SendOutcome.Retriable(_, _, var wait, _) && wait.isPresent()) {
       record.retryAfter(wait.get());
     } else {
       record.retry();

@@ -44,6 +44,12 @@ class DelayQueueDescriptionTest {
     assertThat(retained("1209600").warnings()).isEmpty();
   }
 
+  @Test
+  void reportsTheRetentionAndAssumesTheLongest() {
+    assertThat(retained("345600").limits().retention()).hasDays(4);
+    assertThat(describe(Map.of()).limits().retention()).hasDays(14);
+  }
+
   private static DelayQueueDescription retained(String seconds) {
     return describe(
         Map.of(

@@ -330,11 +330,17 @@ public final class SimDelayQueue implements DelayQueue {
         Disruption.Cause.TABLE_OUTAGE, env.now() - Guarantees.FAILOVER, env.now());
   }
 
+  /** A replica retries such a message without receiving it again. */
+  private boolean mayBeAProbe(Duration visibility) {
+    return visibility.compareTo(requestedLease) > 0
+        && env.targetFaults().hasFaults(SimEnvironment.DEAD_LETTER_TOPIC);
+  }
+
   private List<SendOutcome> applyVisibility(List<ReceivedMessage> messages, Duration visibility) {
     boolean renewed = visibility.equals(requestedLease);
     for (ReceivedMessage message : messages) {
       traceMessage(message, (renewed ? "renewed for " : "released for ") + visibility);
-      if (!renewed) {
+      if (!renewed && !mayBeAProbe(visibility)) {
         inFlight.released(message);
       }
     }

@@ -192,6 +192,9 @@ public final class SimKafkaProducer implements Emitter, DeadLetterSink, TopicMet
         env.targetFaults().clusterDown()
             ? TargetFaultSchedule.TargetFault.LOST_REQUEST
             : env.targetFaults().draw(topicOf(letter));
+    if (mode == TargetFaultSchedule.TargetFault.NONE && env.deadLetters().refuses(letter)) {
+      mode = TargetFaultSchedule.TargetFault.PERMANENT;
+    }
     SendOutcome outcome =
         switch (mode) {
           case NONE, SLOW, THROTTLED -> SendOutcome.ACKNOWLEDGED;

@@ -3,6 +3,7 @@ package io.delayline.sim.harness.oracle;
 import io.delayline.model.DeadLetter;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
+import io.delayline.model.RecordOrigin;
 import io.delayline.model.RejectReason;
 import io.delayline.relay.delivery.TopicMetadataLookup;
 import io.delayline.sim.harness.SimEnvironment;
@@ -21,6 +22,7 @@ public final class DeadLetterOracle {
   private final SimEnvironment env;
   private final Set<String> refusingTargets = new HashSet<>();
   private final Set<RejectReason> expected = EnumSet.noneOf(RejectReason.class);
+  private final List<SimLedger.TrackedRecord> refused = new ArrayList<>();
   private final List<String> violations = new ArrayList<>();
 
   public DeadLetterOracle(SimEnvironment env) {
@@ -35,6 +37,17 @@ public final class DeadLetterOracle {
   /** The broker has rejected or denied a send to this target. */
   public void refusedBy(String target) {
     refusingTargets.add(target);
+  }
+
+  /** Makes the dead-letter topic refuse this record, as it does one that is too large. */
+  public void refuse(SimLedger.TrackedRecord record) {
+    refused.add(record);
+  }
+
+  public boolean refuses(DeadLetter letter) {
+    return refused.stream()
+        .map(it -> new RecordOrigin(it.partition.topic(), it.partition.partition(), it.offset))
+        .anyMatch(origin -> origin.toString().equals(letter.origin()));
   }
 
   public void check(DeadLetter letter) {
