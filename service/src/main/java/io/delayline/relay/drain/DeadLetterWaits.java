@@ -79,7 +79,9 @@ final class DeadLetterWaits {
 
   /** Returns the wait that a failed bundle would join, if there is one already. */
   synchronized Optional<Wait> find(BundleLease failed) {
-    return causeOf(failed).flatMap(cause -> Optional.ofNullable(byCause.get(cause))).filter(Wait::lasts);
+    return causeOf(failed)
+        .flatMap(cause -> Optional.ofNullable(byCause.get(cause)))
+        .filter(Wait::lasts);
   }
 
   /** Returns the wait of a failed bundle, and makes the bundle its probe if the wait is new. */

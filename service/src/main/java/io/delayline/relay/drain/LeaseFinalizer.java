@@ -106,11 +106,7 @@ public final class LeaseFinalizer {
   }
 
   private boolean needsRequeue(BundleLease lease, Instant now) {
-    // Copying a probe ends its wait, so it is put off until the other bundles are old too.
-    Duration copyAge = BundleCopier.copyAge(queue);
-    boolean mayWait =
-        postponed.waitedAsProbe(lease).filter(it -> it.compareTo(copyAge) < 0).isPresent();
-    return (copier.needsCopy(lease, now) && !mayWait)
+    return copier.needsCopy(lease, now)
         || (lease.contents() instanceof LeaseContents.Records
             && !lease.isPossiblyRequeued()
             && (!lease.noneSettled() || !mayStayInFlight(lease)));

@@ -194,7 +194,7 @@ public final class PostponedBundles implements LoopStep {
     return mayKeepBundles()
         && used <= limit + limit / 10
         && waits(lease)
-        && (waitedAsProbe(lease).isPresent()
+        && (isProbe(lease)
             || usage.count(lease.unsettledTargets())
                 < Math.max(usage.highest(), failed - size()) * 3 / 4);
   }
@@ -224,12 +224,11 @@ public final class PostponedBundles implements LoopStep {
     return deadline.isPresent();
   }
 
-  /** Returns how long the wait has lasted whose probe has failed again in this lease. */
-  Optional<Duration> waitedAsProbe(BundleLease lease) {
+  private boolean isProbe(BundleLease lease) {
     return deadLetters
         .find(lease)
-        .filter(wait -> wait.hasProbe(lease.incoming().messageId()))
-        .map(Wait::waited);
+        .filter(it -> it.hasProbe(lease.incoming().messageId()))
+        .isPresent();
   }
 
   /** Must be called for each lease that ends without being added. */

@@ -1,13 +1,13 @@
 package io.delayline.relay.drain;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.model.Rejection;
 import io.delayline.model.RejectReason;
+import io.delayline.model.Rejection;
 import io.delayline.model.SendOutcome;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +17,8 @@ class DeadLetterWaitsTest {
 
   DeadLetterWaitsTest() {
     fixture.emitter.respondWith(
-        "orders", new SendOutcome.PermanentFailure(new Rejection(RejectReason.TARGET_REFUSED, "too large")));
+        "orders",
+        new SendOutcome.PermanentFailure(new Rejection(RejectReason.TARGET_REFUSED, "too large")));
     fixture.deadLetters.respondWith(SendOutcome.notApplied("the topic does not exist"));
   }
 
@@ -40,7 +41,7 @@ class DeadLetterWaitsTest {
     }
   }
 
-  /** Otherwise each new probe would be the next to need a copy, and would end its wait again. */
+  /** The copy of a probe ends its wait, which must not happen once for each bundle. */
   @Test
   void bundlesOfDifferentAgesAreCopiedTogether() throws Exception {
     fixture.queue.retainFor(Duration.ofMinutes(8));

@@ -184,7 +184,8 @@ class DeadLetterOutageSimulationTest {
     Scenario s = outage(DEFAULTS.replicas(1), TargetFault.RETRIABLE, end);
     s.env().queue().limitInFlight(240);
     List<TrackedRecord> rejected = oneASecond(s, 40, "");
-    List<TrackedRecord> others = List.of(s.env().produce(100, 20, "t0"), s.env().produce(300, 20, "t0"));
+    List<TrackedRecord> others =
+        List.of(s.env().produce(100, 20, "t0"), s.env().produce(300, 20, "t0"));
 
     assertThat(callsAMinute(s, 500, end)).isLessThan(FEW_CALLS);
 
