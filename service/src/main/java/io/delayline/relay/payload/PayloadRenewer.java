@@ -9,7 +9,8 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -47,24 +48,25 @@ public record PayloadRenewer(
   private Optional<DelayedMessage> renewOne(DelayedMessage reference, BooleanSupplier stillNeeded)
       throws InterruptedException {
     Sleeper sleeper = sleepers.get();
-    var renewed = new CompletableFuture<Optional<DelayedMessage>>();
+    Queue<Optional<DelayedMessage>> renewed = new ConcurrentLinkedQueue<>();
     payloads
         .loader()
         .load(
             reference,
             stillNeeded,
             result -> {
+              Optional<DelayedMessage> stored = Optional.empty();
               try {
-                renewed.complete(store(reference, result));
+                stored = store(reference, result);
               } finally {
-                renewed.complete(Optional.empty());
+                renewed.add(stored);
                 sleeper.wake();
               }
             });
-    while (!renewed.isDone()) {
+    while (renewed.isEmpty()) {
       sleeper.sleep(IDLE_SLEEP);
     }
-    return renewed.resultNow();
+    return renewed.remove();
   }
 
   /** A payload that is gone or corrupt keeps its reference, and the delivery deals with it. */
