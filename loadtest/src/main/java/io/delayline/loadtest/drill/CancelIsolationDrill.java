@@ -84,7 +84,7 @@ final class CancelIsolationDrill implements Drill {
 
   private static void start(DrillContext context, BillingTraffic billing) {
     String shared = context.site().delayTopic();
-    Map<String, String> settings = new HashMap<>(context.enableCancellation());
+    Map<String, String> settings = new HashMap<>(context.enableEvents());
     settings.put("DELAYLINE_TOPIC", shared + "," + billing.ownDelayTopic());
     settings.put(
         "DELAYLINE_TOPIC_TARGETS",

@@ -98,7 +98,7 @@ final class DrillContext implements AutoCloseable {
   /**
    * Creates the events topic, and returns the setting that reports the results of cancels there.
    */
-  Map<String, String> enableCancellation() {
+  Map<String, String> enableEvents() {
     testbed.world().topics().create(List.of(eventsTopic()), 1, Map.of());
     return Map.of("DELAYLINE_EVENTS_TOPIC", eventsTopic());
   }

@@ -57,7 +57,7 @@ record RecoverDrill(Map<String, String> overrides) implements Drill {
     // With shorter times, the queue's recovery would have less than two minutes before the promoted
     // rows are deleted.
     Map<String, String> settings = new HashMap<>(ScaledTimes.THIRTEEN_SECONDS);
-    settings.putAll(context.enableCancellation());
+    settings.putAll(context.enableEvents());
     settings.putAll(overrides);
     Instant launched = Instant.now();
     context.startOneOrTwo(settings);

@@ -49,7 +49,7 @@ record TimelyCancelDrill(
 
   @Override
   public int run(DrillContext context) {
-    Map<String, String> settings = context.enableCancellation();
+    Map<String, String> settings = context.enableEvents();
     PromotedSite.writeCheckpoint(context.site());
     Instant launched = Instant.now();
     ProxiedReplica replica = context.start(settings);

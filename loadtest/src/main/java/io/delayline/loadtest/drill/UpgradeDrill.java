@@ -142,7 +142,7 @@ final class UpgradeDrill implements Drill {
 
   private static void start(DrillContext context, Path jar) {
     Map<String, String> settings = new HashMap<>(ScaledTimes.THIRTEEN_SECONDS);
-    settings.putAll(context.enableCancellation());
+    settings.putAll(context.enableEvents());
     context.start(jar, settings);
   }
 
