@@ -21,6 +21,8 @@ import io.delayline.feature.installation.Installation;
 import io.delayline.feature.installation.OffsetGuard;
 import io.delayline.feature.installation.Pause;
 import io.delayline.feature.installation.StartCheck;
+import io.delayline.feature.installation.TopicCheck;
+import io.delayline.feature.installation.TopicFault;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.TimeZoneRules;
 import io.delayline.relay.checkpoint.CheckpointSnapshot;
@@ -36,6 +38,7 @@ import io.delayline.runtime.Host;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -54,6 +57,10 @@ final class InstallationCheck {
   private final Consumer<CheckFinding> findings;
   private final ClockSkewMonitor clock;
   private final Set<String> problems = new LinkedHashSet<>();
+
+  /** Each is a warning, unless the table shows that it is more. */
+  private final List<TopicFault> unsafeTopics = new ArrayList<>();
+
   private String groupId;
 
   /** Whether the cluster has answered and has the topics. */
@@ -80,6 +87,7 @@ final class InstallationCheck {
     hasKafka = problems.isEmpty();
     runCheck(this::checkKafkaPermissions);
     runCheck(this::checkAws);
+    unsafeTopics.forEach(fault -> warning(fault.message()));
     runCheck(this::checkCloudWatch);
     found("time zone rules " + TimeZoneRules.VERSION + " in this Java runtime");
     clock.unreadyReason().ifPresent(problems::add);
@@ -100,26 +108,32 @@ final class InstallationCheck {
   private void checkTopics() {
     try (TopicValidator check =
         TopicValidator.open(KafkaAdapters.settings(config), ServiceAdapters.ADMIN_TIMEOUT)) {
-      TopicValidationReport report =
-          check.run(config.topics().inOrder(), config.rules().deadLetterTopics());
+      TopicValidationReport report = check.run(KafkaAdapters.ownTopics(config));
       report.found().forEach(this::found);
       new TreeMap<>(config.rules().topicTargets())
           .forEach((topic, targets) -> found("targets of delay topic " + topic + ": " + targets));
       report.warnings().forEach(this::warning);
-      createTimeWarnings(config, check).forEach(this::warning);
-      problems.addAll(report.problems());
-      config.cancellation().eventsTopic().map(check::checkExists).ifPresent(problems::addAll);
+      TopicAdmission.createTimeWarnings(config, check).forEach(this::warning);
+      for (TopicFault fault : report.faults()) {
+        if (fault.kind() == TopicFault.Kind.UNSAFE_DELAY_TOPIC) {
+          unsafeTopics.add(fault);
+        } else {
+          problems.add(fault.message());
+        }
+      }
     }
   }
 
-  /** Only cancels and retries suffer from the producers' timestamps. */
-  static List<String> createTimeWarnings(Config config, TopicValidator check) {
-    return config.cancellation().mode() == Config.CancelMode.OFF
-            && config.rules().retries().isEmpty()
-        ? List.of()
-        : config.topics().delayTopics().stream()
-            .flatMap(topic -> check.createTimeWarning(topic).stream())
-            .toList();
+  private void judgeUnsafeTopics(AwsResources aws, DynamoStores table) {
+    var clients = new KafkaClientFactory(KafkaAdapters.settings(config));
+    try (ClusterAdmin admin = clients.admin(ServiceAdapters.ADMIN_TIMEOUT)) {
+      Installation own = InstallationFactory.create(config, groupId, aws, table, admin);
+      TopicCheck.Verdict verdict =
+          TopicAdmission.check(config, own, InstantSource.system()).run(unsafeTopics);
+      problems.addAll(verdict.reasons());
+      verdict.problems().forEach(fault -> problems.add(fault.message()));
+      unsafeTopics.retainAll(verdict.warnings());
+    }
   }
 
   private void checkKafkaPermissions() {
@@ -196,6 +210,9 @@ final class InstallationCheck {
       queueSize
           .flatMap(check -> check.problem(stores.journal(), stores.idIndex()))
           .ifPresent(problems::add);
+      if (!unsafeTopics.isEmpty()) {
+        runCheck(() -> judgeUnsafeTopics(aws, table));
+      }
       if (hasKafka && !hasOutage) {
         checkOwnership(aws, table);
       }

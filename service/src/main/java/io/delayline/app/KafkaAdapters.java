@@ -3,6 +3,7 @@ package io.delayline.app;
 import io.delayline.adapter.kafka.ClientSettingsValidator;
 import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.adapter.kafka.admin.ConsumerGroupMembers;
+import io.delayline.adapter.kafka.admin.OwnTopics;
 import io.delayline.adapter.kafka.consumer.KafkaMessageSource;
 import io.delayline.adapter.kafka.consumer.KafkaRecordReader;
 import io.delayline.adapter.kafka.consumer.LaneMembers;
@@ -80,6 +81,15 @@ public record KafkaAdapters(
         config.kafka().consumer(),
         config.kafka().producer(),
         config.kafka().admin());
+  }
+
+  public static OwnTopics ownTopics(Config config) {
+    return new OwnTopics(
+        config.topics().inOrder(),
+        config.rules().deadLetterTopics(),
+        config.cancellation().eventsTopic(),
+        config.parking().ttlGrace(),
+        config.rules().horizon());
   }
 
   /** One warning for each suspicious client setting. */

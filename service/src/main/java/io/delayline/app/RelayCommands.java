@@ -6,6 +6,7 @@ import io.delayline.adapter.kafka.admin.TopicSetupOptions;
 import io.delayline.adapter.kafka.admin.TopicValidator;
 import io.delayline.cli.ManifestVersion;
 import io.delayline.config.Config;
+import io.delayline.feature.installation.TopicFault;
 import io.delayline.health.CallFailureLogger;
 import io.delayline.health.CallFailureMonitor;
 import io.delayline.model.ServiceUnavailableException;
@@ -140,9 +141,10 @@ public final class RelayCommands implements RelayCli.CommandHandler {
     KafkaAdapters.warnings(config).forEach(warning -> out.println("warning  " + warning));
     try (TopicSetup setup =
         TopicSetup.open(KafkaAdapters.settings(config), Duration.ofSeconds(30))) {
-      setup.run(config.topics().inOrder(), config.auxiliaryTopics(), sizes).forEach(out::println);
+      setup.run(KafkaAdapters.ownTopics(config), sizes).forEach(out::println);
       try (TopicValidator check =
           TopicValidator.open(KafkaAdapters.settings(config), ServiceAdapters.ADMIN_TIMEOUT)) {
+        unsafeTopics(check, config).forEach(warning -> out.println("warning  " + warning));
         for (String topic : config.topics().delayTopics()) {
           check.createTimeWarning(topic).ifPresent(warning -> out.println("warning  " + warning));
         }
@@ -150,6 +152,18 @@ public final class RelayCommands implements RelayCli.CommandHandler {
       return EXIT_OK;
     } catch (ServiceUnavailableException e) {
       throw new ConfigurationException(messageOf(e), e);
+    }
+  }
+
+  /** A failed reading must not fail the setup, because the start repeats it. */
+  private static List<String> unsafeTopics(TopicValidator check, Config config) {
+    try {
+      return check.run(KafkaAdapters.ownTopics(config)).faults().stream()
+          .filter(fault -> fault.kind() == TopicFault.Kind.UNSAFE_DELAY_TOPIC)
+          .map(TopicFault::message)
+          .toList();
+    } catch (ServiceUnavailableException | ConfigurationException _) {
+      return List.of();
     }
   }
 

@@ -11,6 +11,7 @@ import io.delayline.adapter.kafka.producer.KafkaEmitter;
 import io.delayline.config.Config;
 import io.delayline.feature.installation.Installation;
 import io.delayline.feature.installation.OffsetGuard;
+import io.delayline.feature.installation.TopicMonitor;
 import io.delayline.relay.queue.DelayQueue;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.Host;
@@ -79,14 +80,15 @@ record ServiceAdapters(
     // No connection is made after a stop request, so if the last one succeeds, all have.
     ClusterAdmin admin = kafka.topics().admin().withTimeout(ADMIN_TIMEOUT);
     Optional<Installation> own =
-        awaitTopics(config, admin, connector)
-            ? Optional.of(InstallationFactory.create(config, group.get(), aws, table.get(), admin))
-            : Optional.empty();
+        table.map(stores -> InstallationFactory.create(config, group.get(), aws, stores, admin));
     Supplier<SettingsResolver> resolver = () -> SettingsResolver.of(table.orElseThrow());
     // The first result is not recorded, because a replica that is refused must leave no trace.
+    Optional<TopicMonitor> topics =
+        connector.connect("DynamoDB", () -> resolver.get().resolve(config)).isPresent()
+            ? awaitTopics(config, own.orElseThrow(), admin, connector, host)
+            : Optional.empty();
     boolean isAdmitted =
-        own.isPresent()
-            && connector.connect("DynamoDB", () -> resolver.get().resolve(config)).isPresent()
+        topics.isPresent()
             && InstallationFactory.admit(own.get(), aws.objects(), config, lifecycle, host);
     Optional<Config> effective =
         isAdmitted
@@ -98,6 +100,7 @@ record ServiceAdapters(
       aws.close();
       return Optional.empty();
     }
+    TopicAdmission.report(topics.orElseThrow(), lifecycle, host);
     log.info("Running with {}", SettingsResolver.describe(effective.get()));
     if (effective.get().cancellation().mode().honoursMarkers()
         != config.cancellation().mode().honoursMarkers()) {
@@ -126,20 +129,11 @@ record ServiceAdapters(
         : connector.connect("Kafka", () -> ConsumerGroupCheck.resolveGroupId(config, log::warn));
   }
 
-  private static boolean awaitTopics(Config config, ClusterAdmin admin, StartupConnector connector)
+  private static Optional<TopicMonitor> awaitTopics(
+      Config config, Installation own, ClusterAdmin admin, StartupConnector connector, Host host)
       throws InterruptedException {
     var validator = new TopicValidator(admin, KafkaAdapters.settings(config));
-    return connector
-        .connect(
-            "Kafka",
-            () -> {
-              validator
-                  .run(config.topics().inOrder(), config.rules().deadLetterTopics())
-                  .throwIfInvalid();
-              InstallationCheck.createTimeWarnings(config, validator).forEach(log::warn);
-              return true;
-            })
-        .isPresent();
+    return connector.connect("Kafka", () -> TopicAdmission.admit(config, own, validator, host));
   }
 
   ServicePorts ports() {

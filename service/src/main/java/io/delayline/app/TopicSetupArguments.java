@@ -34,7 +34,7 @@ public final class TopicSetupArguments {
       paramLabel = "NAME=VALUE",
       description =
           "A Kafka topic setting, such as min.insync.replicas=2. Repeatable. Delay topics get"
-              + " LogAppendTime; for a mirror, set message.timestamp.type=CreateTime.")
+              + " LogAppendTime; for a mirror or an outbox, set message.timestamp.type=CreateTime.")
   private Map<String, String> topicConfig = Map.of();
 
   /** Throws {@link ConfigurationException} if a number is out of range. */

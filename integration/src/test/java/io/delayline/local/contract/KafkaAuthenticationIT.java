@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.adapter.kafka.OperatorClients;
+import io.delayline.adapter.kafka.admin.OwnTopics;
 import io.delayline.adapter.kafka.admin.TopicValidationReport;
 import io.delayline.adapter.kafka.admin.TopicValidator;
 import io.delayline.adapter.kafka.producer.KafkaEmitter;
@@ -27,6 +28,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -191,7 +193,9 @@ class KafkaAuthenticationIT {
 
   private static TopicValidationReport validate(Duration timeout) {
     try (TopicValidator validator = TopicValidator.open(settings, timeout)) {
-      return validator.run(new TreeMap<>(Map.of(TOPIC, TOPIC)), Set.of());
+      var names = new TreeMap<>(Map.of(TOPIC, TOPIC));
+      Duration week = Duration.ofDays(7);
+      return validator.run(new OwnTopics(names, Set.of(), Optional.empty(), week, week));
     }
   }
 

@@ -3,10 +3,12 @@ package io.delayline.local.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.delayline.adapter.kafka.admin.OwnTopics;
 import io.delayline.adapter.kafka.admin.TopicSetup;
 import io.delayline.adapter.kafka.admin.TopicSetupOptions;
 import io.delayline.adapter.kafka.admin.TopicValidationReport;
 import io.delayline.adapter.kafka.admin.TopicValidator;
+import io.delayline.feature.installation.TopicFault;
 import io.delayline.local.Timing;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.runtime.ConfigurationException;
@@ -14,6 +16,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -30,6 +33,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TopicSetupIT {
   @RegisterExtension static final SharedKafkaExtension KAFKA = new SharedKafkaExtension();
 
+  private static final Duration WEEK = Duration.ofDays(7);
+
   @Test
   void createsMissingTopicsThatPassValidation() {
     SequencedMap<String, String> topics =
@@ -41,7 +46,7 @@ class TopicSetupIT {
 
     assertThat(created).hasSize(2).allMatch(line -> line.contains("created"));
     assertThat(again).hasSize(2).allMatch(line -> line.contains("left as it is"));
-    assertThat(report.problems()).isEmpty();
+    assertThat(report.faults()).isEmpty();
     assertThat(report.warnings()).isEmpty();
     assertThat(report.found())
         .anyMatch(line -> line.contains(topics.firstEntry().getKey() + ": 64 partitions"))
@@ -56,11 +61,10 @@ class TopicSetupIT {
 
     TopicValidationReport report = check(pair(delay, dead));
 
-    assertThat(report.problems())
+    assertThat(problems(report))
         .anyMatch(problem -> problem.contains(delay))
         .anyMatch(problem -> problem.contains(dead))
         .hasSize(2);
-    assertThatThrownBy(report::throwIfInvalid).isInstanceOf(ConfigurationException.class);
     assertThat(KAFKA.exists(delay)).isFalse();
   }
 
@@ -69,7 +73,7 @@ class TopicSetupIT {
     String delay = KAFKA.createTopic("delay", 1, Map.of("max.message.bytes", "1000000"));
     String dead = KAFKA.createTopic("dead", 1, Map.of("max.message.bytes", "1000000"));
 
-    assertThat(check(pair(delay, dead)).problems())
+    assertThat(problems(check(pair(delay, dead))))
         .singleElement()
         .asString()
         .contains(dead, "max.message.bytes", "1008192");
@@ -82,7 +86,7 @@ class TopicSetupIT {
 
     TopicValidationReport report = check(pair(delay, dead));
 
-    assertThat(report.problems()).isEmpty();
+    assertThat(problems(report)).isEmpty();
     assertThat(report.warnings())
         .singleElement()
         .asString()
@@ -102,18 +106,20 @@ class TopicSetupIT {
     TopicValidationReport report = check(topics, Set.of(retries));
 
     assertThat(report.found()).hasSize(6).doesNotHaveDuplicates();
-    assertThat(report.problems()).hasSize(2).allMatch(problem -> problem.contains(retries));
+    assertThat(problems(report)).hasSize(2).allMatch(problem -> problem.contains(retries));
   }
 
   @Test
   void reportsAMissingEventTopic() {
-    String events = KAFKA.createTopic("events", 1, Map.of());
+    var topics =
+        pair(SharedKafkaExtension.uniqueName("delay"), SharedKafkaExtension.uniqueName("dead"));
+    setup(topics);
+    var events = Optional.of(SharedKafkaExtension.uniqueName("events"));
     try (TopicValidator check = TopicValidator.open(KAFKA.settings(), Timing.TIMEOUT)) {
-      assertThat(check.checkExists(events)).isEmpty();
-      assertThat(check.checkExists(SharedKafkaExtension.uniqueName("events")))
+      assertThat(problems(check.run(new OwnTopics(topics, Set.of(), events, WEEK, WEEK))))
           .singleElement()
           .asString()
-          .contains("does not exist");
+          .contains(events.get() + " does not exist");
     }
   }
 
@@ -122,7 +128,7 @@ class TopicSetupIT {
     try (TopicValidator check =
         TopicValidator.open(SharedKafkaExtension.unreachable(), Duration.ofSeconds(1))) {
       SequencedMap<String, String> topics = pair("delay", "dead");
-      assertThatThrownBy(() -> check.run(topics, Set.of()))
+      assertThatThrownBy(() -> check.run(own(topics, Set.of())))
           .isInstanceOf(ServiceUnavailableException.class);
     }
   }
@@ -144,15 +150,24 @@ class TopicSetupIT {
         .isEqualTo(refused.contains("compression") ? "producer" : "uncompressed");
   }
 
-  @Test
-  void createsADelayTopicOnAClusterThatRefusesUnlimitedRetention() {
-    String delay = SharedKafkaExtension.uniqueName("retention.bytes");
+  @ParameterizedTest
+  @CsvSource({
+    "retention.bytes,-1",
+    "retention.ms,604800000",
+    "cleanup.policy,delete",
+    "message.timestamp.type,LogAppendTime"
+  })
+  void createsAUsableDelayTopicOnAClusterThatRefusesAConfig(String name, String value) {
+    String delay = SharedKafkaExtension.uniqueName(name);
 
     assertThat(setup(delay, Map.of(), true))
         .filteredOn(line -> line.startsWith("warning"))
         .singleElement()
         .asString()
-        .contains("refused retention.bytes=-1");
+        .contains("refused " + name + "=" + value);
+    assertThat(check(pair(delay, delay + ".dlt")).faults())
+        .extracting(TopicFault::kind)
+        .containsExactly(TopicFault.Kind.MISSING_DEAD_LETTER_TOPIC);
     assertThat(config(delay, "compression.type")).isEqualTo("uncompressed");
   }
 
@@ -173,13 +188,26 @@ class TopicSetupIT {
 
   @ParameterizedTest
   @CsvSource({"true,LogAppendTime", "false,CreateTime"})
-  void setsLogAppendTimeOnRequestAndWarnsWithoutIt(boolean requested, String type) {
+  void setsLogAppendTimeOnRequestAndFindsAFaultWithoutIt(boolean requested, String type) {
     String delay = SharedKafkaExtension.uniqueName("delay");
     setup(delay, Map.of(), requested);
 
     assertThat(config(delay, "message.timestamp.type")).isEqualTo(type);
+    assertThat(check(pair(delay, delay + ".dlt")).faults())
+        .filteredOn(fault -> fault.message().contains("inherits CreateTime"))
+        .hasSize(requested ? 0 : 1);
+  }
+
+  @Test
+  void onlyWarnsOfACreateTimeThatWasSetOnTheTopic() {
+    String delay = SharedKafkaExtension.uniqueName("mirror");
+    setup(delay, Map.of("message.timestamp.type", "CreateTime"), true);
+
+    assertThat(check(pair(delay, delay + ".dlt")).faults())
+        .extracting(TopicFault::kind)
+        .containsExactly(TopicFault.Kind.MISSING_DEAD_LETTER_TOPIC);
     try (TopicValidator check = TopicValidator.open(KAFKA.settings(), Timing.TIMEOUT)) {
-      assertThat(check.createTimeWarning(delay).isEmpty()).isEqualTo(requested);
+      assertThat(check.createTimeWarning(delay).orElseThrow()).contains("a mirror or an outbox");
     }
   }
 
@@ -198,12 +226,13 @@ class TopicSetupIT {
     var topics = pair(delay, KAFKA.createTopic("dead", 1, limits));
     assertThat(check(topics).warnings())
         .filteredOn(warning -> warning.contains("delayline recover"))
-        .hasSize(2)
-        .allMatch(warning -> warning.contains(delay));
+        .singleElement()
+        .asString()
+        .contains(delay, "retention.ms=604800000,retention.bytes=-1");
 
     var fix =
         Stream.of(
-                new ConfigEntry("retention.ms", "259200000"),
+                new ConfigEntry("retention.ms", "604800000"),
                 new ConfigEntry("retention.bytes", "-1"))
             .map(entry -> new AlterConfigOp(entry, AlterConfigOp.OpType.SET))
             .toList();
@@ -213,6 +242,18 @@ class TopicSetupIT {
     Awaitility.await()
         .untilAsserted(
             () -> assertThat(check(topics).warnings()).noneMatch(line -> line.contains("recover")));
+  }
+
+  /** Most topics of these tests inherit CreateTime, which is omitted here. */
+  private static List<String> problems(TopicValidationReport report) {
+    return report.faults().stream()
+        .filter(fault -> fault.kind() != TopicFault.Kind.UNSAFE_DELAY_TOPIC)
+        .map(TopicFault::message)
+        .toList();
+  }
+
+  private static OwnTopics own(SequencedMap<String, String> topics, Set<String> more) {
+    return new OwnTopics(topics, more, Optional.empty(), WEEK, WEEK);
   }
 
   private static String config(String topic, String name) {
@@ -229,13 +270,13 @@ class TopicSetupIT {
   private static TopicValidationReport check(
       SequencedMap<String, String> topics, Set<String> more) {
     try (TopicValidator check = TopicValidator.open(KAFKA.settings(), Timing.TIMEOUT)) {
-      return check.run(topics, more);
+      return check.run(own(topics, more));
     }
   }
 
   private static List<String> setup(SequencedMap<String, String> topics) {
     try (TopicSetup setup = TopicSetup.open(KAFKA.settings(), Timing.TIMEOUT)) {
-      return setup.run(topics, Set.of(), TopicSetupOptions.defaults());
+      return setup.run(own(topics, Set.of()), TopicSetupOptions.defaults());
     }
   }
 
@@ -245,7 +286,7 @@ class TopicSetupIT {
         new TopicSetupOptions(
             1, 1, TopicSetupOptions.BROKER_DEFAULT, 1_000_000, configs, logAppendTime);
     try (TopicSetup setup = TopicSetup.open(KAFKA.settings(), Timing.TIMEOUT)) {
-      return setup.run(pair(delay, SharedKafkaExtension.uniqueName("dead")), Set.of(), sizes);
+      return setup.run(own(pair(delay, SharedKafkaExtension.uniqueName("dead")), Set.of()), sizes);
     }
   }
 

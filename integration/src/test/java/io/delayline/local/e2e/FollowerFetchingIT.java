@@ -81,7 +81,9 @@ class FollowerFetchingIT {
           .create(List.of(DELAY_TOPIC + ".dlt"), 1, Map.of("max.message.bytes", "8388608"));
       follower = startFollower(BrokerProperties.NODE_ID + 1, followerPort, toFollower);
       List<Integer> both = List.of(world.kafka().nodeId(), follower.nodeId());
-      admin.createTopics(List.of(new NewTopic(DELAY_TOPIC, Map.of(0, both)))).all().get();
+      var topic = new NewTopic(DELAY_TOPIC, Map.of(0, both));
+      topic.configs(Map.of("message.timestamp.type", "CreateTime"));
+      admin.createTopics(List.of(topic)).all().get();
     }
     relay =
         site.start(

@@ -24,10 +24,8 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -121,9 +119,9 @@ public final class TestRelayServer implements AutoCloseable {
 
   /** With one partition, the records of a delay topic have one order whatever their keys are. */
   private void createTopics(TopicSetup setup, List<TopicSpec> targets) {
-    setup.run(config.topics().inOrder(), config.auxiliaryTopics(), withPartitions(1));
+    setup.run(KafkaAdapters.ownTopics(config), withPartitions(1));
     for (TopicSpec target : targets) {
-      setup.run(new LinkedHashMap<>(), Set.of(target.name()), withPartitions(target.partitions()));
+      setup.createPlain(target.name(), withPartitions(target.partitions()));
     }
   }
 

@@ -52,6 +52,7 @@ import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /**
  * A blocking admin client. Each call returns within the timeout or throws a {@link KafkaException},
@@ -134,15 +135,21 @@ public final class ClusterAdmin implements AutoCloseable {
 
   /** Returns the topic's configs; empty without DescribeConfigs permission, which is optional. */
   public Map<String, String> topicConfigs(String topic) {
+    return topicConfigEntries(topic).stream()
+        .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value));
+  }
+
+  /** Like {@link #topicConfigs}, with the source of each value. */
+  public List<ConfigEntry> topicConfigEntries(String topic) {
     ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
     DescribeConfigsOptions options = new DescribeConfigsOptions().timeoutMs(timeoutMs);
     try {
       return await(() -> admin.describeConfigs(List.of(resource), options).all()).values().stream()
           .flatMap(config -> config.entries().stream())
           .filter(entry -> entry.value() != null)
-          .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value));
+          .toList();
     } catch (AuthorizationException e) {
-      return Map.of();
+      return List.of();
     }
   }
 
@@ -301,6 +308,22 @@ public final class ClusterAdmin implements AutoCloseable {
   public void createTopic(NewTopic topic) {
     CreateTopicsOptions options = new CreateTopicsOptions().timeoutMs(timeoutMs);
     await(() -> admin.createTopics(List.of(topic), options).all());
+  }
+
+  /**
+   * Returns the value that a config of this topic would have, without creating it. The result is
+   * empty without DescribeConfigs permission. Throws as {@link #createTopic} would.
+   */
+  public Optional<String> configIfCreated(NewTopic topic, String name) {
+    var options = new CreateTopicsOptions().validateOnly(true).timeoutMs(timeoutMs);
+    try {
+      return Optional.ofNullable(
+              await(() -> admin.createTopics(List.of(topic), options).config(topic.name()))
+                  .get(name))
+          .map(ConfigEntry::value);
+    } catch (AuthorizationException | UnsupportedVersionException e) {
+      return Optional.empty();
+    }
   }
 
   @Override

@@ -1,16 +1,23 @@
 package io.delayline.adapter.kafka.admin;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 import org.apache.kafka.common.config.TopicConfig;
 
 /**
  * A topic's partition count and configs.
  *
  * @param settings by their Kafka names; empty without DescribeConfigs permission
+ * @param inherited the configs that have the cluster's default, although the topic could set them
  */
-record TopicDetails(String name, int partitions, Map<String, String> settings) {
+record TopicDetails(
+    String name, int partitions, Map<String, String> settings, Set<String> inherited) {
   /**
    * An upper bound on dead-letter headers: their names, the origin and 500 characters of detail.
    */
@@ -18,8 +25,44 @@ record TopicDetails(String name, int partitions, Map<String, String> settings) {
 
   private static final String UNCOMPRESSED = "uncompressed";
 
+  private static final Set<ConfigSource> CLUSTER_SOURCES =
+      Set.of(
+          ConfigSource.DEFAULT_CONFIG,
+          ConfigSource.STATIC_BROKER_CONFIG,
+          ConfigSource.DYNAMIC_BROKER_CONFIG,
+          ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG);
+
   TopicDetails {
     settings = Map.copyOf(settings);
+    inherited = Set.copyOf(inherited);
+  }
+
+  static TopicDetails of(String name, int partitions, List<ConfigEntry> configs) {
+    return new TopicDetails(
+        name,
+        partitions,
+        configs.stream().collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value)),
+        configs.stream()
+            .filter(entry -> CLUSTER_SOURCES.contains(entry.source()) && !entry.isReadOnly())
+            .map(ConfigEntry::name)
+            .collect(Collectors.toSet()));
+  }
+
+  boolean usesCreateTime() {
+    return "CreateTime".equals(settings.get(TopicConfig.MESSAGE_TIMESTAMP_TYPE_CONFIG));
+  }
+
+  /** Whether the topic uses {@code CreateTime} only because nobody has tried to set the type. */
+  boolean inheritsCreateTime() {
+    return usesCreateTime()
+        && inherited.contains(TopicConfig.MESSAGE_TIMESTAMP_TYPE_CONFIG)
+        && maxMessageBytes().orElse(0) != TopicSetup.BYTES_WITHOUT_LOG_APPEND_TIME;
+  }
+
+  boolean isCompacted() {
+    return settings
+        .getOrDefault(TopicConfig.CLEANUP_POLICY_CONFIG, "")
+        .contains(TopicConfig.CLEANUP_POLICY_COMPACT);
   }
 
   @Override

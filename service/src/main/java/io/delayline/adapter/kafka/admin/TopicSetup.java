@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.KafkaException;
@@ -29,11 +28,20 @@ import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Creates the relay's missing topics. Never creates target topics or alters existing topics. */
 public final class TopicSetup implements AutoCloseable {
+  /**
+   * The size limit of a delay topic for which the cluster has refused {@code LogAppendTime}. By the
+   * extra byte, the first replica knows that {@code CreateTime} is no oversight. No other config is
+   * accepted by every cluster, and the role that creates the topics cannot write to the table.
+   */
+  static final int BYTES_WITHOUT_LOG_APPEND_TIME =
+      TopicSetupOptions.defaults().maxMessageBytes() + 1;
+
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   private final ClusterAdmin admin;
@@ -55,16 +63,18 @@ public final class TopicSetup implements AutoCloseable {
   /**
    * Creates the missing topics and returns one line for each topic and each omitted config.
    *
-   * @param topics the dead-letter topic of each delay topic
-   * @param extraTopics further topics, configured like dead-letter topics
    * @throws ConfigurationException if the cluster rejects a topic
    * @throws ServiceUnavailableException if Kafka is unavailable
    */
-  public List<String> run(
-      SequencedMap<String, String> topics, Set<String> extraTopics, TopicSetupOptions options) {
-    return plan(topics, extraTopics, options).values().stream()
+  public List<String> run(OwnTopics topics, TopicSetupOptions options) {
+    return plan(topics, options).values().stream()
         .flatMap(topic -> create(topic, options).stream())
         .toList();
+  }
+
+  /** Creates a missing topic like the events topic, with the cluster's retention. */
+  public void createPlain(String name, TopicSetupOptions options) {
+    create(plainTopic(name, options), options);
   }
 
   @Override
@@ -73,34 +83,43 @@ public final class TopicSetup implements AutoCloseable {
   }
 
   /** The topics in order, each once. */
-  static SequencedMap<String, NewTopic> plan(
-      SequencedMap<String, String> topics, Set<String> extraTopics, TopicSetupOptions options) {
+  static SequencedMap<String, NewTopic> plan(OwnTopics topics, TopicSetupOptions options) {
     SequencedMap<String, NewTopic> plan = new LinkedHashMap<>();
-    for (String delay : topics.keySet()) {
-      plan.putIfAbsent(
-          delay, topic(delay, options.delayPartitions(), options, delayConfigs(options)));
+    for (String name : topics.delayTopics()) {
+      Map<String, String> configs = delayConfigs(topics.delayRetention(), options);
+      plan.put(name, topic(name, options.delayPartitions(), options, configs));
     }
-    for (String other : Stream.concat(topics.values().stream(), extraTopics.stream()).toList()) {
-      plan.putIfAbsent(
-          other,
-          topic(
-              other,
-              options.deadLetterPartitions(),
-              options,
-              sizeLimitConfig(options.deadLetterBytes())));
+    for (String name : topics.deadLetterTopics()) {
+      Map<String, String> configs = retaining(topics.horizon(), options.deadLetterBytes());
+      plan.putIfAbsent(name, topic(name, options.deadLetterPartitions(), options, configs));
     }
+    topics.eventsTopic().ifPresent(name -> plan.putIfAbsent(name, plainTopic(name, options)));
     return plan;
+  }
+
+  private static NewTopic plainTopic(String name, TopicSetupOptions options) {
+    return topic(
+        name, options.deadLetterPartitions(), options, sizeLimitConfig(options.deadLetterBytes()));
+  }
+
+  /**
+   * A cluster's own {@code retention.bytes}, 250 GiB on MSK Serverless, would end the time early.
+   */
+  private static Map<String, String> retaining(Duration retention, int maxMessageBytes) {
+    Map<String, String> configs = new HashMap<>(sizeLimitConfig(maxMessageBytes));
+    configs.put(TopicConfig.RETENTION_MS_CONFIG, Long.toString(retention.toMillis()));
+    configs.put(TopicConfig.RETENTION_BYTES_CONFIG, "-1");
+    configs.put(TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_DELETE);
+    return configs;
   }
 
   /**
    * With {@code uncompressed}, the broker applies its size limit after decompression, so it rejects
-   * records that would exceed a replica's memory. A cluster's own {@code retention.bytes}, which is
-   * 250 GiB on MSK Serverless, could delete records that a recovery needs.
+   * records that would exceed a replica's memory.
    */
-  private static Map<String, String> delayConfigs(TopicSetupOptions options) {
-    Map<String, String> configs = new HashMap<>(sizeLimitConfig(options.maxMessageBytes()));
+  private static Map<String, String> delayConfigs(Duration retention, TopicSetupOptions options) {
+    Map<String, String> configs = retaining(retention, options.maxMessageBytes());
     configs.put(TopicConfig.COMPRESSION_TYPE_CONFIG, "uncompressed");
-    configs.put(TopicConfig.RETENTION_BYTES_CONFIG, "-1");
     if (options.logAppendTime()) {
       configs.put(TopicConfig.MESSAGE_TIMESTAMP_TYPE_CONFIG, "LogAppendTime");
     }
@@ -124,23 +143,13 @@ public final class TopicSetup implements AutoCloseable {
 
   private List<String> create(NewTopic topic, TopicSetupOptions options) {
     try {
-      List<String> omitted = createWithAcceptedConfigs(topic, options);
-      awaitVisible(topic.name());
-      List<String> lines = new ArrayList<>();
-      lines.add(
-          "topic %s: created with %d partitions, max.message.bytes %s"
-              .formatted(
-                  topic.name(),
-                  topic.numPartitions(),
-                  topic.configs().get(TopicConfig.MAX_MESSAGE_BYTES_CONFIG)));
-      for (String name : omitted) {
-        lines.add(
-            "warning  The cluster refused %s=%s for topic %s, which uses the cluster's default instead."
-                .formatted(name, topic.configs().get(name), topic.name()));
+      if (!isKnownToExist(topic.name())) {
+        List<String> lines = createWithAcceptedConfigs(topic, options);
+        awaitVisible(topic.name());
+        return lines;
       }
-      return lines;
-    } catch (TopicExistsException e) {
-      return List.of("topic " + topic.name() + ": already exists, left as it is");
+    } catch (TopicExistsException _) {
+      // Another setup has just created it, or it may not be described.
     } catch (AuthenticationException e) {
       throw KafkaProblems.startupFailure(settings, "Creating topic " + topic.name(), e);
     } catch (KafkaException e) {
@@ -155,23 +164,27 @@ public final class TopicSetup implements AutoCloseable {
       }
       throw KafkaProblems.unavailable(settings, "Creating topic " + topic.name(), e);
     }
+    return List.of("topic " + topic.name() + ": already exists, left as it is");
+  }
+
+  /** Kafka checks the permission to create a topic before it checks whether the topic exists. */
+  private boolean isKnownToExist(String topic) {
+    try {
+      return visible(topic);
+    } catch (TopicAuthorizationException _) {
+      return false;
+    }
   }
 
   /**
-   * Creates the topic with as many of its configs as the cluster accepts, and returns the names of
-   * the others. Error texts differ between providers, so the combinations are tried in turn.
+   * Creates the topic with as many of its configs as the cluster accepts, and returns the lines to
+   * print. Error texts differ between providers, so the combinations are tried in turn.
    */
   private List<String> createWithAcceptedConfigs(NewTopic topic, TopicSetupOptions options) {
     Iterator<List<String>> candidates = omissions(topic, options).iterator();
     while (true) {
-      List<String> omitted = candidates.next();
-      Map<String, String> configs = new HashMap<>(topic.configs());
-      omitted.forEach(configs::remove);
       try {
-        admin.createTopic(
-            new NewTopic(topic.name(), topic.numPartitions(), topic.replicationFactor())
-                .configs(configs));
-        return omitted;
+        return createWithout(candidates.next(), topic, options);
       } catch (PolicyViolationException
           | InvalidConfigurationException
           | InvalidRequestException e) {
@@ -182,10 +195,63 @@ public final class TopicSetup implements AutoCloseable {
     }
   }
 
+  private List<String> createWithout(
+      List<String> omitted, NewTopic topic, TopicSetupOptions options) {
+    Map<String, String> configs = new HashMap<>(topic.configs());
+    List<String> lines = new ArrayList<>();
+    for (String name : omitted) {
+      lines.add(
+          "warning  The cluster refused %s=%s for topic %s, which uses the cluster's default instead."
+              .formatted(name, configs.remove(name), topic.name()));
+    }
+    if (omitted.contains(TopicConfig.MESSAGE_TIMESTAMP_TYPE_CONFIG)
+        && !options.configs().containsKey(TopicConfig.MAX_MESSAGE_BYTES_CONFIG)) {
+      configs.putAll(sizeLimitConfig(BYTES_WITHOUT_LOG_APPEND_TIME));
+    }
+    if (!options.configs().containsKey(TopicConfig.RETENTION_MS_CONFIG)) {
+      raiseToDefaultRetention(topic, configs).ifPresent(lines::add);
+    }
+    admin.createTopic(withConfigs(topic, configs));
+    lines.addFirst(
+        "topic %s: created with %d partitions, max.message.bytes %s"
+            .formatted(
+                topic.name(),
+                topic.numPartitions(),
+                configs.get(TopicConfig.MAX_MESSAGE_BYTES_CONFIG)));
+    return lines;
+  }
+
+  /** Keeps a longer default of the cluster. Returns a warning if the default is unknown. */
+  private Optional<String> raiseToDefaultRetention(NewTopic topic, Map<String, String> configs) {
+    String name = TopicConfig.RETENTION_MS_CONFIG;
+    String needed = configs.remove(name);
+    if (needed == null) {
+      return Optional.empty();
+    }
+    Optional<String> inherited = admin.configIfCreated(withConfigs(topic, configs), name);
+    configs.put(name, inherited.map(value -> longerRetention(value, needed)).orElse(needed));
+    return inherited.isPresent()
+        ? Optional.empty()
+        : Optional.of(
+            "warning  Topic %s has retention.ms=%s. The cluster's default may be longer, but reading it needs DescribeConfigs on the topic."
+                .formatted(topic.name(), needed));
+  }
+
+  /** A negative retention is unlimited. */
+  static String longerRetention(String inherited, String needed) {
+    long millis = Long.parseLong(inherited);
+    return millis < 0 || millis > Long.parseLong(needed) ? inherited : needed;
+  }
+
+  private static NewTopic withConfigs(NewTopic topic, Map<String, String> configs) {
+    return new NewTopic(topic.name(), topic.numPartitions(), topic.replicationFactor())
+        .configs(Map.copyOf(configs));
+  }
+
   /**
-   * The combinations of configs that may be left to a managed cluster, smallest first: the default
-   * compression.type, message.timestamp.type and retention.bytes, and a valid min.insync.replicas.
-   * Every other refusal is an error.
+   * The combinations of configs that may be left to a managed cluster, smallest first: those that
+   * the operator has not chosen, but for the size limit, and a valid min.insync.replicas. Every
+   * other refusal is an error.
    */
   private static List<List<String>> omissions(NewTopic topic, TopicSetupOptions options) {
     String minIsr = TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG;
@@ -194,7 +260,9 @@ public final class TopicSetup implements AutoCloseable {
             List.of(
                 TopicConfig.COMPRESSION_TYPE_CONFIG,
                 TopicConfig.MESSAGE_TIMESTAMP_TYPE_CONFIG,
-                TopicConfig.RETENTION_BYTES_CONFIG));
+                TopicConfig.RETENTION_BYTES_CONFIG,
+                TopicConfig.RETENTION_MS_CONFIG,
+                TopicConfig.CLEANUP_POLICY_CONFIG));
     optional.removeIf(
         name -> !topic.configs().containsKey(name) || options.configs().containsKey(name));
     if (topic.configs().getOrDefault(minIsr, "").matches("[1-9][0-9]{0,3}")) {

@@ -1,30 +1,20 @@
 package io.delayline.adapter.kafka.admin;
 
-import io.delayline.runtime.AccessRejectedException;
-import io.delayline.runtime.ConfigurationException;
+import io.delayline.feature.installation.TopicFault;
 import java.util.List;
 
 /**
  * The findings of {@link TopicValidator}.
  *
  * @param found one line for each existing topic
- * @param warnings risks that do not prevent start-up
- * @param problems errors that prevent start-up, each with its fix
- * @param denied whether a missing permission is among the problems
+ * @param warnings risks that never prevent start-up
+ * @param faults errors that can prevent start-up
  */
 public record TopicValidationReport(
-    List<String> found, List<String> warnings, List<String> problems, boolean denied) {
+    List<String> found, List<String> warnings, List<TopicFault> faults) {
   public TopicValidationReport {
     found = List.copyOf(found);
     warnings = List.copyOf(warnings);
-    problems = List.copyOf(problems);
-  }
-
-  /** Throws a {@link ConfigurationException} that lists the problems, if there are any. */
-  public void throwIfInvalid() {
-    if (!problems.isEmpty()) {
-      String message = String.join(" ", problems);
-      throw denied ? new AccessRejectedException(message) : new ConfigurationException(message);
-    }
+    faults = List.copyOf(faults);
   }
 }

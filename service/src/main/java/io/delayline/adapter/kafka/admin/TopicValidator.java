@@ -4,29 +4,25 @@ import io.delayline.adapter.kafka.ClusterAdmin;
 import io.delayline.adapter.kafka.KafkaClientFactory;
 import io.delayline.adapter.kafka.KafkaProblems;
 import io.delayline.adapter.kafka.KafkaSettings;
-import io.delayline.model.DurationFormat;
+import io.delayline.feature.installation.TopicFault;
+import io.delayline.feature.installation.TopicFault.Kind;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.runtime.AccessRejectedException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
-/** Checks that the delay and dead-letter topics exist and have compatible configs. */
+/** Checks that an installation's topics exist and have suitable configs. */
 public final class TopicValidator implements AutoCloseable {
-  /** Covers the time to notice damage and to restore a copy of the table, and the consumer lag. */
-  private static final Duration RECOVERY_RETENTION = Duration.ofDays(3);
-
   private final ClusterAdmin admin;
   private final KafkaSettings settings;
 
@@ -44,64 +40,48 @@ public final class TopicValidator implements AutoCloseable {
   /**
    * Checks every topic.
    *
-   * @param topics the dead-letter topic of each delay topic
-   * @param extraTopics dead-letter topics that can receive records from any delay topic
    * @throws ServiceUnavailableException if Kafka is unavailable or a request fails
    * @throws AccessRejectedException if Kafka rejects the credentials
    */
-  public TopicValidationReport run(SequencedMap<String, String> topics, Set<String> extraTopics) {
+  public TopicValidationReport run(OwnTopics topics) {
     TopicFindings findings = new TopicFindings();
     try {
       findings.found.add("Kafka cluster " + admin.clusterId());
-      Map<String, TopicDetails> details = describe(topics, extraTopics, findings);
-      details.values().forEach(topic -> findings.found.add(topic.toString()));
-      details.values().forEach(topic -> compactionWarning(topic).ifPresent(findings.warnings::add));
-      topics.forEach((delay, dead) -> {
-        Optional.ofNullable(details.get(delay))
-            .flatMap(TopicValidator::compressionWarning)
-            .ifPresent(findings.warnings::add);
-        Optional.ofNullable(details.get(delay))
-            .map(TopicValidator::retentionWarnings)
-            .ifPresent(findings.warnings::addAll);
-        findings.problems.addAll(sizeProblems(details, delay, dead));
-        extraTopics.forEach(each -> findings.problems.addAll(sizeProblems(details, delay, each)));
-      });
+      for (String name : topics.delayTopics()) {
+        describe(name, Kind.MISSING_DELAY_TOPIC, Kind.DENIED_DELAY_TOPIC, findings)
+            .ifPresent(topic -> checkDelayTopic(topic, topics, findings));
+      }
+      for (String name : topics.deadLetterTopics()) {
+        describe(name, Kind.MISSING_DEAD_LETTER_TOPIC, Kind.DENIED_DEAD_LETTER_TOPIC, findings)
+            .ifPresent(topic -> checkDeadLetterTopic(topic, topics, findings));
+      }
+      Kind unavailable = Kind.UNAVAILABLE_EVENTS_TOPIC;
+      topics
+          .eventsTopic()
+          .ifPresent(name -> partitionCount(name, unavailable, unavailable, findings));
     } catch (KafkaException e) {
-      throw failure(e);
+      throw KafkaProblems.startupFailure(settings, "Describing the topics", e);
     }
     return findings.report();
   }
 
-  /** Returns a problem if the topic does not exist or cannot be described. */
-  public List<String> checkExists(String topic) {
-    TopicFindings findings = new TopicFindings();
-    try {
-      describe(topic, findings);
-    } catch (KafkaException e) {
-      throw failure(e);
-    }
-    return findings.problems;
-  }
-
-  private RuntimeException failure(KafkaException cause) {
-    return KafkaProblems.startupFailure(settings, "Describing the topics", cause);
-  }
-
   /**
-   * Returns a warning if the timestamps of this delay topic are set by producers, not by brokers.
+   * Returns a warning if producers set the timestamps of this delay topic, unless {@link #run}
+   * reports that as a fault.
    */
   public Optional<String> createTimeWarning(String delayTopic) {
     try {
-      return Optional.ofNullable(
-              admin.topicConfigs(delayTopic).get(TopicConfig.MESSAGE_TIMESTAMP_TYPE_CONFIG))
-          .filter("CreateTime"::equals)
+      return Optional.of(TopicDetails.of(delayTopic, 0, admin.topicConfigEntries(delayTopic)))
+          .filter(topic -> topic.usesCreateTime() && !topic.inheritsCreateTime())
           .map(_ ->
               "Delay topic "
                   + delayTopic
                   + " uses CreateTime, so the producers' clocks decide whether a cancel follows a"
                   + " message in another partition, and a retry that keeps the failed record's"
-                  + " timestamp (as in Kafka Streams) loses its backoff. Unless the topic is a"
-                  + " mirror, set message.timestamp.type=LogAppendTime with kafka-configs.");
+                  + " timestamp (as in Kafka Streams) loses its backoff. Unless a mirror or an"
+                  + " outbox writes the topic, run "
+                  + new TopicAdvice(settings).alter(delayTopic, TopicAdvice.LOG_APPEND_TIME)
+                  + ".");
     } catch (KafkaException e) {
       return Optional.empty(); // run() reports a missing topic and an unavailable cluster
     }
@@ -112,23 +92,29 @@ public final class TopicValidator implements AutoCloseable {
     admin.close();
   }
 
-  /** Describes each topic once. A missing topic is omitted and added to the problems. */
-  private Map<String, TopicDetails> describe(
-      SequencedMap<String, String> topics, Set<String> extraTopics, TopicFindings findings) {
-    Map<String, TopicDetails> details = new LinkedHashMap<>();
-    Stream.of(topics.keySet(), topics.values(), extraTopics)
-        .flatMap(Collection::stream)
-        .distinct()
-        .forEach(topic -> describe(topic, findings).ifPresent(found -> details.put(topic, found)));
-    return details;
+  private void checkDelayTopic(TopicDetails topic, OwnTopics topics, TopicFindings findings) {
+    var advice = new TopicAdvice(settings);
+    compressionWarning(topic).ifPresent(findings.warnings::add);
+    advice.delayRetention(topic, topics.delayRetention()).ifPresent(findings.warnings::add);
+    Stream.of(advice.inheritedCreateTime(topic), advice.compaction(topic))
+        .flatMap(Optional::stream)
+        .forEach(message -> findings.fault(Kind.UNSAFE_DELAY_TOPIC, topic.name(), message));
   }
 
-  private List<String> sizeProblems(Map<String, TopicDetails> details, String delay, String dead) {
-    TopicDetails delayTopic = details.get(delay);
-    TopicDetails deadLetters = details.get(dead);
-    return delayTopic == null || deadLetters == null
-        ? List.of()
-        : sizeProblems(delayTopic, deadLetters, settings.maxRequestBytes());
+  private void checkDeadLetterTopic(TopicDetails topic, OwnTopics topics, TopicFindings findings) {
+    var advice = new TopicAdvice(settings);
+    advice.compaction(topic).ifPresent(findings.warnings::add);
+    advice.deadLetterRetention(topic, topics.horizon()).ifPresent(findings.warnings::add);
+    topics
+        .deadLetterByDelayTopic()
+        .forEach((name, itsDeadLetters) -> {
+          TopicDetails delay = findings.described.get(name);
+          if (delay != null
+              && (itsDeadLetters.equals(topic.name())
+                  || topics.policyDeadLetterTopics().contains(topic.name()))) {
+            findings.faults.addAll(sizeFaults(delay, topic, settings.maxRequestBytes()));
+          }
+        });
   }
 
   /** Returns a warning if the delay topic may store compressed records. */
@@ -142,90 +128,73 @@ public final class TopicValidator implements AutoCloseable {
                 .formatted(delay.name(), type));
   }
 
-  /** Returns a warning for each limit that can delete records which a recovery must replay. */
-  static List<String> retentionWarnings(TopicDetails delay) {
-    List<String> warnings = new ArrayList<>();
-    String needed = DurationFormat.of(RECOVERY_RETENTION);
-    delay
-        .limit(TopicConfig.RETENTION_MS_CONFIG)
-        .map(Duration::ofMillis)
-        .filter(retention -> retention.compareTo(RECOVERY_RETENTION) < 0)
-        .map(retention ->
-            ("Delay topic %s retains records for %s, but 'delayline recover' needs %s to replay"
-                    + " what a lost table or queue held. Set retention.ms to %d or more with"
-                    + " kafka-configs.")
-                .formatted(
-                    delay.name(),
-                    DurationFormat.of(retention),
-                    needed,
-                    RECOVERY_RETENTION.toMillis()))
-        .ifPresent(warnings::add);
-    delay
-        .limit(TopicConfig.RETENTION_BYTES_CONFIG)
-        .map(bytes ->
-            ("Delay topic %s retains only %d bytes per partition, so a backfill can delete records"
-                    + " of the last %s, which 'delayline recover' needs. Set retention.bytes to -1"
-                    + " with kafka-configs.")
-                .formatted(delay.name(), bytes, needed))
-        .ifPresent(warnings::add);
-    return warnings;
-  }
-
-  private static Optional<String> compactionWarning(TopicDetails topic) {
-    return Optional.ofNullable(topic.settings().get(TopicConfig.CLEANUP_POLICY_CONFIG))
-        .filter(policy -> policy.contains(TopicConfig.CLEANUP_POLICY_COMPACT))
-        .map(_ ->
-            "Topic "
-                + topic.name()
-                + " is compacted, so it rejects records without a key and drops"
-                + " older records with the same key. Set cleanup.policy=delete.");
-  }
-
   /** Returns the size limits that could prevent dead-lettering a record of the delay topic. */
-  static List<String> sizeProblems(
+  static List<TopicFault> sizeFaults(
       TopicDetails delay, TopicDetails deadLetters, int maxRequestBytes) {
-    List<String> problems = new ArrayList<>();
+    List<TopicFault> faults = new ArrayList<>();
     long needed = delay.maxDeadLetterBytes();
     if (!deadLetters.acceptsDeadLettersOf(delay)) {
-      problems.add(
-          ("Dead-letter topic %s must accept the largest record of delay topic %s plus the"
-                  + " error headers: set its max.message.bytes to %d or more.")
-              .formatted(deadLetters.name(), delay.name(), needed));
+      faults.add(
+          new TopicFault(
+              Kind.UNDERSIZED_DEAD_LETTER_TOPIC,
+              deadLetters.name(),
+              ("Dead-letter topic %s must accept the largest record of delay topic %s plus the"
+                      + " error headers: set its max.message.bytes to %d or more.")
+                  .formatted(deadLetters.name(), delay.name(), needed)));
     }
     if (needed > maxRequestBytes) {
-      problems.add(
-          ("Delay topic %s accepts larger records than the producer can send: set"
-                  + " DELAYLINE_PRODUCER_MAX_REQUEST_SIZE to %d or more.")
-              .formatted(delay.name(), needed));
+      faults.add(
+          new TopicFault(
+              Kind.OVERSIZED_DELAY_TOPIC,
+              delay.name(),
+              ("Delay topic %s accepts larger records than the producer can send: set"
+                      + " DELAYLINE_PRODUCER_MAX_REQUEST_SIZE to %d or more.")
+                  .formatted(delay.name(), needed)));
     }
-    return problems;
+    return faults;
   }
 
-  private Optional<TopicDetails> describe(String topic, TopicFindings findings) {
+  /** Returns empty after it has added a fault. */
+  private Optional<TopicDetails> describe(
+      String name, Kind ifMissing, Kind ifDenied, TopicFindings findings) {
+    Optional<TopicDetails> details =
+        partitionCount(name, ifMissing, ifDenied, findings)
+            .map(count -> TopicDetails.of(name, count, admin.topicConfigEntries(name)));
+    details.ifPresent(topic -> {
+      findings.described.put(name, topic);
+      findings.found.add(topic.toString());
+    });
+    return details;
+  }
+
+  private Optional<Integer> partitionCount(
+      String name, Kind ifMissing, Kind ifDenied, TopicFindings findings) {
     try {
-      int partitions = admin.partitionCount(topic);
-      return Optional.of(new TopicDetails(topic, partitions, admin.topicConfigs(topic)));
+      return Optional.of(admin.partitionCount(name));
     } catch (UnknownTopicOrPartitionException e) {
-      findings.problems.add(KafkaProblems.missingTopic(topic));
+      findings.fault(ifMissing, name, KafkaProblems.missingTopic(name));
     } catch (TopicAuthorizationException e) {
-      findings.denied = true;
-      findings.problems.add(
-          "Describing topic " + topic + " is not authorized: grant the Describe permission.");
+      findings.fault(
+          ifDenied,
+          name,
+          "Describing topic " + name + " is not authorized: grant the Describe permission.");
     }
     return Optional.empty();
   }
 
-  /** Collects findings. Two delay topics can have the same problem, which is reported once. */
+  /** Collects findings. A delay topic with several dead-letter topics has each fault once. */
   private static final class TopicFindings {
+    final Map<String, TopicDetails> described = new HashMap<>();
     final List<String> found = new ArrayList<>();
     final List<String> warnings = new ArrayList<>();
-    final List<String> problems = new ArrayList<>();
+    final Set<TopicFault> faults = new LinkedHashSet<>();
 
-    boolean denied;
+    void fault(Kind kind, String topic, String message) {
+      faults.add(new TopicFault(kind, topic, message));
+    }
 
     TopicValidationReport report() {
-      return new TopicValidationReport(
-          found, warnings, problems.stream().distinct().toList(), denied);
+      return new TopicValidationReport(found, warnings, List.copyOf(faults));
     }
   }
 }

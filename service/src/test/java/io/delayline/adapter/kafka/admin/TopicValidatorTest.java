@@ -1,9 +1,9 @@
 package io.delayline.adapter.kafka.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.delayline.runtime.ConfigurationException;
+import io.delayline.adapter.kafka.KafkaSettings;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +11,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,15 +21,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TopicValidatorTest {
   private static final int MAX_REQUEST_BYTES = 16 << 20;
+  private static final Duration WEEK = Duration.ofDays(7);
+  private static final Duration YEAR = Duration.ofDays(365);
+  private static final TopicAdvice ADVICE =
+      new TopicAdvice(
+          new KafkaSettings(
+              Map.of("bootstrap.servers", "a:9092, b:9092"), Map.of(), Map.of(), Map.of()));
 
   @Test
   void requiresHeadroomForDeadLetterHeaders() {
     assertThat(
-            TopicValidator.sizeProblems(
+            TopicValidator.sizeFaults(
                 topic("delay", 1_000_000), topic("dead", 1_008_192), MAX_REQUEST_BYTES))
         .isEmpty();
     assertThat(
-            TopicValidator.sizeProblems(
+            TopicValidator.sizeFaults(
                 topic("delay", 1_000_000), topic("dead", 1_008_191), MAX_REQUEST_BYTES))
         .singleElement()
         .asString()
@@ -38,7 +46,7 @@ class TopicValidatorTest {
   void requiresMaxRequestSizeToCoverTheDelayTopic() {
     int most = Integer.MAX_VALUE;
     assertThat(
-            TopicValidator.sizeProblems(
+            TopicValidator.sizeFaults(
                 topic("delay", 20_000_000), topic("dead", most), MAX_REQUEST_BYTES))
         .singleElement()
         .asString()
@@ -47,9 +55,9 @@ class TopicValidatorTest {
 
   @Test
   void acceptsATopicWithUnreadableConfigs() {
-    TopicDetails hidden = new TopicDetails("dead", 8, Map.of());
+    TopicDetails hidden = details("dead", 8, Map.of());
 
-    assertThat(TopicValidator.sizeProblems(topic("delay", 1_000_000), hidden, MAX_REQUEST_BYTES))
+    assertThat(TopicValidator.sizeFaults(topic("delay", 1_000_000), hidden, MAX_REQUEST_BYTES))
         .isEmpty();
     assertThat(hidden.toString()).contains("unknown");
   }
@@ -65,19 +73,7 @@ class TopicValidatorTest {
   @Test
   void doesNotWarnIfCompressionIsOffOrUnknown() {
     assertThat(TopicValidator.compressionWarning(compressed("uncompressed"))).isEmpty();
-    assertThat(TopicValidator.compressionWarning(new TopicDetails("delay", 8, Map.of()))).isEmpty();
-  }
-
-  @Test
-  void reportsAllProblemsTogether() {
-    new TopicValidationReport(List.of("topic a"), List.of("One."), List.of(), false)
-        .throwIfInvalid();
-    TopicValidationReport bad =
-        new TopicValidationReport(List.of(), List.of(), List.of("One.", "Two."), false);
-
-    assertThatThrownBy(bad::throwIfInvalid)
-        .isInstanceOf(ConfigurationException.class)
-        .hasMessage("One. Two.");
+    assertThat(TopicValidator.compressionWarning(details("delay", 8, Map.of()))).isEmpty();
   }
 
   @Test
@@ -88,12 +84,11 @@ class TopicValidatorTest {
 
     Map<String, NewTopic> plan =
         TopicSetup.plan(
-            topics,
-            Set.of("dead", "orders.dlt"),
+            new OwnTopics(topics, Set.of("dead", "orders.dlt"), Optional.of("events"), WEEK, YEAR),
             new TopicSetupOptions(
                 16, 4, TopicSetupOptions.BROKER_DEFAULT, 1_000_000, Map.of(), false));
 
-    assertThat(plan.keySet()).containsExactly("delay", "delay-2", "dead", "orders.dlt");
+    assertThat(plan.keySet()).containsExactly("delay", "delay-2", "dead", "orders.dlt", "events");
     assertThat(plan.get("delay"))
         .isEqualTo(
             new NewTopic("delay", Optional.of(16), Optional.empty())
@@ -103,11 +98,26 @@ class TopicValidatorTest {
                         "1000000",
                         "compression.type",
                         "uncompressed",
+                        "retention.ms",
+                        "604800000",
+                        "cleanup.policy",
+                        "delete",
                         "retention.bytes",
                         "-1")));
-    assertThat(plan.get("dead"))
+    for (String name : List.of("dead", "orders.dlt")) {
+      assertThat(plan.get(name))
+          .isEqualTo(
+              new NewTopic(name, Optional.of(4), Optional.empty())
+                  .configs(
+                      Map.of(
+                          "max.message.bytes", "1065536",
+                          "retention.ms", "31536000000",
+                          "retention.bytes", "-1",
+                          "cleanup.policy", "delete")));
+    }
+    assertThat(plan.get("events"))
         .isEqualTo(
-            new NewTopic("dead", Optional.of(4), Optional.empty())
+            new NewTopic("events", Optional.of(4), Optional.empty())
                 .configs(Map.of("max.message.bytes", "1065536")));
   }
 
@@ -117,25 +127,23 @@ class TopicValidatorTest {
     configs.put("compression.type", "producer");
     configs.put("retention.bytes", Long.toString(250L << 30));
     configs.put("retention.ms", "604800000");
-    SequencedMap<String, String> topics = new LinkedHashMap<>(Map.of("delay", "dead"));
     NewTopic planned =
-        TopicSetup.plan(topics, Set.of(), TopicSetupOptions.defaults()).firstEntry().getValue();
+        TopicSetup.plan(topics(WEEK), TopicSetupOptions.defaults()).firstEntry().getValue();
     configs.putAll(planned.configs());
 
-    TopicDetails created = new TopicDetails("delay", 8, configs);
+    TopicDetails created = details("delay", 8, configs);
 
-    assertThat(TopicValidator.retentionWarnings(created)).isEmpty();
+    assertThat(ADVICE.delayRetention(created, WEEK)).isEmpty();
     assertThat(TopicValidator.compressionWarning(created)).isEmpty();
   }
 
   @Test
   void customConfigsOverrideDefaultsForAllTopics() {
     Map<String, String> given = Map.of("min.insync.replicas", "2", "compression.type", "producer");
-    SequencedMap<String, String> topics = new LinkedHashMap<>(Map.of("delay", "dead"));
 
     Map<String, NewTopic> plan =
         TopicSetup.plan(
-            topics, Set.of(), new TopicSetupOptions(16, 4, (short) 3, 1_000_000, given, false));
+            topics(WEEK), new TopicSetupOptions(16, 4, (short) 3, 1_000_000, given, false));
 
     assertThat(Objects.requireNonNull(plan.get("delay")).configs())
         .containsAllEntriesOf(given)
@@ -147,33 +155,89 @@ class TopicValidatorTest {
 
   @ParameterizedTest
   @CsvSource({
-    "retention.ms, 259199999, Set retention.ms to 259200000 or more",
-    "retention.ms, 86400000, retains records for 1d",
-    "retention.ms, 0, needs 3d",
-    "retention.bytes, 1073741824, Set retention.bytes to -1"
+    "retention.ms, 604799999, --add-config retention.ms=604800000",
+    "retention.ms, 86400000, retains records for only 1d",
+    "retention.ms, 0, --add-config retention.ms=604800000",
+    "retention.bytes, 1073741824, --add-config retention.bytes=-1"
   })
-  void warnsOfRetentionThatIsTooShortForARecovery(String config, String value, String text) {
-    assertThat(
-            TopicValidator.retentionWarnings(new TopicDetails("delay", 8, Map.of(config, value))))
-        .singleElement()
-        .asString()
-        .contains("Delay topic delay ", text);
+  void warnsOfRetentionThatIsTooShort(String config, String value, String text) {
+    TopicDetails topic = details("t", 8, Map.of(config, value));
+
+    assertThat(ADVICE.delayRetention(topic, WEEK).orElseThrow()).contains("Delay topic t ", text);
+    assertThat(ADVICE.deadLetterRetention(topic, WEEK).orElseThrow())
+        .contains("Dead-letter topic t ", "--bootstrap-server a:9092,b:9092 ", text);
   }
 
   @ParameterizedTest
-  @CsvSource({"retention.ms, 259200000", "retention.ms, -1", "retention.bytes, -1", "other, 1"})
+  @CsvSource({"retention.ms, 604800000", "retention.ms, -1", "retention.bytes, -1", "other, 1"})
   void acceptsSufficientOrUnknownRetention(String config, String value) {
-    assertThat(
-            TopicValidator.retentionWarnings(new TopicDetails("delay", 8, Map.of(config, value))))
-        .isEmpty();
+    TopicDetails topic = details("t", 8, Map.of(config, value));
+
+    assertThat(ADVICE.delayRetention(topic, WEEK)).isEmpty();
+    assertThat(ADVICE.deadLetterRetention(topic, WEEK)).isEmpty();
+  }
+
+  @Test
+  void aShortGracePeriodStillLeavesThreeDaysForARecovery() {
+    assertThat(topics(Duration.ofDays(1)).delayRetention()).hasDays(3);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-1, -1", "999, 1000", "1000, 1000", "9223372036854775807, 9223372036854775807"})
+  void neverSetsLessRetentionThanTheCluster(String inherited, String expected) {
+    assertThat(TopicSetup.longerRetention(inherited, "1000")).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "CreateTime, DEFAULT_CONFIG, false, true",
+    "CreateTime, STATIC_BROKER_CONFIG, false, true",
+    "CreateTime, DYNAMIC_BROKER_CONFIG, false, true",
+    "CreateTime, DYNAMIC_DEFAULT_BROKER_CONFIG, false, true",
+    "CreateTime, DYNAMIC_TOPIC_CONFIG, false, false",
+    "CreateTime, UNKNOWN, false, false",
+    "CreateTime, DEFAULT_CONFIG, true, false",
+    "LogAppendTime, STATIC_BROKER_CONFIG, false, false"
+  })
+  void objectsOnlyToACreateTimeThatTheTopicInheritsAndCanChange(
+      String type, ConfigSource source, boolean isReadOnly, boolean objects) {
+    var entry =
+        new ConfigEntry(
+            "message.timestamp.type",
+            type,
+            source,
+            false,
+            isReadOnly,
+            List.of(),
+            ConfigEntry.ConfigType.STRING,
+            "");
+
+    assertThat(ADVICE.inheritedCreateTime(TopicDetails.of("t", 1, List.of(entry))).isPresent())
+        .isEqualTo(objects);
+  }
+
+  @Test
+  void configsThatMayNotBeDescribedAreNoFault() {
+    TopicDetails hidden = TopicDetails.of("t", 1, List.of());
+
+    assertThat(ADVICE.inheritedCreateTime(hidden)).isEmpty();
+    assertThat(ADVICE.compaction(hidden)).isEmpty();
+  }
+
+  private static OwnTopics topics(Duration ttlGrace) {
+    var names = new LinkedHashMap<>(Map.of("delay", "dead"));
+    return new OwnTopics(names, Set.of(), Optional.empty(), ttlGrace, YEAR);
+  }
+
+  private static TopicDetails details(String name, int partitions, Map<String, String> configs) {
+    return new TopicDetails(name, partitions, configs, Set.of());
   }
 
   private static TopicDetails compressed(String type) {
-    return new TopicDetails("delay", 8, Map.of("compression.type", type));
+    return details("delay", 8, Map.of("compression.type", type));
   }
 
   private static TopicDetails topic(String name, int maxMessageBytes) {
-    return new TopicDetails(
-        name, 8, Map.of("max.message.bytes", Integer.toString(maxMessageBytes)));
+    return details(name, 8, Map.of("max.message.bytes", Integer.toString(maxMessageBytes)));
   }
 }
