@@ -1,5 +1,7 @@
 package io.delayline.ops;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.delayline.InProcess;
 import io.delayline.local.RelayProcess;
 import io.delayline.local.World;
 import io.delayline.local.WorldOptions;
@@ -7,18 +9,28 @@ import io.delayline.local.drill.Site;
 import io.delayline.ops.AuthorizingBroker.Access;
 import io.delayline.ops.BashRunner.ScriptResult;
 import io.delayline.ops.SecurityPage.Grant;
+import io.delayline.ops.cli.CommandNames;
+import io.delayline.ops.cli.DelaylineCli;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.recovery.ClusterForRecovery;
 import io.delayline.testkit.ScaledTimes;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -40,12 +52,13 @@ import org.assertj.core.api.SoftAssertions;
 import org.assertj.core.api.junit.jupiter.InjectSoftAssertions;
 import org.assertj.core.api.junit.jupiter.SoftAssertionsExtension;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs a relay and the commands with exactly the ACLs and the settings of docs/security.md. */
+/** Runs every command with exactly the ACLs and the settings of docs/security.md. */
 @Order(2)
 @Tag("slow")
 @ExtendWith(SoftAssertionsExtension.class)
@@ -72,10 +85,23 @@ class KafkaAclsIT {
           "DELAYLINE_HISTORY", "on",
           "DELAYLINE_RETRY_ONCE", "1s; dead-letter=retries.dlt");
 
+  /** {@code check} asks Kafka for this permission, but does not use it. */
+  private static final Grant ONLY_FOR_CHECK =
+      new Grant("Operator", "Events topic", AclOperation.WRITE);
+
   @InjectSoftAssertions private SoftAssertions softly;
 
+  private final List<RelayProcess> processes = new ArrayList<>();
   private final SecurityPage page = SecurityPage.read();
   private final Map<String, String> settings = new HashMap<>();
+
+  /** The arguments of the commands that have succeeded. */
+  private final Set<String> succeeded = ConcurrentHashMap.newKeySet();
+
+  @AfterEach
+  void stopProcesses() {
+    processes.forEach(RelayProcess::close);
+  }
 
   @Test
   void theListedAclsAreSufficientAndAllUsed() throws Exception {
@@ -95,10 +121,12 @@ class KafkaAclsIT {
               broker.environment())
           .forEach(settings::putAll);
 
-      run("setup", "setup --partitions 2 --replication 1");
+      run("setup", "setup --partitions 2 --dead-letter-partitions 1 --replication 1");
       softly.assertAll(); // No relay starts without its topics.
-      RelayProcess relay = site.start(environment("relay"));
+      runTestRelay(directory);
+      RelayProcess relay = start("relay", "run", directory);
       relay.awaitReady(Site.START_LIMIT);
+      succeeded.add("run");
       var smoke =
           CompletableFuture.supplyAsync(
               () -> run("operator", "smoke --max-lateness 1m --timeout 1m"));
@@ -113,7 +141,11 @@ class KafkaAclsIT {
       softly.assertAll(); // The next steps would only time out.
       changeMessages(site);
       readMessages();
+      changeSeriesAndPurges();
+      administer();
+      browseConsole(directory);
       relay.stop();
+      renameTheGroupAndBack(admin);
       raiseRetention();
       findOpenTransaction(site);
       recoverExpiredOffsets(admin);
@@ -126,11 +158,17 @@ class KafkaAclsIT {
           .filteredOn(access -> !(isSender(access) && isDescription(access.operation())))
           .filteredOn(access -> !access.resource().name().endsWith("for-a-permission-check"))
           .isEmpty();
-      softly.assertThat(page.grants()).isNotEmpty().filteredOn(grant -> !wasUsed(grant)).isEmpty();
+      softly
+          .assertThat(page.grants())
+          .filteredOn(grant -> !wasUsed(grant))
+          .containsExactly(ONLY_FOR_CHECK);
+      checkWithout(ONLY_FOR_CHECK, admin);
       assertRefused("billing", "send orders --for 0s --value x --delay-topic delay.shop");
       assertRefused("reader", "cancel orders --id kept");
       refuseToRecoverWithoutPermissions(admin);
       refuseASecondInstallation(world, site, admin);
+      setUpWithoutDescribeConfigs(admin);
+      softly.assertThat(commandsNotRun()).as("commands that this test must run").isEmpty();
     }
   }
 
@@ -168,20 +206,168 @@ class KafkaAclsIT {
         .assertThat(run("reader", "find invoices --id paid --history"))
         .contains("DELIVERED", "accepted");
     softly.assertThat(run("reader", "dead-letters list")).contains("BAD_TIME");
+    run("reader", "dead-letters show delay.billing.dlt-0-0");
+    run("reader", "watch invoices --from-beginning --count 1");
+    softly.assertThat(run("reader", "pending --topic orders --to 3h")).contains("kept");
+    softly.assertThat(run("reader", "export --topic orders")).contains("kept");
+    run("reader", "inspect --control");
+    run("reader", "config");
     softly.assertThat(run("reader", "backlog --json")).contains("\"lagError\":null");
     softly
         .assertThat(command("reader", "find delay.billing-0-0").output())
         .doesNotContain("authorized");
   }
 
+  private void changeSeriesAndPurges() throws IOException {
+    run("operator", "send orders --every 1d --id daily --value x");
+    Awaitility.await().atMost(TIMEOUT).until(() -> run("reader", "series list").contains("daily"));
+    run("reader", "series show orders --id daily");
+    run("operator", "series stop orders --id daily --yes");
+    run("operator", "send orders --for 1h --id dropped --value x");
+    run("operator", "cancel orders --id dropped");
+    run("operator", "dead-letters dismiss --code BAD_TIME --yes");
+    run("operator", "purge carts.old --written-from 1h --written-to now --yes");
+    softly.assertThat(run("reader", "purge list")).contains("carts.old");
+    JsonNode purges = new InProcessCli(environment("reader")).json("purge list");
+    String id = purges.findValuesAsText("id").getLast();
+    run("operator", "purge undo " + id);
+  }
+
+  private void administer() {
+    run("operator", "check");
+    softly.assertThat(run("operator", "setup --accept-change")).contains("no change");
+    run("operator", "add-topic delayline-smoke");
+    run("operator", "shards 8");
+    // This command takes no settings.
+    if (InProcess.run(settings, () -> DelaylineCli.execute("completion")).exitCode() == 0) {
+      succeeded.add("completion");
+    }
+  }
+
+  private void renameTheGroupAndBack(Admin admin) throws Exception {
+    grant(admin, "operator", AclOperation.READ, named(ResourceType.GROUP, "renamed").getFirst());
+    var operator = new InProcessCli(environment("operator"));
+
+    softly
+        .assertThat(
+            operator.with(Map.of("DELAYLINE_GROUP_ID", "renamed")).run(0, "setup --accept-change"))
+        .contains("Copied the offsets");
+    operator.run(0, "setup --accept-change");
+    admin.deleteConsumerGroups(List.of("renamed")).all().get();
+  }
+
+  /** The cluster then hides its default retention, and whether a topic inherits a config. */
+  private void setUpWithoutDescribeConfigs(Admin admin) throws Exception {
+    var topics = new ResourcePattern(ResourceType.TOPIC, "hidden", PatternType.PREFIXED);
+    grant(admin, "billing", AclOperation.CREATE, topics);
+    grant(admin, "billing", AclOperation.DESCRIBE, topics);
+    Map<String, String> environment = environment("billing");
+    environment.keySet().removeIf(name -> name.matches(".*_(TARGETS|EVENTS_TOPIC|HISTORY|ONCE)"));
+    environment.put("DELAYLINE_TOPIC", "hidden");
+
+    softly
+        .assertThat(new InProcessCli(environment).run(0, "setup --partitions 1"))
+        .contains("Topic hidden.dlt has retention.ms=34560000000", "needs DescribeConfigs");
+  }
+
+  private static void grant(
+      Admin admin, String user, AclOperation operation, ResourcePattern resource) throws Exception {
+    var entry = new AccessControlEntry("User:" + user, "*", operation, AclPermissionType.ALLOW);
+    var acl = new AclBinding(resource, entry);
+    admin.createAcls(List.of(acl)).all().get();
+    Awaitility.await().until(() -> !admin.describeAcls(acl.toFilter()).values().get().isEmpty());
+  }
+
+  private void checkWithout(Grant grant, Admin admin) throws Exception {
+    List<AclBinding> acls = acls("operator", grant).toList();
+    admin.deleteAcls(acls.stream().map(AclBinding::toFilter).toList()).all().get();
+    Awaitility.await()
+        .atMost(TIMEOUT)
+        .until(() -> command("operator", "check").output().contains("delay.events is not allowed"));
+  }
+
+  /** It refuses a group that replicas have used, so it runs first. */
+  private void runTestRelay(Path directory) {
+    try (RelayProcess relay = start("relay", "test-relay", directory)) {
+      awaitLine(relay, "The test relay is ready at ");
+      succeeded.add("test-relay");
+    }
+  }
+
+  private void browseConsole(Path directory) throws Exception {
+    try (RelayProcess console = start("reader", "console --port 0", directory);
+        HttpClient http = HttpClient.newHttpClient()) {
+      String address = awaitLine(console, "console  ");
+      String token = address.substring(address.lastIndexOf('=') + 1);
+      for (String view : List.of("overview", "topics", "series", "dead-letters")) {
+        var request =
+            HttpRequest.newBuilder(URI.create(address).resolve("/api/" + view))
+                .header("Authorization", "Bearer " + token);
+        var response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        softly.assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+      }
+      succeeded.add("console");
+    }
+  }
+
+  /** Starts a command that runs until it is stopped. */
+  private RelayProcess start(String user, String arguments, Path directory) {
+    Stream<String> java =
+        Stream.of(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-Xmx256m",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+UseSerialGC",
+            "--enable-native-access=ALL-UNNAMED",
+            "-Ddelayline.log=" + directory.resolve("commands.log"),
+            "-Dlogback.configurationFile=../localstack/src/main/resources/logback.xml",
+            "-cp",
+            System.getProperty("java.class.path"),
+            DelaylineCli.class.getName());
+    var command = new ProcessBuilder(Stream.concat(java, Stream.of(arguments.split(" "))).toList());
+    command.environment().keySet().removeIf(name -> name.matches("(AWS|DELAYLINE)_.*"));
+    command.environment().putAll(environment(user));
+    processes.add(RelayProcess.start(arguments.replace(' ', '_'), command, directory));
+    return processes.getLast();
+  }
+
+  /** Returns the rest of the line. */
+  private static String awaitLine(RelayProcess process, String start) {
+    Awaitility.await()
+        .atMost(Site.START_LIMIT)
+        .until(() -> !process.isAlive() || process.log().contains(start));
+    return process
+        .log()
+        .lines()
+        .filter(line -> line.startsWith(start))
+        .map(line -> line.substring(start.length()))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError(process.log()));
+  }
+
+  /** {@code dev} is in the module {@code dist}, and has its own installation. */
+  private List<String> commandsNotRun() {
+    List<String> names = CommandNames.all();
+    List<String> left = new ArrayList<>(names);
+    for (String arguments : succeeded) {
+      names.stream()
+          .filter(name -> (arguments + " ").startsWith(name + " "))
+          .max(Comparator.comparingInt(String::length))
+          .ifPresent(left::remove);
+    }
+    return left;
+  }
+
   private void raiseRetention() throws Exception {
-    var topic = new ConfigResource(ConfigResource.Type.TOPIC, "delay.shop");
     try (DeploymentClient client = client("operator");
         Admin admin = Admin.create(new HashMap<String, Object>(client.kafka().common()))) {
-      admin.describeConfigs(List.of(topic)).all().get(); // as kafka-configs.sh does
-      var change =
-          new AlterConfigOp(new ConfigEntry("retention.ms", "-1"), AlterConfigOp.OpType.SET);
-      admin.incrementalAlterConfigs(Map.of(topic, List.of(change))).all().get();
+      for (String name : List.of("delay.shop", "delay.shop.dlt")) {
+        var topic = new ConfigResource(ConfigResource.Type.TOPIC, name);
+        admin.describeConfigs(List.of(topic)).all().get(); // as kafka-configs.sh does
+        var change =
+            new AlterConfigOp(new ConfigEntry("retention.ms", "-1"), AlterConfigOp.OpType.SET);
+        admin.incrementalAlterConfigs(Map.of(topic, List.of(change))).all().get();
+      }
     }
   }
 
@@ -332,7 +518,11 @@ class KafkaAclsIT {
   }
 
   private ScriptResult command(String user, String arguments) {
-    return new InProcessCli(environment(user)).run(arguments);
+    ScriptResult result = new InProcessCli(environment(user)).run(arguments);
+    if (result.exitCode() == 0) {
+      succeeded.add(arguments);
+    }
+    return result;
   }
 
   /** Omits the AWS variables, which a client would keep as properties of this JVM. */
@@ -355,12 +545,13 @@ class KafkaAclsIT {
   private Stream<AclBinding> acls(String user) {
     return page.grants().stream()
         .filter(grant -> USERS.getOrDefault(user, List.of()).contains(grant.principal()))
-        .flatMap(grant -> {
-          var entry =
-              new AccessControlEntry(
-                  "User:" + user, "*", grant.operation(), AclPermissionType.ALLOW);
-          return resources(grant).stream().map(resource -> new AclBinding(resource, entry));
-        });
+        .flatMap(grant -> acls(user, grant));
+  }
+
+  private static Stream<AclBinding> acls(String user, Grant grant) {
+    var entry =
+        new AccessControlEntry("User:" + user, "*", grant.operation(), AclPermissionType.ALLOW);
+    return resources(grant).stream().map(resource -> new AclBinding(resource, entry));
   }
 
   /** Only a topic's configs show whether its retention covers the messages in SQS. */
