@@ -5,13 +5,11 @@ import io.delayline.adapter.aws.sqs.SqsDelayQueue;
 import io.delayline.adapter.aws.sqs.SqsQueueSettingsReader;
 import io.delayline.adapter.aws.sqs.SqsTickQueue;
 import io.delayline.adapter.kafka.ClusterAdmin;
-import io.delayline.adapter.kafka.admin.TopicValidator;
 import io.delayline.adapter.kafka.producer.KafkaDeadLetterSink;
 import io.delayline.adapter.kafka.producer.KafkaEmitter;
 import io.delayline.config.Config;
 import io.delayline.feature.installation.Installation;
 import io.delayline.feature.installation.OffsetGuard;
-import io.delayline.feature.installation.TopicMonitor;
 import io.delayline.relay.queue.DelayQueue;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.Host;
@@ -83,12 +81,10 @@ record ServiceAdapters(
         table.map(stores -> InstallationFactory.create(config, group.get(), aws, stores, admin));
     Supplier<SettingsResolver> resolver = () -> SettingsResolver.of(table.orElseThrow());
     // The first result is not recorded, because a replica that is refused must leave no trace.
-    Optional<TopicMonitor> topics =
-        connector.connect("DynamoDB", () -> resolver.get().resolve(config)).isPresent()
-            ? awaitTopics(config, own.orElseThrow(), admin, connector, host)
-            : Optional.empty();
     boolean isAdmitted =
-        topics.isPresent()
+        own.isPresent()
+            && connector.connect("DynamoDB", () -> resolver.get().resolve(config)).isPresent()
+            && TopicAdmission.await(config, own.get(), admin, connector, lifecycle, host)
             && InstallationFactory.admit(own.get(), aws.objects(), config, lifecycle, host);
     Optional<Config> effective =
         isAdmitted
@@ -100,7 +96,6 @@ record ServiceAdapters(
       aws.close();
       return Optional.empty();
     }
-    TopicAdmission.report(topics.orElseThrow(), lifecycle, host);
     log.info("Running with {}", SettingsResolver.describe(effective.get()));
     if (effective.get().cancellation().mode().honoursMarkers()
         != config.cancellation().mode().honoursMarkers()) {
@@ -127,13 +122,6 @@ record ServiceAdapters(
     return config.topics().earlierGroupIds().isEmpty()
         ? Optional.of(config.topics().groupId())
         : connector.connect("Kafka", () -> ConsumerGroupCheck.resolveGroupId(config, log::warn));
-  }
-
-  private static Optional<TopicMonitor> awaitTopics(
-      Config config, Installation own, ClusterAdmin admin, StartupConnector connector, Host host)
-      throws InterruptedException {
-    var validator = new TopicValidator(admin, KafkaAdapters.settings(config));
-    return connector.connect("Kafka", () -> TopicAdmission.admit(config, own, validator, host));
   }
 
   ServicePorts ports() {

@@ -1,5 +1,6 @@
 package io.delayline.app;
 
+import io.delayline.adapter.kafka.ClusterAdmin;
 import io.delayline.adapter.kafka.admin.TopicValidator;
 import io.delayline.config.Config;
 import io.delayline.config.RecordedSettings;
@@ -9,8 +10,10 @@ import io.delayline.feature.installation.TopicFault;
 import io.delayline.feature.installation.TopicMonitor;
 import io.delayline.runtime.Host;
 import io.delayline.runtime.ReplicaLifecycle;
+import io.delayline.runtime.StartupConnector;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,11 +33,28 @@ final class TopicAdmission {
   }
 
   /**
-   * Returns the monitor of the faults with which the replica may start.
+   * Checks the topics, and reports the faults with which the replica may start.
    *
+   * @return false if a stop was requested meanwhile
    * @throws io.delayline.runtime.ConfigurationException if a fault refuses the start
    */
-  static TopicMonitor admit(Config config, Installation own, TopicValidator topics, Host host) {
+  static boolean await(
+      Config config,
+      Installation own,
+      ClusterAdmin admin,
+      StartupConnector connector,
+      ReplicaLifecycle lifecycle,
+      Host host)
+      throws InterruptedException {
+    var topics = new TopicValidator(admin, KafkaAdapters.settings(config));
+    Optional<TopicMonitor> monitor =
+        connector.connect("Kafka", () -> admit(config, own, topics, host));
+    monitor.ifPresent(found -> report(found, lifecycle, host));
+    return monitor.isPresent();
+  }
+
+  private static TopicMonitor admit(
+      Config config, Installation own, TopicValidator topics, Host host) {
     Supplier<List<TopicFault>> reading = () -> topics.run(KafkaAdapters.ownTopics(config)).faults();
     TopicCheck.Verdict verdict = check(config, own, host.wall()).run(reading.get());
     verdict.throwIfRefused();
@@ -43,7 +63,7 @@ final class TopicAdmission {
     return new TopicMonitor(verdict.problems(), reading);
   }
 
-  static void report(TopicMonitor monitor, ReplicaLifecycle lifecycle, Host host) {
+  private static void report(TopicMonitor monitor, ReplicaLifecycle lifecycle, Host host) {
     lifecycle.addProblemSource(monitor::problems);
     host.start(
         "topics",
