@@ -4,6 +4,7 @@ import io.delayline.adapter.kafka.ClientSettingsValidator;
 import io.delayline.adapter.kafka.ClusterPin;
 import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.adapter.kafka.admin.ConsumerGroupMembers;
+import io.delayline.adapter.kafka.admin.OwnTopics;
 import io.delayline.adapter.kafka.consumer.KafkaMessageSource;
 import io.delayline.adapter.kafka.consumer.KafkaRecordReader;
 import io.delayline.adapter.kafka.consumer.LaneMembers;
@@ -91,6 +92,15 @@ public record KafkaAdapters(
         config.kafka().consumer(),
         config.kafka().producer(),
         config.kafka().admin());
+  }
+
+  public static OwnTopics ownTopics(Config config) {
+    return new OwnTopics(
+        config.topics().inOrder(),
+        config.rules().deadLetterTopics(),
+        config.cancellation().eventsTopic(),
+        config.parking().ttlGrace(),
+        config.rules().horizon());
   }
 
   /** One warning for each suspicious client setting. */

@@ -6,7 +6,6 @@ import io.delayline.adapter.aws.sqs.SqsQueueSettingsReader;
 import io.delayline.adapter.aws.sqs.SqsTickQueue;
 import io.delayline.adapter.kafka.ClusterAdmin;
 import io.delayline.adapter.kafka.ClusterPin;
-import io.delayline.adapter.kafka.admin.TopicValidator;
 import io.delayline.adapter.kafka.producer.KafkaDeadLetterSink;
 import io.delayline.adapter.kafka.producer.KafkaEmitter;
 import io.delayline.config.Config;
@@ -82,14 +81,13 @@ record ServiceAdapters(
     // No connection is made after a stop request, so if the last one succeeds, all have.
     ClusterAdmin admin = kafka.topics().admin().withTimeout(ADMIN_TIMEOUT);
     Optional<Installation> own =
-        awaitTopics(config, admin, connector)
-            ? Optional.of(InstallationFactory.create(config, group.get(), aws, table.get(), admin))
-            : Optional.empty();
+        table.map(stores -> InstallationFactory.create(config, group.get(), aws, stores, admin));
     Supplier<SettingsResolver> resolver = () -> SettingsResolver.of(table.orElseThrow());
     // The first result is not recorded, because a replica that is refused must leave no trace.
     Optional<OffsetGuard> admitted =
         own.isPresent()
                 && connector.connect("DynamoDB", () -> resolver.get().resolve(config)).isPresent()
+                && TopicAdmission.await(config, own.get(), admin, connector, lifecycle, host)
             ? InstallationFactory.admit(own.get(), aws.objects(), config, lifecycle, host)
             : Optional.empty();
     Optional<Config> effective =
@@ -128,22 +126,6 @@ record ServiceAdapters(
     return config.topics().earlierGroupIds().isEmpty()
         ? Optional.of(config.topics().groupId())
         : connector.connect("Kafka", () -> ConsumerGroupCheck.resolveGroupId(config, log::warn));
-  }
-
-  private static boolean awaitTopics(Config config, ClusterAdmin admin, StartupConnector connector)
-      throws InterruptedException {
-    var validator = new TopicValidator(admin, KafkaAdapters.settings(config));
-    return connector
-        .connect(
-            "Kafka",
-            () -> {
-              validator
-                  .run(config.topics().inOrder(), config.rules().deadLetterTopics())
-                  .throwIfInvalid();
-              InstallationCheck.createTimeWarnings(config, validator).forEach(log::warn);
-              return true;
-            })
-        .isPresent();
   }
 
   ServicePorts ports() {

@@ -79,7 +79,7 @@ public record Benchmark(
 
   /** Relay settings. Consecutive benchmarks with the same profile reuse the relays. */
   enum RelayProfile {
-    /** Default settings. */
+    /** Default settings, but without cancellation and the id index. */
     DEFAULT("4s"),
     /** Delays above 8 s are parked. */
     SCALED("4s:50%,12s:50%"),
@@ -97,9 +97,9 @@ public record Benchmark(
     INDEXED_WITH_LATENCY("6s"),
     /** The same, with an in-memory table. */
     INDEXED_IN_MEMORY("6s"),
-    /** Default settings, with AWS latency that the suite switches on and off. */
+    /** Like {@link #DEFAULT}, with AWS latency that the suite switches on and off. */
     LATENCY("4s"),
-    /** Default settings, always with AWS latency. */
+    /** Like {@link #DEFAULT}, always with AWS latency. */
     BACKFILL("4s"),
     /** The id index is enabled, with in-memory queues and a table that both have latency. */
     SERIES("4s"),
