@@ -57,7 +57,9 @@ public final class Site implements AutoCloseable {
 
   /** Creates a delay topic and its dead-letter topic. */
   public void createDelayTopic(String topic, int partitions) {
-    world.topics().create(List.of(topic), partitions, maxMessageBytes(DELAY_TOPIC_BYTES));
+    Map<String, String> configs = new HashMap<>(maxMessageBytes(DELAY_TOPIC_BYTES));
+    configs.put("message.timestamp.type", "CreateTime"); // Tests choose their records' timestamps.
+    world.topics().create(List.of(topic), partitions, configs);
     world.topics().create(List.of(topic + ".dlt"), 1, maxMessageBytes(2 * DELAY_TOPIC_BYTES));
   }
 
