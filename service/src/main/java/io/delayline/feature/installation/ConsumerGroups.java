@@ -39,7 +39,7 @@ public interface ConsumerGroups {
   /** Sets a group's offsets in a topic. The group must have no members. */
   void commit(String group, String topic, Map<Integer, Commit> partitions);
 
-  /** Returns the offset after the last record, by partition. */
+  /** Returns the offset after the last record, by partition; empty for a missing topic. */
   Map<Integer, Long> endOffsets(String topic);
 
   /** Returns the oldest record of each partition in which a group has no offset. */

@@ -97,6 +97,9 @@ public final class OffsetGuard {
   }
 
   private Optional<String> restore(String topic) {
+    if (own.groups().endOffsets(topic).isEmpty()) {
+      return Optional.empty(); // The topic was deleted.
+    }
     String log = own.groups().logId(topic);
     Optional<SavedOffsets> saved =
         own.table()

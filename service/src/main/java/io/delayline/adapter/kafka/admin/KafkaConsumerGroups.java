@@ -215,9 +215,18 @@ public record KafkaConsumerGroups(ClusterAdmin admin, KafkaSettings settings)
   private List<TopicPartition> partitions(Set<String> topics) {
     return topics.stream()
         .flatMap(topic ->
-            IntStream.range(0, admin.partitionCount(topic))
+            IntStream.range(0, partitionCount(topic))
                 .mapToObj(partition -> new TopicPartition(topic, partition)))
         .toList();
+  }
+
+  /** A deleted topic has no records and no readers. {@link TopicValidator} reports it. */
+  private int partitionCount(String topic) {
+    try {
+      return admin.partitionCount(topic);
+    } catch (UnknownTopicOrPartitionException _) {
+      return 0;
+    }
   }
 
   @Override
