@@ -61,6 +61,12 @@ resource "aws_iam_role_policy" "setup_kafka" {
         Resource = [for topic in concat(local.own_topics, local.events_topics) : "${local.msk.topic}/${topic}"]
         Action   = ["kafka-cluster:CreateTopic", "kafka-cluster:DescribeTopic"]
       },
+      {
+        Sid      = "DefaultRetention" # a new topic keeps the cluster's default if that is longer
+        Effect   = "Allow"
+        Resource = [for topic in local.own_topics : "${local.msk.topic}/${topic}"]
+        Action   = ["kafka-cluster:DescribeTopicDynamicConfiguration"]
+      },
     ]
   })
 }

@@ -108,8 +108,8 @@ locals {
       { Resource = local.bucket_arns, Action = ["s3:CreateBucket", "s3:PutBucketPolicy", "s3:PutLifecycleConfiguration"] },
     ],
     [for msk in local.msk[*] : {
-      # The operator raises retention.ms, so that no record expires during the recovery.
-      Resource = [for topic in distinct(var.delay_topics) : "${msk.topic}/${topic}"]
+      # The operator raises retention.ms, so that no record expires during the recovery, or where `check` advises it.
+      Resource = [for topic in distinct(local.own_topics) : "${msk.topic}/${topic}"]
       Action   = ["kafka-cluster:AlterTopicDynamicConfiguration"]
     }],
     [for key in var.kms_key_arn[*] : {
