@@ -80,7 +80,7 @@ class ReplacedStorageIT extends AbstractInstallationScenario {
     await().atMost(Site.START_LIMIT).until(() -> site.queue().messages() > 0);
     old.stop();
     new StorageDamage(world, site).deleteQueue();
-    world.queues().createDelayQueue(site.environment().get("DELAYLINE_DELAY_QUEUE"));
+    world.queues().createDelayQueue(site.group() + "-queue");
 
     RelayProcess relay = start();
     String recreated = "was deleted and created again";
