@@ -152,16 +152,7 @@ class KafkaAclsIT {
       readHowCompleteTopicsAre();
       listAfterADeletion(admin);
 
-      // To warn of rejections, send and resend describe the topics. They work without that.
-      softly
-          .assertThat(AuthorizingBroker.DENIED)
-          .filteredOn(access -> !(isSender(access) && isDescription(access.operation())))
-          .filteredOn(access -> !access.resource().name().endsWith("for-a-permission-check"))
-          .isEmpty();
-      softly
-          .assertThat(page.grants())
-          .filteredOn(grant -> !wasUsed(grant))
-          .containsExactly(ONLY_FOR_CHECK);
+      assertThatTheAclsSufficedAndWereUsed();
       checkWithout(ONLY_FOR_CHECK, admin);
       assertRefused("billing", "send orders --for 0s --value x --delay-topic delay.shop");
       assertRefused("reader", "cancel orders --id kept");
@@ -170,6 +161,19 @@ class KafkaAclsIT {
       setUpWithoutDescribeConfigs(admin);
       softly.assertThat(commandsNotRun()).as("commands that this test must run").isEmpty();
     }
+  }
+
+  private void assertThatTheAclsSufficedAndWereUsed() {
+    // To warn of rejections, send and resend describe the topics. They work without that.
+    softly
+        .assertThat(AuthorizingBroker.DENIED)
+        .filteredOn(access -> !(isSender(access) && isDescription(access.operation())))
+        .filteredOn(access -> !access.resource().name().endsWith("for-a-permission-check"))
+        .isEmpty();
+    softly
+        .assertThat(page.grants())
+        .filteredOn(grant -> !wasUsed(grant))
+        .containsExactly(ONLY_FOR_CHECK);
   }
 
   private void sendMessages() {

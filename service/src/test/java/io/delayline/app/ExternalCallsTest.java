@@ -157,6 +157,7 @@ class ExternalCallsTest {
           "source.membersHonourCancels", // optional: after a failure, CancelRollout asks again
           "source.readGroupProgress", // IntakeProgressMonitor reports its failure
           "source.membersSupportLanes", // optional: after a failure, no lane is raised
+          "source.otherMembers", // optional: after a failure, the replica records nothing
           "source.groupSize", // optional: after a failure, the replica joins at once
           "source.watchLogs",
           "source.reportIrregularRecords",

@@ -8,7 +8,6 @@ import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.TimeArguments;
 import io.delayline.ops.recovery.ClusterForRecovery;
-import io.delayline.ops.recovery.FullComparison;
 import io.delayline.ops.recovery.PurgeWait;
 import io.delayline.ops.recovery.QueueRecovery;
 import io.delayline.ops.recovery.RecoveredInstallation;
@@ -276,9 +275,7 @@ final class RecoverCommand implements Callable<Integer> {
       RecoveryTable table = open(client, client.config().parking().table());
       var installation = new RecoveredInstallation(client.config());
       recovery.restoreRequests(table);
-      if (recovery instanceof FullComparison) {
-        installation.acceptTable();
-      }
+      installation.acceptTableAfter(recovery);
       RecoveryPlan plan = recovery.plan();
       if (!plansFirst) {
         output.printText(RecoveryText.plan(plan, missing));

@@ -24,9 +24,11 @@ public record RecoveredInstallation(Config config) {
     return ask(own -> own.topicsHeldSince(time));
   }
 
-  /** Lets the replicas start on the table, which must have its cancels again. */
-  public void acceptTable() {
-    var _ = ask(own -> replacements(own).acceptTable());
+  /** Lets the replicas start on the table, if the recovery has restored its cancels. */
+  public void acceptTableAfter(Recovery recovery) {
+    if (recovery instanceof FullComparison) {
+      var _ = ask(own -> replacements(own).acceptTable());
+    }
   }
 
   /** Ends the problems of the queues whose loss a recovery from this time on has covered. */

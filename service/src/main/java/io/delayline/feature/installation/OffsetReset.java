@@ -16,27 +16,24 @@ record OffsetReset(String group, String topic) {
 
   /** Keeps the group's positions, and removes the metadata that shows a replica's commit. */
   static String toCurrent(String group) {
-    return command(group, "--all-topics", "--to-current");
+    return "'kafka-consumer-groups.sh --bootstrap-server BROKERS --group %s --all-topics --reset-offsets --to-current --execute'"
+        .formatted(group);
   }
 
   String toTime(Instant time) {
-    return command("--to-datetime " + format(time));
+    return command("datetime " + format(time));
   }
 
   String toEarliest() {
-    return command("--to-earliest");
+    return command("earliest");
   }
 
   String toLatest() {
-    return command("--to-latest");
+    return command("latest");
   }
 
   private String command(String position) {
-    return command(group, "--topic " + topic, position);
-  }
-
-  private static String command(String group, String topics, String position) {
-    return "'kafka-consumer-groups.sh --bootstrap-server BROKERS --group %s %s --reset-offsets %s --execute'"
-        .formatted(group, topics, position);
+    return "'kafka-consumer-groups.sh --bootstrap-server BROKERS --group %s --topic %s --reset-offsets --to-%s --execute'"
+        .formatted(group, topic, position);
   }
 }
