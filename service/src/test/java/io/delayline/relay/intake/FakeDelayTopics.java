@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,8 @@ public final class FakeDelayTopics {
   private final Map<SourcePartition, Long> blockedAt = new HashMap<>();
   private final Set<SourcePartition> offline = new HashSet<>();
   private final List<FakeMessageSource> members = new ArrayList<>();
+  private final Map<FakeMessageSource, String> memberIds = new HashMap<>();
+  private int joins;
   private Optional<SourceLog> reportedLog = Optional.empty();
 
   public FakeDelayTopics(int partitions, String... topics) {
@@ -164,6 +167,7 @@ public final class FakeDelayTopics {
   /** Expires the member's session. Its next poll reports all its partitions as lost. */
   public synchronized void expel(FakeMessageSource member) {
     members.remove(member);
+    memberIds.remove(member);
     owners.values().removeIf(owner -> owner == member);
   }
 
@@ -177,6 +181,16 @@ public final class FakeDelayTopics {
 
   synchronized void join(FakeMessageSource member) {
     members.add(member);
+    memberIds.put(member, "member-" + joins++); // As in Kafka, a member that rejoins gets a new id.
+  }
+
+  synchronized Optional<Set<String>> otherMembers(FakeMessageSource member) {
+    return Optional.of(
+            members.stream()
+                .filter(it -> it != member)
+                .map(memberIds::get)
+                .collect(Collectors.toSet()))
+        .filter(_ -> isMember(member));
   }
 
   /** Returns the partitions that the member must revoke. */

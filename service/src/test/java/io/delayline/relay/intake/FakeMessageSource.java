@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -170,6 +171,11 @@ public final class FakeMessageSource implements MessageSource {
   @Override
   public int groupSize() {
     return topics.memberCount();
+  }
+
+  @Override
+  public Optional<Set<String>> otherMembers() {
+    return topics.otherMembers(this);
   }
 
   @Override

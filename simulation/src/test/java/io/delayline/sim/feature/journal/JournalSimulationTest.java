@@ -65,6 +65,23 @@ class JournalSimulationTest {
   }
 
   @ScenarioTest
+  void recordsTheRunningSettingsAgainOnlyAfterADeploymentIsAbandoned(ScenarioRun run) {
+    Scenario s = run.scenario(ScenarioConfig.SCALED);
+    s.at(3, () -> s.env().fleet().stop("b", 1));
+    s.run(20);
+    s.env().fleet().configure("b", SimTimeScale.SCALED.config(Map.of("RETRY_SLOW", "7m")));
+    s.at(21, () -> s.env().fleet().stop("b", 1));
+    List<Settings> beside = entries(s.run(300), Settings.class);
+    assertThat(beside.getLast().values()).containsEntry("DELAYLINE_RETRY_SLOW", "7m");
+
+    s.at(301, () -> s.env().fleet().stop("b", 1_000));
+
+    List<Settings> all = entries(s.run(560), Settings.class);
+    assertThat(all).hasSize(beside.size() + 1);
+    assertThat(all.getLast().values()).doesNotContainKey("DELAYLINE_RETRY_SLOW");
+  }
+
+  @ScenarioTest
   void runsWithoutTheJournalAndNotesOnlyTheSettingsOfOrdinaryTraffic(ScenarioRun run) {
     Scenario s = run.scenario(ONE);
     s.failCalls(0, 30, RemoteOperation.USE_JOURNAL, CallFault.THROTTLE, 1);

@@ -298,6 +298,11 @@ public final class SimMessageSource implements MessageSource {
   }
 
   @Override
+  public Optional<Set<String>> otherMembers() {
+    return group.otherMembers();
+  }
+
+  @Override
   public boolean membersSupportLanes() {
     return group.membersSupportLanes();
   }
