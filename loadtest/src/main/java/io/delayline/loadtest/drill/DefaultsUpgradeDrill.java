@@ -55,6 +55,8 @@ final class DefaultsUpgradeDrill implements Drill {
           deploy(context, "upgrade", RelayJar.find());
           deploy(context, "rollback", released);
         });
+    // The rollback's cancelled messages are the last to become due.
+    DrillContext.await("the backlog is drained", CANCELLED_DELAY.plus(TIMEOUT), context::isDrained);
     return 0;
   }
 
