@@ -63,7 +63,8 @@ class FailureReportingIT {
 
       sqs.fault(Faults.denied(Set.of("sqs:SendMessage")).of("SendMessageBatch"));
       dynamo.fault(Faults.denied(Set.of("dynamodb:Query")));
-      sender.sendSpread("failures-missing", 1, 100, 0, 1, random);
+      // The first record has an id, so it waits for the table and does not reach its target.
+      sender.sendSpread("failures-missing", 2, 100, 0, 1, random);
       await("reported", Duration.ofSeconds(30), traffic, () -> assertReported(relay));
 
       sqs.fault(Fault.NONE);
