@@ -61,7 +61,7 @@ final class SmokeRecordFactory {
     Duration queueRange = config.shortDelay().shortDelayMax();
     Instant queued = now.plus(lead).plus(Collections.min(List.of(MARGIN, queueRange)));
     Instant parked = now.plus(lead).plus(queueRange).plus(MARGIN);
-    Instant cancellable = now.plus(config.cancellation().window()).plus(MARGIN);
+    Instant cancellable = now.plus(config.cancelPolicy().guaranteedMargin()).plus(MARGIN);
     boolean cancels = config.cancellation().mode().acceptsCancels();
     return switch (path) {
       case HELD -> several(now.plus(lead));

@@ -53,6 +53,15 @@ class SmokePathVerifierTest {
     assertThat(factory(Map.of("DELAYLINE_CANCEL", "off")).records(path, NOW)).isEmpty();
   }
 
+  /** A later request may lose its race on a replica that lags, which is no fault. */
+  @ParameterizedTest
+  @EnumSource(names = {"CANCEL", "RESCHEDULE"})
+  void requestsAreTimelyEvenIfSendingThemTakesNineSeconds(SmokePath path) {
+    assertThat(factory.records(path, NOW))
+        .isNotEmpty()
+        .allMatch(it -> it.due().isAfter(NOW.plusSeconds(39)));
+  }
+
   @Test
   void passesDespiteDuplicatesAndUnrelatedRecords() {
     deliver(replacement, 2_000);
