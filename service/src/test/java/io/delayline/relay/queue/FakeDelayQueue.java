@@ -101,6 +101,7 @@ public class FakeDelayQueue implements DelayQueue {
   private final FaultScript<QueueCall> script = new FaultScript<>();
   private volatile QueueLimits limits;
   private int successfulReceives;
+  private int mostInFlight;
   private boolean expires;
   private long nextNumber;
   private int acceptedBytes = Integer.MAX_VALUE;
@@ -133,6 +134,11 @@ public class FakeDelayQueue implements DelayQueue {
   /** Lowers the queue's MaximumMessageSize without changing the {@link #limits} that it reports. */
   public synchronized void refuseAbove(int messageBytes) {
     acceptedBytes = messageBytes;
+  }
+
+  /** The most messages that were in flight at the start of a receive. */
+  public synchronized int mostInFlight() {
+    return mostInFlight;
   }
 
   /** Scales the quota of in-flight messages, which {@link #limits} reports. */
@@ -288,6 +294,7 @@ public class FakeDelayQueue implements DelayQueue {
     }
     var visible = byVisibility.headSet(new StoredMessage(Long.MAX_VALUE, "", now, now, 0), true);
     List<StoredMessage> chosen = new ArrayList<>();
+    mostInFlight = Math.max(mostInFlight, inFlight());
     int room = Math.min(maxMessages, limits.inFlight() - inFlight());
     while (chosen.size() < room && !visible.isEmpty()) {
       chosen.add(order.choose(visible));

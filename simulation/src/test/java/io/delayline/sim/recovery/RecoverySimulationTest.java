@@ -2,6 +2,7 @@ package io.delayline.sim.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.model.Route;
 import io.delayline.ops.recovery.RecoveryOptions;
 import io.delayline.ops.recovery.RecoveryPlan;
 import io.delayline.sim.combined.CombinedSettings;
@@ -169,6 +170,7 @@ class RecoverySimulationTest {
       plan = incident.run();
       stillMissing = stillMissing(s, incident);
       s.run(end + 60);
+      awaitRequeuedMessages(s);
     } catch (RuntimeException | AssertionError e) {
       throw new AssertionError(description, e);
     }
@@ -176,6 +178,17 @@ class RecoverySimulationTest {
     assertThat(workload.violations(plan, events).stream().limit(5)).as(description).isEmpty();
     assertThat(unexplainedGaps(incident, workload)).as("gaps of " + description).isEmpty();
     assertThat(stillMissing).as("missing after the recovery of " + description).isZero();
+  }
+
+  /**
+   * Sends whose responses are lost for many minutes can fill the queue with duplicates. Beyond
+   * 10,000 waiting messages, a replica returns some with a delay of up to 15 minutes, as
+   * docs/limits.md says. They must still arrive.
+   */
+  private static void awaitRequeuedMessages(Scenario s) {
+    if (s.env().queue().mostInFlight() >= 10_000) {
+      s.run(s.env().now() + Route.MAX_DELAY_SECONDS);
+    }
   }
 
   /**
