@@ -55,6 +55,17 @@ class TopicSetupIT {
   }
 
   @Test
+  void sizesANewDeadLetterTopicForTheExistingDelayTopic() {
+    var configs = Map.of("max.message.bytes", "4000000", "message.timestamp.type", "LogAppendTime");
+    var topics =
+        pair(KAFKA.createTopic("delay", 1, configs), SharedKafkaExtension.uniqueName("dead"));
+
+    setup(topics);
+
+    assertThat(problems(check(topics))).isEmpty();
+  }
+
+  @Test
   void namesEachMissingTopic() {
     String delay = SharedKafkaExtension.uniqueName("delay");
     String dead = SharedKafkaExtension.uniqueName("dead");

@@ -16,6 +16,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
@@ -67,9 +68,24 @@ public final class TopicSetup implements AutoCloseable {
    * @throws ServiceUnavailableException if Kafka is unavailable
    */
   public List<String> run(OwnTopics topics, TopicSetupOptions options) {
-    return plan(topics, options).values().stream()
+    return plan(topics, options, largestExistingLimit(topics)).values().stream()
         .flatMap(topic -> create(topic, options).stream())
         .toList();
+  }
+
+  /** Returns 0 if no delay topic exists, or none may be described. */
+  private int largestExistingLimit(OwnTopics topics) {
+    try {
+      return topics.delayTopics().stream()
+          .filter(this::isKnownToExist)
+          .map(name -> admin.topicConfigs(name).get(TopicConfig.MAX_MESSAGE_BYTES_CONFIG))
+          .filter(Objects::nonNull)
+          .mapToInt(Integer::parseInt)
+          .max()
+          .orElse(0);
+    } catch (KafkaException e) {
+      throw KafkaProblems.startupFailure(settings, "Describing the delay topics", e);
+    }
   }
 
   /** Creates a missing topic like the events topic, with the cluster's retention. */
@@ -82,15 +98,25 @@ public final class TopicSetup implements AutoCloseable {
     admin.close();
   }
 
-  /** The topics in order, each once. */
-  static SequencedMap<String, NewTopic> plan(OwnTopics topics, TopicSetupOptions options) {
+  /**
+   * Returns the topics in order, each once.
+   *
+   * @param existingLimit the size of the largest record that an existing delay topic accepts
+   */
+  static SequencedMap<String, NewTopic> plan(
+      OwnTopics topics, TopicSetupOptions options, int existingLimit) {
+    int deadLetterBytes =
+        Math.clamp(
+            (long) existingLimit + KafkaSettings.HEADROOM_BYTES,
+            options.deadLetterBytes(),
+            Integer.MAX_VALUE);
     SequencedMap<String, NewTopic> plan = new LinkedHashMap<>();
     for (String name : topics.delayTopics()) {
       Map<String, String> configs = delayConfigs(topics.delayRetention(), options);
       plan.put(name, topic(name, options.delayPartitions(), options, configs));
     }
     for (String name : topics.deadLetterTopics()) {
-      Map<String, String> configs = retaining(topics.horizon(), options.deadLetterBytes());
+      Map<String, String> configs = retaining(topics.horizon(), deadLetterBytes);
       plan.putIfAbsent(name, topic(name, options.deadLetterPartitions(), options, configs));
     }
     topics.eventsTopic().ifPresent(name -> plan.putIfAbsent(name, plainTopic(name, options)));

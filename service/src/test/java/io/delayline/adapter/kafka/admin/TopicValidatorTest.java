@@ -86,7 +86,8 @@ class TopicValidatorTest {
         TopicSetup.plan(
             new OwnTopics(topics, Set.of("dead", "orders.dlt"), Optional.of("events"), WEEK, YEAR),
             new TopicSetupOptions(
-                16, 4, TopicSetupOptions.BROKER_DEFAULT, 1_000_000, Map.of(), false));
+                16, 4, TopicSetupOptions.BROKER_DEFAULT, 1_000_000, Map.of(), false),
+            0);
 
     assertThat(plan.keySet()).containsExactly("delay", "delay-2", "dead", "orders.dlt", "events");
     assertThat(plan.get("delay"))
@@ -128,7 +129,7 @@ class TopicValidatorTest {
     configs.put("retention.bytes", Long.toString(250L << 30));
     configs.put("retention.ms", "604800000");
     NewTopic planned =
-        TopicSetup.plan(topics(WEEK), TopicSetupOptions.defaults()).firstEntry().getValue();
+        TopicSetup.plan(topics(WEEK), TopicSetupOptions.defaults(), 0).firstEntry().getValue();
     configs.putAll(planned.configs());
 
     TopicDetails created = details("delay", 8, configs);
@@ -143,7 +144,7 @@ class TopicValidatorTest {
 
     Map<String, NewTopic> plan =
         TopicSetup.plan(
-            topics(WEEK), new TopicSetupOptions(16, 4, (short) 3, 1_000_000, given, false));
+            topics(WEEK), new TopicSetupOptions(16, 4, (short) 3, 1_000_000, given, false), 0);
 
     assertThat(Objects.requireNonNull(plan.get("delay")).configs())
         .containsAllEntriesOf(given)
