@@ -127,7 +127,7 @@ public final class OffsetGuard {
     open.replace(topic, Plain.READABLE);
     return Optional.of(
         Findings.printable(
-            "%s Kafka deletes them after a week without a reader. A starting replica %s Records that were read after that time are repeated."
+            "%s Kafka deletes them after a week without a reader. A starting replica %s After a crash, any records that were read later are repeated."
                 .formatted(lost, fix)));
   }
 
