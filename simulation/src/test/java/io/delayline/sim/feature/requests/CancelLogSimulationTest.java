@@ -15,6 +15,7 @@ import io.delayline.sim.harness.workload.CancelGenerator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.DoubleSupplier;
 
 /** Simulates the races of packed cancels with moves and deliveries. Results must stay final. */
 public class CancelLogSimulationTest {
@@ -148,7 +149,10 @@ public class CancelLogSimulationTest {
             s.env().fleet().pause(process.name(), s.between(20, 30));
             return true;
           });
-      var _ = CancelGenerator.writeGroup(s.env(), s.random(), at, () -> s.between(20.5, 23));
+      // The earliest seconds are closed before the partition's next owner has read their cancels.
+      DoubleSupplier left =
+          () -> s.random().nextBoolean() ? s.between(20.1, 21) : s.between(21, 23);
+      var _ = CancelGenerator.writeGroup(s.env(), s.random(), at, left);
       var _ = CancelGenerator.writeGroup(s.env(), s.random(), at - 4, () -> s.between(25, 35));
     }
     return violations(s);
