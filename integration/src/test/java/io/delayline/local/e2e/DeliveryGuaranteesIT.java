@@ -45,8 +45,8 @@ class DeliveryGuaranteesIT {
   /** Longer than the lead time: the record goes through SQS. */
   private static final String QUEUED = "4s";
 
-  /** Longer than this test's maximum SQS delay: the record is parked. */
-  private static final String PARKED = "11500ms";
+  /** The record is parked, even if a replica that has just started reads it 5 s later. */
+  private static final String PARKED = "15000ms";
 
   private static final List<String> PATH_DELAYS = List.of(HELD, QUEUED, PARKED);
 
@@ -212,7 +212,7 @@ class DeliveryGuaranteesIT {
       }
     }
     // This record is due last, so its arrival marks the end of the deliveries.
-    TestRecordBuilder.to(target, "delay-for", "12s")
+    TestRecordBuilder.to(target, "delay-for", "15500ms")
         .value("last")
         .send(producer, site.delayTopic());
     try (TestConsumer mailbox = new TestConsumer(site.kafka(), List.of(target))) {

@@ -70,7 +70,7 @@ class SharedPromotionIT {
     String target = site.target("a", 4);
     try (Sender sender = new Sender(site.kafka(), site.delayTopic(), ledger);
         TargetTopicReader verifier = new TargetTopicReader(site.kafka(), List.of(target), ledger)) {
-      sender.sendSpread(target, 2_000, BYTES, 18_000, 21_500, random); // parked well before
+      sender.sendSpread(target, 2_000, BYTES, 23_000, 26_500, random); // parked well before
       Timing.assertInDrills(SharedPromotionIT::assertEachTickIsHandledOnce);
       verifier.readUntilComplete(Timing.TIMEOUT);
       verifier.readFor(Duration.ofSeconds(2));
