@@ -44,8 +44,10 @@ class NoAutoCreateProducerFactoryTest {
 
         await()
             .untilAsserted(() ->
-                assertThatThrownBy(() -> opened.producer().send(RECORD).get())
-                    .hasCauseInstanceOf(TimeoutException.class));
+                assertThatThrownBy(() -> opened.producer().partitionsFor(RECORD.topic()))
+                    .isInstanceOf(TimeoutException.class));
+        assertThatThrownBy(() -> opened.producer().send(RECORD).get())
+            .hasCauseInstanceOf(TimeoutException.class);
       } finally {
         opened.producer().close(Duration.ZERO);
       }
