@@ -2,8 +2,9 @@ package io.delayline.dev;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.delayline.local.World;
+import io.delayline.config.Config;
 import io.delayline.model.HeaderNames;
+import io.delayline.ops.client.DelayTopicSelector;
 import java.time.Instant;
 import java.util.List;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -19,8 +20,8 @@ final class DemoRecords {
 
   private DemoRecords() {}
 
-  /** The records, as if sent at {@code now}. */
-  static List<ProducerRecord<byte[], byte[]>> at(Instant now) {
+  /** All records, as if sent at {@code now}. The topic of each is its target. */
+  private static List<ProducerRecord<byte[], byte[]>> all(Instant now) {
     return List.of(
         sample(
             "overdue-by-5s",
@@ -51,6 +52,21 @@ final class DemoRecords {
             "rejected: a time without a zone"));
   }
 
+  /** The records whose targets these settings allow, each for a delay topic that allows it. */
+  static List<ProducerRecord<byte[], byte[]>> at(Instant now, Config config) {
+    var selector = new DelayTopicSelector(config);
+    return all(now).stream()
+        .filter(sample -> selector.rejection(sample.topic()).isEmpty())
+        .map(sample ->
+            new ProducerRecord<>(
+                selector.select(sample.topic()),
+                null,
+                sample.key(),
+                sample.value(),
+                sample.headers()))
+        .toList();
+  }
+
   static String id(ProducerRecord<byte[], byte[]> sample) {
     return new String(sample.headers().lastHeader(HeaderNames.ID).value(), UTF_8);
   }
@@ -59,7 +75,7 @@ final class DemoRecords {
       String id, String target, String timeHeader, String time, @Nullable String value) {
     ProducerRecord<byte[], byte[]> record =
         new ProducerRecord<>(
-            World.DELAY_TOPIC,
+            target,
             ("customer-" + id).getBytes(UTF_8),
             value == null ? null : value.getBytes(UTF_8));
     record

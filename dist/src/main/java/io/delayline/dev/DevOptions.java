@@ -1,6 +1,6 @@
 package io.delayline.dev;
 
-import io.delayline.local.World;
+import io.delayline.config.Config;
 import io.delayline.ops.client.TopicSpec;
 import java.util.HashMap;
 import java.util.List;
@@ -24,11 +24,6 @@ record DevOptions(
   DevOptions {
     Map<String, Integer> partitions = new HashMap<>();
     for (TopicSpec topic : topics) {
-      if (List.of(World.DELAY_TOPIC, World.DEAD_LETTER_TOPIC).contains(topic.name())) {
-        throw new IllegalArgumentException(
-            "Topic %s belongs to the relay and cannot be a target. Give --topic a topic that your application reads."
-                .formatted(topic.name()));
-      }
       if (partitions.computeIfAbsent(topic.name(), _ -> topic.partitions()) != topic.partitions()) {
         throw new IllegalArgumentException(
             "--topic names %s twice with different partition counts. Remove one."
@@ -36,6 +31,18 @@ record DevOptions(
       }
     }
     topics = topics.stream().distinct().toList();
+  }
+
+  /** Refuses a target that is one of the relay's delay topics or their dead-letter topics. */
+  void requireTargetsOutside(Config.TopicSettings relay) {
+    for (TopicSpec topic : topics) {
+      if (relay.delayTopics().contains(topic.name())
+          || relay.deadLetterTopics().contains(topic.name())) {
+        throw new IllegalArgumentException(
+            "Topic %s belongs to the relay and cannot be a target. Give --topic a topic that your application reads."
+                .formatted(topic.name()));
+      }
+    }
   }
 
   /** The demo topics that the user did not name. An existing cluster gets none. */

@@ -4,7 +4,6 @@ import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.adapter.kafka.OperatorClients;
 import io.delayline.adapter.kafka.admin.ConsumerGroupLag;
 import io.delayline.adapter.kafka.admin.ConsumerGroupMembers;
-import io.delayline.local.World;
 import io.delayline.model.PrintableText;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.EnvironmentDiscoveryFile;
@@ -33,10 +32,11 @@ record ExistingCluster(String bootstrap) {
   }
 
   /**
-   * Refuses a cluster whose delay topic another relay reads. Both would deliver every record, and
+   * Refuses a cluster whose delay topics another relay reads. Both would deliver every record, and
    * two local environments would each hold half of the messages.
    *
-   * @param environment the user's variables, for the security settings and the group's name
+   * @param environment the user's variables, for the security settings, the delay topics and the
+   *     group's name
    */
   void requireUnused(Map<String, String> environment) {
     Map<String, String> settings = new HashMap<>(environment);
@@ -48,12 +48,13 @@ record ExistingCluster(String bootstrap) {
           Stream.concat(
                   Stream.of("delayline", client.config().topics().groupId())
                       .filter(group -> hasMembers(kafka, group)),
-                  ConsumerGroupLag.groupsOf(kafka, World.DELAY_TOPIC).stream())
+                  client.config().topics().delayTopics().stream()
+                      .flatMap(topic -> ConsumerGroupLag.groupsOf(kafka, topic).stream()))
               .filter(group -> !group.equals(GROUP))
               .findFirst();
       if (other.isPresent()) {
         throw new ConfigurationException(
-            "A Delayline installation may use Kafka at %s: the consumer group %s has members, or offsets in the delay topic. A local environment would deliver its records a second time. Use another broker, or delete the group if it is not a relay's or no longer used."
+            "A Delayline installation may use Kafka at %s: the consumer group %s has members, or offsets in a delay topic. A local environment would deliver its records a second time. Use another broker, or delete the group if it is not a relay's or no longer used."
                 .formatted(bootstrap, PrintableText.quoted(other.get())));
       }
       if (hasMembers(kafka, GROUP)) {

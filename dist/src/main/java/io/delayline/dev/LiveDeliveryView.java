@@ -51,7 +51,7 @@ final class LiveDeliveryView {
       Set<String> missing =
           demo ? retrier.call("Sending the samples", this::sendSamples) : new HashSet<>();
       System.out.println(table.header());
-      if (demo) {
+      if (!missing.isEmpty()) {
         showSamples(missing);
       }
       while (true) {
@@ -62,7 +62,12 @@ final class LiveDeliveryView {
 
   /** Returns the IDs of the records sent. */
   private Set<String> sendSamples() {
-    var samples = DemoRecords.at(Instant.now());
+    var samples = DemoRecords.at(Instant.now(), client.config());
+    if (samples.isEmpty()) {
+      System.out.println(
+          "Sent no sample records, because your settings allow none of their targets.");
+      return Set.of();
+    }
     client.produce(samples);
     System.out.println(
         "Sent " + samples.size() + " sample records; they arrive within 40 seconds.");

@@ -74,6 +74,7 @@ final class LocalEnvironmentRunner {
           retrier.call("The services' start", () -> resources.open(() -> startWorld(data.path())));
       Map<String, String> settings = relaySettings(world);
       DeploymentClient client = resources.open(() -> DeploymentClient.create(null, settings));
+      options.requireTargetsOutside(client.config().topics());
 
       progress.update("creating topics");
       retrier.run("The setup", () -> world.setUp(jar, settings));
@@ -97,7 +98,7 @@ final class LocalEnvironmentRunner {
       resources.open(() -> EnvironmentDiscoveryFile.write(directory, settings));
       String replicaCommand = RelayEnvFile.write(data.path(), settings).command(jar);
       new StartupBanner(world, options, replicas.http(), console.uri(), data.path(), replicaCommand)
-          .print(Duration.ofNanos(System.nanoTime() - startNanos));
+          .print(client.config().topics(), Duration.ofNanos(System.nanoTime() - startNanos));
       replicas.reportExits(resources);
       return view;
     }
@@ -126,6 +127,8 @@ final class LocalEnvironmentRunner {
 
   private Map<String, String> relaySettings(World world) {
     Map<String, String> settings = world.environment();
+    // Unlike the other resources, the delay topics are the user's choice.
+    settings.remove("DELAYLINE_TOPIC");
     if (options.cluster().isPresent()) {
       settings.put("DELAYLINE_GROUP_ID", ExistingCluster.GROUP);
       // The group outlasts each run's table, and ExistingCluster has looked for other relays.
@@ -135,6 +138,7 @@ final class LocalEnvironmentRunner {
       resources.run(() -> settings.putAll(world.s3().createBucket(BUCKET)));
     }
     settings.putAll(options.profile().with(System.getenv(), settings.keySet()).settings());
+    settings.putIfAbsent("DELAYLINE_TOPIC", World.DELAY_TOPIC);
     IgnoredVariables.warnings(System.getenv(), settings, options.cluster().isPresent())
         .forEach(warning -> System.out.println("warning  " + warning));
     return settings;

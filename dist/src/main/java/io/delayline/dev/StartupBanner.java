@@ -1,11 +1,13 @@
 package io.delayline.dev;
 
+import io.delayline.config.Config;
 import io.delayline.local.World;
 import io.delayline.local.emulator.SqsEmulator;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.TreeSet;
 
 /**
  * Prints the local environment's endpoints and example commands.
@@ -21,9 +23,9 @@ record StartupBanner(
     URI console,
     Path logs,
     String replicaCommand) {
-  void print(Duration startTime) {
+  void print(Config.TopicSettings topics, Duration startTime) {
     System.out.printf("Up after %.1f s.%n%n", startTime.toMillis() / 1000.0);
-    printServices();
+    printServices(topics);
     for (int i = 0; i < http.size(); i++) {
       System.out.println(
           "  replica " + (i + 1) + "  " + http.get(i) + "/api/status  /metrics  /health/ready");
@@ -55,13 +57,15 @@ record StartupBanner(
     System.out.println("  " + prefix + arguments + " --bootstrap " + world.bootstrap());
   }
 
-  private void printServices() {
+  private void printServices(Config.TopicSettings topics) {
     System.out.println("  Kafka      " + world.bootstrap());
     System.out.println(
-        "             delay topic "
-            + World.DELAY_TOPIC
+        (topics.delayTopics().size() == 1
+                ? "             delay topic "
+                : "             delay topics ")
+            + String.join(" and ", topics.delayTopics())
             + ", dead letters "
-            + World.DEAD_LETTER_TOPIC
+            + String.join(" and ", new TreeSet<>(topics.deadLetterTopics()))
             + ", targets "
             + (options.targets().isEmpty()
                 ? "your existing topics"

@@ -9,13 +9,15 @@ import io.delayline.ops.terminal.CommandRunner;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
 
 class DemoRecordsTest {
   private static final Instant NOW = Instant.parse("2026-11-30T12:00:00Z");
 
-  private final List<ProducerRecord<byte[], byte[]>> samples = DemoRecords.at(NOW);
+  private final List<ProducerRecord<byte[], byte[]>> samples =
+      DemoRecords.at(NOW, DeploymentClient.readConfig(Map.of()));
 
   @Test
   void hasTwelveDistinctIds() {
@@ -31,6 +33,20 @@ class DemoRecordsTest {
     for (String form : List.of("delay-until", "delay-for", "delay-level")) {
       assertThat(samples).anyMatch(sample -> sample.headers().lastHeader(form) != null);
     }
+  }
+
+  @Test
+  void usesTheDelayTopicThatAllowsTheTargetAndOmitsOtherTargets() {
+    var settings =
+        Map.of(
+            "DELAYLINE_TOPIC",
+            "billing,shop",
+            "DELAYLINE_TOPIC_TARGETS",
+            "billing=invoices; shop=orders");
+
+    assertThat(DemoRecords.at(NOW, DeploymentClient.readConfig(settings)))
+        .extracting(sample -> sample.topic() + " " + header(sample, "delay-topic"))
+        .containsOnly("shop orders");
   }
 
   @Test

@@ -31,6 +31,9 @@ class ExistingClusterIT {
       commit(admin, "application", "orders");
       assertThatCode(() -> cluster.requireUnused(Map.of())).doesNotThrowAnyException();
 
+      assertThatThrownBy(() -> cluster.requireUnused(Map.of("DELAYLINE_TOPIC", "delay,orders")))
+          .hasMessageContaining("application");
+
       commit(admin, "delayline-dev", World.DELAY_TOPIC);
 
       assertThatThrownBy(() -> cluster.requireUnused(Map.of()))

@@ -25,9 +25,6 @@ public final class World implements AutoCloseable {
   /** The topic that delayed records are written to. */
   public static final String DELAY_TOPIC = "delay";
 
-  /** The topic for rejected records. */
-  public static final String DEAD_LETTER_TOPIC = DELAY_TOPIC + ".dlt";
-
   /** The standard queue that records wait in. */
   public static final String DELAY_QUEUE = "delayline-delay";
 
