@@ -54,11 +54,21 @@ public final class HeaderNormalizer {
     return normalized;
   }
 
-  /** Like {@link #normalize}, but without the control headers that count as absent. */
+  /**
+   * Like {@link #normalize}, but without the control headers that count as absent. In a cancel,
+   * that includes {@code delay-replaces: any}, which an outbox column adds by default.
+   */
   public static List<Header> effective(List<Header> headers) {
     List<Header> normalized = normalize(headers);
     normalized.removeIf(HeaderNormalizer::isAbsent);
+    if (normalized.stream().anyMatch(header -> is(header, HeaderNames.CANCEL, "true"))) {
+      normalized.removeIf(header -> is(header, HeaderNames.REPLACES, HeaderNames.REPLACES_ANY));
+    }
     return normalized;
+  }
+
+  private static boolean is(Header header, String name, String value) {
+    return header.name().equals(name) && header.text().equalsIgnoreCase(value);
   }
 
   /**

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.delayline.model.DeadLetter;
+import io.delayline.model.Header;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.RejectReason;
 import io.delayline.model.Rejection;
@@ -208,6 +209,17 @@ class ResendCheckTest {
     String headers = "delay-for=1h delay-id=a " + column;
     assertThat(RejectedRecord.of(original(headers)).isRequest()).isFalse();
     assertThat(resend(RejectReason.TARGET_REFUSED, headers, "")).isEqualTo(due("delay-for=1h"));
+  }
+
+  /** Release 0.9.0 rejected such a cancel. */
+  @Test
+  void resendsACancelWithoutTheDefaultOfAReplacesColumn() {
+    SourceRecord cancel = original("delay-id=a delay-cancel=true delay-replaces=any");
+
+    assertThat(overrides("").applyTo(cancel.headers()))
+        .extracting(Header::name)
+        .contains("delay-cancel")
+        .doesNotContain("delay-replaces");
   }
 
   @Test

@@ -22,6 +22,10 @@ import java.util.TreeSet;
  * {@code delay-failure} may hold any bytes, because it only describes an error.
  */
 public record ControlHeaders(Map<String, String> values) {
+  /** The advice for a {@code delay-cancel} that is null, without a final period. */
+  public static final String CANCEL_COLUMN =
+      "In an outbox table, declare its column NOT NULL DEFAULT false";
+
   private static final String FAILURE_WITHOUT_RETRY =
       "delay-failure requires delay-retry. Add delay-retry with the name of a retry policy, or"
           + " remove delay-failure.";
@@ -95,7 +99,10 @@ public record ControlHeaders(Map<String, String> values) {
     }
     byte[] bytes = header.value();
     if (bytes == null || bytes.length == 0) {
-      return Optional.of("has no value. Set a value or omit the header");
+      return Optional.of(
+          header.name().equals(HeaderNames.CANCEL)
+              ? "has no value, which could mean true or false. Set one of them. " + CANCEL_COLUMN
+              : "has no value. Set a value or omit the header");
     }
     Optional<String> text = strictUtf8(bytes);
     if (text.isEmpty()) {

@@ -56,7 +56,7 @@ public final class DeferrableRecords {
    * soon, so the read-ahead applies it even if it is deferrable.
    */
   public static boolean isRequestById(SourceRecord record) {
-    List<Header> headers = HeaderNormalizer.normalize(record.headers());
+    List<Header> headers = HeaderNormalizer.effective(record.headers());
     return headers.stream().anyMatch(DeferrableRecords::replacesAny)
         || headers.stream().noneMatch(header -> HeaderNames.TIMES.contains(header.name()));
   }

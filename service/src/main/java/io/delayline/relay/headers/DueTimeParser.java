@@ -29,6 +29,10 @@ public record DueTimeParser(List<Duration> levels, Duration horizon) {
   private static final Instant YEAR_10000 = Instant.parse("+10000-01-01T00:00:00Z");
   private static final Instant YEAR_2200 = Instant.parse("2200-01-01T00:00:00Z");
 
+  /** Debezium sends a column without a zone in microseconds, as if its local time were UTC. */
+  private static final String ZONED_COLUMN =
+      " In an outbox table, use a type with a time zone, such as timestamptz.";
+
   public DueTimeParser {
     levels = List.copyOf(levels);
   }
@@ -177,13 +181,14 @@ public record DueTimeParser(List<Duration> levels, Duration horizon) {
         ? new ParseResult.Valid<>(time)
         : ParseResult.invalid(
             RejectReason.TOO_FAR,
-            "%s is %d, which looks like epoch %s (%s). Use epoch milliseconds: %d."
+            "%s is %d, which looks like epoch %s (%s). Use epoch milliseconds: %d.%s"
                 .formatted(
                     subject,
                     number,
                     nanos ? "nanoseconds" : "microseconds",
                     meant,
-                    meant.toEpochMilli()));
+                    meant.toEpochMilli(),
+                    subject.startsWith(HeaderNames.CONTROL_PREFIX) ? ZONED_COLUMN : ""));
   }
 
   public static ParseResult<Duration> duration(String name, String text) {

@@ -14,6 +14,7 @@ import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
+import io.delayline.model.HeaderNormalizer;
 import io.delayline.model.RejectReason;
 import io.delayline.model.Rejection;
 import io.delayline.model.SourceRecord;
@@ -84,6 +85,40 @@ class ConnectHeadersTest {
         .isInstanceOf(CancelRecord.class);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "topic=orders id=a cancel=true, replaces=any",
+    "topic=orders id=a until cancel=1, replaces=ANY",
+    "topic=\"orders\" id=a cancel=true, replaces=\"any\"",
+    "topic=orders id=a until=1772359200000 cancel=true, replaces=any"
+  })
+  void aCancelIgnoresTheDefaultOfAReplacesColumn(String cancel, String column) {
+    assertThat(decode(column + " " + cancel))
+        .isNotInstanceOf(DecodedRecord.Rejected.class)
+        .isEqualTo(decode(cancel));
+    assertThat(INDEXING.decode(row("delay_", cancel + " " + column), NOW))
+        .isEqualTo(decode(cancel));
+  }
+
+  @Test
+  void readAheadKnowsACancelByDueTimeDespiteAReplacesColumn() {
+    SourceRecord byDue = row("topic=orders id=a until=1772359200000 cancel=true replaces=any");
+    SourceRecord byId = row("topic=orders id=a cancel=true replaces=any");
+
+    assertThat(DeferrableRecords.isDeferrable(byDue)).isTrue();
+    assertThat(DeferrableRecords.isRequestById(byDue)).isFalse();
+    assertThat(DeferrableRecords.isRequestById(byId)).isTrue();
+  }
+
+  /** An operator can resend the second with {@code delay-cancel: false}. */
+  @ParameterizedTest
+  @ValueSource(strings = {"cancel=false", "cancel"})
+  void onlyACancelIgnoresAReplacesColumn(String cancel) {
+    List<Header> headers = row("topic=orders id=a for=1h replaces=any " + cancel).headers();
+
+    assertThat(HeaderNormalizer.contains(headers, "delay-replaces")).isTrue();
+  }
+
   @Test
   void aStoredSeriesWithNullColumnsContinues() {
     DelayedMessage first =
@@ -98,6 +133,10 @@ class ConnectHeadersTest {
   @CsvSource({
     "topic=orders id=a for=5s cancel, BAD_HEADER, has no value",
     "topic=orders id=a for=5s cancel=null, BAD_HEADER, expected 'true'",
+    "topic=orders id=a for=5s cancel, BAD_HEADER, NOT NULL DEFAULT false",
+    "topic=orders id=a for=5s cancel=null, BAD_HEADER, NOT NULL DEFAULT false",
+    "topic=orders id=a until=1772359200000000, TOO_FAR, timestamptz",
+    "topic=orders id=a cancel=true replaces=1772359200000, BAD_HEADER, not both",
     "topic for=5s, BAD_HEADER, has no value",
     "topic=orders for=5s reason, BAD_HEADER, is not known",
     "topic=orders id=a until cancel=false, MISSING_TIME, no due time",

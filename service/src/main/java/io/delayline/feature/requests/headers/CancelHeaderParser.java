@@ -69,8 +69,10 @@ record CancelHeaderParser(DueTimeParser dueTime, TopicPatterns indexedTargets, I
     if (!value.equals(CANCEL_VALUE)) {
       return ParseResult.invalid(
           RejectReason.BAD_HEADER,
-          "delay-cancel is %s; expected 'true' to cancel, or 'false' to schedule a message."
-              .formatted(PrintableText.quoted(value)));
+          "delay-cancel is %s; expected 'true' to cancel, or 'false' to schedule a message.%s"
+              .formatted(
+                  PrintableText.quoted(value),
+                  value.equals("null") ? " " + ControlHeaders.CANCEL_COLUMN + "." : ""));
     }
     if (headers.has(HeaderNames.REPLACES)) {
       return ParseResult.invalid(

@@ -39,7 +39,7 @@ class IdIndexHeaderParserTest {
     "orders, delay-id delay-1-2 delay-cancel true delay-until 2026-02-01T00:00Z, BAD_ID, was"
         + " generated",
     "orders, delay-id a delay-cancel maybe, BAD_HEADER, expected",
-    "orders, delay-id a delay-cancel true delay-replaces any, BAD_HEADER, not both",
+    "orders, delay-id a delay-cancel true delay-replaces 1768521600000, BAD_HEADER, not both",
     "orders, delay-id a delay-replaces any, MISSING_TIME, no due time"
   })
   void rejectsInvalidRequests(String topic, String more, RejectReason reason, String detail) {
