@@ -4,7 +4,8 @@ import kafkajs from "kafkajs";
 
 const brokers = (env.BOOTSTRAP_SERVERS ?? "localhost:9092").split(",");
 const producer = new kafkajs.Kafka({ brokers }).producer({
-  createPartitioner: kafkajs.Partitioners.DefaultPartitioner, // murmur2, like the relay
+  // Java's hash, so that a key has one partition whichever client sends it.
+  createPartitioner: kafkajs.Partitioners.DefaultPartitioner,
 });
 
 // Every record of an order has the same target, id and key.

@@ -7,6 +7,8 @@ from confluent_kafka import KafkaError, KafkaException, Message, Producer
 producer = Producer({
     "bootstrap.servers": os.environ.get("BOOTSTRAP_SERVERS", "localhost:9092"),
     "enable.idempotence": True,  # A retried send then keeps its order.
+    # Java's hash, so that a key has one partition whichever client sends it.
+    "partitioner": "murmur2_random",
 })
 
 

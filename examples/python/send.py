@@ -1,7 +1,7 @@
 """Sends an order that Delayline delivers in three seconds.
 
-If this client also writes to "orders" directly, run the relay with
-DELAYLINE_PARTITIONERS=orders=crc32.
+If other producers write to "orders" with this client's default partitioner,
+run the relay with DELAYLINE_PARTITIONERS=orders=crc32.
 """
 
 import json
@@ -17,7 +17,12 @@ def raise_on_error(error: KafkaError | None, _message: Message) -> None:
 
 
 servers = os.environ.get("BOOTSTRAP_SERVERS", "localhost:9092")
-producer = Producer({"bootstrap.servers": servers})
+producer = Producer({
+    "bootstrap.servers": servers,
+    "enable.idempotence": True,  # A retried send is then written only once.
+    # Java's hash, so that a key has one partition whichever client sends it.
+    "partitioner": "murmur2_random",
+})
 
 # The time needs a zone: datetime.now() alone is rejected as ambiguous.
 due = datetime.now(timezone.utc) + timedelta(seconds=3)

@@ -41,9 +41,10 @@ def write(topic: str, keys: list[str], *options: str) -> None:
     run("kcat", "-P", "-b", SERVERS, "-t", topic, "-K:", *options, stdin=lines)
 
 
-def create(topic: str) -> None:
+def create(topic: str, partitions: int = 7) -> None:
     # Not a power of two, which would hide a mistake in the sign of a hash.
-    ADMIN.create_topics([NewTopic(topic, 7, 1)])[topic].result(TIMEOUT_SECONDS)
+    created = ADMIN.create_topics([NewTopic(topic, partitions, 1)])
+    created[topic].result(TIMEOUT_SECONDS)
 
 
 class ExamplesTest(unittest.TestCase):
@@ -73,6 +74,28 @@ class ExamplesTest(unittest.TestCase):
                 "order-48": "cancelled",
             },
         )
+
+        self.assert_partitions_are_those_of_java()
+
+    def assert_partitions_are_those_of_java(self) -> None:
+        """Otherwise a cancel from Java could overtake the message."""
+        output = run(
+            "kcat", "-Cqe", "-b", SERVERS, "-t", "delay", "-f", "%k|%p|%h\n"
+        )
+        records = [
+            line.split("|")[:2] for line in output.splitlines()
+            if "delay-topic=orders" in line
+        ]
+        self.assertEqual(len(records), 11)
+
+        # The relay partitions this target with the Java client's own hash.
+        topic = "java.examples"
+        delay = ADMIN.list_topics(timeout=TIMEOUT_SECONDS).topics["delay"]
+        create(topic, len(delay.partitions))
+        keys = [key for key, _ in records]
+        write("delay", keys, f"-Hdelay-topic={topic}", "-Hdelay-for=0s")
+        self.assertGreater(len(delay.partitions), 1)
+        self.assertCountEqual(records, read(topic, len(keys), "%k", "%p"))
 
 
 class PartitioningTest(unittest.TestCase):
