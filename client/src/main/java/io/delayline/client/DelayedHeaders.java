@@ -28,10 +28,14 @@ import org.apache.kafka.common.header.Headers;
  * <p>Use this in Spring listeners too: {@code @Header long} misreads the text as a binary number.
  */
 public final class DelayedHeaders {
+  /** The client sets this header on a retry, and the relay passes it on like any other. */
+  static final String FIRST_KEY = "delayed-first-key";
+
   private static final Pattern MILLIS = Pattern.compile("\\d{1,18}|\\d\\.\\d{1,17}[eE]\\+?12");
   private static final Pattern COUNT = Pattern.compile("\\d{1,9}");
   private static final Pattern DELIVERY_ID =
       Pattern.compile("(.{1,300})@\\d{1,18}", Pattern.DOTALL);
+  private static final Pattern KEY = Pattern.compile(".+@\\d{1,18}", Pattern.DOTALL);
   private static final Pattern ORIGIN = Pattern.compile("(.{1,249})-(\\d{1,9})-(\\d{1,18})");
   private static final Pattern RETRY = Pattern.compile("([\\w.-]{1,249})/(\\d{1,9})@(\\d{1,18})");
   private static final Pattern LAST_TOPIC =
@@ -91,15 +95,25 @@ public final class DelayedHeaders {
     return record.headers().lastHeader("delayed-error") != null;
   }
 
-  /** Returns whether the relay sets this header on a delivery, under any of its spellings. */
+  /** Returns whether this header describes a delivery, under any of its spellings. */
   static boolean isOfDelivery(Header header) {
-    return Stream.of("id", "until", "origin", "created", "attempt", "first-failure", "trace")
-        .anyMatch(name -> isSpellingOf("delayed-" + name, header));
+    return isFirstKey(header)
+        || Stream.of("id", "until", "origin", "created", "attempt", "first-failure", "trace")
+            .anyMatch(name -> isSpellingOf("delayed-" + name, header));
+  }
+
+  static boolean isFirstKey(Header header) {
+    return isSpellingOf(FIRST_KEY, header);
+  }
+
+  /** A malformed value is ignored, because different messages could share it. */
+  Optional<String> firstKey() {
+    return plain(FIRST_KEY).filter(KEY.asMatchPredicate());
   }
 
   /**
    * Returns {@code delayed-id}, which all duplicates of a delivery share. The retries of two
-   * different records can share it too, so use {@link DuplicateFilter#keyOf} to drop duplicates.
+   * different records can share it too, so use {@link DuplicateFilter} to drop duplicates.
    */
   public Optional<String> deliveryId() {
     return text("delayed-id")

@@ -2,6 +2,7 @@ package io.delayline.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.Serializable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -15,8 +16,8 @@ import org.apache.kafka.common.header.Header;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds records for a delay topic, which you send with your own producer. Thread-safe. No method
- * modifies its arguments.
+ * Builds records for a delay topic, which you send with your own producer. Thread-safe, and
+ * serializable so that a Flink function can hold it. No method modifies its arguments.
  *
  * <pre>{@code
  * var records = new DelayedRecordFactory("delay");
@@ -30,7 +31,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The producer passes the name of the <em>delay</em> topic to its serializers. Wrap one that
  * depends on the topic, such as that of a schema registry, in a {@link TargetTopicSerializer}.
  */
-public final class DelayedRecordFactory {
+public final class DelayedRecordFactory implements Serializable {
+  private static final long serialVersionUID = 1L;
+
   /** The relay keeps no more, and a long text could make the record too large to send. */
   private static final int MAX_FAILURE_LENGTH = 500;
 
@@ -234,6 +237,8 @@ public final class DelayedRecordFactory {
    * the attempt count, but not the expiry. After the policy's last step, the relay dead-letters it
    * as {@code RETRIES_EXHAUSTED}. Every consumer group of the topic receives the retry. A record
    * that {@linkplain DelayedHeaders#of(ConsumerRecord) inherited} its headers starts a new count.
+   * The header {@code delayed-first-key} gives the retry the failed record's {@linkplain
+   * DuplicateFilter#messageKeyOf message key}.
    *
    * @param policy the name of a retry policy of the relay
    */
@@ -252,10 +257,13 @@ public final class DelayedRecordFactory {
     boolean inherited = DelayedHeaders.areInherited(failed);
     for (Header header : failed.headers()) {
       if (!header.key().startsWith(ControlHeader.PREFIX)
+          && !DelayedHeaders.isFirstKey(header)
           && !(inherited && DelayedHeaders.isOfDelivery(header))) {
         retry.headers().add(header);
       }
     }
+    DuplicateFilter.messageKeyOf(failed)
+        .ifPresent(key -> retry.headers().add(DelayedHeaders.FIRST_KEY, key.getBytes(UTF_8)));
     if (retryTopic.equals(failed.topic())) {
       ControlHeader.PARTITION.set(retry, Integer.toString(failed.partition()));
     }

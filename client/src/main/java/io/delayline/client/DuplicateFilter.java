@@ -19,13 +19,15 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>The filter does not provide exactly-once processing. It misses a duplicate
+ * <p>The filter does not provide exactly-once processing; see {@link #messageKeyOf}. It misses a
+ * duplicate
  *
  * <ul>
  *   <li>after a restart, or after {@code capacity} newer records;
  *   <li>that another process consumes: after a rebalance, or because a record without a key reached
  *       another partition;
- *   <li>that another thread checks while the first copy is still being processed.
+ *   <li>that another thread checks while the first copy is still being processed;
+ *   <li>that is a retry of another copy, or a retry that was sent twice.
  * </ul>
  *
  * <p>The occurrences of a series have different due times, so each has a key of its own.
@@ -97,8 +99,27 @@ public final class DuplicateFilter {
   }
 
   /**
-   * Returns the key that all duplicates of a delivery share. Store it in the transaction that
-   * handles the record to recognize duplicates across restarts and processes.
+   * Returns the key that a message shares with its duplicates and with all their {@linkplain
+   * DelayedRecordFactory#retry retries}. To handle each message once, store the key in the
+   * transaction that handles the record, and skip a record whose key is already stored.
+   *
+   * <p><b>Store it only if the record was handled successfully.</b> Otherwise you skip the retry.
+   *
+   * <p>The key is the header {@code delayed-first-key} of a retry, and otherwise {@link #keyOf}. A
+   * record that was never delayed has no key, and each of its first retries has another, so such a
+   * record can be handled twice.
+   */
+  public static Optional<String> messageKeyOf(ConsumerRecord<?, ?> record) {
+    DelayedHeaders headers = DelayedHeaders.of(record);
+    // A first delivery may carry the header of another message, whose headers its sender copied.
+    return headers.attempt() == 0 || DelayedHeaders.isDeadLetter(record)
+        ? keyOf(record)
+        : headers.firstKey().or(() -> keyOf(record));
+  }
+
+  /**
+   * Returns the key that all duplicates of one delivery share. Each retry has a key of its own, so
+   * use {@link #messageKeyOf} to handle a message once although one of its copies has failed.
    *
    * <p>The key is {@code <topic>/<source>/<delayed-id>}. The source is {@code delayed-created} for
    * a record without an id of its own, {@code delayed-origin} for a retry with one, and empty

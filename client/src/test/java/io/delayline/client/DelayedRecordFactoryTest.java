@@ -5,6 +5,10 @@ import static io.delayline.client.TestRecords.headers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
 import java.time.Duration;
 import java.time.Instant;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -107,6 +111,21 @@ class DelayedRecordFactoryTest {
     @SuppressWarnings({"NullAway", "OverrideThrowableToString"}) // as applications do it
     public String toString() {
       return getMessage();
+    }
+  }
+
+  /** Flink serializes the functions of a job, and with them their factory. */
+  @Test
+  void buildsTheSameRecordsAfterJavaSerialization() throws Exception {
+    var bytes = new ByteArrayOutputStream();
+    try (var out = new ObjectOutputStream(bytes)) {
+      out.writeObject(records);
+    }
+    try (var in = new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray()))) {
+      var copy = (DelayedRecordFactory) in.readObject();
+
+      assertThat(copy.delay(order, DUE)).isEqualTo(records.delay(order, DUE));
+      assertThat(copy.cancel("orders", null, "7")).isEqualTo(records.cancel("orders", null, "7"));
     }
   }
 

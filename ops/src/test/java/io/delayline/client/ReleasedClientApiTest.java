@@ -35,8 +35,11 @@ class ReleasedClientApiTest {
         String[] declaration = line.split(" implements | \\{", -1);
         type = declaration[0].replaceFirst(".* (io\\.delayline\\S+).*", "$1");
         entries.add(declaration[0]);
+        entries.add(type);
         for (String parent : declaration[1].split(",", -1)) {
-          entries.add(parent.isEmpty() ? type : type + " implements " + parent.strip());
+          if (!parent.isEmpty()) {
+            entries.add(type + " implements " + parent.strip());
+          }
         }
       } else if (line.endsWith(";")) {
         entries.add(type + " " + line.strip());
