@@ -23,27 +23,55 @@ import org.junit.jupiter.api.Test;
 class PythonSnippetsIT {
   private static final String PYTHON = System.getenv().getOrDefault("PYTHON", "/usr/bin/python3");
 
+  private static final String FIRST_KEY = "delayed-first-key=shared//order-7@100";
+
+  private final List<ConsumerRecord<String, String>> records =
+      List.of(
+          consumed("orders"),
+          delivery("delayed-id=order-7@900"),
+          delivery("delayed-id=delay-0-1@zoë@900"),
+          delivery("delayed-id=delay-0-1@900"),
+          delivery("delayed-id=order-7@900", "delayed-trace=orders/0"),
+          delivery("delayed-id=order-7@900", "delayed-trace=orders.eu/0"),
+          delivery("delayed-id=order-7@900", "delayed-trace=orders/1@800 billing/1@900"),
+          delivery("delayed-id=order-7#2@900", "delayed-attempt=2"),
+          delivery("delayed-id=delay-0-1#1@900", "delayed-attempt=1"),
+          delivery("delayed-id=earlier@800", "delayed-id=order-7@900"),
+          consumed("orders", FIRST_KEY),
+          delivery("delayed-id=order-8@900", "delayed-trace=orders/0", FIRST_KEY),
+          retry(FIRST_KEY, "delayed-trace=orders/1@900"),
+          retry(FIRST_KEY, "delayed-trace=billing/1@900"),
+          retry(FIRST_KEY, "delayed-error=RETRIES_EXHAUSTED"),
+          retry("delayed-first-key=null", "delayed-trace=orders/1@900"));
+
   @Test
-  void duplicateKeyEqualsTheKeyOfTheFilter() throws Exception {
+  void messageKeyEqualsTheKeyOfTheFilter() throws Exception {
     Map<String, String> expected = new LinkedHashMap<>();
-    for (ConsumerRecord<String, String> record :
-        List.of(
-            consumed("orders"),
-            delivery("delayed-id=order-7@900"),
-            delivery("delayed-id=delay-0-1@zoë@900"),
-            delivery("delayed-id=delay-0-1@900"),
-            delivery("delayed-id=order-7@900", "delayed-trace=orders/0"),
-            delivery("delayed-id=order-7@900", "delayed-trace=orders.eu/0"),
-            delivery("delayed-id=order-7@900", "delayed-trace=orders/1@800 billing/1@900"),
-            delivery("delayed-id=order-7#2@900", "delayed-attempt=2"),
-            delivery("delayed-id=delay-0-1#1@900", "delayed-attempt=1"),
-            delivery("delayed-id=earlier@800", "delayed-id=order-7@900"))) {
+    for (var record : records) {
       expected.put(
-          "duplicate_key('orders', " + pythonHeaders(record) + ")",
-          DuplicateFilter.keyOf(record).orElse("None"));
+          "message_key('orders', " + pythonHeaders(record) + ")",
+          DuplicateFilter.messageKeyOf(record).orElse("None"));
     }
 
-    assertThat(evaluate("clients.md", "duplicate_key", expected.keySet()))
+    assertThat(evaluate("clients.md", "message_key", expected.keySet()))
+        .containsExactlyElementsOf(expected.values());
+  }
+
+  @Test
+  void headersForRetryHaveTheFirstKeyThatTheFactorySets() throws Exception {
+    Map<String, String> expected = new LinkedHashMap<>();
+    for (var record : records) {
+      var retry = RunningRelay.RECORDS.retry(record, "fast", new Exception("boom"));
+      expected.put(
+          "*[n + '=' + v.decode() for n, v in headers_for_retry('orders', %s) if 'first-key' in n]"
+              .formatted(pythonHeaders(record)),
+          Stream.of(retry.headers().toArray())
+              .filter(header -> header.key().contains("first-key"))
+              .map(header -> header.key() + "=" + new String(header.value(), UTF_8))
+              .collect(joining(" ")));
+    }
+
+    assertThat(evaluate("clients.md", "headers_for_retry", expected.keySet()))
         .containsExactlyElementsOf(expected.values());
   }
 
@@ -61,6 +89,10 @@ class PythonSnippetsIT {
 
     assertThat(evaluate("headers.md", "spread_seconds", expected.keySet()))
         .containsExactlyElementsOf(expected.values());
+  }
+
+  private static ConsumerRecord<String, String> retry(String firstKey, String other) {
+    return delivery("delayed-id=order-7#1@900", "delayed-attempt=1", firstKey, other);
   }
 
   private static ConsumerRecord<String, String> delivery(String... headers) {

@@ -68,11 +68,27 @@ public final class RunningRelay {
     return read(topic, record -> key.equals(record.key()), count);
   }
 
+  /** Like {@link #read(String, String, int)}, but with one character for each byte. */
+  public static List<ConsumerRecord<String, String>> readLatin1(
+      String topic, String key, int count) {
+    Map<String, Object> config = config();
+    config.put("deserializer.encoding", "ISO-8859-1");
+    return read(config, topic, record -> key.equals(record.key()), count);
+  }
+
   static List<ConsumerRecord<String, String>> read(
       String topic, Predicate<ConsumerRecord<String, String>> wanted, int count) {
+    return read(config(), topic, wanted, count);
+  }
+
+  private static List<ConsumerRecord<String, String>> read(
+      Map<String, Object> config,
+      String topic,
+      Predicate<ConsumerRecord<String, String>> wanted,
+      int count) {
     List<ConsumerRecord<String, String>> found = new ArrayList<>();
     long start = System.nanoTime();
-    try (var consumer = new KafkaConsumer<String, String>(config())) {
+    try (var consumer = new KafkaConsumer<String, String>(config)) {
       consumer.subscribe(List.of(topic));
       while (found.size() < count && System.nanoTime() - start < TIMEOUT.toNanos()) {
         consumer.poll(Duration.ofMillis(100)).forEach(found::add);

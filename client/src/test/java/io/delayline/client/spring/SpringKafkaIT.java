@@ -24,6 +24,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.Deserializer;
+import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.jspecify.annotations.Nullable;
@@ -126,6 +127,41 @@ class SpringKafkaIT {
         .accept(new ConsumerRecord<>("shared", 99, 0, key, "value"), new Exception("boom"));
 
     assertThat(read(topic, key, 1).get(0).value()).isEqualTo("value");
+  }
+
+  @Test
+  void warnsOnlyIfTheTemplateChangesAText() throws Exception {
+    template.send(topic, key, "value").get();
+    var failed = read(topic, key, 1).get(0);
+    Serializer<String> quoting = (target, text) -> ('"' + text + '"').getBytes(UTF_8);
+    var text = new StringSerializer();
+    try (var log = new RecovererLog()) {
+      for (var serializers :
+          List.of(List.of(text, text), List.of(quoting, text), List.of(text, quoting))) {
+        var factory =
+            new DefaultKafkaProducerFactory<>(
+                RunningRelay.config(), serializers.get(0), serializers.get(1));
+        log.warnings().clear();
+
+        new DelayedRetryRecoverer(new KafkaTemplate<>(factory), RECORDS, POLICY)
+            .accept(failed, new Exception("boom"));
+
+        factory.destroy();
+        assertThat(log.warnings()).hasSize(serializers.contains(quoting) ? 1 : 0);
+      }
+    }
+  }
+
+  @Test
+  void warnsOfAnObjectWhateverItsSize() {
+    Serializer<Object> json = (target, value) -> "{}".getBytes(UTF_8);
+    producers.setValueSerializer(json);
+    try (var log = new RecovererLog()) {
+      new DelayedRetryRecoverer(template, RECORDS, POLICY)
+          .accept(new ConsumerRecord<>(topic, 0, 0, key, Map.of()), new Exception("boom"));
+
+      assertThat(log.warnings()).hasSize(1);
+    }
   }
 
   @Test
