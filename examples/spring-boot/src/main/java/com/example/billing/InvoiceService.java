@@ -24,13 +24,17 @@ import org.springframework.transaction.event.TransactionalEventListener;
 @Service
 public class InvoiceService {
   static final String TOPIC = "reminders";
+  static final String RETRY_TOPIC = TOPIC + BillingApplication.RETRY_SUFFIX;
+
+  /** The value of a record, which is sent as JSON. */
+  public record Reminder(String invoice) {}
 
   record InvoicePaid(String id) {}
 
   record ReminderMoved(String id, Instant due) {}
 
   private final JdbcClient database;
-  private final KafkaTemplate<String, String> kafka;
+  private final KafkaTemplate<String, Object> kafka;
   private final DelayedRecordFactory records;
   private final ApplicationEventPublisher events;
   private final Mailer mailer;
@@ -38,7 +42,7 @@ public class InvoiceService {
 
   InvoiceService(
       JdbcClient database,
-      KafkaTemplate<String, String> kafka,
+      KafkaTemplate<String, Object> kafka,
       DelayedRecordFactory records,
       ApplicationEventPublisher events,
       Mailer mailer,
@@ -83,17 +87,20 @@ public class InvoiceService {
   }
 
   /** Replaces any pending reminder, including that of an attempt that was rolled back. */
-  private ProducerRecord<String, String> reminder(String id, Instant due) {
-    return records.reschedule(new ProducerRecord<>(TOPIC, id, id), Schedule.at(due).withId(id));
+  private ProducerRecord<String, Object> reminder(String id, Instant due) {
+    var reminder = new ProducerRecord<String, Object>(TOPIC, id, new Reminder(id));
+    return records.reschedule(reminder, Schedule.at(due).withId(id));
   }
 
   /**
    * Accepts a reminder at any time, because an operator may have moved it. If the mailer throws,
-   * the update is rolled back and the error handler requests a retry.
+   * the update is rolled back and the error handler requests a retry. The cancel does not reach a
+   * retry in its own topic, so only the database stops that after a payment.
    */
-  @KafkaListener(topics = TOPIC)
+  @KafkaListener(topics = {TOPIC, RETRY_TOPIC})
   @Transactional
-  public void remind(String id) {
+  public void remind(Reminder reminder) {
+    String id = reminder.invoice();
     int updated =
         database
             .sql("UPDATE invoice SET reminded = TRUE WHERE id = ? AND NOT paid AND NOT reminded")

@@ -6,10 +6,16 @@ import io.delayline.client.testing.TestRelayExtension;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -18,10 +24,12 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Primary;
+import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.core.KafkaAdmin;
 import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.kafka.test.EmbeddedKafkaBroker;
 import org.springframework.kafka.test.context.EmbeddedKafka;
+import org.springframework.kafka.test.utils.KafkaTestUtils;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
 import org.springframework.test.context.bean.override.mockito.MockitoSpyBean;
 
@@ -29,7 +37,14 @@ import org.springframework.test.context.bean.override.mockito.MockitoSpyBean;
 @SpringBootTest
 @EmbeddedKafka(
     partitions = 1,
-    topics = {"delay", InvoiceService.TOPIC, DailyReport.TOPIC},
+    topics = {
+      "delay",
+      InvoiceService.TOPIC,
+      InvoiceService.RETRY_TOPIC,
+      DailyReport.TOPIC,
+      DailyReport.RETRY_TOPIC,
+      BillingApplication.REJECTED
+    },
     brokerProperties = "offsets.topic.num.partitions=1")
 @Import(BillingTestBase.TestBeans.class)
 @MockitoSpyBean(types = KafkaTemplate.class)
@@ -57,7 +72,8 @@ abstract class BillingTestBase {
 
   @Autowired @RegisterExtension TestRelayExtension relay;
   @MockitoBean Mailer mailer;
-  @Autowired KafkaTemplate<String, String> kafka;
+  @Autowired KafkaTemplate<String, Object> kafka;
+  @Autowired private ConsumerFactory<?, ?> consumers;
   @Autowired private Admin admin;
 
   /**
@@ -70,9 +86,32 @@ abstract class BillingTestBase {
   }
 
   void awaitListeners() {
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .until(() -> isConsumed(InvoiceService.TOPIC) && isConsumed(DailyReport.TOPIC));
+    for (String topic : List.of(InvoiceService.TOPIC, DailyReport.TOPIC)) {
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .pollDelay(Duration.ZERO)
+          .until(() -> isConsumed(topic) && isConsumed(topic + BillingApplication.RETRY_SUFFIX));
+    }
+  }
+
+  @SuppressWarnings("unchecked") // as application.properties says
+  ConsumerRecord<byte[], byte[]> lastRecord(String topic) throws Exception {
+    var partition = new TopicPartition(topic, 0);
+    try (var consumer = consumers.createConsumer("test", null)) {
+      consumer.assign(List.of(partition));
+      consumer.seek(partition, endOffset(topic) - 1);
+      return (ConsumerRecord<byte[], byte[]>) KafkaTestUtils.getSingleRecord(consumer, topic);
+    }
+  }
+
+  /** Writes a record as another service would, or as the relay does when it repeats one. */
+  void sendBytes(String topic, byte[] key, byte[] value, Iterable<Header> headers) {
+    var raw = new ByteArraySerializer();
+    var settings = kafka.getProducerFactory().getConfigurationProperties();
+    try (var producer = new KafkaProducer<>(settings, raw, raw)) {
+      producer.send(new ProducerRecord<>(topic, null, key, value, headers));
+    }
+    awaitListeners();
   }
 
   /** Returns how many records the topic has received in all tests so far. */

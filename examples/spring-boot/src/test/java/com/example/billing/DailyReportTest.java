@@ -1,6 +1,10 @@
 package com.example.billing;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.clearInvocations;
+import static org.mockito.Mockito.doThrow;
+import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.verifyNoInteractions;
 import static org.mockito.Mockito.verifyNoMoreInteractions;
@@ -13,6 +17,7 @@ import java.time.temporal.TemporalAdjusters;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** The application defines the series once, at start-up. Every test begins with it. */
 class DailyReportTest extends BillingTestBase {
@@ -20,12 +25,15 @@ class DailyReportTest extends BillingTestBase {
       LocalDate.now().plusDays(2).with(TemporalAdjusters.next(DayOfWeek.FRIDAY));
 
   @Autowired private DelayedRecordFactory records;
+  @Autowired private JdbcClient database;
 
   @BeforeEach
   void advanceToFridayMorning() {
     relay.advanceTo(friday.atTime(6, 0).atZone(DailyReport.ZONE).toInstant());
     awaitListeners();
     clearInvocations(mailer); // the reports on the way
+    // Each test moves the clock through the same days, so their occurrences have the same keys.
+    database.sql("DELETE FROM handled_message").update();
   }
 
   @Test
@@ -35,6 +43,19 @@ class DailyReportTest extends BillingTestBase {
     verify(mailer).send("Open invoices on " + friday);
     verify(mailer).send("Open invoices on " + friday.plusDays(3));
     verifyNoMoreInteractions(mailer);
+  }
+
+  @Test
+  void mailsOnceIfAnOccurrenceArrivesTwiceAndItsFirstCopyFails() throws Exception {
+    doThrow(new IllegalStateException("No mail server")).doNothing().when(mailer).send(any());
+    long retries = endOffset(DailyReport.RETRY_TOPIC);
+    advance(Duration.ofHours(3));
+    var first = lastRecord(DailyReport.TOPIC);
+    sendBytes(DailyReport.TOPIC, first.key(), first.value(), first.headers());
+    advance(Duration.ofHours(1));
+
+    assertThat(endOffset(DailyReport.RETRY_TOPIC)).isEqualTo(retries + 1);
+    verify(mailer, times(2)).send("Open invoices on " + friday); // the failure and one mail
   }
 
   @Test

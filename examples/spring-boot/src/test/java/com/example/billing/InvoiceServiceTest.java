@@ -27,6 +27,8 @@ class InvoiceServiceTest extends BillingTestBase {
 
   private final String id = UUID.randomUUID().toString();
   private final String reminder = "Please pay " + id;
+  private final ProducerRecord<String, Object> copy =
+      new ProducerRecord<>(InvoiceService.TOPIC, id, new InvoiceService.Reminder(id));
 
   @Autowired private InvoiceService invoices;
   @Autowired private TransactionTemplate transactions;
@@ -125,7 +127,6 @@ class InvoiceServiceTest extends BillingTestBase {
   @Test
   void remindsOnceIfAnOperatorMovesTheReminderEarlier() {
     invoices.create(id);
-    var copy = new ProducerRecord<>(InvoiceService.TOPIC, id, id);
     kafka.send(records.reschedule(copy, Schedule.at(inDays(1)).withId(id)));
 
     advance(Duration.ofDays(1));
@@ -160,7 +161,7 @@ class InvoiceServiceTest extends BillingTestBase {
     long delivered = endOffset(InvoiceService.TOPIC);
     invoices.create(id);
     advance(THREE_DAYS);
-    kafka.send(records.delay(new ProducerRecord<>(InvoiceService.TOPIC, id, id), Duration.ZERO));
+    kafka.send(records.delay(copy, Duration.ZERO));
 
     advance(Duration.ofSeconds(1));
     assertThat(endOffset(InvoiceService.TOPIC)).isEqualTo(delivered + 2);
@@ -179,8 +180,10 @@ class InvoiceServiceTest extends BillingTestBase {
   }
 
   private void failSends() {
+    // The last send's callback still calls the spy, and Mockito would stub that call instead.
+    kafka.flush();
     doReturn(CompletableFuture.failedFuture(new TimeoutException("No broker")))
         .when(kafka)
-        .send(ArgumentMatchers.<ProducerRecord<String, String>>any());
+        .send(ArgumentMatchers.<ProducerRecord<String, Object>>any());
   }
 }
