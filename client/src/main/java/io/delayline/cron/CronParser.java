@@ -1,5 +1,6 @@
 package io.delayline.cron;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -10,6 +11,10 @@ import java.util.regex.Pattern;
 public final class CronParser {
   /** Enough to list every value of every field. */
   private static final int MAX_LENGTH = 500;
+
+  /** A region, an offset, or an abbreviation such as CET, in upper case. */
+  private static final Pattern ZONE =
+      Pattern.compile("[A-Z]+/[A-Z].*|(UTC|GMT)([+-].*)?|[+-]\\d[\\d:]*|(?!OCT|SAT)[A-Z]{2,3}T");
 
   private static final Map<String, String> MACROS =
       Map.of(
@@ -94,12 +99,15 @@ public final class CronParser {
     String upper = text.strip().toUpperCase(Locale.ROOT);
     String[] fields = SEPARATOR.split(MACROS.getOrDefault(upper, upper), -1);
     require(
+        !upper.contains("TZ=")
+            && (fields.length == 5
+                || Arrays.stream(fields).noneMatch(field -> ZONE.matcher(field).matches())),
+        "names a time zone. Put the zone into delay-zone (--zone in a command, the second argument"
+            + " in Java), as a region such as Europe/Berlin");
+    require(
         !fields[0].startsWith("@"),
         "is not @hourly, @daily, @weekly, @monthly or @yearly. Write five fields, or "
             + USE_INTERVAL);
-    require(
-        !fields[0].contains("TZ="),
-        "names a time zone. Put the zone into delay-zone (the second argument in Java)");
     require(
         fields.length == 5,
         "does not have five fields: minute, hour, day of the month, month and day of the week, as"

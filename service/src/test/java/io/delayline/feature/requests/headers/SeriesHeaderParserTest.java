@@ -135,6 +135,15 @@ class SeriesHeaderParserTest {
           cron=0 0 9 ? * MON 2027 | BAD_TIME | five fields
           cron=0 9 * * | BAD_TIME | five fields
           cron=TZ=UTC 0 9 * * * | BAD_TIME | Put the zone into delay-zone
+          cron=0 9 * * * Europe/Berlin | BAD_TIME | Put the zone into delay-zone
+          cron=America/Argentina/Salta 0 9 * * * | BAD_TIME | Put the zone into delay-zone
+          cron=0 9 * * * TZ=Asia/Tokyo | BAD_TIME | Put the zone into delay-zone
+          cron=0 9 * * * CEST | BAD_TIME | Put the zone into delay-zone
+          cron=0 9 * * * +01:00 | BAD_TIME | Put the zone into delay-zone
+          cron=0 9 * * * UTC+1 | BAD_TIME | Put the zone into delay-zone
+          cron=@daily Europe/Berlin | BAD_TIME | Put the zone into delay-zone
+          cron=0 0 9 * OCT SAT | BAD_TIME | Leave out seconds
+          cron=0 9 * * * /usr/bin/report | BAD_TIME | Leave out seconds
           cron=@reboot | BAD_TIME | Write five fields
           cron=@every 5m | BAD_TIME | use delay-every
           cron=0 9 ? * MON | BAD_TIME | Write * for ?
