@@ -200,6 +200,11 @@ final class GroupProgress {
         .map(this::allowForOverload);
   }
 
+  /** Whether the partition's delay topic has a list of targets. */
+  boolean hasList(SourcePartition partition) {
+    return topicTargets.containsKey(partition.topic());
+  }
+
   private Laggard laggard(Map.Entry<SourcePartition, PartitionWatch> partition) {
     return new Laggard(partition.getKey(), partition.getValue().cause(updatedAtNanos));
   }

@@ -166,7 +166,11 @@ public final class IntakeProgressMonitor implements LoopStep {
         limit.skipUpTo(closable.highest());
       }
       limit.raiseTo(closable.ofAll());
-      String cause = group.slowest().map(WaitProblems::cause).orElse("Intake is behind.");
+      String cause =
+          group
+              .slowest()
+              .map(laggard -> WaitProblems.cause(laggard, group.hasList(laggard.partition())))
+              .orElse("Intake is behind.");
       if (!closable.lanes().isEmpty() && !membersSupportLanes()) {
         return cause + " " + WaitProblems.MIXED_GROUP;
       }

@@ -47,7 +47,10 @@ public final class WaitProblems {
                     : "They are delivered when intake has caught up.");
   }
 
-  static String cause(GroupProgress.Laggard laggard) {
+  /**
+   * @param hasList whether the laggard's delay topic has a list of targets
+   */
+  static String cause(GroupProgress.Laggard laggard, boolean hasList) {
     String partition = name(laggard.partition());
     return switch (laggard.cause()) {
       case OFFLINE ->
@@ -56,8 +59,11 @@ public final class WaitProblems {
               + " ACLs.";
       case TRANSACTION ->
           partition
-              + " is behind an open transaction. Have its producer commit more often, or give that"
-              + " producer its own delay topic and a list in DELAYLINE_TOPIC_TARGETS.";
+              + " is behind an open transaction. Have its producer commit more often"
+              + (hasList
+                  ? ". It delays the targets in that delay topic's list."
+                  : ", or give that producer its own delay topic and a list in"
+                        + " DELAYLINE_TOPIC_TARGETS.");
       case BUSY_OWNER ->
           "The owner of "
               + partition

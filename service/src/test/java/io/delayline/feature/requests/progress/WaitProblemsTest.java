@@ -39,6 +39,16 @@ class WaitProblemsTest {
   }
 
   @Test
+  void advisesAnOwnDelayTopicOnlyWithoutAListOfTargets() {
+    var laggard = new GroupProgress.Laggard(PARTITION, PartitionWatch.Cause.TRANSACTION);
+
+    assertThat(WaitProblems.cause(laggard, false)).contains("its own delay topic");
+    assertThat(WaitProblems.cause(laggard, true))
+        .contains("delay-3 is behind an open transaction", "commit more often")
+        .doesNotContain("its own delay topic");
+  }
+
+  @Test
   void namesTheWaitingTargets() {
     assertThat(waiting(Optional.empty(), false)).contains("up to 40 s", "All targets wait. Why.");
     assertThat(waiting(Optional.of(Lane.except(List.of("mail", "billing.*"))), false))
@@ -57,7 +67,7 @@ class WaitProblemsTest {
   }
 
   private static String adviceFor(PartitionWatch.Cause cause) {
-    return WaitProblems.cause(new GroupProgress.Laggard(PARTITION, cause));
+    return WaitProblems.cause(new GroupProgress.Laggard(PARTITION, cause), false);
   }
 
   private static String waiting(Optional<Lane> punctual, boolean hasWaitedTooLong) {
