@@ -66,15 +66,14 @@ public record Recurrence(Rule rule, Duration spread, Instant earliest, Optional<
     return rule.after(due.minus(spread).minusNanos(1)).plus(spread).equals(due);
   }
 
-  /**
-   * Returns whether both have the same rule and end, and so far as they have any, the same times.
-   */
-  public boolean hasSameTimes(Recurrence other) {
-    boolean sameRule =
-        (rule instanceof Interval one && other.rule instanceof Interval another)
-            ? one.period().equals(another.period())
-            : rule.equals(other.rule);
-    return sameRule && ends.equals(other.ends) && first().equals(other.first());
+  /** Returns the same times as if the series had no end. */
+  public Recurrence endless() {
+    return new Recurrence(rule, spread, earliest, Optional.empty());
+  }
+
+  /** Returns the first due time that is not before the given time; empty if there is none. */
+  public Optional<Instant> from(Instant time) {
+    return after(time.minusMillis(1));
   }
 
   /** Returns the due times after the given time, in order. Without an end, the stream has none. */

@@ -152,6 +152,7 @@ final class RequestReplay {
    * replicas gave to its definition. Otherwise the phase is derived as a replica derives it.
    */
   private void restorePhases(Collection<IndexEntry> definitions) {
+    var phase = new IntervalPhase(table.stores().idIndex(), this::wasPurged);
     for (IndexEntry entry :
         definitions.stream().sorted(Comparator.comparing(IndexEntry::order)).toList()) {
       if (inventory.indexEntries.add(entry.position())) {
@@ -159,8 +160,7 @@ final class RequestReplay {
             .delivered()
             .ownDue(entry)
             .or(() -> Optional.ofNullable(inventory.occurrences.get(entry.position())))
-            .ifPresentOrElse(
-                due -> writeAsItIs(IntervalPhase.inPhaseWith(entry, due)), () -> write(entry));
+            .ifPresentOrElse(due -> writeAsItIs(phase.inPhaseWith(entry, due)), () -> write(entry));
       }
     }
   }

@@ -228,6 +228,25 @@ class WithdrawalCheckTest {
     assertThat(judge(letter)).asString().contains("the cancel delay-0-2");
   }
 
+  @Test
+  void anOccurrenceOutlastsAStartOnTheTimesThatItsDefinitionHasInherited() {
+    SourceRecord definition = write(NOON, "every=1h");
+    Instant due = NOON.plusSeconds(600);
+    List<Header> single =
+        OpsFixtures.headers(
+            "delay-topic", "orders", "delay-id", "a", "delay-until", due.toString());
+    SourceRecord letter =
+        reject(
+            new SourceRecord(definition.origin(), NOON, null, null, single),
+            RejectReason.TARGET_REFUSED);
+    write(DUE.plusSeconds(60), "every=1h until=" + due + " ends=" + DUE.plusSeconds(86_400));
+    assertThat(judge(letter)).as("without the phase").isInstanceOf(Withdrawal.Found.class);
+
+    sources.index.add(entryOf(definition).withScheduled(Optional.of(new MessageId("a", due))));
+
+    assertThat(judge(letter)).isEqualTo(Withdrawal.NONE);
+  }
+
   private IndexEntry entryOf(SourceRecord record) {
     return ((IndexedRecord) check.decoder().decode(record, record.timestamp())).entry();
   }

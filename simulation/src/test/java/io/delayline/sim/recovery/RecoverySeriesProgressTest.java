@@ -104,6 +104,42 @@ class RecoverySeriesProgressTest extends IncidentTestBase {
         .containsExactly(170.0, 320.0, 470.0, 620.0, 770.0, 920.0, 1_070.0, 1_370.0);
   }
 
+  @ParameterizedTest
+  @CsvSource({"NONE, 170", "IN_PLACE, 170", "NONE, 920", "NONE, 1220", "IN_PLACE, 1220"})
+  void keepsTheStartOfAnImportThroughDefinitionsWithOtherEnds(Copy copy, int start) {
+    prepareSeries();
+    incident.withCopy(copy, 50);
+    Timetable times = Timetable.every(150, start);
+    var series = s.env().series();
+    List<Request> definitions =
+        List.of(
+            series.define("i", "t0", Placement.on(0, 20), times.until(1_300)),
+            series.defineWithoutStart("i", "t0", Placement.on(0, 200), times.until(1_250)),
+            series.defineWithoutStart("i", "t0", Placement.on(0, 400), times));
+
+    incident.run();
+    s.run(1_400);
+
+    assertThat(definitions)
+        .flatMap(Request::delivered)
+        .isEqualTo(Stream.iterate((double) start, due -> due < 1_400, due -> due + 150).toList());
+  }
+
+  /** The index is lost, but the first occurrence is still parked. */
+  @Test
+  void keepsAnInheritedStartThatIsSeveralIntervalsAway() {
+    prepare(NEW_TABLE, 600, Damage.QUEUES_PURGED);
+    incident.beforeRecovery = () -> deleteAll(ItemKind.INDEX);
+    Timetable times = Timetable.every(150, 2_000);
+    s.env().series().define("i", "t0", Placement.on(0, 20), times);
+    Request later = s.env().series().defineWithoutStart("i", "t0", Placement.on(0, 200), times);
+
+    incident.run();
+    s.run(2_010);
+
+    assertThat(later.delivered()).containsExactly(2_000.0);
+  }
+
   @Test
   void repeatsNothingOfAStoppedSeries() {
     Request series = prepareSeries();

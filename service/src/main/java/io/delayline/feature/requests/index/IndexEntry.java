@@ -107,7 +107,7 @@ public record IndexEntry(
 
   /**
    * Returns whether the entry defines an interval without a start. Its stored {@link #due} then
-   * gives the phase, and can be earlier than the one that follows from its record.
+   * gives the phase, and can differ from the one that follows from its record.
    */
   public boolean lacksStart() {
     return schedule.containsKey(HeaderNames.EVERY)

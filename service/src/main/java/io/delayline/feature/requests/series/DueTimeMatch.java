@@ -63,7 +63,7 @@ public enum DueTimeMatch {
 
   private static boolean has(IndexEntry definition, Instant due) {
     return Occurrence.recurrenceOf(definition)
-        .flatMap(times -> times.after(due.minusMillis(1)))
+        .flatMap(times -> times.from(due))
         .equals(Optional.of(due));
   }
 }

@@ -8,8 +8,10 @@ import io.delayline.model.MessageId;
 import io.delayline.model.Recurrence;
 import io.delayline.model.SourceRecord;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Lets an interval without a start keep the phase of the running series, if their schedules are the
@@ -47,36 +49,65 @@ public record IntervalPhase(SeriesStore store, Purges purges) {
    * concurrent definition that has already stopped its predecessor.
    */
   private Optional<IndexEntry> running(IndexEntry definition) {
-    Instant written = definition.position().timestamp();
     IndexRange earlier = IndexRange.all(definition.key(), definition.kind()).before(definition);
+    int limit = EARLIER_REQUESTS;
+    List<IndexEntry> requests = store.latest(earlier, limit);
+    if (requests.size() == limit
+        && requests.stream().allMatch(each -> each.isDefinition() && !each.isSeries())) {
+      limit = SeriesStopper.MAX_EARLIER_REQUESTS; // Instances have started after the series' end.
+      requests = store.latest(earlier, limit);
+    }
+    List<IndexEntry> unchanged =
+        requests.stream()
+            .takeWhile(each -> ScheduleComparison.isUnchanged(each, definition))
+            .toList();
     IndexRange sinceChange =
-        store.latest(earlier, EARLIER_REQUESTS).stream()
-            .filter(request -> !ScheduleComparison.isUnchanged(request, definition))
-            .findFirst()
-            .map(earlier::after)
-            .orElse(earlier);
-    return store.states(sinceChange, EARLIER_REQUESTS).stream()
-        .filter(state -> ranAt(state, written))
-        .map(SeriesState::definition)
+        unchanged.size() < requests.size()
+            ? earlier.after(requests.get(unchanged.size()))
+            : earlier;
+    Optional<Instant> emptiedAt =
+        unchanged.stream()
+            .takeWhile(each -> !each.isSeries())
+            .map(each -> each.position().timestamp())
+            .min(Comparator.naturalOrder());
+    return store.states(sinceChange, limit).stream()
         .findFirst()
-        .filter(series -> ScheduleComparison.isUnchanged(series, definition))
+        .filter(state -> ScheduleComparison.isUnchanged(state.definition(), definition))
+        .filter(state -> isUnbroken(state, emptiedAt, definition.position().timestamp()))
+        .map(SeriesState::definition)
         .filter(series -> !isPurged(series, definition));
   }
 
-  /** After an outage, a series with an end can finish at an occurrence that was due long before. */
-  private static boolean ranAt(SeriesState series, Instant time) {
-    return !series.endsAt().isBefore(time) || !series.continuation().claimedAt().isBefore(time);
+  /**
+   * Returns whether a series ran until this time, or has only reached an end that has not yet cost
+   * it an occurrence.
+   *
+   * @param emptiedAt when a definition whose end left no occurrence replaced the series
+   */
+  private static boolean isUnbroken(SeriesState series, Optional<Instant> emptiedAt, Instant time) {
+    Recurrence times = Occurrence.recurrenceOf(series.definition()).orElseThrow();
+    Instant firstOmitted =
+        Stream.concat(times.ends().stream(), emptiedAt.stream())
+            .min(Comparator.naturalOrder())
+            .flatMap(times.endless()::from)
+            .orElse(Instant.MAX);
+    // After an outage, a series with an end can finish at an occurrence that was due long before.
+    Instant ranUntil = SeriesStopper.later(series.endsAt(), series.continuation().claimedAt());
+    return !firstOmitted.isBefore(time)
+        && (!ranUntil.isBefore(time)
+            || times.endless().from(ranUntil).equals(Optional.of(firstOmitted)));
   }
 
-  /** Returns the first occurrence of a series that is not due before the definition was written. */
+  /** Returns the series' first time that is not before the definition, whatever their ends. */
   private static Optional<Instant> nextOf(IndexEntry series, IndexEntry definition) {
     return Occurrence.recurrenceOf(series)
-        .flatMap(times -> times.after(definition.position().timestamp().minusMillis(1)));
+        .flatMap(times -> times.endless().from(definition.position().timestamp()));
   }
 
   private static IndexEntry startingAt(IndexEntry definition, Optional<Instant> first) {
+    Instant end = ScheduleComparison.endOf(definition);
     return definition.withScheduled(
-        first.map(due -> new MessageId(definition.key().delayId(), due)));
+        first.filter(end::isAfter).map(due -> new MessageId(definition.key().delayId(), due)));
   }
 
   private boolean isPurged(IndexEntry series, IndexEntry definition) {
@@ -91,10 +122,17 @@ public record IntervalPhase(SeriesStore store, Purges purges) {
   }
 
   /**
-   * Returns a definition without a start in the phase of one of its own occurrences, for a recovery
-   * that has lost its entry.
+   * Returns the entry of a definition without a start, for a recovery that has lost it. That is the
+   * entry that a replica would store, unless it lacks this occurrence of the definition's own.
    */
-  public static IndexEntry inPhaseWith(IndexEntry definition, Instant occurrence) {
+  public IndexEntry inPhaseWith(IndexEntry definition, Instant occurrence) {
+    IndexEntry derived = resolve(definition);
+    if (derived.isSeries()
+        && Occurrence.recurrenceOf(derived)
+            .flatMap(times -> times.from(occurrence))
+            .equals(Optional.of(occurrence))) {
+      return derived;
+    }
     Recurrence times = ScheduleComparison.asWritten(definition).orElse(null);
     if (times == null
         || !(times.rule() instanceof Recurrence.Interval interval)

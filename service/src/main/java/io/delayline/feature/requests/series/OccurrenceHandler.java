@@ -364,7 +364,7 @@ public final class OccurrenceHandler {
             end(() -> ender.repeatUnlessStopped(occurrence.definition(), step.due()), settle);
         case OccurrenceStep.Next.Stopped() -> settle.accept(SendOutcome.ACKNOWLEDGED);
         case OccurrenceStep.Next.End(String reason) ->
-            end(() -> ender.end(occurrence.definition(), step.due(), reason), settle);
+            end(() -> ender.end(step.state().definition(), step.due(), reason), settle);
       }
     }
 

@@ -17,9 +17,9 @@ import java.util.function.Function;
 
 /**
  * The rules by which the definitions, moves and cancels of one id affect each other. A request
- * stops the series before it. A definition with an unchanged schedule cancels no message, and skips
- * the occurrences that were moved or skipped. A request therefore reads all messages of its id, and
- * asks the {@link RequestHistory} about each.
+ * stops the series before it. A definition with an unchanged schedule cancels only a moved
+ * occurrence that an earlier end cuts off, and skips the occurrences that were moved or skipped. A
+ * request therefore reads all messages of its id, and asks the {@link RequestHistory} about each.
  */
 public final class Redefinition implements CancelRules {
   /** Fewer reads matter more than memory, because every definition reads all messages. */
@@ -143,7 +143,7 @@ public final class Redefinition implements CancelRules {
     IndexEntry end = entry.tombstone();
     IndexOrder order = lookup.order();
     boolean repeats = order.isBefore(message, end) && wouldRepeat(entry, message);
-    if (unchanged && !repeats) {
+    if (unchanged && !repeats && !ScheduleComparison.isBeyondEnd(message, entry)) {
       return Optional.empty();
     }
     Optional<IndexEntry> canceller = history.cancellerOf(message);

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the request that cancels a message, for an id that has a series. That is the first later
- * request, apart from the definitions that leave the schedule unchanged.
+ * request, apart from the definitions that leave the schedule unchanged. Such a definition cancels
+ * a moved occurrence only if it brings the end forward, to before both its times.
  *
  * <p>It reads the id's requests backwards, a page at a time and only as far as it must. Not
  * thread-safe.
@@ -31,6 +32,16 @@ final class RequestHistory {
   /** The first request after {@link #next} that is not an unchanged definition. */
   private @Nullable IndexEntry nextChange;
 
+  /** The definitions before {@link #nextChange} that bring the end forward, earliest first. */
+  private final Deque<Shortening> shortenings = new ArrayDeque<>();
+
+  private record Shortening(IndexEntry previous, IndexEntry definition) {
+    boolean cutsOff(IndexEntry message) {
+      return ScheduleComparison.isBeyondEnd(message, definition)
+          && !ScheduleComparison.isBeyondEnd(message, previous);
+    }
+  }
+
   RequestHistory(IndexKey key, Lookup lookup) {
     this.lookup = lookup;
     this.unread = IndexRange.all(key, EntryKind.REQUEST);
@@ -42,11 +53,23 @@ final class RequestHistory {
     while (previous != null && lookup.order().isBefore(message, previous)) {
       if (next != null && !ScheduleComparison.isUnchanged(previous, next)) {
         nextChange = next;
+        shortenings.clear();
       }
       next = page.remove();
       previous = peek();
+      if (previous != null
+          && ScheduleComparison.endOf(next).isBefore(ScheduleComparison.endOf(previous))) {
+        shortenings.addFirst(new Shortening(previous, next));
+      }
     }
-    return Optional.ofNullable(next != null && spares(next, previous, message) ? nextChange : next);
+    if (next == null || !spares(next, previous, message)) {
+      return Optional.ofNullable(next);
+    }
+    return shortenings.stream()
+        .filter(shortening -> shortening.cutsOff(message))
+        .map(Shortening::definition)
+        .findFirst()
+        .or(() -> Optional.ofNullable(nextChange));
   }
 
   private boolean spares(IndexEntry request, @Nullable IndexEntry previous, IndexEntry message) {

@@ -2,6 +2,7 @@ package io.delayline.feature.requests.series;
 
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexOrder;
+import io.delayline.model.Recurrence;
 import io.delayline.relay.payload.PayloadWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,9 +26,18 @@ public record SeriesStopper(SeriesStore store, InstantSource wall, Duration rete
     return new SeriesStopper(store, wall, ttlGrace.plus(PayloadWriter.EXTRA_RETENTION));
   }
 
-  /** Lowers the end of one series, and returns its state unless its entry has expired. */
+  /**
+   * Lowers the end of one series, and returns its state unless its entry has expired. The entry of
+   * a finished interval stays until its next time, because a later end would keep its phase.
+   */
   public Optional<SeriesState> end(IndexEntry definition, Instant endsAt) {
-    return store.end(definition, endsAt, expiry(endsAt));
+    Instant firstOmitted =
+        Occurrence.recurrenceOf(definition)
+            .filter(times ->
+                times.rule() instanceof Recurrence.Interval && times.from(endsAt).isEmpty())
+            .flatMap(times -> times.endless().from(endsAt))
+            .orElse(endsAt);
+    return store.end(definition, endsAt, later(expiry(endsAt), firstOmitted));
   }
 
   /** Unlike {@link #end}, lets the sweep send a lost occurrence that was due before the end. */
