@@ -3,6 +3,7 @@ package io.delayline.app;
 import io.delayline.feature.requests.check.CancellationCheck;
 import io.delayline.feature.requests.check.MarkerReaders;
 import io.delayline.feature.requests.check.MissedCancelReporter;
+import io.delayline.feature.requests.check.RepeatWait;
 import io.delayline.feature.requests.decide.CancelHandler;
 import io.delayline.feature.requests.decide.CancelReporter;
 import io.delayline.feature.requests.decide.MarkerWrites;
@@ -25,6 +26,7 @@ public final class CancellationService {
   private final CancelHandler handler;
   private final CancelLog log;
   private final CancelWatermark watermark;
+  private final RepeatWait repeats;
 
   /** Creates both sides without calling the table. */
   public CancellationService(
@@ -45,8 +47,10 @@ public final class CancellationService {
         new MarkerReaders.Threads(executors.reads(), executors.longReads(), executors.sleepers());
     var readers =
         new MarkerReaders(store, watermark, policy.limits(), threads, wall, random, log::report);
+    this.repeats = new RepeatWait(limit, wall, policy.guaranteedMargin());
     this.check =
-        readers.newCheck(limit.partitions(), missed, registry.counter(MeterNames.CANCELLED));
+        readers.newCheck(
+            limit.partitions(), repeats, missed, registry.counter(MeterNames.CANCELLED));
     this.handler =
         new MarkerWrites(store, executors.writes(), executors.lingerTimer(), wall, reporter)
             .newHandler(policy, watermark, limit, readers, namesAnotherPartition, random);
@@ -64,6 +68,10 @@ public final class CancellationService {
 
   public CancelWatermark watermark() {
     return watermark;
+  }
+
+  public RepeatWait repeats() {
+    return repeats;
   }
 
   public CancelLog log() {

@@ -103,7 +103,7 @@ final class RequestsFactory {
 
   Optional<DeliveryHold> hold() {
     return context.config().cancellation().waitsForIntake()
-        ? Optional.of(new UnreadRequestHold(limit, transactionWaits))
+        ? Optional.of(new UnreadRequestHold(limit, transactionWaits, service.repeats()))
         : Optional.empty();
   }
 

@@ -28,7 +28,7 @@ public sealed interface SendOutcome {
    * @param cause a description for logs
    * @param unknown whether the send may have taken effect, as after a timeout or a broken
    *     connection; a retry can then create a duplicate
-   * @param retryAfter the remaining time of a {@link ShortWaitException}
+   * @param retryAfter the remaining time of a wait whose end is known
    * @param deadLetterFault present if a dead letter has failed. Records with the same target and
    *     the same fault can be expected to succeed at the same time.
    */

@@ -3,6 +3,7 @@ package io.delayline.relay;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Rejection;
 import io.delayline.model.SendOutcome;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -37,8 +38,16 @@ public interface DeliveryGate {
     /** The relay sends the message to the dead-letter topic at its due time. */
     record Reject(Rejection rejection) implements Verdict {}
 
-    /** The gate cannot decide yet. The message waits in SQS, and the relay checks it again. */
-    record Wait(String cause) implements Verdict {}
+    /**
+     * The gate cannot decide yet. The message waits in SQS, and the relay checks it again.
+     *
+     * @param retryAfter limits the backoff before that check
+     */
+    record Wait(String cause, Optional<Duration> retryAfter) implements Verdict {
+      public Wait(String cause) {
+        this(cause, Optional.empty());
+      }
+    }
   }
 
   /**
@@ -81,7 +90,9 @@ public interface DeliveryGate {
             case Verdict.Deliver() -> send.accept(Optional.empty());
             case Verdict.Reject(var rejection) -> send.accept(Optional.of(rejection));
             case Verdict.Drop(var reason) -> ifUnsent.accept(reason);
-            case Verdict.Wait(String cause) -> ifUnsent.accept(SendOutcome.notApplied(cause));
+            case Verdict.Wait(String cause, var retryAfter) ->
+                ifUnsent.accept(
+                    new SendOutcome.Retriable(cause, false, retryAfter, Optional.empty()));
           }
         });
   }

@@ -60,6 +60,7 @@ final class BundleLease {
   private boolean timedOut;
   private Set<String> deadLetterFaults = Set.of();
   private int failedDeadLetters;
+  private OptionalLong firstWaitEnd = OptionalLong.empty();
   private Optional<Duration> deferredRelease = Optional.empty();
 
   /**
@@ -235,11 +236,28 @@ final class BundleLease {
           risk = risk.max(DuplicateRisk.MAYBE_DELIVERED);
         }
         later.deadLetterFault().ifPresent(this::addDeadLetterFault);
+        later.retryAfter().ifPresent(this::addWait);
       }
       case SendOutcome.PermanentFailure never ->
           throw new IllegalStateException(
               "A permanent failure must be dead-lettered first: " + never);
     }
+  }
+
+  private synchronized void addWait(Duration remaining) {
+    long end = nanos.getAsLong() + remaining.toNanos();
+    if (end - firstWaitEnd.orElse(end) <= 0) {
+      firstWaitEnd = OptionalLong.of(end);
+    }
+  }
+
+  /** Shortens a backoff to the whole seconds after which the first record's wait ends. */
+  synchronized Duration shortened(Duration backoff) {
+    if (firstWaitEnd.isEmpty()) {
+      return backoff;
+    }
+    long seconds = Math.ceilDiv(firstWaitEnd.getAsLong() - nanos.getAsLong(), 1_000_000_000L);
+    return Duration.ofSeconds(Math.clamp(seconds, 1, backoff.toSeconds()));
   }
 
   private synchronized void addDeadLetterFault(String fault) {

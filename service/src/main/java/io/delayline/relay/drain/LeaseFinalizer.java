@@ -218,7 +218,7 @@ public final class LeaseFinalizer {
   }
 
   private Duration backoff(BundleLease lease) {
-    return Collections.min(
-        List.of(RETRY_BACKOFF.delay(lease.incoming().receiveCount()), invisible.maxBackoff()));
+    Duration backoff = lease.shortened(RETRY_BACKOFF.delay(lease.incoming().receiveCount()));
+    return Collections.min(List.of(backoff, invisible.maxBackoff()));
   }
 }

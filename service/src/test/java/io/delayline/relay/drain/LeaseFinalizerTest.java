@@ -6,6 +6,7 @@ import io.delayline.codec.BundleBase64;
 import io.delayline.codec.BundleCodec;
 import io.delayline.codec.BundlePacker;
 import io.delayline.codec.SampleMessages;
+import io.delayline.feature.requests.check.RepeatWait;
 import io.delayline.feature.requests.progress.TransactionWaits;
 import io.delayline.feature.requests.progress.UnreadRequestHold;
 import io.delayline.feature.requests.watermark.WatermarkLimit;
@@ -50,7 +51,8 @@ class LeaseFinalizerTest {
   private final PostponedBundles postponed =
       new PostponedBundles(
           queue,
-          new UnreadRequestHold(limit, new TransactionWaits()),
+          new UnreadRequestHold(
+              limit, new TransactionWaits(), new RepeatWait(limit, clock, Duration.ofSeconds(30))),
           new BundlePacker(new BundleCodec(), 61_440),
           DrainFixture.LEASE_TIMES,
           share,

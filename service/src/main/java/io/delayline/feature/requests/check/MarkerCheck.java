@@ -11,10 +11,10 @@ import io.micrometer.core.instrument.Counter;
 import java.util.function.Consumer;
 
 /**
- * Applies the {@link CancelVerdict} to the cached markers of a message's due second. Only {@code
- * CancelDecider.extendToDefinition} adds a marker after a second is closed, and the cache can lack
- * that marker. An occurrence that was cancelled under another definition therefore needs a separate
- * read. Thread-safe.
+ * Applies the {@link CancelVerdict} to the cached markers of a message's due second. The cache can
+ * lack a marker that was added after the second was closed. Two kinds of messages therefore need a
+ * separate read: an occurrence that was cancelled under another definition, and a {@link RepeatWait
+ * possible repeat}. Thread-safe.
  *
  * @param suppressed counts suppressed messages, including duplicates
  */
@@ -22,14 +22,15 @@ record MarkerCheck(
     MarkerReadScheduler reads,
     CancelMarkerResolver resolver,
     MissedCancelDetector missed,
+    RepeatWait repeats,
     Counter suppressed)
     implements CancellationCheck {
   static final Verdict ORDER_UNKNOWN =
       new Verdict.Reject(
           new Rejection(
               RejectReason.ORDER_UNKNOWN,
-              "A request with this delay-id was written to another partition within %d ms of this record, so it is unknown which was sent first. Give all records of an id the same key, and never a null key. Resend this record if it was the later one, and otherwise dismiss it."
-                  .formatted(WriteOrder.UNKNOWN_WITHIN.toMillis())));
+              "A request with this delay-id was written to another partition within %d s of this record, so it is unknown which was sent first. Give all records of an id the same key, and never a null key. Their producers must also hash keys alike: with librdkafka, set partitioner=murmur2_random. Resend this record if it was the later one, and otherwise dismiss it."
+                  .formatted(WriteOrder.UNKNOWN_WITHIN.toSeconds())));
 
   @Override
   public void check(DelayedMessage message, Consumer<Verdict> callback) {
@@ -46,6 +47,7 @@ record MarkerCheck(
     reads.lookUp(
         subject,
         cancels -> {
+          Runnable deliver = () -> deliver(cancels, position, callback);
           CancelVerdict verdict = CancelVerdict.of(position, isOccurrence, cancels, null);
           if (verdict == CancelVerdict.UNKNOWN) {
             reads.readAlone(
@@ -53,12 +55,66 @@ record MarkerCheck(
                 () ->
                     CancelVerdict.of(
                         position, isOccurrence, cancels, resolver.readInAnyState(subject)),
-                known -> conclude(cancels, position, known, callback),
+                known -> conclude(known, callback, deliver),
                 failing(callback));
           } else {
-            conclude(cancels, position, verdict, callback);
+            conclude(
+                verdict,
+                callback,
+                () -> awaitRepeatedCancel(message, isOccurrence, cancels, callback, deliver));
           }
         },
+        failing(callback));
+  }
+
+  /** Decides by the stored single markers, for a message whose cached ones can be incomplete. */
+  void checkUncached(
+      DelayedMessage message, boolean isOccurrence, Consumer<Verdict> callback, Runnable ifKept) {
+    readAgain(
+        message,
+        isOccurrence,
+        callback,
+        cancels -> awaitRepeatedCancel(message, isOccurrence, cancels, callback, ifKept));
+  }
+
+  private void awaitRepeatedCancel(
+      DelayedMessage message,
+      boolean isOccurrence,
+      CancelledMessages cancels,
+      Consumer<Verdict> callback,
+      Runnable ifKept) {
+    RecordPosition position = RecordPosition.of(message.source());
+    if (isOccurrence || !repeats.isPossibleRepeat(position, cancels)) {
+      ifKept.run();
+    } else if (repeats.holds(cancels.subject(), position)) {
+      String cause = "the message was cancelled before, and that cancel may be repeated too";
+      callback.accept(new Verdict.Wait(cause, repeats.onHeld(position)));
+    } else {
+      readAgain(
+          message,
+          false,
+          callback,
+          _ -> {
+            repeats.onReleased(position);
+            ifKept.run();
+          });
+    }
+  }
+
+  private void readAgain(
+      DelayedMessage message,
+      boolean isOccurrence,
+      Consumer<Verdict> callback,
+      Consumer<CancelledMessages> ifKept) {
+    RecordPosition position = RecordPosition.of(message.source());
+    reads.readAlone(
+        message.due(),
+        () -> resolver.readCancelled(CancelKey.of(message)),
+        cancels ->
+            conclude(
+                CancelVerdict.of(position, isOccurrence, cancels, null),
+                callback,
+                () -> ifKept.accept(cancels)),
         failing(callback));
   }
 
@@ -83,19 +139,21 @@ record MarkerCheck(
     reads.lookUp(CancelKey.of(occurrence), _ -> {}, _ -> {}); // only fills the cache
   }
 
-  private void conclude(
-      CancelledMessages cancels,
-      RecordPosition position,
-      CancelVerdict verdict,
-      Consumer<Verdict> callback) {
+  private void conclude(CancelVerdict verdict, Consumer<Verdict> callback, Runnable ifKept) {
     if (verdict == CancelVerdict.ORDER_UNKNOWN) {
       callback.accept(ORDER_UNKNOWN);
-      return;
+    } else if (verdict == CancelVerdict.CANCELLED) {
+      suppressed.increment();
+      callback.accept(CANCELLED);
+    } else {
+      ifKept.run();
     }
-    boolean cancelled = verdict == CancelVerdict.CANCELLED;
-    suppressed.increment(cancelled ? 1 : 0);
-    callback.accept(cancelled ? CancellationCheck.CANCELLED : Verdict.DELIVER);
-    if (!cancelled && !cancels.hasManyMarkers()) { // So many cancels have found their key.
+  }
+
+  private void deliver(
+      CancelledMessages cancels, RecordPosition position, Consumer<Verdict> callback) {
+    callback.accept(Verdict.DELIVER);
+    if (!cancels.hasManyMarkers()) { // So many cancels have found their key.
       missed.onDelivery(cancels.subject(), position);
     }
   }

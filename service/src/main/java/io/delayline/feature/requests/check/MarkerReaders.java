@@ -58,10 +58,13 @@ public final class MarkerReaders {
    * @param suppressed counts suppressed messages, including duplicates
    */
   public CancellationCheck newCheck(
-      HeldPartitions partitions, MissedCancelReporter missed, Counter suppressed) {
+      HeldPartitions partitions,
+      RepeatWait repeats,
+      MissedCancelReporter missed,
+      Counter suppressed) {
     var detector = new MissedCancelDetector(shards, reads, missed);
-    var usual = new MarkerCheck(reads, resolver, detector, suppressed);
-    return new HeldMessageCheck(usual, partitions, reads, resolver, suppressed);
+    var usual = new MarkerCheck(reads, resolver, detector, repeats, suppressed);
+    return new HeldMessageCheck(usual, partitions);
   }
 
   /** Closes the subject's second, and returns its markers. Blocks. */

@@ -122,6 +122,21 @@ public final class CancelDecider {
   }
 
   /**
+   * Cancels a message for which {@link #cancelMessage} came too late, if it is a possible repeat
+   * that waits for this request. An occurrence of a series never does.
+   */
+  public boolean cancelRepeat(CancelKey subject, RecordPosition message, RecordPosition request) {
+    CancelMarker marker = CancelMarker.forSingleMessage(subject, message);
+    return !isPastDeadline(marker) && writer.tryWriteForRepeat(marker, request);
+  }
+
+  /** Returns false if {@link #cancelRepeat} can only report an earlier result. Makes no call. */
+  public boolean mayCancelRepeat(
+      CancelKey subject, RecordPosition message, RecordPosition request) {
+    return writer.mayWaitAsRepeat(subject, message, request);
+  }
+
+  /**
    * Cancels a message for which {@link #cancelMessage} came too late, if a stuck partition still
    * holds it. That is certain only while intake works on a record of the message's partition.
    *
@@ -191,13 +206,16 @@ public final class CancelDecider {
     return store.decide(marker, MarkerState.CANCELLED) == MarkerState.CANCELLED;
   }
 
-  /** A marker for the request's own millisecond could cancel the replacement itself. */
+  /**
+   * A marker for the request's own millisecond could cancel the replacement itself. Only a marker
+   * for a single message counts after the due time.
+   */
   private static CancelMarker markerFor(
       CancelKey subject, RecordPosition message, RecordPosition request) {
     if (WriteOrder.isUnknown(message, request)) {
       return new CancelMarker(subject, CancelMarker.Scope.UNKNOWN_ORDER, message);
     }
-    return WriteOrder.limitExcludes(message, request)
+    return WriteOrder.limitExcludes(message, request) && !message.timestamp().isAfter(subject.due())
         ? new CancelMarker(subject, CancelMarker.Scope.UP_TO_MILLISECOND, message)
         : CancelMarker.forSingleMessage(subject, message);
   }

@@ -3,6 +3,7 @@ package io.delayline.feature.requests.decide;
 import io.delayline.feature.requests.check.CancelledMessages;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
+import io.delayline.order.RecordPosition;
 import java.time.Instant;
 
 /** Stores the markers of the cancels that are in time, one at a time. Its methods block. */
@@ -35,10 +36,24 @@ public interface MarkerWriter {
   }
 
   /**
+   * Returns whether a refused marker for a single message takes effect after all, because the
+   * message is a possible repeat that waits for this request. See {@code RepeatWait}.
+   */
+  default boolean tryWriteForRepeat(CancelMarker marker, RecordPosition request) {
+    return false;
+  }
+
+  /**
    * Returns the effective markers of a subject. Call it after {@link #tryWrite} has returned false
    * for that subject.
    */
   CancelledMessages cancelsOf(CancelKey subject);
+
+  /** Returns false if {@link #tryWriteForRepeat} would write nothing. Makes no call. */
+  default boolean mayWaitAsRepeat(
+      CancelKey subject, RecordPosition message, RecordPosition request) {
+    return false;
+  }
 
   /**
    * Returns whether no further marker can take effect for a subject, as far as known without a

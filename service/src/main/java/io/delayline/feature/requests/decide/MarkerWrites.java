@@ -1,6 +1,7 @@
 package io.delayline.feature.requests.decide;
 
 import io.delayline.feature.requests.check.MarkerReaders;
+import io.delayline.feature.requests.check.RepeatWait;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.MarkerStore;
 import io.delayline.feature.requests.watermark.CancelPolicy;
@@ -39,7 +40,14 @@ public record MarkerWrites(
       RandomGenerator random) {
     return newHandler(
         new ReplicaMarkerWriter(
-            store, watermark, limit, namesAnotherPartition, readers, wall, policy),
+            store,
+            watermark,
+            limit,
+            namesAnotherPartition,
+            readers,
+            new RepeatWait(limit, wall, policy.guaranteedMargin()),
+            wall,
+            policy),
         new WritePathChooser(
             new CancelLogWriter(store, writes, lingerTimer, random, policy.limits()),
             new MarkerBatcher(store, writes, lingerTimer, wall, random, policy),

@@ -3,6 +3,7 @@ package io.delayline.feature.requests.decide;
 import io.delayline.feature.requests.check.CancelMarkerResolver;
 import io.delayline.feature.requests.check.CancelledMessages;
 import io.delayline.feature.requests.check.MarkerReaders;
+import io.delayline.feature.requests.check.RepeatWait;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.MarkerState;
@@ -12,6 +13,7 @@ import io.delayline.feature.requests.watermark.CancelWatermark;
 import io.delayline.feature.requests.watermark.WatermarkLimit;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.ShortWaitException;
+import io.delayline.order.RecordPosition;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -30,6 +32,7 @@ record ReplicaMarkerWriter(
     WatermarkLimit limit,
     Predicate<CancelMarker> namesAnotherPartition,
     MarkerReaders reads,
+    RepeatWait repeats,
     InstantSource wall,
     CancelPolicy policy)
     implements MarkerWriter {
@@ -93,6 +96,28 @@ record ReplicaMarkerWriter(
     return limit
         .partitions()
         .holds(marker.position().origin(), marker.subject().topic(), marker.shard().second());
+  }
+
+  /** Like a held message, a possible repeat waits until this request is applied. */
+  @Override
+  public boolean tryWriteForRepeat(CancelMarker marker, RecordPosition request) {
+    CancelKey subject = marker.subject();
+    RecordPosition message = marker.position();
+    if (!RepeatWait.isClose(message, request)
+        || !repeats.isPossibleRepeat(message, cancelsOf(subject))) {
+      return false;
+    }
+    if (!mayWaitAsRepeat(subject, message, request)) { // The request may be read a second time.
+      return new CancelMarkerResolver(store).readCancelled(subject).contains(message);
+    }
+    store.putCancelled(marker, marker.expiry(policy.markerRetention()));
+    return true;
+  }
+
+  @Override
+  public boolean mayWaitAsRepeat(
+      CancelKey subject, RecordPosition message, RecordPosition request) {
+    return repeats.waitsFor(subject, message, request);
   }
 
   @Override

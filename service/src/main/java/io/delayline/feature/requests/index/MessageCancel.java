@@ -28,8 +28,11 @@ public record MessageCancel(
         message.position(),
         request.tombstone().position(),
         rest ->
-            callback.accept(
-                () -> Optional.of(result(message, rest.getAsBoolean() || cancelHeld(message)))));
+            callback.accept(() ->
+                Optional.of(
+                    result(
+                        message,
+                        rest.getAsBoolean() || cancelHeld(message) || cancelRepeat(message)))));
   }
 
   private boolean cancelHeld(IndexedMessage message) {
@@ -40,9 +43,16 @@ public record MessageCancel(
         SourcePartition.of(cause.position().origin()));
   }
 
+  private boolean cancelRepeat(IndexedMessage message) {
+    return !message.series()
+        && decider.cancelRepeat(message.subject(), message.position(), request.position());
+  }
+
   @Override
   public boolean mayTakeEffect() {
-    return !decider.isClosed(target.message().orElseThrow().subject());
+    IndexedMessage message = target.message().orElseThrow();
+    return !decider.isClosed(message.subject())
+        || decider.mayCancelRepeat(message.subject(), message.position(), request.position());
   }
 
   private LifecycleEvent result(IndexedMessage message, boolean cancelled) {

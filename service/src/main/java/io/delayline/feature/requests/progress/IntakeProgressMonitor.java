@@ -136,7 +136,7 @@ public final class IntakeProgressMonitor implements LoopStep {
       problems = findProblems(wait.filter(_ -> normallyWaiting.isEmpty()));
     }
     boolean isBriefWait = limit.holdsBackAnySecond() && limit.waited().compareTo(BRIEF_WAIT) < 0;
-    sleeper.sleep(isBriefWait ? INTERVAL_WHILE_WAITING : INTERVAL);
+    sleeper.sleep(isBriefWait || limit.isAwaited() ? INTERVAL_WHILE_WAITING : INTERVAL);
     return true;
   }
 

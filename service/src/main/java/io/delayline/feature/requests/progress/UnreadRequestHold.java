@@ -1,6 +1,7 @@
 package io.delayline.feature.requests.progress;
 
 import io.delayline.feature.requests.check.CancellationCheck;
+import io.delayline.feature.requests.check.RepeatWait;
 import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.feature.requests.watermark.WatermarkLimit;
 import io.delayline.model.DelayedMessage;
@@ -9,7 +10,8 @@ import io.delayline.relay.DeliveryHold;
 import java.time.Duration;
 
 /** Holds messages back while a timely request for them may still be unread. */
-public record UnreadRequestHold(WatermarkLimit limit, TransactionWaits transactionWaits)
+public record UnreadRequestHold(
+    WatermarkLimit limit, TransactionWaits transactionWaits, RepeatWait repeats)
     implements DeliveryHold {
   /** Returns whether a request can prevent the delivery of a message. */
   public static boolean canBeAffected(DelayedMessage message) {
@@ -33,7 +35,8 @@ public record UnreadRequestHold(WatermarkLimit limit, TransactionWaits transacti
 
   @Override
   public boolean isLateByDesign(DelayedMessage message) {
-    return transactionWaits.includes(message) && canBeAffected(message);
+    return canBeAffected(message)
+        && (repeats.wasReleased(message) || transactionWaits.includes(message));
   }
 
   @Override

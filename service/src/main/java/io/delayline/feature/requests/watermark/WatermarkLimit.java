@@ -38,6 +38,8 @@ public final class WatermarkLimit {
   private final AtomicReference<Watermarks> limits = new AtomicReference<>(Watermarks.NONE);
   private final HeldPartitions partitions = new HeldPartitions(limits::get);
 
+  private volatile Instant awaitedUntil = Instant.MIN;
+
   /** Creates a limit that holds back every second until it is raised. */
   public WatermarkLimit(InstantSource wall, Duration cancelWindow) {
     this.wall = wall;
@@ -134,6 +136,15 @@ public final class WatermarkLimit {
 
   private boolean hasWindowBegun(long second) {
     return second <= wall.instant().plus(window).getEpochSecond();
+  }
+
+  /** Notes that a due message waits for the limit of a second whose window has not begun. */
+  public void awaitFor(Duration time) {
+    awaitedUntil = wall.instant().plus(time);
+  }
+
+  public boolean isAwaited() {
+    return wall.instant().isBefore(awaitedUntil);
   }
 
   /** Returns the widest lane, other than that of all targets, whose messages are on time. */

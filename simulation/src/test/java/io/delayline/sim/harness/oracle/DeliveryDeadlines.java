@@ -104,6 +104,7 @@ public final class DeliveryDeadlines {
    */
   public double allowedLateness(TrackedRecord record, boolean lostCopy) {
     double due = seconds(record.deliverableAt());
+    boolean mayBeRepeat = env.requests().mayBeRepeat(record);
     double extra =
         (lostCopy ? Guarantees.SWEEP : 0)
             + overload.applyAsDouble(record)
@@ -116,14 +117,21 @@ public final class DeliveryDeadlines {
         failures
             .with(waits.unread(record))
             .with(env.targetFaults().waitsForDeadLetters(record.target))
-            .with(waitsForRequests ? waits.waitsOf(record) : List.of());
+            .with(waitsForRequests ? waits.waitsOf(record, mayBeRepeat) : List.of());
     return reaching.deadline(
-            due,
+            mayBeRepeat ? Math.max(due, endOfRepeatWait(record)) : due,
             extra,
             disruption -> affects(disruption, record),
             isParked(record),
             config.cancellation().waitsForIntake() && needsTableAtDelivery(record))
         - due;
+  }
+
+  /** From this time on, a possible repeat has the same bounds as any message that is due then. */
+  private static double endOfRepeatWait(TrackedRecord record) {
+    return Math.min(
+        seconds(record.deliverableAt()) + Guarantees.REPEAT_WAIT - Guarantees.ON_TIME,
+        seconds(record.created) + Guarantees.PUNCTUAL_REPEAT);
   }
 
   /**

@@ -44,6 +44,21 @@ public final class Guarantees {
   /** A request that is in the delay topic this long before the due time always takes effect. */
   public static final double TIMELY_REQUEST = 30;
 
+  /** Records of an id that are this close have no known order across partitions. */
+  public static final double UNKNOWN_ORDER = 2;
+
+  /** A message that is written this close to its due time, or later, can be a possible repeat. */
+  public static final double POSSIBLE_REPEAT = 40;
+
+  /** How long after a possible repeat a cancel by id still takes effect. */
+  public static final double REPEATED_CANCEL = 10;
+
+  /** The lateness of a possible repeat that no cancel follows. */
+  public static final double REPEAT_WAIT = 18;
+
+  /** A possible repeat that is written this long before its due time is on time. */
+  public static final double PUNCTUAL_REPEAT = 20;
+
   /**
    * The lateness of a message that can be cancelled, until the replicas give up a stuck partition.
    */

@@ -36,8 +36,12 @@ record IntakeWaits(SimEnvironment env) {
     return record.hasId && backlog.target().equals(targetOf(record));
   }
 
-  /** Returns the times in which a message may wait for requests that are unread. */
-  List<Disruption> waitsOf(TrackedRecord message) {
+  /**
+   * Returns the times in which a message may wait for requests that are unread.
+   *
+   * @param mayBeRepeat whether it also waits for requests that are not timely, and so for any lag
+   */
+  List<Disruption> waitsOf(TrackedRecord message, boolean mayBeRepeat) {
     String target = message.target;
     Stream<PartitionStall> awaited =
         stalls()
@@ -51,7 +55,10 @@ record IntakeWaits(SimEnvironment env) {
             .toList();
     return lags.stream()
         .filter(lag -> lag.reaches().test(target))
-        .map(lag -> waitDuring(lag, lags))
+        .map(lag ->
+            mayBeRepeat
+                ? new Disruption(Cause.INTAKE_LAG, lag.from(), lag.to())
+                : waitDuring(lag, lags))
         .filter(wait -> wait.from() < wait.to())
         .toList();
   }

@@ -32,6 +32,9 @@ public record TimelyRequestOracle(SimEnvironment env, Map<TrackedRecord, Tracked
           && mustPrevent(request, message, message.due, message.firstDeliveredAt())) {
         violations.add("timely request failed: %s for %s".formatted(request, message));
       }
+      if (message.delivered() && isRepeatedCancel(request, message)) {
+        violations.add("repeated cancel failed: %s for %s".formatted(request, message));
+      }
       if (follows(request, message) && notFound.contains(request.origin().toString())) {
         violations.add("not found: %s by %s".formatted(message, request));
       }
@@ -61,6 +64,24 @@ public record TimelyRequestOracle(SimEnvironment env, Map<TrackedRecord, Tracked
     return seconds(request.written) <= latest
         && ((request.partition.equals(message.partition) && seconds(request.created) <= latest)
             || !new StuckPartitions(env).excuses(request, seconds(due), seconds(deliveredAt)));
+  }
+
+  /** Whether the request closely follows a message whose original had a timely one. */
+  private boolean isRepeatedCancel(TrackedRecord request, TrackedRecord message) {
+    double beforeDue = seconds(message.due) - seconds(message.created);
+    return follows(request, message)
+        && seconds(request.written) <= seconds(message.created) + Guarantees.REPEATED_CANCEL
+        && (beforeDue < 0 || beforeDue >= Guarantees.UNCANCELLABLE_DELAY)
+        && requests.entrySet().stream()
+            .anyMatch(earlier ->
+                earlier.getKey().id.equals(message.id)
+                    && earlier.getKey().due.equals(message.due)
+                    && follows(message, earlier.getKey())
+                    && mustPrevent(
+                        earlier.getValue(),
+                        earlier.getKey(),
+                        message.due,
+                        message.firstDeliveredAt()));
   }
 
   private static boolean follows(TrackedRecord request, TrackedRecord message) {

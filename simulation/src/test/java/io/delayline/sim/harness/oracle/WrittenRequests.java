@@ -1,5 +1,7 @@
 package io.delayline.sim.harness.oracle;
 
+import static io.delayline.sim.harness.SimEnvironment.seconds;
+
 import io.delayline.model.DeadLetter;
 import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
@@ -34,9 +36,16 @@ public final class WrittenRequests {
 
   private final Set<Integer> numbers = new HashSet<>();
 
+  private final Map<Subject, List<TrackedRecord>> recordsWithFixedTimes = new HashMap<>();
+
   public void add(TrackedRecord record, List<Header> headers) {
     Function<String, Optional<String>> header = name -> Header.lastText(headers, name);
     boolean cancels = header.apply(HeaderNames.CANCEL).isPresent();
+    if (!cancels && header.apply(HeaderNames.UNTIL).isPresent()) {
+      recordsWithFixedTimes
+          .computeIfAbsent(new Subject(record.target, record.id), _ -> new ArrayList<>())
+          .add(record);
+    }
     if (cancels
         || Stream.of(HeaderNames.REPLACES, HeaderNames.EVERY, HeaderNames.CRON)
             .map(header)
@@ -76,7 +85,21 @@ public final class WrittenRequests {
                     && request.offset > message.offset));
   }
 
-  /** Whether another partition has a request of the same id within 100 ms of the record. */
+  /** Whether the message was written late, and another one with its due time may be cancelled. */
+  boolean mayBeRepeat(TrackedRecord message) {
+    return seconds(message.created) > seconds(message.due) - Guarantees.POSSIBLE_REPEAT
+        && recordsWithFixedTimes
+            .getOrDefault(new Subject(message.target, message.id), List.of())
+            .stream()
+            .anyMatch(other ->
+                other.number != message.number
+                    && other.due.equals(message.due)
+                    && mayCancel(other));
+  }
+
+  /**
+   * Whether another partition has a request of the same id so close that their order is unknown.
+   */
   boolean hasCloseRequest(DeadLetter letter) {
     var subject =
         new Subject(
@@ -88,7 +111,8 @@ public final class WrittenRequests {
         .map(WrittenRequest::record)
         .anyMatch(request ->
             !request.partition.equals(partition)
-                && Math.abs(request.created.toEpochMilli() - created.toEpochMilli()) <= 100);
+                && Math.abs(request.created.toEpochMilli() - created.toEpochMilli())
+                    <= 1_000 * Guarantees.UNKNOWN_ORDER);
   }
 
   private static String withoutAttempt(String id) {

@@ -129,6 +129,12 @@ public final class IdIndexWorkload {
     return message;
   }
 
+  /** Like {@link #messageUntil}, as a replacement by id. */
+  public TrackedRecord replaceUntil(String id, Placement at, double due) {
+    return plan(
+        id, true, at, due - at.created(), until(due), Header.of(HeaderNames.REPLACES, "any"));
+  }
+
   public void cancelByDueTime(String id, Placement at, double due) {
     plan(id, false, at, 0, until(due), Header.of(HeaderNames.CANCEL, "true")).cancelsById = true;
   }
