@@ -15,6 +15,7 @@ import io.delayline.ops.client.TopicScanner;
 import io.delayline.ops.console.ConsoleOptions;
 import io.delayline.ops.console.ConsoleServer;
 import io.delayline.ops.terminal.TerminalText;
+import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
 import io.delayline.testkit.PromotedSite;
 import java.io.IOException;
@@ -39,7 +40,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -357,23 +357,38 @@ class IdCommandsIT {
         .contains("starts or ends with a space");
   }
 
-  /** The id's partition is unknown until a replica has read a message, so timestamps decide. */
-  @RepeatedTest(10)
-  void aCancelIsStampedClearlyBetweenTheMessagesBeforeAndAfterIt() {
+  /** The id's partition is unknown until a replica has read a message. */
+  @Test
+  void aCancelHasAKnownOrderWithTheMessagesBeforeAndAfterIt() {
     String id = UUID.randomUUID().toString();
     RecordOrigin before = send(indexed, id, "delay-for=30d");
+    RecordPosition request = cancelById(id);
+    RecordOrigin after = send(indexed, id, "delay-for=30d");
+
+    assertThat(WriteOrder.isUnknown(positionOf(before), request)).isFalse();
+    assertThat(WriteOrder.isUnknown(request, positionOf(after))).isFalse();
+  }
+
+  @Test
+  void aCancelOfAnUnknownIdIsStampedClearlyBetweenTheRecordsBeforeAndAfterIt() {
+    String id = UUID.randomUUID().toString();
+    RecordOrigin before = send(indexed, "other-" + id, "delay-for=30d");
+    Instant requested = cancelById(id).timestamp();
+    RecordOrigin after = send(indexed, id, "delay-for=30d");
+
+    assertThat(positionOf(before).timestamp()).isBefore(requested.minus(WriteOrder.UNKNOWN_WITHIN));
+    assertThat(positionOf(after).timestamp()).isAfter(requested.plus(WriteOrder.UNKNOWN_WITHIN));
+  }
+
+  private static RecordPosition cancelById(String id) {
     ChangeResult cancel =
         CancelAndRescheduleService.run(
             client, Duration.ofMinutes(1), changes -> changes.cancel(indexed, id, null));
-    RecordOrigin after = send(indexed, id, "delay-for=30d");
-
-    Instant requested = timestampOf(Objects.requireNonNull(cancel.request()));
-    assertThat(timestampOf(before)).isBefore(requested.minus(WriteOrder.UNKNOWN_WITHIN));
-    assertThat(timestampOf(after)).isAfter(requested.plus(WriteOrder.UNKNOWN_WITHIN));
+    return positionOf(Objects.requireNonNull(cancel.request()));
   }
 
-  private static Instant timestampOf(RecordOrigin position) {
-    return client.readRecord(position).orElseThrow().timestamp();
+  private static RecordPosition positionOf(RecordOrigin origin) {
+    return RecordPosition.of(client.readRecord(origin).orElseThrow());
   }
 
   private static RecordOrigin send(String topic, String id, String... headers) {

@@ -14,8 +14,11 @@ public record WriteOrder(List<DelayTopicLog> logs) {
   /** The order while no log is known. */
   public static final WriteOrder BY_TIMESTAMP = new WriteOrder(List.of());
 
-  /** The batches of one producer can reach their partitions this far apart, in either order. */
-  public static final Duration UNKNOWN_WITHIN = Duration.ofMillis(100);
+  /**
+   * The batches of one producer can reach their partitions this far apart, in either order. In
+   * bursts to a slow broker, they were up to 0.8 s apart.
+   */
+  public static final Duration UNKNOWN_WITHIN = Duration.ofSeconds(2);
 
   /** Returns whether nothing shows which of two records the application sent first. */
   public static boolean isUnknown(RecordPosition one, RecordPosition other) {

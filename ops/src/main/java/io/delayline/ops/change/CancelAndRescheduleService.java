@@ -1,6 +1,5 @@
 package io.delayline.ops.change;
 
-import io.delayline.ops.client.Deadline;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.client.ReplicaRules;
 import io.delayline.ops.find.MessageFinder;
@@ -33,9 +32,7 @@ public record CancelAndRescheduleService(
       Duration timeout,
       Consumer<String> progress,
       Function<CancelAndRescheduleService, T> change) {
-    Deadline separation = Deadline.after(ChangeRequestSender.SEPARATION);
     try (var rules = ReplicaRules.forRequests(() -> ReplicaRules.read(client))) {
-      separation.await();
       return change.apply(new CancelAndRescheduleService(rules.client(), timeout, progress));
     }
   }
@@ -87,6 +84,6 @@ public record CancelAndRescheduleService(
   }
 
   private ChangeRequestSender sender(DeploymentClient through) {
-    return new ChangeRequestSender(through, timeout, progress);
+    return new ChangeRequestSender(through, timeout, progress, new RequestSpacing());
   }
 }

@@ -157,14 +157,28 @@ record ChangeCandidates(
    */
   ProducerRecord<byte[], byte[]> inSamePartition(ProducerRecord<byte[], byte[]> request) {
     Integer partition =
-        positions()
-            .findFirst()
-            .filter(latest -> latest.origin().topic().equals(request.topic()))
-            .filter(latest -> client.arrivals().writeOrder().includes(latest))
-            .map(latest -> latest.origin().partition())
-            .orElse(null);
+        latestIn(request.topic()).map(each -> each.origin().partition()).orElse(null);
     return new ProducerRecord<>(
         request.topic(), partition, request.key(), request.value(), request.headers());
+  }
+
+  /** Returns whether {@link #inSamePartition} finds a partition that has all known messages. */
+  boolean isInOnePartition() {
+    return withCancelled().findAny().isPresent()
+        && latestIn(delayTopic())
+            .filter(latest -> withCancelled().allMatch(latest::sharesPartition))
+            .isPresent();
+  }
+
+  private Optional<RecordPosition> latestIn(String delayTopic) {
+    return withCancelled()
+        .findFirst()
+        .filter(latest -> latest.origin().topic().equals(delayTopic))
+        .filter(latest -> client.arrivals().writeOrder().includes(latest));
+  }
+
+  private Stream<RecordPosition> withCancelled() {
+    return Stream.concat(positions(), cancelled().stream().map(IndexedMessage::position));
   }
 
   /**

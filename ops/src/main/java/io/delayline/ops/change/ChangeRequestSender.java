@@ -13,7 +13,6 @@ import io.delayline.ops.client.TopicScanner;
 import io.delayline.ops.deadletter.DeadLetterListing;
 import io.delayline.ops.deadletter.DeadLetterMetadata;
 import io.delayline.order.RecordPosition;
-import io.delayline.order.WriteOrder;
 import io.delayline.relay.headers.DeferrableRecords;
 import io.delayline.relay.intake.PartitionOffsets;
 import io.delayline.runtime.ConfigurationException;
@@ -44,13 +43,8 @@ import org.jspecify.annotations.Nullable;
  * @param timeout how long to wait for the next result
  * @param progress receives a short status whenever that changes
  */
-record ChangeRequestSender(DeploymentClient client, Duration timeout, Consumer<String> progress) {
-  /**
-   * How far a request is kept from the records that the caller writes before and after the change.
-   * Their partition can be unknown, and then only the timestamps show the order.
-   */
-  static final Duration SEPARATION = WriteOrder.UNKNOWN_WITHIN.plusMillis(20);
-
+record ChangeRequestSender(
+    DeploymentClient client, Duration timeout, Consumer<String> progress, RequestSpacing spacing) {
   private static final long FIRST_PAUSE_MILLIS = 25;
   private static final long MAX_PAUSE_MILLIS = 1_000;
   private static final Duration CLOCK_SKEW_MARGIN = Duration.ofMinutes(2);
@@ -100,7 +94,7 @@ record ChangeRequestSender(DeploymentClient client, Duration timeout, Consumer<S
     if (requests.isEmpty()) {
       return List.of();
     }
-    Deadline separation = Deadline.after(SEPARATION);
+    Deadline separation = spacing.beforeLaterRecords();
     var decided = new AtomicInteger();
     Runnable onResult = () -> progress.accept(status(requests, decided.incrementAndGet()));
     progress.accept(status(requests, 0));

@@ -79,7 +79,7 @@ record ListCanceller(ChangeRequestSender sender, String topic) {
 
   private CancelPlan plan(String id, boolean dryRun, ConcurrentWrites writes) {
     try {
-      ChangeCandidates found = find(id);
+      ChangeCandidates found = dryRun ? find(id) : sender.spacing().lookUp(() -> find(id));
       CancelPlan plan = new MessageCanceller(sender).plan(found, writes::mayInclude);
       return dryRun && !plan.requests().isEmpty()
           ? CancelPlan.withoutRequest(predict(found))

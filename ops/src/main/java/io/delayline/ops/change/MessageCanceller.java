@@ -23,7 +23,9 @@ import org.jspecify.annotations.Nullable;
 record MessageCanceller(ChangeRequestSender sender) {
 
   ChangeResult cancel(String topic, String id, @Nullable Instant due) {
-    CancelPlan plan = plan(ChangeCandidates.find(sender.client(), topic, id, due), _ -> true);
+    ChangeCandidates found =
+        sender.spacing().lookUp(() -> ChangeCandidates.find(sender.client(), topic, id, due));
+    CancelPlan plan = plan(found, _ -> true);
     return plan.resultFrom(sender.await(sender.write(plan.requests())).iterator());
   }
 

@@ -52,6 +52,12 @@ record MessageRescheduler(ChangeRequestSender sender) {
 
   ChangeResult reschedule(String topic, String id, @Nullable Instant due, Instant newDue) {
     ChangeCandidates found = find(topic, id, due);
+    return found.active().isEmpty() || found.isInOnePartition()
+        ? reschedule(found, newDue)
+        : reschedule(sender.spacing().lookUp(() -> find(topic, id, due)), newDue);
+  }
+
+  private ChangeResult reschedule(ChangeCandidates found, Instant newDue) {
     if (found.series().isPresent() || found.active().stream().anyMatch(IndexedMessage::series)) {
       return SERIES_NOT_MOVED;
     }

@@ -47,20 +47,20 @@ class UncertainOrderSimulationTest {
 
   @ParameterizedTest
   @EnumSource
-  void aMessageWithin100MsOfARequestInAnotherPartitionIsADeadLetter(Request request) {
+  void aMessageWithin2SecondsOfARequestInAnotherPartitionIsADeadLetter(Request request) {
     List<TrackedRecord> close = new ArrayList<>();
     List<TrackedRecord> cancelled = new ArrayList<>();
     List<TrackedRecord> arriving = new ArrayList<>();
-    List<Integer> distances = List.of(-101, -100, -3, 0, 3, 100, 101);
+    List<Integer> distances = List.of(-2_001, -2_000, -776, 0, 101, 2_000, 2_001);
     for (int i = 0; i < 140; i++) {
       String id = "order-" + i;
       int millis = distances.get(i % distances.size());
       double start = 12 + i % 5;
       for (int earlier = i % 9 == 0 ? 25 : 0; earlier > 0; earlier--) {
-        ids.cancel(id, on(0, 8));
+        ids.cancel(id, on(0, 6));
       }
       TrackedRecord message = ids.messageUntil(id, anyLag(i, start), 50 + 200 * (i % 2));
-      (Math.abs(millis) <= 100 ? close : millis > 0 ? cancelled : arriving).add(message);
+      (Math.abs(millis) <= 2_000 ? close : millis > 0 ? cancelled : arriving).add(message);
       Placement other = anyLag(i + 1 + i % 3, start + millis / 1000.0);
       switch (request) {
         case CANCEL -> ids.cancel(id, other);
@@ -75,6 +75,40 @@ class UncertainOrderSimulationTest {
     assertThat(cancelled).allMatch(each -> each.rejectedBy.isEmpty() && !each.delivered());
     assertThat(arriving).allMatch(each -> each.rejectedBy.isEmpty() && each.delivered());
     assertThat(s.violations()).isEmpty();
+  }
+
+  /** A replacement can reach its partition long before the message that it was sent after. */
+  @Test
+  void noReplacedMessageOfABurstWithoutKeysArrives() {
+    List<TrackedRecord> replaced = new ArrayList<>();
+    List<TrackedRecord> replacements = new ArrayList<>();
+    List<Double> batchTimes = List.of(10.0, 10.8, 10.3, 10.55);
+    for (int i = 0; i < 100; i++) {
+      int first = i % 4;
+      int second = (first + 1 + i % 3) % 4;
+      replaced.add(ids.message("id" + i, on(first, batchTimes.get(first)), 45));
+      replacements.add(ids.replace("id" + i, on(second, batchTimes.get(second)), 50));
+    }
+
+    s.run(70);
+
+    assertThat(replaced).allMatch(each -> each.hasUnknownOrder && !each.delivered());
+    assertThat(replacements).allMatch(TrackedRecord::delivered);
+    assertThat(s.violations()).isEmpty();
+  }
+
+  /** Each replacement is close to several others, but only the last ones have no later proof. */
+  @Test
+  void aChainOfReplacementsWithoutKeysLeavesDeadLettersOnlyAtItsEnd() {
+    List<TrackedRecord> chain = new ArrayList<>();
+    for (int i = 0; i < 40; i++) {
+      chain.add(ids.replace("session", on(s.random().nextInt(4), 10 + i * 0.45), 60));
+    }
+
+    s.run(100);
+
+    assertThat(chain).filteredOn(TrackedRecord::delivered).containsExactly(chain.getLast());
+    assertThat(chain.subList(0, 35)).allMatch(each -> each.rejectedBy.isEmpty());
   }
 
   @Test
