@@ -85,10 +85,12 @@ public final class CombinedRun {
     } else {
       env.fleet().omitFeatures();
     }
+    var listingRandom = new Random(seeds.nextLong());
+    workload.writeRepeats(start, faults.end(), new Random(seeds.nextLong()));
     if (settings.has(Feature.EXPIRING_ITEMS)) {
       expireItems(retention(start));
     }
-    this.listings = new ListingOracle(env, settings.replicaConfig(), new Random(seeds.nextLong()));
+    this.listings = new ListingOracle(env, settings.replicaConfig(), listingRandom);
   }
 
   private void injectIntakeFaults(double start, SplittableRandom seeds) {

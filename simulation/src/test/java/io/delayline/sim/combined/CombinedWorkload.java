@@ -191,6 +191,15 @@ final class CombinedWorkload {
     }
   }
 
+  /** Adds an outbox that repeats its records during the faults, or soon after them. */
+  void writeRepeats(double from, double to, Random own) {
+    if (settings.has(Feature.ID_INDEX) && own.nextBoolean()) {
+      var outbox = new RepeatingOutbox(ids, own, partitions);
+      end = Math.max(end, outbox.write(from, to) + 30);
+      cancelRequests.putAll(outbox.requests());
+    }
+  }
+
   /** Adds timeouts in all partitions, each with its request in the same one. */
   void writeTimeoutsBesideOfflinePartitions() {
     for (PartitionStall stall : env.stalls().all()) {
@@ -306,7 +315,7 @@ final class CombinedWorkload {
     Placement request =
         on(
             (message.partition() + 1) % partitions,
-            at + scenario.between(isLogReported && partitions > 1 ? -0.09 : 0.01, 0.09));
+            at + scenario.between(isLogReported && partitions > 1 ? -1.9 : 0.01, 1.9));
     cancelRequests.put(
         ids.message(id, message, delay),
         random.nextBoolean() ? ids.cancel(id, request) : ids.replace(id, request, 20));
