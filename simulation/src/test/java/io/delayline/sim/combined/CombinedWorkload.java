@@ -428,19 +428,26 @@ final class CombinedWorkload {
 
   /**
    * An application sends an interval without a start, more often than the interval, and skips one
-   * occurrence. All records have one key.
+   * occurrence. The series can come from an export, which gives it a start, and its end changes.
+   * All records have one key.
    */
   private void writeRestartsWithoutAStart(String id, double at) {
     int period = 10 + random.nextInt(5);
     Placement first = anywhere(Math.ceil(at));
     Timetable times = Timetable.every(period, first.created() + period).until(SERIES_END);
-    SeriesWorkload.Request series = env.series().defineWithoutStart(id, "t0", first, times);
+    SeriesWorkload.Request series =
+        period % 2 == 0
+            ? env.series().defineWithoutStart(id, "t0", first, times)
+            : env.series().define(id, "t0", first, times);
     Placement skip = on(first.partition(), first.created() + scenario.between(0.01, 5));
     env.series().tryToCancel(series, skip, first.created() + 4 * period);
     for (double restart = first.created() + 0.01;
         restart < SERIES_END - period - 1; // Later ones do not count as accepted messages.
         restart += scenario.between(0.01, 2 * period)) {
-      env.series().defineWithoutStart(id, "t0", on(first.partition(), restart), times);
+      double end = (int) restart % 2 == 0 ? SERIES_END : Math.ceil(restart) + 2 * period;
+      env.series()
+          .defineWithoutStart(
+              id, "t0", on(first.partition(), restart), times.until(Math.min(end, SERIES_END)));
     }
   }
 
