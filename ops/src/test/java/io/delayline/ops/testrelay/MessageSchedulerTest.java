@@ -84,6 +84,22 @@ class MessageSchedulerTest {
   }
 
   @Test
+  void dropsARepeatOfACancelledMessageAndDeliversAnUndoAfterTenSeconds() {
+    for (String id : List.of("repeat", "undo")) {
+      send(id, "topic=orders", "id=" + id, "until=" + DUE);
+      send("", "topic=orders", "id=" + id, "cancel=true");
+    }
+    runUntil(DUE.plusSeconds(60));
+    send("repeat", "topic=orders", "id=repeat", "until=" + DUE);
+    send("", "topic=orders", "id=repeat", "cancel=true");
+    send("undo", "topic=orders", "id=undo", "until=" + DUE);
+    runUntil(DUE.plusSeconds(70));
+
+    assertThat(delivered()).containsExactly("undo");
+    assertThat(results()).containsExactly("repeat cancelled", "undo cancelled", "repeat cancelled");
+  }
+
+  @Test
   void cancelsByIdAMessageWhoseClockIsAheadByMoreThanItsDelay() {
     String until = "until=" + START.plusSeconds(60).toEpochMilli();
     send(now.plusSeconds(7_200), "fast", "topic=orders", "id=a", until);
