@@ -285,7 +285,7 @@ class WithdrawalCheckTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {-100, 0, 100})
+  @ValueSource(ints = {-2_000, 0, 2_000})
   void onlyTheCodeOrderUnknownIsSentDespiteACloseRequest(int millis) {
     SourceRecord message = write(NOON, "for=1h");
     partition = 1;
@@ -294,7 +294,7 @@ class WithdrawalCheckTest {
     assertThat(judge(reject(message, RejectReason.TARGET_NOT_ALLOWED)))
         .isInstanceOf(Withdrawal.Unknown.class);
 
-    write(NOON.plusMillis(101), "cancel=true");
+    write(NOON.plusMillis(2_001), "cancel=true");
     assertThat(judge(reject(message, RejectReason.ORDER_UNKNOWN)))
         .isInstanceOf(Withdrawal.Found.class);
   }

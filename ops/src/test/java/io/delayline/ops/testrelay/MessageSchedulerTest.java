@@ -193,7 +193,7 @@ class MessageSchedulerTest {
     scheduler.setReadUpTo(START);
     runUntil(START.plusSeconds(600));
 
-    send(START.plusSeconds(1), "", "topic=orders", "id=a", "cancel=true");
+    send(START.plusSeconds(3), "", "topic=orders", "id=a", "cancel=true");
     partition = 1;
     send(START, "a", "topic=orders", "id=a", "for=1m");
     scheduler.setReadUpTo(now);

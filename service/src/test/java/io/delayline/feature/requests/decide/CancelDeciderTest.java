@@ -280,8 +280,8 @@ class CancelDeciderTest {
     "0, 8, -7200000, true",
     "0, 6, 1, false",
     "0, 6, 50000, false",
-    "1, 8, -101, false",
-    "1, 6, 101, true"
+    "1, 8, -2001, false",
+    "1, 6, 2001, true"
   })
   void offsetsDecideWithinAPartition(int partition, long offset, long skew, boolean cancelled) {
     fixture.table.markers().putTopicLog(new DelayTopicLog("delay", "log", Instant.EPOCH));

@@ -436,7 +436,7 @@ class RequestOrderTest {
   private static IndexEntry entry(char letter, int number) {
     var position =
         new RecordPosition(
-            NOW.minusSeconds(100 - number), new RecordOrigin("delay", number % 4, number));
+            NOW.minusSeconds(100 - 3L * number), new RecordOrigin("delay", number % 4, number));
     return entry(letter, number, position);
   }
 
