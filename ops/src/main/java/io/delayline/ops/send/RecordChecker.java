@@ -34,6 +34,10 @@ public final class RecordChecker {
       "The series ends before its next occurrence, so it would only stop a running series with its"
           + " id. Check 'ends'.";
 
+  private static final String SERIES_MAY_BE_OVER =
+      "The series ends within one interval, so it has an occurrence only if it is already running."
+          + " Check 'ends'.";
+
   private final RejectionForecast forecast;
   private final UnaryOperator<String> delayTopics;
   private final InputSummary.Builder summary = new InputSummary.Builder();
@@ -84,11 +88,12 @@ public final class RecordChecker {
     Optional<Recurrence> series =
         SeriesHeaderParser.recurrenceOf(draft.headers(), now, record.target(), "");
     boolean isOver = series.filter(times -> times.after(now).isEmpty()).isPresent();
+    boolean mayKeepLast = mayKeepLastOccurrence(draft, series, now);
     if (replaces) {
-      requireArrival(expected, isOver);
+      requireArrival(expected, isOver && !mayKeepLast);
       decoded.messageToDeliver().ifPresent(message -> requireFuture(message.due(), now));
-    } else if (isOver && printedOnce.add(SERIES_IS_OVER)) {
-      warnings.accept((line == 0 ? "" : "Line " + line + ": ") + SERIES_IS_OVER);
+    } else if (isOver) {
+      warnOnce(mayKeepLast ? SERIES_MAY_BE_OVER : SERIES_IS_OVER, line);
     }
     if (expected.filter(each -> each.reason() != RejectReason.TARGET_UNKNOWN).isEmpty()) {
       decoded.messageToDeliver().ifPresent(message -> summary.add(message, record.isSeries()));
@@ -108,6 +113,19 @@ public final class RecordChecker {
       warnings.accept(NO_KEY);
     }
     return draft;
+  }
+
+  /** An interval without a start keeps the times of the running series. */
+  private static boolean mayKeepLastOccurrence(
+      SourceRecord draft, Optional<Recurrence> series, Instant now) {
+    return SeriesHeaderParser.lacksStart(draft.headers())
+        && series.flatMap(Recurrence::ends).filter(now::isBefore).isPresent();
+  }
+
+  private void warnOnce(String warning, long line) {
+    if (printedOnce.add(warning)) {
+      warnings.accept((line == 0 ? "" : "Line " + line + ": ") + warning);
+    }
   }
 
   /** A missing target would also have rejected the original, and can still be created. */

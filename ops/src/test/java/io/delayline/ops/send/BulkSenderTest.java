@@ -101,6 +101,20 @@ class BulkSenderTest {
   }
 
   @Test
+  void aRepairReplacesAnIntervalThatHasOnlyItsLastOccurrenceLeft() {
+    defaultDue = null;
+    settings = Map.of("DELAYLINE_CANCEL", "on", "DELAYLINE_ID_INDEX", "on");
+    String line =
+        "{\"id\":\"a\",\"key\":\"a\",\"value\":1,\"every\":\"1d\",\"ends\":\"%s\"}\n"
+            .formatted(Instant.now().plusSeconds(3_600));
+    assertThat(DryRunResult.of(source(line), checker(), _ -> {}).badLines()).isZero();
+    assertThat(warnings).singleElement().asString().contains("only if it is already running");
+
+    replaces = true;
+    assertThat(send(line).result().sent()).isOne();
+  }
+
+  @Test
   void aRepairDeliversAtOnceOnlyIfTheLineSaysSo() {
     replaces = true;
     SendText text =
