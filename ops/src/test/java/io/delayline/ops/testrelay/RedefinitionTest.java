@@ -333,7 +333,7 @@ class RedefinitionTest {
           every=1d;spread=1h                  | every=1d;spread=60m                      | true
           cron=0 9 * * *                      | cron=0 9 * * 1-5                         | false
           cron=0 9 * * *                      | cron=0 9 * * *;zone=Europe/London        | false
-          cron=0 9 * * *                      | cron=0 9 * * *;ends=2027-01-01T00:00Z    | false
+          cron=0 9 * * *                      | cron=0 9 * * *;ends=2027-01-01T00:00Z    | true
           cron=0 9 * * *                      | cron=0 9 * * *;until=2026-04-01T00:00Z   | false
           every=1d;until=2026-01-01T09:00Z    | every=1d;until=2026-01-01T10:00Z         | false
           every=1d;until=2026-01-01T09:00Z    | every=2d;until=2026-01-01T09:00Z         | false
