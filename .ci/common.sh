@@ -23,7 +23,7 @@ readonly LANES=(
 # These run one at a time after the lanes. They assert lateness, or they fill the machine by themselves.
 # The tutorial's consumer gives up after ten seconds, which is too short to join its group beside the lanes.
 # A command gives Kafka ten seconds to answer, and the archive's broker can pause for longer than that beside them.
-readonly SERIAL_CHECKS=(tutorial archive browser simulation localstack image arm64 slow timing drills upgrade every-test)
+readonly SERIAL_CHECKS=(tutorial archive browser simulation localstack image arm64 slow timing drills upgrade outbox every-test)
 
 read -ra ALL_CHECKS <<<"verify ${LANES[*]} ${SERIAL_CHECKS[*]}"
 RELEASE_CHECKS=()

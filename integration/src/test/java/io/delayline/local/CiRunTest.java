@@ -84,6 +84,7 @@ class CiRunTest {
     fake(".ci/arm64/image-files", "");
     Files.createDirectories(root.resolve("examples/node"));
     Files.createDirectories(root.resolve("kubernetes/tests"));
+    fake(".ci/outbox/run", "");
     fake("dist/check-archive", "");
     fake("dist/check-reproducible", "");
     fake("client/check", "");
