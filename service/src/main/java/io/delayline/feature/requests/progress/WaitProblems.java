@@ -63,7 +63,7 @@ public final class WaitProblems {
               + (hasList
                   ? ". It delays the targets in that delay topic's list."
                   : ", or give that producer its own delay topic and a list in"
-                        + " DELAYLINE_TOPIC_TARGETS.");
+                      + " DELAYLINE_TOPIC_TARGETS.");
       case BUSY_OWNER ->
           "The owner of "
               + partition
