@@ -248,7 +248,7 @@ final class CombinedWorkload {
       for (int i = 0; byId && i < 6; i++) {
         String id = "id" + env.ledger().entries().size();
         cancelRequests.put(
-            ids.message(id, anywhere(at - 2), ahead + scenario.between(5, 25)),
+            ids.message(id, anywhere(at - 2.1), ahead + scenario.between(5, 25)),
             i % 3 == 0 ? ids.replace(id, request, 10) : ids.cancel(id, request));
       }
     }
@@ -256,7 +256,7 @@ final class CombinedWorkload {
 
   private void write(RecordKind kind, double at) {
     String id = "id" + env.ledger().entries().size();
-    double later = at + scenario.between(0.01, 2);
+    double later = at + scenario.between(0.01, 4 * Guarantees.UNKNOWN_ORDER);
     double cancellable = later - at + scenario.between(15, 30);
     double longest = settings.scale().shortDelayMax();
     switch (kind) {
@@ -302,8 +302,8 @@ final class CombinedWorkload {
       case REPEATED_CANCEL_BY_ID -> { // The copy arrives after a newer message, which must survive.
         Placement cancel = anywhere(later);
         cancelRequests.put(ids.message(id, anywhere(at), cancellable), ids.cancel(id, cancel));
-        ids.message(id, anywhere(later + 0.5), 20);
-        ids.cancel(id, new Placement(cancel.partition(), later, 2));
+        ids.message(id, anywhere(later + 2.5), 20);
+        ids.cancel(id, new Placement(cancel.partition(), later, 4));
       }
       case WITHOUT_KEYS -> writeWithoutKeys(id, at, cancellable);
     }

@@ -45,10 +45,10 @@ class CopySimulationTest {
       var load = new IdIndexWorkload(s.env());
       load.message("cancel", on(0, 5), 30);
       load.message("replace", on(0, 5), 30);
-      TrackedRecord newer = load.message("cancel", on(1, 7), 30);
-      TrackedRecord newerReplacement = load.replace("replace", on(1, 7), 30);
-      load.cancelCopy("cancel", on(2, 10), original(6));
-      TrackedRecord copy = load.replaceCopy("replace", on(2, 10), 20, original(6));
+      TrackedRecord newer = load.message("cancel", on(1, 11), 30);
+      TrackedRecord newerReplacement = load.replace("replace", on(1, 11), 30);
+      load.cancelCopy("cancel", on(2, 14), original(8));
+      TrackedRecord copy = load.replaceCopy("replace", on(2, 14), 20, original(8));
       assertThat(delivered(s.run(50))).containsExactly(newer, newerReplacement, copy);
       return s.violations();
     });
@@ -102,7 +102,7 @@ class CopySimulationTest {
       List<TrackedRecord> messages = new ArrayList<>();
       List<Limit> limits = new ArrayList<>();
       planRandomRecords(s, messages, limits);
-      s.run(150);
+      s.run(165);
       assertThat(delivered(s))
           .isNotEmpty()
           .isEqualTo(
@@ -123,9 +123,10 @@ class CopySimulationTest {
     var load = new IdIndexWorkload(s.env());
     Random random = s.random();
     for (int i = 0; i < 80; i++) {
-      String id = "id" + random.nextInt(8);
-      double created = 5 + i * 0.25;
-      double upTo = created - 0.125 - 0.25 * random.nextInt(40);
+      // The records and limits of an id are over 2 s apart, so that their order is known.
+      String id = "id" + i % 10;
+      double created = 5 + i * 0.425;
+      double upTo = created - 2.125 - 4.25 * random.nextInt(3);
       var at = new Placement(random.nextInt(4), created, random.nextInt(2) * s.between(0, 6));
       switch (random.nextInt(6)) {
         case 0 -> {

@@ -103,7 +103,7 @@ public final class CancelGenerator {
     var partition = new SourcePartition(SimEnvironment.DELAY_TOPIC, random.nextInt(partitions));
     Map<SimLedger.TrackedRecord, SimLedger.TrackedRecord> requests = new LinkedHashMap<>();
     for (int i = random.nextInt(5, 10); i > 0; i--) {
-      var message = env.produce(at - 1, 1 + timeLeft.getAsDouble(), "t" + random.nextInt(3));
+      var message = env.produce(at - 2.5, 2.5 + timeLeft.getAsDouble(), "t" + random.nextInt(3));
       boolean replaces = random.nextInt(4) == 0;
       Instant due = replaces ? message.due.plusSeconds(3) : message.due;
       requests.put(message, write(env, partition, at, due, new CancelIntent(message, replaces)));
