@@ -110,8 +110,12 @@ final class MessageStateRule {
 
   private MessageSearchEvidence locate() {
     if (facts.isCancelled()) {
+      boolean hasUnknownOrder = facts.hasUnknownOrder();
+      if (hasUnknownOrder && !isPast()) {
+        notes.add(MessageStatusText.UNKNOWN_ORDER);
+      }
       Optional<MessageSearchEvidence> letter =
-          isPast() && facts.hasUnknownOrder() ? rejected(false) : Optional.empty();
+          hasUnknownOrder && isPast() ? rejected(false) : Optional.empty();
       return letter.orElseGet(() -> RecordCancelled.at(facts.message.orElseThrow().position()));
     }
     if (facts.series().flatMap(series -> series.upcoming(now)).filter(due::isAfter).isPresent()) {

@@ -13,6 +13,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Words the states of messages and the warnings of a search. */
 public final class MessageStatusText {
+  static final String UNKNOWN_ORDER =
+      "Its request is in another partition, and may have been sent before it. It therefore becomes"
+          + " a dead letter at its due time (ORDER_UNKNOWN). Give all records of an id the same"
+          + " key.";
+
   static final String ID_INDEX = "the id index";
   static final String DEAD_LETTERS = "the dead-letter topics";
   static final String SKIPPED_OCCURRENCE =

@@ -169,6 +169,8 @@ class MessageStateRuleTest {
     DelayedMessage message = site.accept("a", EARLY, DUE);
     var cancel = new RecordPosition(EARLY.plusMillis(10), new RecordOrigin("delay", 1, 0));
     table.table.editor().put(CancelMarker.of(CancelKey.of(message), cancel), MarkerState.CANCELLED);
+    assertThat(site.find(NEAR, finder -> finder.findByOrigin(message.source().origin())))
+        .anyMatch(line -> line.contains("becomes a dead letter"));
     site.reject("a", DUE, "ORDER_UNKNOWN", message.source().origin().toString());
     assertThat(site.find(PAST, finder -> finder.findByOrigin(message.source().origin())))
         .anyMatch(line -> line.startsWith("REJECTED") && line.contains("ORDER_UNKNOWN"));
