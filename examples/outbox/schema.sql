@@ -1,7 +1,7 @@
 -- Each row becomes one record in the delay topic. It schedules, moves or cancels the message with its target and id.
 CREATE TABLE delay_outbox (
     target      text NOT NULL CHECK (target ~ '^[A-Za-z0-9._-]{1,249}$'),
-    delay_id    text NOT NULL CHECK (octet_length(delay_id) BETWEEN 1 AND 256),
+    delay_id    text NOT NULL CHECK (octet_length(delay_id) BETWEEN 1 AND 256 AND delay_id !~ '^".*"$'),
     due_at      timestamptz CHECK (isfinite(due_at)),
     cancel      boolean NOT NULL DEFAULT false,
     -- The default is the id.
@@ -13,7 +13,9 @@ CREATE TABLE delay_outbox (
     -- The record's timestamp in UTC, which the trigger sets. Debezium cannot take it from a timestamptz.
     written_at  timestamp(3) NOT NULL,
     PRIMARY KEY (target, delay_id, written_at),
-    CONSTRAINT set_either_due_at_or_cancel CHECK (cancel = (due_at IS NULL))
+    CONSTRAINT set_either_due_at_or_cancel CHECK (cancel = (due_at IS NULL)),
+    -- The default of DELAYLINE_HORIZON. The relay would reject a later time, and keep the id's pending message.
+    CONSTRAINT due_within_400_days CHECK (due_at AT TIME ZONE 'UTC' < written_at + interval '400 days')
 );
 
 -- The latest row of each id. Only the functions below use this table.
