@@ -90,12 +90,14 @@ class BulkWorkSimulationTest {
       double at = START + 0.1 + i * 0.3;
       soon.add(s.env().produce(at, 6, "t1"));
       soon.add(s.env().produce(at, 1, "t1"));
-      byId.add(load.message("urgent" + i, on(i % 2, at), keepsOrder ? 30.1 : 14));
+      // The earlier timestamp shows that the message precedes its request in another partition.
+      var message = new Placement(i % 2, at - 2, 2);
+      byId.add(load.message("urgent" + i, message, keepsOrder ? 32.1 : 16));
       var _ =
           i % 2 == 0
               ? load.cancel("urgent" + i, on(0, at + 0.11))
               : load.replace("urgent" + i, on(0, at + 0.11), DAY);
-      cancelled.add(otherTeam.message("other" + i, on(i % 2, at), 14));
+      cancelled.add(otherTeam.message("other" + i, message, 16));
       var _ =
           i % 2 == 0
               ? otherTeam.cancel("other" + i, on(0, at + 0.11))
@@ -140,7 +142,7 @@ class BulkWorkSimulationTest {
     Scenario s = scenario(INDEXED);
     var otherTeam = new IdIndexWorkload(s.env(), SimEnvironment.DELAY_TOPIC, "t1");
     bulk(s, new IdIndexWorkload(s.env()), BulkKind.CANCELS_BY_ID, BULK);
-    TrackedRecord message = otherTeam.message("a", new Placement(0, START + 0.4, 1.5), 16);
+    TrackedRecord message = otherTeam.message("a", new Placement(0, START - 1.6, 3.5), 18);
     otherTeam.cancel("a", on(1, START + 0.55));
 
     run(s, START + 6.5);
