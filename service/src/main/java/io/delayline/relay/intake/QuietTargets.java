@@ -19,7 +19,8 @@ import java.util.TreeMap;
  * Decides which targets have so few deferrable records that the read-ahead may handle them, so that
  * they need not wait for another target's backfill. They share a small room. If it does not suffice
  * for all, a target may have an equal share. All targets of an import are then refused together,
- * and their records no longer count, so the room is free again. Single-threaded.
+ * and their records no longer count, so the room is free again. While those are unfinished, only
+ * few records of other targets may exceed the room. Single-threaded.
  */
 final class QuietTargets {
   private static final int MAX_PER_TARGET = 150;
@@ -31,6 +32,11 @@ final class QuietTargets {
    * so some always remain for others.
    */
   private static final int MAX_UNITS = 2 * ROOM;
+
+  private static final int FEW_UNITS = 25;
+
+  /** Bounds the memory for names that senders choose. */
+  private static final int MAX_IMPORTING = 10_000;
 
   /** A record takes one unit of the room, and one more for each this many bytes. */
   private static final int UNIT_BYTES = 16 << 10;
@@ -47,6 +53,9 @@ final class QuietTargets {
 
   /** The targets that were refused while some of their records were still unfinished. */
   private final Set<String> refused = new HashSet<>();
+
+  /** The targets that were refused during the present import, whether or not they hold units. */
+  private final Set<String> importing = new HashSet<>();
 
   /**
    * Chooses among the deferrable records of a fetch, and enters the choices in their partitions.
@@ -85,7 +94,12 @@ final class QuietTargets {
   private Set<String> select(Map<String, Integer> fetched) {
     holders.removeIf(holder -> holder.record().isFinished());
     Map<String, Integer> needed = candidates(fetched);
+    if (refused.isEmpty() || importing.size() > MAX_IMPORTING) {
+      importing.clear();
+    }
     int limit = limitFor(needed.values());
+    long others = needed.keySet().stream().filter(target -> !importing.contains(target)).count();
+    long share = ROOM / Math.max(1, others + importing.size());
     int free = MAX_UNITS - holders.stream().mapToInt(Holder::units).sum();
     List<Map.Entry<String, Integer>> wanted = new ArrayList<>(fetched.entrySet());
     wanted.sort(Map.Entry.comparingByValue());
@@ -93,14 +107,21 @@ final class QuietTargets {
     for (Map.Entry<String, Integer> target : wanted) {
       int units = target.getValue();
       if (needed.getOrDefault(target.getKey(), Integer.MAX_VALUE) <= limit
-          && units <= free - units) {
+          && units <= free - units
+          && (MAX_UNITS - free + units <= ROOM || mayExceedRoom(target.getKey(), units, share))) {
         quiet.add(target.getKey());
         free -= units;
       } else {
         refused.add(target.getKey());
+        importing.add(target.getKey());
       }
     }
     return quiet;
+  }
+
+  /** The units beyond the room are for few records of a target that is no part of the import. */
+  private boolean mayExceedRoom(String target, int units, long equalShare) {
+    return !importing.contains(target) && units <= Math.max(FEW_UNITS, equalShare);
   }
 
   /**

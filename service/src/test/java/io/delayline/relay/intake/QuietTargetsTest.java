@@ -4,13 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.model.Header;
 import io.delayline.model.RecordOrigin;
+import io.delayline.model.RejectReason;
+import io.delayline.model.Rejection;
 import io.delayline.model.SourcePartition;
 import io.delayline.model.SourceRecord;
+import io.delayline.relay.headers.DecodedRecord;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class QuietTargetsTest {
@@ -53,6 +58,40 @@ class QuietTargetsTest {
         .filteredOn(QuietTargets.Choice::overtakes)
         .hasSize(10)
         .allMatch(choice -> choice.target().equals("shop"));
+  }
+
+  /** Each run alone looks like a quiet target, and none of the chosen records finishes. */
+  @Test
+  void anImportWhoseTargetsFollowEachOtherLeavesUnitsToASmallerTarget() {
+    var partitions =
+        new AssignedPartitions(
+            Duration.ofSeconds(10),
+            () -> 0,
+            new SimpleMeterRegistry().counter("reread"),
+            IntakeExtension.NONE);
+    partitions.assign(List.of(new SourcePartition("delay", 0)));
+    var targets = new QuietTargets();
+    long offset = 0;
+    List<Integer> runs = List.of(100, 100, 100, 100, 100, 100, 100, 100, 100, 100, 100, 50, 25, 20);
+    List<QuietTargets.Choice> choices = List.of();
+    for (int run : runs) {
+      String target = "tenant-" + offset;
+      List<SourceRecord> fetched =
+          LongStream.range(offset, offset + run).mapToObj(i -> record(i, target, 100)).toList();
+      offset += run;
+      choices = targets.choose(fetched, partitions);
+      choices.stream()
+          .filter(QuietTargets.Choice::overtakes)
+          .forEach(choice -> targets.add(target, unfinished(choice.record(), partitions)));
+    }
+
+    assertThat(choices).hasSize(20).allMatch(QuietTargets.Choice::overtakes);
+  }
+
+  private static InFlightRecord unfinished(SourceRecord record, AssignedPartitions partitions) {
+    var decoded = new DecodedRecord.Rejected(new Rejection(RejectReason.BAD_TIME, "unused"));
+    return new InFlightRecord(
+        record, partitions.assignmentOf(record.origin()), decoded, Optional.empty());
   }
 
   private static SourceRecord record(long offset, String target, int bytes) {
