@@ -12,6 +12,8 @@ import io.delayline.relay.headers.DecodedRecord;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -60,7 +62,7 @@ class QuietTargetsTest {
         .allMatch(choice -> choice.target().equals("shop"));
   }
 
-  /** Each run alone looks like a quiet target, and none of the chosen records finishes. */
+  /** Each target looks quiet until its second fetch, and none of the chosen records finishes. */
   @Test
   void anImportWhoseTargetsFollowEachOtherLeavesUnitsToASmallerTarget() {
     var partitions =
@@ -72,10 +74,12 @@ class QuietTargetsTest {
     partitions.assign(List.of(new SourcePartition("delay", 0)));
     var targets = new QuietTargets();
     long offset = 0;
-    List<Integer> runs = List.of(100, 100, 100, 100, 100, 100, 100, 100, 100, 100, 100, 50, 25, 20);
+    List<Integer> runs = new ArrayList<>(Collections.nCopies(22, 100));
+    runs.addAll(List.of(50, 150, 25, 150, 20));
     List<QuietTargets.Choice> choices = List.of();
-    for (int run : runs) {
-      String target = "tenant-" + offset;
+    for (int fetch = 0; fetch < runs.size(); fetch++) {
+      int run = runs.get(fetch);
+      String target = "tenant-" + fetch / 2;
       List<SourceRecord> fetched =
           LongStream.range(offset, offset + run).mapToObj(i -> record(i, target, 100)).toList();
       offset += run;
