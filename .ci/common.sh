@@ -17,7 +17,7 @@ readonly PARTS=(browser simulation essential-drills essential-terraform)
 # the local environment's default ports or install npm packages outside terraform/, because two such checks would collide.
 readonly LANES=(
   "lint clients console"
-  "essential-drills kubernetes example reproducible explore kafka"
+  "essential-drills kubernetes example reproducible cost-model explore kafka"
   "essential-terraform terraform shellcheck actionlint"
 )
 # These run one at a time after the lanes. They assert lateness, or they fill the machine by themselves.
