@@ -8,6 +8,7 @@ import io.delayline.model.MessageId;
 import io.delayline.model.Recurrence;
 import io.delayline.model.SourceRecord;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -91,8 +92,14 @@ public record IntervalPhase(SeriesStore store, Purges purges) {
             .min(Comparator.naturalOrder())
             .flatMap(times.endless()::from)
             .orElse(Instant.MAX);
-    // After an outage, a series with an end can finish at an occurrence that was due long before.
-    Instant ranUntil = SeriesStopper.later(series.endsAt(), series.continuation().claimedAt());
+    // A series with an end can finish at an occurrence that was due long before: after an outage,
+    // or if its predecessor has delivered the later ones.
+    Instant ranUntil =
+        Collections.max(
+            List.of(
+                series.endsAt(),
+                series.continuation().claimedAt(),
+                series.lastClaimed().plusMillis(1)));
     return !firstOmitted.isBefore(time)
         && (!ranUntil.isBefore(time)
             || times.endless().from(ranUntil).equals(Optional.of(firstOmitted)));

@@ -183,6 +183,18 @@ class SeriesRepeatSimulationTest {
     assertOccurrencesUntil(260, 70, 130, 190, 250);
   }
 
+  /**
+   * The first series delivers the second one's last occurrences while that definition is unread.
+   */
+  @Test
+  void anExtensionKeepsTheTimesOfASeriesThatWasReadAfterItsLastOccurrence() {
+    withoutStart(on(0, 10), MINUTES);
+    withoutStart(new Placement(0, 60, 69), MINUTES.until(170));
+    withoutStart(on(0, 150), MINUTES);
+
+    assertOccurrencesUntil(260, 70, 130, 190, 250);
+  }
+
   @Test
   void anExtensionAfterAnOmittedOccurrenceStartsTheIntervalAgain() {
     withoutStart(on(0, 10), MINUTES.until(170));
