@@ -83,6 +83,8 @@
         <include>examples/*/src/**</include>
         <include>examples/node/*.js</include>
         <include>examples/node/package*.json</include>
+        <include>examples/outbox/connector.json</include>
+        <include>examples/outbox/schema.sql</include>
         <include>examples/python/*.py</include>
         <include>kubernetes/delayline/*.*</include>
         <include>kubernetes/delayline/monitoring/*</include>
