@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.delayline.config.Config;
 import io.delayline.model.HeaderNames;
-import io.delayline.ops.client.DelayTopicSelector;
+import io.delayline.ops.fact.settings.DelayTopicSelector;
 import java.time.Instant;
 import java.util.List;
 import org.apache.kafka.clients.producer.ProducerRecord;

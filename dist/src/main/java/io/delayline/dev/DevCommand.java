@@ -1,7 +1,7 @@
 package io.delayline.dev;
 
 import io.delayline.local.Directories;
-import io.delayline.ops.client.TopicSpec;
+import io.delayline.ops.base.TopicSpec;
 import io.delayline.ops.console.ConsoleOptions;
 import java.util.List;
 import java.util.Optional;

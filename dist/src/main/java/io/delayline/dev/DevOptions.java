@@ -1,7 +1,7 @@
 package io.delayline.dev;
 
 import io.delayline.config.Config;
-import io.delayline.ops.client.TopicSpec;
+import io.delayline.ops.base.TopicSpec;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.delayline.dev;
 
-import static io.delayline.ops.client.EnvironmentDiscoveryFile.BOOTSTRAP_SERVERS;
+import static io.delayline.ops.base.EnvironmentDiscoveryFile.BOOTSTRAP_SERVERS;
 
 import io.delayline.model.PrintableText;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.delayline.dev;
 
-import io.delayline.ops.client.Deadline;
+import io.delayline.ops.base.Deadline;
 import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.watch.DeliveryTableFormatter;
-import io.delayline.ops.watch.DeliveryWatcher;
-import io.delayline.ops.watch.RouteLabeler;
-import io.delayline.ops.watch.WatchedRecord;
+import io.delayline.ops.query.watch.DeliveryTableFormatter;
+import io.delayline.ops.query.watch.DeliveryWatcher;
+import io.delayline.ops.query.watch.RouteLabeler;
+import io.delayline.ops.query.watch.WatchedRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;

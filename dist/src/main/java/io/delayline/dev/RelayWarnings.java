@@ -2,8 +2,8 @@ package io.delayline.dev;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.delayline.ops.client.EmulatorWarnings;
-import io.delayline.ops.terminal.TerminalText;
+import io.delayline.ops.base.EmulatorWarnings;
+import io.delayline.ops.base.terminal.TerminalText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.model.Route;
+import io.delayline.ops.base.terminal.CommandRunner;
 import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.terminal.CommandRunner;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.delayline.dev;
 
-import static io.delayline.ops.client.EnvironmentDiscoveryFile.BOOTSTRAP_SERVERS;
+import static io.delayline.ops.base.EnvironmentDiscoveryFile.BOOTSTRAP_SERVERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;

@@ -17,7 +17,7 @@ import io.delayline.compat.Released;
 import io.delayline.local.KafkaBroker;
 import io.delayline.local.Topics;
 import io.delayline.local.drill.KafkaClients;
-import io.delayline.ops.client.QueryJson;
+import io.delayline.ops.base.QueryJson;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -7,7 +7,7 @@ import io.delayline.local.RelayProcess;
 import io.delayline.local.drill.AwsProxy;
 import io.delayline.local.drill.Fault;
 import io.delayline.local.drill.Site;
-import io.delayline.ops.client.QueryJson;
+import io.delayline.ops.base.QueryJson;
 import io.delayline.testkit.PromotedSite;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,8 +4,8 @@ import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.config.Config;
+import io.delayline.ops.action.smoke.SmokeRunner;
 import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.smoke.SmokeRunner;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -33,7 +33,7 @@ class OperatorPolicyTest {
 
   /** Only what the command reaches counts, because a dry run uses a part of these classes. */
   private static final Pattern RECOVERY_CLASSES =
-      Pattern.compile("io/delayline/ops/(recovery|marker|table)/.*");
+      Pattern.compile("io/delayline/ops/(recovery|source/table)/.*");
 
   private static final Set<String> NO_CALLS =
       Set.of("builder", "close", "serviceClientConfiguration");
@@ -104,7 +104,7 @@ class OperatorPolicyTest {
   private static boolean makesOtherChanges(CallGraph.Method method) {
     return (method.owner().equals(RECOVERY + "Recovery") && method.name().startsWith("restore"))
         || method.name().equals("stopInTable")
-        || method.owner().startsWith("io/delayline/ops/setup/");
+        || method.owner().startsWith("io/delayline/ops/action/setup/");
   }
 
   private static boolean changesPurges(CallGraph.Method method) {

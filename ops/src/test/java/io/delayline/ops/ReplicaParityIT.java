@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.delayline.client.Schedule;
 import io.delayline.client.testing.TestRelayExtension;
 import io.delayline.local.drill.Site;
-import io.delayline.ops.client.QueryJson;
+import io.delayline.ops.base.QueryJson;
 import io.delayline.testkit.ScaledTimes;
 import java.io.IOException;
 import java.time.Duration;

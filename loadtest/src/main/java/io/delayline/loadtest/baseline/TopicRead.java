@@ -1,6 +1,6 @@
 package io.delayline.loadtest.baseline;
 
-import io.delayline.ops.client.TopicScanner;
+import io.delayline.ops.source.TopicScanner;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.delayline.loadtest.capacity;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.delayline.ops.terminal.CommandRunner;
+import io.delayline.ops.base.terminal.CommandRunner;
 import io.delayline.runtime.Tuning;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -10,7 +10,7 @@ import io.delayline.loadtest.suite.Benchmarks;
 import io.delayline.loadtest.suite.SuiteOptions;
 import io.delayline.loadtest.suite.SuiteRunner;
 import io.delayline.loadtest.workload.Workload;
-import io.delayline.ops.terminal.CommandRunner;
+import io.delayline.ops.base.terminal.CommandRunner;
 import io.delayline.runtime.AwsPrices;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import io.delayline.loadtest.result.ResultFormatter;
 import io.delayline.loadtest.result.RunResult;
 import io.delayline.loadtest.run.DeliveryAudit;
 import io.delayline.loadtest.run.WorkloadRunner;
-import io.delayline.ops.terminal.CommandRunner;
+import io.delayline.ops.base.terminal.CommandRunner;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import io.delayline.loadtest.drill.ReleasedJar;
 import io.delayline.loadtest.result.RunResult;
 import io.delayline.local.process.RelayJar;
 import io.delayline.local.process.RelayProcessBuilder;
-import io.delayline.ops.terminal.CommandRunner;
+import io.delayline.ops.base.terminal.CommandRunner;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -11,7 +11,7 @@ import io.delayline.loadtest.workload.DelayDistribution;
 import io.delayline.loadtest.workload.RecordGenerator;
 import io.delayline.loadtest.workload.Workload;
 import io.delayline.local.drill.Counters;
-import io.delayline.ops.terminal.CommandRunner;
+import io.delayline.ops.base.terminal.CommandRunner;
 import io.delayline.runtime.AwsPrices;
 import io.delayline.runtime.MeterNames;
 import io.delayline.telemetry.BilledUsage;

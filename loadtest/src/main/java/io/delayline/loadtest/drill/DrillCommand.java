@@ -4,7 +4,7 @@ import io.delayline.loadtest.deployment.LocalTestbed;
 import io.delayline.local.Directories;
 import io.delayline.local.image.AotCacheTrainer;
 import io.delayline.local.process.RelayJar;
-import io.delayline.ops.terminal.CommandRunner;
+import io.delayline.ops.base.terminal.CommandRunner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;

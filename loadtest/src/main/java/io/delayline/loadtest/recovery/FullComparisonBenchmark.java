@@ -4,7 +4,7 @@ import static io.delayline.loadtest.recovery.RecoveryTestbed.secondsBetween;
 
 import io.delayline.loadtest.deployment.RunningScript;
 import io.delayline.local.RelayProcess;
-import io.delayline.ops.terminal.ProgressReporter;
+import io.delayline.ops.base.terminal.ProgressReporter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,7 +10,7 @@ import io.delayline.local.drill.Ledger;
 import io.delayline.local.drill.Sender;
 import io.delayline.local.drill.TargetTopicReader;
 import io.delayline.local.drill.Verdict;
-import io.delayline.ops.terminal.ProgressReporter;
+import io.delayline.ops.base.terminal.ProgressReporter;
 import io.delayline.runtime.MeterNames;
 import java.net.HttpURLConnection;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.delayline.loadtest.recovery;
 
-import io.delayline.ops.terminal.CommandRunner;
+import io.delayline.ops.base.terminal.CommandRunner;
 import picocli.CommandLine.Command;
 
 /** {@code loadtest/recovery}: measures the two procedures of docs/recovery.md. */

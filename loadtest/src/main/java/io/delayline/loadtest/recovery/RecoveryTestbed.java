@@ -10,7 +10,7 @@ import io.delayline.local.drill.Sender;
 import io.delayline.local.drill.Site;
 import io.delayline.local.drill.StorageDamage;
 import io.delayline.local.process.RelayProcessBuilder;
-import io.delayline.ops.terminal.ProgressReporter;
+import io.delayline.ops.base.terminal.ProgressReporter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.delayline.loadtest.report;
 
 import io.delayline.loadtest.result.ResultsFile;
-import io.delayline.ops.terminal.CommandRunner;
+import io.delayline.ops.base.terminal.CommandRunner;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

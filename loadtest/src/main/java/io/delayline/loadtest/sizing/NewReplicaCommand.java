@@ -5,7 +5,7 @@ import io.delayline.loadtest.deployment.LocalTestbed;
 import io.delayline.loadtest.drill.ReleasedJar;
 import io.delayline.local.image.AotCacheTrainer;
 import io.delayline.local.process.RelayJar;
-import io.delayline.ops.terminal.CommandRunner;
+import io.delayline.ops.base.terminal.CommandRunner;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -7,7 +7,7 @@ import io.delayline.loadtest.deployment.TestDeployment;
 import io.delayline.loadtest.workload.Workload;
 import io.delayline.local.RelayProcess;
 import io.delayline.local.drill.Site;
-import io.delayline.ops.terminal.CommandRunner;
+import io.delayline.ops.base.terminal.CommandRunner;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

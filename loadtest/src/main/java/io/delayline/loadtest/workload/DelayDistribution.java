@@ -1,7 +1,7 @@
 package io.delayline.loadtest.workload;
 
 import io.delayline.model.DurationFormat;
-import io.delayline.ops.terminal.CommandRunner;
+import io.delayline.ops.base.terminal.CommandRunner;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;

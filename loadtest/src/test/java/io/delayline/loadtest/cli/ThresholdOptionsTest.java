@@ -3,7 +3,7 @@ package io.delayline.loadtest.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.loadtest.result.RunResult;
-import io.delayline.ops.terminal.CommandRunner;
+import io.delayline.ops.base.terminal.CommandRunner;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

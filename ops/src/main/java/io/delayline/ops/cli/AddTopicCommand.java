@@ -1,9 +1,9 @@
 package io.delayline.ops.cli;
 
+import io.delayline.ops.base.TopicSpec;
+import io.delayline.ops.base.terminal.ProgressReporter;
 import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.client.TopicAdmin;
-import io.delayline.ops.client.TopicSpec;
-import io.delayline.ops.terminal.ProgressReporter;
+import io.delayline.ops.source.TopicAdmin;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;

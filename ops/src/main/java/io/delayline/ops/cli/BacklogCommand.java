@@ -1,12 +1,12 @@
 package io.delayline.ops.cli;
 
 import io.delayline.model.ServiceUnavailableException;
-import io.delayline.ops.backlog.BacklogQuery;
-import io.delayline.ops.backlog.BacklogReport;
+import io.delayline.ops.base.terminal.ProgressReporter;
+import io.delayline.ops.cli.text.BacklogText;
 import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.overview.QueueDepthReader;
-import io.delayline.ops.terminal.ProgressReporter;
-import io.delayline.ops.text.BacklogText;
+import io.delayline.ops.query.backlog.BacklogQuery;
+import io.delayline.ops.query.backlog.BacklogReport;
+import io.delayline.ops.query.overview.QueueDepthReader;
 import java.time.Instant;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

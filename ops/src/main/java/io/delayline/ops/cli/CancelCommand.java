@@ -1,8 +1,8 @@
 package io.delayline.ops.cli;
 
 import io.delayline.model.ServiceUnavailableException;
-import io.delayline.ops.change.ListCancelResult;
-import io.delayline.ops.text.ListCancelText;
+import io.delayline.ops.action.change.ListCancelResult;
+import io.delayline.ops.cli.text.ListCancelText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;

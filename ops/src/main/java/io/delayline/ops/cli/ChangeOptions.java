@@ -1,11 +1,11 @@
 package io.delayline.ops.cli;
 
-import io.delayline.ops.change.CancelAndRescheduleService;
-import io.delayline.ops.change.ChangeResult;
+import io.delayline.ops.action.change.CancelAndRescheduleService;
+import io.delayline.ops.action.change.ChangeResult;
+import io.delayline.ops.base.TimeArguments;
+import io.delayline.ops.base.terminal.ProgressReporter;
+import io.delayline.ops.cli.text.ChangeText;
 import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.client.TimeArguments;
-import io.delayline.ops.terminal.ProgressReporter;
-import io.delayline.ops.text.ChangeText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Function;

@@ -1,7 +1,7 @@
 package io.delayline.ops.cli;
 
 import io.delayline.model.PrintableText;
-import io.delayline.ops.client.EffectiveSettings.Setting;
+import io.delayline.ops.cli.EffectiveSettings.Setting;
 import io.delayline.runtime.ConfigurationException;
 import java.util.List;
 import java.util.Objects;

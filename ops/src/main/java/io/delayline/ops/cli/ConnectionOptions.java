@@ -1,15 +1,14 @@
 package io.delayline.ops.cli;
 
-import static io.delayline.ops.client.EnvironmentDiscoveryFile.BOOTSTRAP_SERVERS;
+import static io.delayline.ops.base.EnvironmentDiscoveryFile.BOOTSTRAP_SERVERS;
 
 import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.cli.ProcessInput;
 import io.delayline.config.Config;
 import io.delayline.config.ConfigReader;
 import io.delayline.config.ConfigSources;
+import io.delayline.ops.base.EnvironmentDiscoveryFile;
 import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.client.EffectiveSettings;
-import io.delayline.ops.client.EnvironmentDiscoveryFile;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package io.delayline.ops.cli;
 
 import io.delayline.adapter.kafka.KafkaProblems;
 import io.delayline.cli.ManifestVersion;
-import io.delayline.ops.terminal.CommandRunner;
+import io.delayline.ops.base.terminal.CommandRunner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

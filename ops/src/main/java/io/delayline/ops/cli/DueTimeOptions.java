@@ -1,8 +1,8 @@
 package io.delayline.ops.cli;
 
 import io.delayline.model.Header;
-import io.delayline.ops.client.TimeArguments;
-import io.delayline.ops.send.DueHeaders;
+import io.delayline.ops.action.send.DueHeaders;
+import io.delayline.ops.base.TimeArguments;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;

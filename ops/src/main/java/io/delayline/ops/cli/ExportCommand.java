@@ -1,11 +1,11 @@
 package io.delayline.ops.cli;
 
+import io.delayline.ops.base.terminal.ProgressReporter;
+import io.delayline.ops.base.terminal.StandardOutput;
+import io.delayline.ops.base.terminal.TerminalText;
+import io.delayline.ops.cli.text.PendingText;
 import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.pending.MessageExport;
-import io.delayline.ops.terminal.ProgressReporter;
-import io.delayline.ops.terminal.StandardOutput;
-import io.delayline.ops.terminal.TerminalText;
-import io.delayline.ops.text.PendingText;
+import io.delayline.ops.query.pending.MessageExport;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

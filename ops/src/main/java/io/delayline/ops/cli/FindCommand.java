@@ -1,14 +1,14 @@
 package io.delayline.ops.cli;
 
 import io.delayline.model.RecordOrigin;
-import io.delayline.ops.client.Deadline;
+import io.delayline.ops.base.Deadline;
+import io.delayline.ops.base.TimeArguments;
+import io.delayline.ops.base.terminal.ProgressReporter;
+import io.delayline.ops.cli.text.FindText;
 import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.client.TimeArguments;
-import io.delayline.ops.find.FindOptions;
-import io.delayline.ops.find.FindResult;
-import io.delayline.ops.find.MessageFinder;
-import io.delayline.ops.terminal.ProgressReporter;
-import io.delayline.ops.text.FindText;
+import io.delayline.ops.query.find.FindOptions;
+import io.delayline.ops.query.find.FindResult;
+import io.delayline.ops.query.find.MessageFinder;
 import java.time.Instant;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

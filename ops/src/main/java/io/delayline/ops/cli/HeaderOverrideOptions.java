@@ -1,9 +1,9 @@
 package io.delayline.ops.cli;
 
 import io.delayline.model.HeaderNames;
-import io.delayline.ops.client.NewDueTime;
-import io.delayline.ops.client.TimeArguments;
-import io.delayline.ops.deadletter.HeaderOverrides;
+import io.delayline.ops.action.resend.HeaderOverrides;
+import io.delayline.ops.base.NewDueTime;
+import io.delayline.ops.base.TimeArguments;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

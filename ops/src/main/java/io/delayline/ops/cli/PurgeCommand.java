@@ -1,15 +1,15 @@
 package io.delayline.ops.cli;
 
 import io.delayline.feature.purge.PurgeMonitor;
+import io.delayline.ops.action.purge.PurgeEditor;
+import io.delayline.ops.action.purge.PurgePreview;
+import io.delayline.ops.action.purge.PurgePreviewQuery;
+import io.delayline.ops.action.purge.PurgeRange;
+import io.delayline.ops.action.purge.PurgeView;
+import io.delayline.ops.action.purge.ReplicaConfirmation;
+import io.delayline.ops.base.terminal.ProgressReporter;
+import io.delayline.ops.cli.text.PurgeText;
 import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.purge.PurgeEditor;
-import io.delayline.ops.purge.PurgePreview;
-import io.delayline.ops.purge.PurgePreviewQuery;
-import io.delayline.ops.purge.PurgeRange;
-import io.delayline.ops.purge.PurgeView;
-import io.delayline.ops.purge.ReplicaConfirmation;
-import io.delayline.ops.terminal.ProgressReporter;
-import io.delayline.ops.text.PurgeText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package io.delayline.ops.cli;
 
-import io.delayline.ops.client.QueryJson;
-import io.delayline.ops.terminal.TerminalText;
+import io.delayline.ops.base.QueryJson;
+import io.delayline.ops.base.terminal.TerminalText;
 import java.io.PrintStream;
 import java.util.List;
 import picocli.CommandLine.Option;

@@ -1,7 +1,7 @@
 package io.delayline.ops.cli;
 
 import io.delayline.model.PrintableText;
-import io.delayline.ops.send.StopSignal;
+import io.delayline.ops.action.send.StopSignal;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.delayline.ops.cli;
 
 import io.delayline.model.Header;
-import io.delayline.ops.send.ScheduleHeaders;
+import io.delayline.ops.action.send.ScheduleHeaders;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.delayline.ops.cli;
 
-import io.delayline.ops.client.NewDueTime;
-import io.delayline.ops.terminal.CommandRunner;
+import io.delayline.ops.base.NewDueTime;
+import io.delayline.ops.base.terminal.CommandRunner;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.Callable;

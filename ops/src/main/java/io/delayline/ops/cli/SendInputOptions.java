@@ -1,7 +1,7 @@
 package io.delayline.ops.cli;
 
-import io.delayline.ops.send.LineRecords;
-import io.delayline.ops.send.SendCondition;
+import io.delayline.ops.action.send.LineRecords;
+import io.delayline.ops.action.send.SendCondition;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;

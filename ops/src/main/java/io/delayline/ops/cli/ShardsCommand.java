@@ -1,7 +1,7 @@
 package io.delayline.ops.cli;
 
 import io.delayline.app.RelayCommands;
-import io.delayline.ops.terminal.ProgressReporter;
+import io.delayline.ops.base.terminal.ProgressReporter;
 import io.delayline.relay.checkpoint.ShardExpander;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,9 +1,9 @@
 package io.delayline.ops.cli;
 
+import io.delayline.ops.action.smoke.SmokePath;
+import io.delayline.ops.action.smoke.SmokePathResult;
+import io.delayline.ops.action.smoke.SmokeRunner;
 import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.smoke.SmokePath;
-import io.delayline.ops.smoke.SmokePathResult;
-import io.delayline.ops.smoke.SmokeRunner;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;

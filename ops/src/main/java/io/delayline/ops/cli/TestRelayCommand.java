@@ -1,15 +1,15 @@
 package io.delayline.ops.cli;
 
-import static io.delayline.ops.client.EnvironmentDiscoveryFile.BOOTSTRAP_SERVERS;
+import static io.delayline.ops.base.EnvironmentDiscoveryFile.BOOTSTRAP_SERVERS;
 
 import io.delayline.adapter.kafka.KafkaSettings;
 import io.delayline.cli.ProcessInput;
 import io.delayline.config.Config;
 import io.delayline.config.ConfigReader;
 import io.delayline.config.ConfigSources;
-import io.delayline.ops.client.DelayTopicSelector;
-import io.delayline.ops.client.TopicSpec;
-import io.delayline.ops.terminal.TerminalText;
+import io.delayline.ops.base.TopicSpec;
+import io.delayline.ops.base.terminal.TerminalText;
+import io.delayline.ops.fact.settings.DelayTopicSelector;
 import io.delayline.ops.testrelay.TestRelayServer;
 import java.io.IOException;
 import java.io.OutputStream;

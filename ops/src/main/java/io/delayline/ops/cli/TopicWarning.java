@@ -1,8 +1,8 @@
 package io.delayline.ops.cli;
 
+import io.delayline.ops.base.terminal.TerminalText;
 import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.find.MessageFinder;
-import io.delayline.ops.terminal.TerminalText;
+import io.delayline.ops.query.find.MessageFinder;
 import org.jspecify.annotations.Nullable;
 
 /** Names a mistyped target topic, for which a command would otherwise just find nothing. */

@@ -1,11 +1,11 @@
 package io.delayline.ops.cli;
 
-import io.delayline.ops.client.Deadline;
+import io.delayline.ops.base.Deadline;
 import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.watch.TopicWatcher;
-import io.delayline.ops.watch.WatchJsonFormatter;
-import io.delayline.ops.watch.WatchLineFormatter;
-import io.delayline.ops.watch.WatchedRecord;
+import io.delayline.ops.query.watch.TopicWatcher;
+import io.delayline.ops.query.watch.WatchJsonFormatter;
+import io.delayline.ops.query.watch.WatchLineFormatter;
+import io.delayline.ops.query.watch.WatchedRecord;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;

@@ -19,11 +19,22 @@ import io.delayline.feature.tier.SliceSchedule;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
-import io.delayline.ops.marker.MarkerSnapshot;
-import io.delayline.ops.table.BulkCaller;
-import io.delayline.ops.table.BulkRetrier;
-import io.delayline.ops.table.DynamoTableMaintenance;
-import io.delayline.ops.table.TableMaintenance;
+import io.delayline.ops.base.ConcurrentReads;
+import io.delayline.ops.fact.settings.ReplicaRules;
+import io.delayline.ops.fact.settings.SettingsHistory;
+import io.delayline.ops.fact.stored.BundleReader;
+import io.delayline.ops.fact.stored.ParkedRowReader;
+import io.delayline.ops.fact.stored.PromotionProgress;
+import io.delayline.ops.fact.stored.SliceLocator;
+import io.delayline.ops.fact.withdrawal.ArrivalQuery;
+import io.delayline.ops.fact.withdrawal.MarkerSnapshot;
+import io.delayline.ops.source.RecordWriter;
+import io.delayline.ops.source.TopicAdmin;
+import io.delayline.ops.source.TopicScanner;
+import io.delayline.ops.source.table.BulkCaller;
+import io.delayline.ops.source.table.BulkRetrier;
+import io.delayline.ops.source.table.DynamoTableMaintenance;
+import io.delayline.ops.source.table.TableMaintenance;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.checkpoint.CheckpointStore;
 import io.delayline.relay.headers.DecodedRecord;
@@ -55,11 +66,6 @@ import org.jspecify.annotations.Nullable;
 public final class DeploymentClient implements AutoCloseable {
   /** Disables the heap-dependent setting checks, which apply only to replicas. */
   private static final long UNLIMITED_HEAP = 1L << 50;
-
-  public static final int MAX_CONCURRENT_READS = 32;
-
-  /** Bounds the memory of a query, because a decoded slice takes up to 2 MiB. */
-  public static final int MAX_CONCURRENT_SLICES = 8;
 
   private static final int SNAPSHOT_HEAP_DIVISOR = 6;
   private static final String BOOTSTRAP_SERVERS = "DELAYLINE_KAFKA_BOOTSTRAP_SERVERS";
@@ -127,7 +133,7 @@ public final class DeploymentClient implements AutoCloseable {
    * Returns a client for the same resources, with other rules for records and cancellation. The new
    * client shares this client's table if the table is open, so close the new client first.
    */
-  synchronized DeploymentClient withRulesOf(Config other) {
+  public synchronized DeploymentClient withRulesOf(Config other) {
     var merged =
         new Config(
             config.topics(),
@@ -222,7 +228,7 @@ public final class DeploymentClient implements AutoCloseable {
 
   public synchronized DelayQueue delayQueue() {
     if (sqs == null) {
-      sqs = SqsClients.create(clock, /* maxPolls= */ 0, MAX_CONCURRENT_READS);
+      sqs = SqsClients.create(clock, /* maxPolls= */ 0, ConcurrentReads.MAX_READS);
     }
     return SqsDelayQueue.open(sqs, config.shortDelay().delayQueue(), metrics);
   }
@@ -233,7 +239,7 @@ public final class DeploymentClient implements AutoCloseable {
 
   private synchronized DynamoClients clients() {
     if (clients == null) {
-      clients = DynamoClients.create(clock, MAX_CONCURRENT_READS);
+      clients = DynamoClients.create(clock, ConcurrentReads.MAX_READS);
     }
     return clients;
   }

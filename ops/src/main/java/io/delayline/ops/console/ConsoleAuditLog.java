@@ -1,6 +1,6 @@
 package io.delayline.ops.console;
 
-import io.delayline.ops.client.QueryJson;
+import io.delayline.ops.base.QueryJson;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.delayline.ops.console;
 
 import io.delayline.config.Config;
+import io.delayline.ops.action.purge.PurgeEditor;
+import io.delayline.ops.action.resend.DeadLetterQuery;
 import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.client.ReplicaRules;
-import io.delayline.ops.deadletter.DeadLetterQuery;
-import io.delayline.ops.overview.InstallationMonitor;
-import io.delayline.ops.purge.PurgeEditor;
+import io.delayline.ops.fact.settings.ReplicaRules;
+import io.delayline.ops.query.overview.InstallationMonitor;
 import io.delayline.runtime.ConfigurationException;
 import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;

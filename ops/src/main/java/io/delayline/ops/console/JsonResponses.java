@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.delayline.adapter.kafka.KafkaProblems;
 import io.delayline.model.PrintableText;
 import io.delayline.model.ServiceUnavailableException;
-import io.delayline.ops.client.QueryJson;
+import io.delayline.ops.base.QueryJson;
 import io.delayline.runtime.ConfigurationException;
 import io.javalin.http.Context;
 import io.javalin.http.HttpResponseException;

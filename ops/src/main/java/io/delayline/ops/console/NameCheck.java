@@ -1,7 +1,7 @@
 package io.delayline.ops.console;
 
 import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.find.MessageFinder;
+import io.delayline.ops.query.find.MessageFinder;
 import java.util.List;
 
 /** The likely typing mistakes in the parameters {@code topic} and {@code id}, as sentences. */

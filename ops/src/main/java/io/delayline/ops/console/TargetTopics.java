@@ -1,8 +1,8 @@
 package io.delayline.ops.console;
 
 import io.delayline.adapter.kafka.OperatorClients;
-import io.delayline.ops.client.DelayTopicSelector;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.fact.settings.DelayTopicSelector;
 import java.time.Duration;
 import java.util.List;
 

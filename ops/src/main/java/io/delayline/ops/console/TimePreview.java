@@ -1,7 +1,7 @@
 package io.delayline.ops.console;
 
-import io.delayline.ops.client.NewDueTime;
-import io.delayline.ops.client.TimeArguments;
+import io.delayline.ops.base.NewDueTime;
+import io.delayline.ops.base.TimeArguments;
 import java.time.Instant;
 
 /**

@@ -3,7 +3,7 @@ package io.delayline.ops.recovery;
 import io.delayline.feature.backlog.BacklogMinute;
 import io.delayline.feature.backlog.BacklogStore;
 import io.delayline.model.DelayedMessage;
-import io.delayline.ops.client.PositionSet;
+import io.delayline.ops.base.PositionSet;
 import io.delayline.order.RecordPosition;
 
 /**

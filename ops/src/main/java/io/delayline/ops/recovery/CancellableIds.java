@@ -5,7 +5,7 @@ import io.delayline.feature.requests.headers.CancelRecord;
 import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexKey;
-import io.delayline.ops.client.PositionSet;
+import io.delayline.ops.base.PositionSet;
 import java.time.Instant;
 import java.util.BitSet;
 import java.util.HashMap;

@@ -9,7 +9,7 @@ import io.delayline.model.Header;
 import io.delayline.model.HeaderNames;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
-import io.delayline.ops.client.PositionSet;
+import io.delayline.ops.base.PositionSet;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
 import io.delayline.relay.headers.DecodedRecord;

@@ -11,7 +11,7 @@ import io.delayline.model.DelayedMessage;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
-import io.delayline.ops.table.BulkRetrier;
+import io.delayline.ops.source.table.BulkRetrier;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.queue.DelayQueue;
 import io.delayline.relay.queue.QueueWriter;

@@ -2,7 +2,7 @@ package io.delayline.ops.recovery;
 
 import io.delayline.feature.purge.PurgeRules;
 import io.delayline.model.DelayedMessage;
-import io.delayline.ops.client.PositionSet;
+import io.delayline.ops.base.PositionSet;
 import io.delayline.order.RecordPosition;
 import java.time.Instant;
 import java.util.Collection;

@@ -6,7 +6,7 @@ import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.model.SourceRecord;
-import io.delayline.ops.client.BundleReader;
+import io.delayline.ops.fact.stored.BundleReader;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.headers.DecodedRecord;
 import io.delayline.runtime.ConfigurationException;

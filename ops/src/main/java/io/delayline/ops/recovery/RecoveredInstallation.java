@@ -4,7 +4,7 @@ import io.delayline.app.InstallationFactory;
 import io.delayline.config.Config;
 import io.delayline.feature.installation.Installation;
 import io.delayline.feature.installation.ReplacementCheck;
-import io.delayline.ops.table.BulkRetrier;
+import io.delayline.ops.source.table.BulkRetrier;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Set;

@@ -2,7 +2,7 @@ package io.delayline.ops.recovery;
 
 import io.delayline.feature.tier.ObjectStore;
 import io.delayline.model.ObjectRange;
-import io.delayline.ops.table.BulkRetrier;
+import io.delayline.ops.source.table.BulkRetrier;
 import io.delayline.runtime.CallPurpose;
 import java.util.Optional;
 

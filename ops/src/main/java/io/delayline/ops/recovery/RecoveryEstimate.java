@@ -3,7 +3,7 @@ package io.delayline.ops.recovery;
 import io.delayline.config.Config;
 import io.delayline.feature.backlog.BacklogMinute;
 import io.delayline.model.TopicPatterns;
-import io.delayline.ops.marker.MarkerSet;
+import io.delayline.ops.recovery.restore.MarkerSet;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.adapter.aws.dynamodb.DynamoStores;
-import io.delayline.ops.table.BulkCaller;
-import io.delayline.ops.table.BulkRetrier;
-import io.delayline.ops.table.TableMaintenance;
+import io.delayline.ops.source.table.BulkCaller;
+import io.delayline.ops.source.table.BulkRetrier;
+import io.delayline.ops.source.table.TableMaintenance;
 import java.util.function.Supplier;
 
 /** The installation's table, or a restored copy of it. */

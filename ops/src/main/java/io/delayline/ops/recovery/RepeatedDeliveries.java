@@ -1,7 +1,7 @@
 package io.delayline.ops.recovery;
 
 import io.delayline.model.DelayedMessage;
-import io.delayline.ops.client.PositionSet;
+import io.delayline.ops.base.PositionSet;
 import io.delayline.order.RecordPosition;
 import java.time.Duration;
 import java.time.Instant;

@@ -8,7 +8,7 @@ import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.MarkerState;
-import io.delayline.ops.client.PositionSet;
+import io.delayline.ops.base.PositionSet;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
 import io.delayline.relay.headers.DecodedRecord;

@@ -4,7 +4,7 @@ import io.delayline.config.Config;
 import io.delayline.feature.journal.JournalEntry;
 import io.delayline.feature.journal.JournalStore;
 import io.delayline.feature.requests.headers.RequestDecoder;
-import io.delayline.ops.client.ReplicaRules;
+import io.delayline.ops.fact.settings.ReplicaRules;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

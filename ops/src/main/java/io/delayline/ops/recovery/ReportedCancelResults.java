@@ -5,7 +5,7 @@ import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
-import io.delayline.ops.client.QueryJson;
+import io.delayline.ops.base.QueryJson;
 import io.delayline.order.RecordPosition;
 import java.io.IOException;
 import java.time.Duration;

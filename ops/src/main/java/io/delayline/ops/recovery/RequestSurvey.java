@@ -9,7 +9,7 @@ import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.feature.requests.series.SeriesState;
-import io.delayline.ops.marker.MarkerSet;
+import io.delayline.ops.recovery.restore.MarkerSet;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
 import java.time.Instant;

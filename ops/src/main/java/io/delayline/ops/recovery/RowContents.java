@@ -5,7 +5,7 @@ import io.delayline.codec.NewerBundleVersionException;
 import io.delayline.codec.UnreadableBundleException;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.SliceReference;
-import io.delayline.ops.client.BundleReader;
+import io.delayline.ops.fact.stored.BundleReader;
 import io.delayline.relay.payload.ChunkStore;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Instant;

@@ -8,7 +8,7 @@ import io.delayline.config.Config;
 import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.RowPartitionKey;
-import io.delayline.ops.table.BulkCaller;
+import io.delayline.ops.source.table.BulkCaller;
 import io.delayline.relay.checkpoint.CheckpointStore;
 import io.delayline.relay.checkpoint.Frontier;
 import io.delayline.relay.checkpoint.ShardCountCache;

@@ -11,7 +11,7 @@ import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.feature.requests.series.SeriesState;
 import io.delayline.feature.requests.series.SeriesStore;
 import io.delayline.model.MessageId;
-import io.delayline.ops.client.PositionSet;
+import io.delayline.ops.base.PositionSet;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;

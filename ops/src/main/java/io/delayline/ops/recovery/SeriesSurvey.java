@@ -7,7 +7,7 @@ import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.PrintableText;
-import io.delayline.ops.client.PositionSet;
+import io.delayline.ops.base.PositionSet;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
 import io.delayline.relay.headers.DecodedRecord;

@@ -4,7 +4,7 @@ import io.delayline.adapter.aws.dynamodb.ScannedItem;
 import io.delayline.feature.journal.JournalEntry;
 import io.delayline.feature.purge.PurgeRules;
 import io.delayline.model.DelayedMessage;
-import io.delayline.ops.client.PositionSet;
+import io.delayline.ops.base.PositionSet;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
 import io.delayline.relay.checkpoint.CheckpointSnapshot;

@@ -6,7 +6,7 @@ import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.MarkerState;
 import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.model.DelayedMessage;
-import io.delayline.ops.client.PositionSet;
+import io.delayline.ops.base.PositionSet;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.park.RowKey;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package io.delayline.ops.recovery;
 import io.delayline.feature.requests.marker.MarkerStore;
 import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.model.DelayedMessage;
-import io.delayline.ops.marker.MarkerSnapshot;
+import io.delayline.ops.fact.withdrawal.MarkerSnapshot;
 import io.delayline.runtime.Sleeper;
 import java.util.function.Supplier;
 

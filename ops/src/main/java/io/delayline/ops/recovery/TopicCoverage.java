@@ -3,7 +3,7 @@ package io.delayline.ops.recovery;
 import io.delayline.feature.journal.JournalEntry;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.SourceRecord;
-import io.delayline.ops.client.PositionSet;
+import io.delayline.ops.base.PositionSet;
 import io.delayline.order.DelayTopicLog;
 import io.delayline.order.RecordPosition;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.delayline.ops.testrelay;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.delayline.ops.client.QueryJson;
-import io.delayline.ops.purge.PurgeEditor;
-import io.delayline.ops.purge.PurgeRange;
+import io.delayline.ops.action.purge.PurgeEditor;
+import io.delayline.ops.action.purge.PurgeRange;
+import io.delayline.ops.base.QueryJson;
 import io.delayline.runtime.ConfigurationException;
 import java.util.Map;
 import java.util.Set;

@@ -9,7 +9,7 @@ import com.sun.net.httpserver.HttpHandler;
 import io.delayline.model.DurationFormat;
 import io.delayline.model.PrintableText;
 import io.delayline.model.ServiceUnavailableException;
-import io.delayline.ops.client.TimeArguments;
+import io.delayline.ops.base.TimeArguments;
 import io.delayline.runtime.ConfigurationException;
 import java.io.IOException;
 import java.time.Duration;

@@ -14,7 +14,7 @@ import io.delayline.app.KafkaAdapters;
 import io.delayline.config.Config;
 import io.delayline.feature.events.EventSink;
 import io.delayline.model.ServiceUnavailableException;
-import io.delayline.ops.client.TopicSpec;
+import io.delayline.ops.base.TopicSpec;
 import io.delayline.runtime.ConfigurationException;
 import io.delayline.runtime.RateLimitedLogger;
 import java.io.IOException;

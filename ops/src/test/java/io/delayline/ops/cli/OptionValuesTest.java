@@ -2,7 +2,7 @@ package io.delayline.ops.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.delayline.ops.terminal.CommandRunner;
+import io.delayline.ops.base.terminal.CommandRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

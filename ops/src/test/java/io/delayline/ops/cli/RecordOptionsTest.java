@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.delayline.ops.send.OutgoingRecord;
-import io.delayline.ops.send.RecordSource;
+import io.delayline.ops.action.send.OutgoingRecord;
+import io.delayline.ops.action.send.RecordSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

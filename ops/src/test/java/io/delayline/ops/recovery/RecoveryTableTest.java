@@ -10,7 +10,7 @@ import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.feature.requests.marker.Lane;
 import io.delayline.feature.requests.series.SeriesStore;
 import io.delayline.model.ServiceUnavailableException;
-import io.delayline.ops.table.TableMaintenance;
+import io.delayline.ops.source.table.TableMaintenance;
 import io.delayline.runtime.ConfigurationException;
 import io.delayline.testkit.table.TableItems;
 import java.util.concurrent.atomic.AtomicInteger;

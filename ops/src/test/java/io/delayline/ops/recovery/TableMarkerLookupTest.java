@@ -10,7 +10,7 @@ import io.delayline.model.Header;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
-import io.delayline.ops.client.ArrivalFixture;
+import io.delayline.ops.fact.withdrawal.ArrivalFixture;
 import io.delayline.runtime.Sleeper;
 import java.time.Instant;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.adapter.aws.dynamodb.ItemKind;
 import io.delayline.adapter.aws.dynamodb.TableEditor;
-import io.delayline.ops.pending.ListingOracle;
+import io.delayline.ops.query.pending.ListingOracle;
 import io.delayline.sim.combined.CombinedSettings.Feature;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.SimEnvironment;

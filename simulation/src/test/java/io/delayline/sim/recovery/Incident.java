@@ -17,7 +17,7 @@ import io.delayline.ops.recovery.RecoveryOptions;
 import io.delayline.ops.recovery.RecoveryPlan;
 import io.delayline.ops.recovery.RecoveryTable;
 import io.delayline.ops.recovery.ReplicaSettings;
-import io.delayline.ops.table.TableMaintenance;
+import io.delayline.ops.source.table.TableMaintenance;
 import io.delayline.relay.checkpoint.CheckpointStore;
 import io.delayline.relay.park.ParkedStore;
 import io.delayline.relay.payload.ChunkStore;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.delayline.feature.journal.JournalEntry;
 import io.delayline.model.SourcePartition;
+import io.delayline.ops.cli.text.RecoveryText;
 import io.delayline.ops.recovery.RecoveryOptions.Unverified;
 import io.delayline.ops.recovery.RecoveryPlan;
-import io.delayline.ops.text.RecoveryText;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.SimTimeScale;

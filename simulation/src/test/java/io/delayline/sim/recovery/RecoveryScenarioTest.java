@@ -12,7 +12,7 @@ import io.delayline.model.Header;
 import io.delayline.model.SourcePartition;
 import io.delayline.ops.recovery.Recovery;
 import io.delayline.ops.recovery.RecoveryPlan;
-import io.delayline.ops.table.TableMaintenance;
+import io.delayline.ops.source.table.TableMaintenance;
 import io.delayline.relay.queue.FakeDelayQueue;
 import io.delayline.runtime.MeterNames;
 import io.delayline.sim.harness.SimEnvironment;

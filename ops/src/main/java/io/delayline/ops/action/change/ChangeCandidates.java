@@ -1,0 +1,251 @@
+package io.delayline.ops.action.change;
+
+import io.delayline.config.Config.CancelMode;
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.feature.requests.index.IndexedMessage;
+import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.model.DurationFormat;
+import io.delayline.model.MessageId;
+import io.delayline.model.RecordOrigin;
+import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.fact.settings.DelayTopicSelector;
+import io.delayline.ops.query.find.FindOptions;
+import io.delayline.ops.query.find.FindSources;
+import io.delayline.ops.query.find.IdSelector;
+import io.delayline.ops.query.find.IdState;
+import io.delayline.ops.query.find.IdStateReader;
+import io.delayline.ops.query.find.IdSummary;
+import io.delayline.ops.query.find.IndexedMessageLookup;
+import io.delayline.ops.query.find.MessageContentReader;
+import io.delayline.ops.query.find.UnindexedIdScans;
+import io.delayline.ops.query.series.StoredSeries;
+import io.delayline.order.RecordPosition;
+import io.delayline.runtime.ConfigurationException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The messages of an id before a request is sent, latest first.
+ *
+ * @param series for a request by id, the latest series unless it has ended
+ */
+record ChangeCandidates(
+    DeploymentClient client,
+    IdSelector selector,
+    IdSummary summary,
+    List<IndexedMessage> active,
+    List<IndexedMessage> cancelled,
+    Optional<StoredSeries> series) {
+
+  /**
+   * The maximum number of messages whose result is read. The request still applies to all messages.
+   */
+  static final int MAX_REPORTED = IdStateReader.MAX_MESSAGES;
+
+  private static final Duration SCAN_TIME = Duration.ofSeconds(20);
+
+  /**
+   * @param due selects one message or occurrence, to the second; null for all
+   */
+  static ChangeCandidates find(
+      DeploymentClient client, String topic, String id, @Nullable Instant due) {
+    CancelMode mode = client.config().cancellation().mode();
+    if (!mode.acceptsCancels()) {
+      throw new ConfigurationException(
+          mode == CancelMode.TURNING_ON
+              ? "A deployment is turning cancellation on. The replicas reject requests while any of"
+                  + " them ignores cancels, so wait until that deployment is complete."
+              : "Cancellation is off. Set DELAYLINE_CANCEL=on for the replicas, and wait until that"
+                  + " deployment is complete.");
+    }
+    IdState state = read(client, IdSelector.meaningsOf(topic, id, due));
+    IdSelector selector = state.selector();
+    if (selector.due() == null) {
+      new IndexedMessageLookup(client).requireIndexed(topic);
+    }
+    List<IndexedMessage> active = state.active();
+    if (selector.due() != null && active.stream().map(IndexedMessage::due).distinct().count() > 1) {
+      throw new IllegalArgumentException(
+          "Several messages with this id are due in that second. Give the due time to the"
+              + " millisecond.");
+    }
+    IdSummary summary = state.summary(Instant.now());
+    return new ChangeCandidates(
+        client,
+        selector,
+        summary,
+        active,
+        state.cancelled(),
+        state.series().filter(_ -> summary instanceof IdSummary.SeriesRunning));
+  }
+
+  private static IdState read(DeploymentClient client, List<IdSelector> meanings) {
+    IdStateReader reader = IdStateReader.of(client, SCAN_TIME);
+    // Outside the id index, a retry's id finds the same messages as the literal one.
+    List<IdSelector> withDue =
+        meanings.stream().filter(each -> each.due() != null && each.retry().isEmpty()).toList();
+    if (withDue.isEmpty()) {
+      return reader.read(meanings, _ -> List.of());
+    }
+    var scans =
+        new UnindexedIdScans(
+            FindSources.of(client),
+            meanings,
+            new FindOptions(false, false, false, null, SCAN_TIME));
+    IdState state =
+        reader.read(
+            meanings,
+            each ->
+                withDue.contains(each)
+                    ? new MessageContentReader(client)
+                        .identify(each.topic(), each.messageId().orElseThrow()).stream().toList()
+                    : scans.messages(each));
+    // Without the id index, a request must name a due time.
+    return state.isKnown() || reader.indexedTargets().matches(state.selector().topic())
+        ? state
+        : reader.read(withDue, _ -> List.of());
+  }
+
+  String topic() {
+    return selector.topic();
+  }
+
+  String id() {
+    return selector.delayId();
+  }
+
+  /** Returns whether a request at this time comes before the message's cancel window. */
+  boolean isInTimeFor(IndexedMessage message, Instant requestedAt) {
+    return message.due().isAfter(requestedAt.plus(client.config().cancellation().window()));
+  }
+
+  /** Whether the request names no due time. A single retry is named by its due time. */
+  boolean byId() {
+    return selector.isWholeId();
+  }
+
+  boolean latestIsCancelled() {
+    return summary instanceof IdSummary.Cancelled || summary instanceof IdSummary.SeriesEnded;
+  }
+
+  /** Returns the candidates of a request by due time for this message and its copies. */
+  ChangeCandidates only(CancelKey subject) {
+    return new ChangeCandidates(
+        client,
+        selector,
+        summary,
+        active.stream().filter(each -> each.subject().equals(subject)).toList(),
+        cancelled,
+        series);
+  }
+
+  private Stream<RecordPosition> positions() {
+    return Stream.concat(
+        active().stream().map(IndexedMessage::position),
+        series().stream().map(StoredSeries::position));
+  }
+
+  /**
+   * Addresses the request to the partition of the latest message, if possible. Within one
+   * partition, offsets show that the request came later, whatever the clocks say.
+   */
+  ProducerRecord<byte[], byte[]> inSamePartition(ProducerRecord<byte[], byte[]> request) {
+    Integer partition =
+        latestIn(request.topic()).map(each -> each.origin().partition()).orElse(null);
+    return new ProducerRecord<>(
+        request.topic(), partition, request.key(), request.value(), request.headers());
+  }
+
+  /** Returns whether {@link #inSamePartition} finds a partition that has all known messages. */
+  boolean isInOnePartition() {
+    return withCancelled().findAny().isPresent()
+        && latestIn(delayTopic())
+            .filter(latest -> withCancelled().allMatch(latest::sharesPartition))
+            .isPresent();
+  }
+
+  private Optional<RecordPosition> latestIn(String delayTopic) {
+    return withCancelled()
+        .findFirst()
+        .filter(latest -> latest.origin().topic().equals(delayTopic))
+        .filter(latest -> client.arrivals().writeOrder().includes(latest));
+  }
+
+  private Stream<RecordPosition> withCancelled() {
+    return Stream.concat(positions(), cancelled().stream().map(IndexedMessage::position));
+  }
+
+  /**
+   * Returns the timestamp for the request. In other partitions, a request covers only the messages
+   * with an earlier timestamp.
+   */
+  Instant requestTimestamp(Instant now) {
+    return positions()
+        .map(position -> position.timestamp().plusMillis(1))
+        .filter(now.plus(IndexEntry.MAX_TIMESTAMP_AHEAD)::isAfter)
+        .max(Comparator.naturalOrder())
+        .filter(now::isBefore)
+        .orElse(now);
+  }
+
+  /**
+   * Returns the delay topic for the request. The message's own topic is preferred, because the
+   * delay topic also determines the dead-letter topic.
+   */
+  String delayTopic() {
+    var topics = new DelayTopicSelector(client.config());
+    return active().stream()
+        .map(message -> message.position().origin().topic())
+        .filter(origin -> topics.allows(origin, topic()))
+        .findFirst()
+        .orElseGet(() -> topics.select(topic()));
+  }
+
+  /** The result if no message can be changed. */
+  ChangeResult nothingPending(@Nullable RecordOrigin request) {
+    return switch (summary) {
+      case IdSummary.Cancelled(var message) ->
+          ChangeResult.cancelledEarlier(request, message.delayId(), message.due());
+      case IdSummary.CancelledOrMoved(var message, var warning) ->
+          ChangeResult.cancelledEarlier(request, message.delayId(), message.due())
+              .withNote(warning);
+      case IdSummary.Moved(var from, var to) ->
+          ChangeResult.movedEarlier(request, from, to, Instant.now());
+      case IdSummary.SeriesEnded(var lastDue) -> ChangeResult.endedEarlier(request, lastDue);
+      case IdSummary.Pending(var message) -> tooLate(message);
+      case IdSummary.PastDue(var message) -> tooLate(message);
+      case IdSummary.Unknown _, IdSummary.SeriesRunning _ ->
+          withGeneratedIdNote(
+              ChangeResult.of(
+                  ChangeOutcome.NOT_FOUND,
+                  request,
+                  "No such message was found, so nothing was changed. Check the topic, the id and"
+                      + " the due time. A message that no replica has read yet is not found either;"
+                      + " 'delayline backlog' shows the consumer lag."));
+    };
+  }
+
+  private ChangeResult tooLate(MessageId message) {
+    return ChangeResult.of(
+        ChangeOutcome.TOO_LATE,
+        null,
+        "The message's due time %s is past or less than %s away. Nothing was changed."
+            .formatted(message.due(), DurationFormat.of(client.config().cancellation().window())));
+  }
+
+  ChangeResult withGeneratedIdNote(ChangeResult result) {
+    return result.outcome() == ChangeOutcome.NOT_FOUND
+            && summary instanceof IdSummary.Unknown
+            && selector.generatedFrom(client.config().topics().delayTopics()).isPresent()
+        ? result.withNote(
+            "A message without a delay-id is listed by its position. It cannot be cancelled or"
+                + " moved, but 'delayline purge' can drop it.")
+        : result;
+  }
+}

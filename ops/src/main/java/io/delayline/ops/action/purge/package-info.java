@@ -1,0 +1,5 @@
+/** Previews, adds, lists and undoes purges. */
+@NullMarked
+package io.delayline.ops.action.purge;
+
+import org.jspecify.annotations.NullMarked;

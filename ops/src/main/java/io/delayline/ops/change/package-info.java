@@ -1,5 +1,0 @@
-/** Cancels and reschedules messages, and reports what happened to them. */
-@NullMarked
-package io.delayline.ops.change;
-
-import org.jspecify.annotations.NullMarked;

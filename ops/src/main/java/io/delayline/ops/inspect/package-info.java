@@ -1,5 +1,0 @@
-/** Decodes SQS messages and table items with the relay's own codecs. */
-@NullMarked
-package io.delayline.ops.inspect;
-
-import org.jspecify.annotations.NullMarked;

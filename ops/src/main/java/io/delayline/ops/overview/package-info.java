@@ -1,5 +1,0 @@
-/** The live state of a whole installation, aggregated over its replicas and services. */
-@NullMarked
-package io.delayline.ops.overview;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Lists the pending messages for {@code export}, {@code pending} and the console. Start at {@link
- * io.delayline.ops.pending.PendingReader}.
- */
-@NullMarked
-package io.delayline.ops.pending;
-
-import org.jspecify.annotations.NullMarked;

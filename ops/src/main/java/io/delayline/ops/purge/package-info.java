@@ -1,5 +1,0 @@
-/** Previews, adds, lists and undoes purges. */
-@NullMarked
-package io.delayline.ops.purge;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,223 @@
+package io.delayline.ops.query.find;
+
+import io.delayline.feature.purge.PurgeRule;
+import io.delayline.feature.requests.check.CancelVerdict;
+import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.feature.requests.index.IndexedMessage;
+import io.delayline.feature.requests.marker.CancelKey;
+import io.delayline.model.DelayedMessage;
+import io.delayline.model.MessageId;
+import io.delayline.model.ServiceUnavailableException;
+import io.delayline.ops.fact.withdrawal.ArrivalQuery;
+import io.delayline.ops.query.find.KafkaFacts.Deliveries;
+import io.delayline.ops.query.find.ParkedMessageLookup.ParkedState;
+import io.delayline.ops.query.series.StoredSeries;
+import io.delayline.order.RecordPosition;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * What the sources say about one message of an id. Each fact is read once, when {@link
+ * MessageStateRule} first asks for it. Thread-safe.
+ */
+final class MessageFacts {
+  private static final Duration MIN_SLICE_TIME = Duration.ofSeconds(10);
+
+  final IdFacts shared;
+
+  /** Is matched to the second. */
+  final MessageId id;
+
+  /** Empty if only a due time names the message. */
+  final Optional<IndexedMessage> message;
+
+  private final Optional<DelayedMessage> record;
+  private final Supplier<Boolean> isCancelled = ArrivalQuery.once(this::readIsCancelled);
+  private final Supplier<Optional<StoredSeries>> series = ArrivalQuery.once(this::readSeries);
+  private final Supplier<ParkedState> parked = ArrivalQuery.once(this::readParked);
+  private final Supplier<Long> queuedBefore = ArrivalQuery.once(() -> table().queuedBefore());
+  private final Supplier<Optional<Deliveries>> deliveries = ArrivalQuery.once(this::readDeliveries);
+  private final Supplier<Optional<ReplicaQueryResult>> replicas =
+      ArrivalQuery.once(this::readReplicas);
+  private final Supplier<Boolean> wasSentAgain = ArrivalQuery.once(this::readWasSentAgain);
+  private final Map<PurgeRule, Optional<Boolean>> isWrittenIn = new ConcurrentHashMap<>();
+  private final Map<Instant, Optional<Instant>> writtenSince = new ConcurrentHashMap<>();
+  private final Map<List<?>, IdState.Moves> moves = new ConcurrentHashMap<>();
+
+  MessageFacts(
+      IdFacts shared,
+      MessageId id,
+      Optional<IndexedMessage> message,
+      Optional<DelayedMessage> record) {
+    this.shared = shared;
+    this.id = id;
+    this.message = message;
+    this.record = record;
+  }
+
+  /** Returns whether a cancel is known to cover this very record. */
+  boolean isCancelled() {
+    return isCancelled.get();
+  }
+
+  private boolean readIsCancelled() {
+    return record.stream().allMatch(DelayedMessage::hasProducerId)
+        && message.filter(shared.state::isCancelled).isPresent();
+  }
+
+  /** Returns whether a request may be older or newer, which makes the message a dead letter. */
+  boolean hasUnknownOrder() {
+    return message
+        .map(each ->
+            shared
+                .sources
+                .arrivals()
+                .markers()
+                .verdict(each.subject(), each.position(), each.series()))
+        .equals(Optional.of(CancelVerdict.ORDER_UNKNOWN));
+  }
+
+  /** Returns a cancelled record with this id and due time that the id's state has. */
+  Optional<IndexedMessage> cancelledCopy() {
+    return shared.state.messages().stream()
+        .filter(each -> message.isEmpty() && each.subject().id().equals(id))
+        .filter(shared.state::isCancelled)
+        .findFirst();
+  }
+
+  /** Returns whether the newest records of the delay topics have a copy that no cancel covers. */
+  boolean wasSentAgain() {
+    return wasSentAgain.get();
+  }
+
+  private boolean readWasSentAgain() {
+    return records(Optional.empty())
+        .anyMatch(each -> !shared.state.isCancelled(ArrivalQuery.identify(each)));
+  }
+
+  private Stream<DelayedMessage> records(Optional<Instant> since) {
+    return shared.kafka.written(Set.of(shared.key), since).stream()
+        .filter(each ->
+            IndexedMessageLookup.toSecond(each.id()).equals(IndexedMessageLookup.toSecond(id)));
+  }
+
+  /** Returns whether the id index shows that a replica has stored the message. */
+  boolean isInIndex() {
+    return message.isPresent() && record.isEmpty() && shared.state.isFromIndex();
+  }
+
+  /** Returns the series of an occurrence. */
+  Optional<StoredSeries> series() {
+    return series.get();
+  }
+
+  private Optional<StoredSeries> readSeries() {
+    return message
+        .filter(IndexedMessage::series)
+        .flatMap(each ->
+            shared
+                .sources
+                .series()
+                .definedAt(IndexKey.ofOccurrence(each.subject()), each.position()));
+  }
+
+  /** Returns empty for an occurrence, because all occurrences of a series have the same origin. */
+  Optional<RecordPosition> position() {
+    return message.filter(_ -> series().isEmpty()).map(IndexedMessage::position);
+  }
+
+  /**
+   * @throws ServiceUnavailableException if DynamoDB is unavailable, or the message may be parked in
+   *     a slice that cannot be read
+   */
+  ParkedState parked() {
+    return parked.get();
+  }
+
+  private ParkedState readParked() {
+    ParkedState state = table().find(shared.key.topic(), id);
+    if (state.unread().isPresent()) {
+      String problem = MessageStatusText.unchecked("the S3 tier", state.unread().get());
+      if (!mayBeQueued()) {
+        throw new ServiceUnavailableException(problem);
+      }
+      shared.kafka.warn(problem);
+    }
+    return state;
+  }
+
+  /** Returns whether promotion has reached the due time. */
+  boolean mayBeQueued() {
+    return id.due().getEpochSecond() < queuedBefore.get();
+  }
+
+  private ParkedMessageLookup table() {
+    return ParkedMessageLookup.of(
+        shared.sources,
+        position().map(RecordPosition::origin),
+        Collections.max(List.of(shared.options.scanTime(), MIN_SLICE_TIME)));
+  }
+
+  Optional<Deliveries> deliveries() {
+    return deliveries.get();
+  }
+
+  private Optional<Deliveries> readDeliveries() {
+    return shared.deliveriesOf(id);
+  }
+
+  Optional<ReplicaQueryResult> replicas() {
+    return replicas.get();
+  }
+
+  private Optional<ReplicaQueryResult> readReplicas() {
+    return shared.kafka.replicas(id);
+  }
+
+  /** See {@link KafkaFacts#isWrittenIn}. */
+  Optional<Boolean> isWrittenIn(PurgeRule purge) {
+    return isWrittenIn.computeIfAbsent(purge, _ -> shared.kafka.isWrittenIn(purge, id));
+  }
+
+  /** Searches the delay topics from a time on, and returns the latest timestamp of the message. */
+  Optional<Instant> writtenSince(Instant since) {
+    return writtenSince.computeIfAbsent(
+        since, _ -> records(Optional.of(since)).map(each -> each.source().timestamp()).findFirst());
+  }
+
+  /** Returns the first move of the cancelled record with this exact due time. */
+  IdState.Moves firstMove(Instant due, Optional<RecordPosition> position) {
+    return moves.computeIfAbsent(
+        List.of(due, position),
+        _ -> shared.state.movesOf(new MessageId(id.delayId(), due), position, _ -> true));
+  }
+
+  MessageFacts replacedBy(CancelCause.Replacement next) {
+    return next.position()
+        .map(at -> shared.of(new IndexedMessage(new CancelKey(shared.key.topic(), next.id()), at)))
+        .orElseGet(() -> shared.of(next.id()));
+  }
+
+  /**
+   * Returns the record to show. It is read from its delay topic only if the options ask for that.
+   *
+   * @param stored the message as the table has it
+   */
+  Optional<DelayedMessage> content(Optional<DelayedMessage> stored) {
+    Optional<DelayedMessage> known = record.or(() -> stored);
+    return !shared.options.content() || known.filter(each -> each.chunks().isEmpty()).isPresent()
+        ? known
+        : message
+            .flatMap(each -> shared.kafka.reread(each.position()))
+            .map(read -> new DelayedMessage(read.source(), read.target(), id))
+            .or(() -> known);
+  }
+}

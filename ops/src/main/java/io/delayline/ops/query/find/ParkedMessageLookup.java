@@ -1,0 +1,192 @@
+package io.delayline.ops.query.find;
+
+import io.delayline.feature.requests.check.CancelStatusQuery;
+import io.delayline.model.DelayedMessage;
+import io.delayline.model.MessageId;
+import io.delayline.model.ObjectRange;
+import io.delayline.model.RecordOrigin;
+import io.delayline.model.RowPartitionKey;
+import io.delayline.model.ServiceUnavailableException;
+import io.delayline.ops.fact.stored.ParkedRowReader;
+import io.delayline.ops.fact.stored.SliceLocator;
+import io.delayline.ops.fact.withdrawal.ArrivalQuery;
+import io.delayline.order.RecordPosition;
+import io.delayline.relay.checkpoint.CheckpointSnapshot;
+import io.delayline.relay.checkpoint.CheckpointStore;
+import io.delayline.relay.checkpoint.Cursor;
+import io.delayline.relay.checkpoint.Frontier;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds a single message in the table or the S3 tier.
+ *
+ * @param origin selects one of several records with the same id and due second; empty for any
+ */
+record ParkedMessageLookup(
+    ParkedRowReader rows,
+    Optional<SliceSearch> slices,
+    CheckpointStore checkpoints,
+    ArrivalQuery arrivals,
+    Optional<RecordOrigin> origin) {
+
+  static ParkedMessageLookup of(
+      FindSources sources, Optional<RecordOrigin> origin, Duration sliceTime) {
+    return new ParkedMessageLookup(
+        sources.rows(),
+        sources.slices().map(locator -> new SliceSearch(locator, sliceTime)),
+        sources.checkpoints(),
+        sources.arrivals(),
+        origin);
+  }
+
+  /**
+   * A row that contains the message.
+   *
+   * @param isPromoted whether the row was already sent to the delay queue and awaits deletion
+   * @param queuedWith the second whose promotion leaves the message in the delay queue
+   * @param slice null if the message is in the row itself
+   */
+  record MatchingRow(
+      RowPartitionKey key,
+      DelayedMessage message,
+      boolean isPromoted,
+      Instant queuedWith,
+      @Nullable ObjectRange slice) {}
+
+  /**
+   * The table's state for a message, which may have been produced several times.
+   *
+   * @param active a record that is not cancelled, preferably one that is neither purged nor
+   *     promoted
+   * @param cancelled the latest effective cancellation
+   * @param dropped a record that is cancelled, or whose series has ended before it
+   * @param dueTimes those of the records that were read, whether cancelled or not
+   * @param unread why a slice that may hold the message could not be read
+   */
+  record ParkedState(
+      Optional<MatchingRow> active,
+      Optional<CancelStatusQuery.Cancel> cancelled,
+      Optional<RecordPosition> dropped,
+      Set<Instant> dueTimes,
+      Optional<String> unread) {}
+
+  /**
+   * Returns the due second before which messages can be in the delay queue; 0 before any replica
+   * has run.
+   */
+  long queuedBefore() {
+    long frontier = CheckpointSnapshot.frontier(checkpoints).map(Frontier::second).orElse(0L);
+    return slices.map(search -> search.locator().queuedBefore(frontier)).orElse(frontier);
+  }
+
+  /**
+   * Checks the message's key for every earlier shard count too, since the count may have been
+   * raised after parking.
+   *
+   * @param id matched by delay ID and due second
+   * @throws io.delayline.model.ServiceUnavailableException if DynamoDB is unavailable
+   */
+  ParkedState find(String target, MessageId id) {
+    Optional<Frontier> frontier = CheckpointSnapshot.frontier(checkpoints);
+    int shards = frontier.map(Frontier::shards).orElse(1);
+    List<MatchingRow> active = new ArrayList<>();
+    List<DelayedMessage> dropped = new ArrayList<>();
+    Stream<MatchingRow> inline =
+        IntStream.iterate(shards, number -> number > 0, number -> number - 1)
+            .mapToObj(number -> RowPartitionKey.of(target, id, number))
+            .distinct()
+            .flatMap(key -> findInline(key, target, id));
+    AtomicReference<String> unread = new AtomicReference<>();
+    if (!collectActive(inline, active, dropped) && slices.isPresent() && frontier.isPresent()) {
+      var checkpoint = CheckpointSnapshot.read(frontier.get(), checkpoints);
+      try {
+        collectActive(
+            slices
+                .get()
+                .read(id, checkpoint)
+                .flatMap(content -> {
+                  content.error().ifPresent(unread::set);
+                  return findInSlice(content, target, id);
+                }),
+            active,
+            dropped);
+      } catch (ServiceUnavailableException e) {
+        unread.set(String.valueOf(e.getMessage()));
+      }
+    }
+    return new ParkedState(
+        active.reversed().stream().findFirst(),
+        arrivals.markers().latestCancel(target, id),
+        dropped.stream().findFirst().map(message -> RecordPosition.of(message.source())),
+        Stream.concat(active.stream().map(MatchingRow::message), dropped.stream())
+            .map(DelayedMessage::due)
+            .collect(Collectors.toSet()),
+        Optional.ofNullable(unread.get()).filter(_ -> active.isEmpty()));
+  }
+
+  /**
+   * Adds the best match last. Returns true at the first unpromoted match that will arrive, because
+   * one second can have very many rows.
+   */
+  private boolean collectActive(
+      Stream<MatchingRow> matches, List<MatchingRow> active, List<DelayedMessage> dropped) {
+    return matches.anyMatch(row -> {
+      if (arrivals.isCancelled(row.message(), !row.isPromoted())) {
+        dropped.add(row.message());
+        return false;
+      }
+      boolean isPurged = arrivals.isPurged(row.message());
+      active.add(isPurged ? 0 : active.size(), row);
+      return !isPurged && !row.isPromoted();
+    });
+  }
+
+  private Stream<MatchingRow> findInline(RowPartitionKey key, String target, MessageId id) {
+    return rows.readAll(key)
+        .filter(row -> ParkedRowReader.reference(row).isEmpty())
+        .flatMap(row ->
+            matching(rows.messages(row), target, id)
+                .map(message ->
+                    new MatchingRow(
+                        key, message, isPromoted(key, row.sortKey()), key.start(), null)));
+  }
+
+  private Stream<MatchingRow> findInSlice(
+      SliceSearch.SliceContent content, String target, MessageId id) {
+    SliceLocator.SliceRow row = content.row();
+    long due = id.due().getEpochSecond();
+    Instant window = Instant.ofEpochSecond(slices.orElseThrow().locator().windowOf(due));
+    return matching(content.messages(), target, id)
+        .filter(message -> message.dueSecond() == due)
+        .map(message ->
+            new MatchingRow(
+                row.key(),
+                message,
+                isPromoted(row.key(), row.sortKey()),
+                window,
+                row.slice().range()));
+  }
+
+  private Stream<DelayedMessage> matching(
+      List<DelayedMessage> messages, String target, MessageId id) {
+    return messages.stream()
+        .filter(message ->
+            message.target().topic().equals(target) && message.id().delayId().equals(id.delayId()))
+        .filter(message -> origin.stream().allMatch(message.source().origin()::equals));
+  }
+
+  private boolean isPromoted(RowPartitionKey key, String sortKey) {
+    Cursor row = new Cursor(key.second(), sortKey);
+    return checkpoints.cursor(key.shard()).stream().anyMatch(cursor -> row.compareTo(cursor) <= 0);
+  }
+}

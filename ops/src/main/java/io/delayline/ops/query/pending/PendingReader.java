@@ -1,0 +1,128 @@
+package io.delayline.ops.query.pending;
+
+import io.delayline.feature.requests.index.IndexKey;
+import io.delayline.model.ServiceUnavailableException;
+import io.delayline.runtime.ConfigurationException;
+import java.time.Instant;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.apache.kafka.common.KafkaException;
+
+/**
+ * Finds every pending message of an installation. SQS cannot be listed, but whatever waits there
+ * has left a copy elsewhere:
+ *
+ * <ul>
+ *   <li>A promoted message is still in its row ({@link RowSearch}).
+ *   <li>Any other one is among the last records of its delay topic ({@link TopicSearch}).
+ *   <li>An occurrence follows from its definition in the id index ({@link SeriesSearch}).
+ * </ul>
+ *
+ * <p>{@link CandidateCheck} then drops repeated, withdrawn and delivered messages. An instance
+ * serves one listing, which is no snapshot.
+ */
+final class PendingReader implements AutoCloseable {
+
+  /** Bounds the notes about single rows, messages and series. */
+  private static final int MAX_NOTES = 20;
+
+  /**
+   * How much a listing may cost.
+   *
+   * @param messages the number that the sink wants
+   * @param isInteractive whether to leave out what would take more than seconds, with a note
+   * @param proceed receives the due time that queries have reached; false ends the search there
+   */
+  record Effort(long messages, boolean isInteractive, Predicate<Instant> proceed) {
+    static Effort complete(long messages) {
+      return new Effort(messages, false, _ -> true);
+    }
+  }
+
+  private final PendingSources sources;
+  private final PendingFilter filter;
+  private final Set<String> notes = new LinkedHashSet<>();
+  private final Optional<PendingKafka> kafka;
+  private final SearchRange range;
+  private final DeliveredMessages delivered;
+  private final Withdrawals withdrawals;
+
+  /**
+   * @param readsKafka false to list only what the table has
+   */
+  PendingReader(
+      PendingSources sources, PendingFilter filter, PendingCursor after, boolean readsKafka) {
+    this.sources = sources;
+    this.filter = filter;
+    sources.arrivals().purges().note().ifPresent(this::note);
+    this.kafka = readsKafka ? connect() : Optional.empty();
+    try {
+      this.range = SearchRange.of(sources, kafka, filter, after);
+    } catch (RuntimeException e) {
+      kafka.ifPresent(PendingKafka::close);
+      throw e;
+    }
+    this.delivered = new DeliveredMessages(kafka, sources.config(), range, this::note);
+    this.withdrawals = new Withdrawals(sources);
+  }
+
+  private Optional<PendingKafka> connect() {
+    try {
+      return Optional.of(sources.kafka().get());
+    } catch (ConfigurationException | ServiceUnavailableException | KafkaException e) {
+      note(
+          "Short delays and unread records are missing, because Kafka cannot be read. "
+              + e.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  SearchRange range() {
+    return range;
+  }
+
+  SeriesSearch series() {
+    return new SeriesSearch(sources, filter, range, delivered, this::note);
+  }
+
+  /** Scans the table once, and returns at least the due times at which a series has a marker. */
+  Set<Instant> markedTimes(IndexKey series) {
+    return withdrawals.markedTimes(series);
+  }
+
+  /**
+   * Passes on each message that is not an occurrence.
+   *
+   * @param payload whether to load the content of large messages
+   * @return the due time before which the search is complete
+   */
+  Instant readMessages(
+      MessageSink sink, Effort effort, boolean payload, Consumer<String> progress) {
+    PendingSources used = effort.isInteractive() ? sources : sources.withPatience();
+    var check =
+        new CandidateCheck(used, filter, range, withdrawals, delivered, payload, sink, this::note);
+    Instant reached =
+        new RowSearch(used, range, check, withdrawals, this::note, progress).run(effort);
+    kafka.ifPresent(cluster ->
+        new TopicSearch(sources, cluster, filter, range, check, this::note).run(effort, progress));
+    return reached;
+  }
+
+  private synchronized void note(String note) {
+    notes.add(notes.size() < MAX_NOTES ? note : "There are further such problems.");
+  }
+
+  /** Returns the reasons why the listing may lack messages, or have withdrawn ones. */
+  synchronized List<String> notes() {
+    return List.copyOf(notes);
+  }
+
+  @Override
+  public void close() {
+    kafka.ifPresent(PendingKafka::close);
+  }
+}

@@ -1,0 +1,140 @@
+package io.delayline.ops.query.pending;
+
+import io.delayline.config.Config;
+import io.delayline.feature.journal.JournalEntry;
+import io.delayline.model.DelayedMessage;
+import io.delayline.ops.fact.stored.PromotionProgress;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The due times that a listing searches.
+ *
+ * @param start the listing has nothing before this position
+ * @param from the search begins here. An earlier message counts only if no replica has reached it.
+ * @param to exclusive, and a whole second
+ * @param stalledSince running replicas have had no known reason to hold an earlier message
+ * @param overflowSince present if SQS may have irregular records. They were read after this time.
+ */
+record SearchRange(
+    PendingCursor start,
+    Instant from,
+    Instant to,
+    Instant now,
+    Instant stalledSince,
+    Optional<Instant> overflowSince) {
+
+  /** How far back a listing looks for messages that running replicas deliver late. */
+  static final Duration OVERDUE = Duration.ofHours(1);
+
+  private static final Duration DEFAULT_RANGE = Duration.ofHours(1);
+
+  /** The journal cannot say when an outage of the table began. A recovery assumes the same. */
+  private static final Duration LONGEST_OUTAGE = Duration.ofHours(4);
+
+  /** The journal notes an overflow once a minute. */
+  private static final Duration JOURNAL_DELAY = Duration.ofMinutes(2);
+
+  static SearchRange of(
+      PendingSources sources,
+      Optional<PendingKafka> kafka,
+      PendingFilter filter,
+      PendingCursor after) {
+    Instant now = sources.wall().instant();
+    Instant stalledSince = stalledSince(sources, kafka, now);
+    PendingCursor start = after;
+    Instant from = stalledSince.minus(filter.lookBack());
+    if (filter.from() != null) {
+      start = max(after, PendingCursor.before(filter.from().getEpochSecond()));
+      from = stalledSince.minus(OVERDUE);
+    }
+    Instant to =
+        Objects.requireNonNullElse(
+            filter.to(), Objects.requireNonNullElse(filter.from(), now).plus(DEFAULT_RANGE));
+    return new SearchRange(
+        start,
+        max(from.truncatedTo(ChronoUnit.SECONDS), Instant.ofEpochSecond(start.second())),
+        Instant.ofEpochSecond(to.minusNanos(1).getEpochSecond() + 1),
+        now,
+        stalledSince,
+        overflowSince(sources, kafka, stalledSince));
+  }
+
+  private static Instant stalledSince(
+      PendingSources sources, Optional<PendingKafka> kafka, Instant now) {
+    Config config = sources.config();
+    Instant since =
+        kafka
+            .flatMap(
+                cluster -> cluster.unreadSince(now.minus(config.cancelPolicy().guaranteedMargin())))
+            .orElse(now);
+    if (sources.progress().isPresent()) {
+      PromotionProgress progress = sources.progress().get();
+      since = min(since, Instant.ofEpochSecond(progress.promotedBefore()));
+      if (progress.stallWarning().isPresent()
+          || kafka.filter(each -> !each.hasReplicas()).isPresent()) {
+        // The last tick was one range before the frontier, and the replicas may have been late.
+        Duration range = config.shortDelay().shortDelayMax();
+        Instant frontier = Instant.ofEpochSecond(progress.snapshot().frontier().second());
+        since = min(since, frontier.minus(range.multipliedBy(2)));
+      }
+    }
+    return max(since, now.minus(config.parking().ttlGrace()));
+  }
+
+  /**
+   * A replica receives an overflowed bundle within the queue's range, and parks or notes it. The
+   * offset commits also show the irregular records whose journal entry is late or lost.
+   */
+  private static Optional<Instant> overflowSince(
+      PendingSources sources, Optional<PendingKafka> kafka, Instant stalledSince) {
+    Instant recent = stalledSince.minus(sources.queueRange()).minus(JOURNAL_DELAY);
+    List<Instant> times =
+        Stream.concat(
+                sources
+                    .table()
+                    .journal()
+                    .read(JournalEntry.Overflow.class, recent.minus(LONGEST_OUTAGE))
+                    .stream()
+                    .map(JournalEntry.Overflow::at),
+                kafka.map(PendingKafka::regularSince).filter(recent::isBefore).stream())
+            .sorted()
+            .toList();
+    return times.isEmpty() || times.getLast().isBefore(recent)
+        ? Optional.empty()
+        : Optional.of(times.getFirst().minus(LONGEST_OUTAGE));
+  }
+
+  static <T extends Comparable<T>> T min(T one, T other) {
+    return one.compareTo(other) <= 0 ? one : other;
+  }
+
+  static <T extends Comparable<T>> T max(T one, T other) {
+    return one.compareTo(other) >= 0 ? one : other;
+  }
+
+  /** Returns whether the search begins later than the listing. */
+  boolean omitsEarlier() {
+    return start.second() < from.getEpochSecond();
+  }
+
+  /** Like the other method, but a message that was written overdue counts from its timestamp. */
+  boolean contains(DelayedMessage message, boolean isUntouched) {
+    return contains(message.due(), isUntouched || !message.source().timestamp().isBefore(from));
+  }
+
+  /**
+   * Returns whether the range has a due time.
+   *
+   * @param isUntouched whether no replica has read the record, or promoted the row
+   */
+  boolean contains(Instant due, boolean isUntouched) {
+    return due.isBefore(to)
+        && due.getEpochSecond() >= (isUntouched ? start.second() : from.getEpochSecond());
+  }
+}

@@ -1,0 +1,112 @@
+package io.delayline.ops.query.pending;
+
+import io.delayline.feature.journal.IrregularRecords;
+import io.delayline.feature.journal.JournalEntry;
+import io.delayline.feature.requests.decide.CancelRequest;
+import io.delayline.feature.requests.headers.CancelRecord;
+import io.delayline.feature.requests.headers.IndexedRecord;
+import io.delayline.feature.requests.index.IndexEntry;
+import io.delayline.model.SourceRecord;
+import io.delayline.ops.base.Deadline;
+import io.delayline.relay.headers.DecodedRecord;
+import io.delayline.relay.headers.DeferrableRecords;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/**
+ * Offers the messages of the delay topics that need not have a row: the unread ones, and those that
+ * intake has sent straight to SQS.
+ */
+record TopicSearch(
+    PendingSources sources,
+    PendingKafka kafka,
+    PendingFilter filter,
+    SearchRange range,
+    CandidateCheck check,
+    Consumer<String> notes) {
+
+  private static final Duration INTERACTIVE_TIME = Duration.ofSeconds(2);
+
+  /** Healthy replicas have committed a record by then. A listing may miss a younger request. */
+  static final Duration INTAKE_TIME = Duration.ofSeconds(10);
+
+  void run(PendingReader.Effort effort, Consumer<String> progress) {
+    Instant readSince = range.overflowSince().orElse(range.from().minus(sources.queueRange()));
+    Instant regularSince = readSince.minus(IrregularRecords.MAX_AGE);
+    Instant writtenSince =
+        sources.table().journal().read(JournalEntry.Lag.class, readSince).stream()
+            .map(JournalEntry.Lag::oldest)
+            .reduce(regularSince, SearchRange::min);
+    kafka
+        .topicsBehindTransactions()
+        .forEach(topic ->
+            notes.accept(
+                "The last records of the topic %s are missing, because a producer's transaction is open. Try again when it has ended."
+                    .formatted(topic)));
+    var records = new AtomicLong();
+    var unreadRequests = new AtomicLong();
+    boolean isComplete =
+        kafka.readDelayTopics(
+            writtenSince,
+            effort.isInteractive() ? INTERACTIVE_TIME : Deadline.UNLIMITED,
+            record -> {
+              if (records.incrementAndGet() % 1_000 == 0) {
+                progress.accept("%,d records of the delay topics read".formatted(records.get()));
+              }
+              if (offer(record)) {
+                unreadRequests.incrementAndGet();
+              }
+            });
+    check.flush();
+    if (!isComplete) {
+      notes.accept(
+          "Short delays and unread records can be missing. 'delayline pending' lists all.");
+    }
+    if (unreadRequests.get() > 0) {
+      notes.accept(
+          "The replicas have not read %,d cancels, replacements or series definitions, which are not applied. Try again when 'delayline backlog' shows no consumer lag."
+              .formatted(unreadRequests.get()));
+    }
+    if (readSince.isBefore(range.now())) {
+      kafka
+          .topicsDeletedSince(regularSince)
+          .forEach(topic ->
+              notes.accept(
+                  "Messages in SQS can be missing, because the topic %s may have deleted records since %s. Raise its retention, and grant DescribeConfigs on it."
+                      .formatted(topic, regularSince)));
+    }
+  }
+
+  /** Returns whether the record is a request that the replicas should have read. */
+  private boolean offer(SourceRecord record) {
+    boolean isUnread = kafka.isUnread(record.origin());
+    Instant end =
+        isUnread || range.overflowSince().isPresent()
+            ? range.to()
+            : SearchRange.min(range.to(), range.now().plus(sources.queueRange()));
+    if (!isUnread && DeferrableRecords.earliestTime(record).filter(end::isBefore).isPresent()) {
+      return false;
+    }
+    DecodedRecord decoded = sources.decoder().apply(record);
+    decoded
+        .messageToDeliver()
+        .filter(each -> each.due().isBefore(end))
+        .ifPresent(message -> check.offerRecord(message, isUnread));
+    return isUnread
+        && record.timestamp().isBefore(range.now().minus(INTAKE_TIME))
+        && requestTarget(decoded).filter(filter::hasTopic).isPresent();
+  }
+
+  private static Optional<String> requestTarget(DecodedRecord decoded) {
+    return switch (decoded) {
+      case CancelRecord(CancelRequest cancel, _) -> Optional.of(cancel.subject().topic());
+      case IndexedRecord(IndexEntry entry, _)
+          when entry.kind() == IndexEntry.EntryKind.REQUEST || entry.movedFrom().isPresent() ->
+          Optional.of(entry.key().topic());
+      default -> Optional.empty();
+    };
+  }
+}

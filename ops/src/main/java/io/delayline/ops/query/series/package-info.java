@@ -1,0 +1,5 @@
+/** Reads series from the id index, for the commands and the console. */
+@NullMarked
+package io.delayline.ops.query.series;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Reads series from the id index, for the commands and the console. */
-@NullMarked
-package io.delayline.ops.series;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Creates the AWS resources of an installation that does not use Terraform. */
-@NullMarked
-package io.delayline.ops.setup;
-
-import org.jspecify.annotations.NullMarked;

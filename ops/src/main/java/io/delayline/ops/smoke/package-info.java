@@ -1,5 +1,0 @@
-/** Tests a running installation by sending records over each of its paths. */
-@NullMarked
-package io.delayline.ops.smoke;
-
-import org.jspecify.annotations.NullMarked;

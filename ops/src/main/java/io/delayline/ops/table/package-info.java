@@ -1,5 +1,0 @@
-/** Scans and repairs a whole table, at the pace that its capacity and the network allow. */
-@NullMarked
-package io.delayline.ops.table;
-
-import org.jspecify.annotations.NullMarked;

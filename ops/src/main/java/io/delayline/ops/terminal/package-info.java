@@ -1,5 +1,0 @@
-/** Support for the command-line tools: picocli setup, exit codes and terminal-safe output. */
-@NullMarked
-package io.delayline.ops.terminal;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Renders query results as lines of text. The caller escapes each line for its medium. */
-@NullMarked
-package io.delayline.ops.text;
-
-import org.jspecify.annotations.NullMarked;

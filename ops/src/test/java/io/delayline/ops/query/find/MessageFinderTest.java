@@ -1,0 +1,184 @@
+package io.delayline.ops.query.find;
+
+import static io.delayline.ops.query.find.ParkedMessageFixture.DUE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.delayline.adapter.aws.dynamodb.TableCall;
+import io.delayline.model.DelayedMessage;
+import io.delayline.model.RecordOrigin;
+import io.delayline.model.ServiceUnavailableException;
+import io.delayline.runtime.ConfigurationException;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Searches for an id without a due time. */
+class MessageFinderTest {
+  private static final Instant WRITTEN = DUE.minusSeconds(3_600);
+  private static final Instant PAST = DUE.plusSeconds(60);
+
+  private final FindFixture site = new FindFixture();
+
+  private List<String> find(String topic, String id, Instant now) {
+    return site.find(now, finder -> finder.findById(topic, id, null));
+  }
+
+  private List<String> find() {
+    return find("orders", "a", PAST);
+  }
+
+  @Test
+  void findsADeliveryWhoseDelayWasTooShortForTheIndex() {
+    site.send("a", DUE.minusSeconds(1), DUE);
+    site.deliver("a", DUE);
+    assertThat(find())
+        .containsExactly(
+            "DELIVERED at 2026-06-01T12:00:00.012Z, 12 ms after it was due: orders-0-0");
+  }
+
+  @Test
+  void aCancelledMessageDoesNotHideALaterOneWithAVeryShortDelay() {
+    site.table.editor().cancel(site.accept("a", WRITTEN, DUE.plusSeconds(3_600)));
+    site.send("a", DUE.minusSeconds(1), DUE);
+    site.deliver("a", DUE);
+    assertThat(find())
+        .filteredOn(line -> line.matches("(DELIVERED|CANCELLED).*"))
+        .extracting(line -> line.substring(0, 9))
+        .containsExactly("DELIVERED", "CANCELLED");
+  }
+
+  @Test
+  void findsAnOverdueMessageThatTheIndexLacks() {
+    site.send("a", DUE.minusSeconds(1), DUE);
+    assertThat(find())
+        .containsExactly(
+            "IN THE DELAY QUEUE, or with a replica: written to the delay topic, if it was not"
+                + " delivered since");
+  }
+
+  @Test
+  void namesTheDeadLetterOfAMessageThatArrivedAfterAResend() {
+    DelayedMessage message = site.accept("a", WRITTEN, DUE);
+    site.kafka.resent.add(
+        site.reject("a", DUE, "BAD_PARTITION", message.source().origin().toString()));
+    site.deliver("a", DUE);
+    assertThat(String.join("\n", find()))
+        .startsWith("DELIVERED")
+        .contains("with BAD_PARTITION, and has been resent (delay.dlt-0-0)");
+  }
+
+  @Test
+  void showsTheAttemptsAndTheDeadLetterOfExhaustedRetries() {
+    site.accept("a", WRITTEN, DUE);
+    site.deliver("a", DUE);
+    site.deliver("a#1", DUE.plusSeconds(2), "delayed-attempt=1");
+    site.deliver("a#2", DUE.plusSeconds(4), "delayed-attempt=2");
+    site.deliver("a#3", DUE.plusSeconds(4)); // Another application's id.
+    site.reject("a", DUE.plusSeconds(5), "RETRIES_EXHAUSTED", "delay-0-9");
+
+    assertThat(find())
+        .filteredOn(line -> line.matches("(id|REJECTED) .*"))
+        .containsExactly(
+            "REJECTED at 2026-06-01T12:00:05Z: RETRIES_EXHAUSTED, delay.dlt-0-0",
+            "id a#2, due 2026-06-01T12:00:04Z",
+            "id a#1, due 2026-06-01T12:00:02Z",
+            "id a, due 2026-06-01T12:00:00Z");
+    assertThat(site.find(PAST, finder -> finder.findById("orders", "a", DUE)))
+        .satisfiesExactly(
+            line -> assertThat(line).startsWith("DELIVERED"),
+            line ->
+                assertThat(line)
+                    .startsWith("A retry for the id a was rejected")
+                    .contains("RETRIES_EXHAUSTED"));
+  }
+
+  @Test
+  void saysWhatHasBecomeOfADeadLetter() {
+    DelayedMessage message = site.accept("a", WRITTEN, DUE);
+    RecordOrigin letter = site.reject("a", DUE, "EXPIRED", message.source().origin().toString());
+    String rejected = "REJECTED at 2026-06-01T12:00:00Z: EXPIRED, delay.dlt-0-0";
+    assertThat(find()).containsExactly(rejected, "Why.");
+    site.kafka.dismissed.add(letter);
+    assertThat(find()).containsExactly(rejected + "; the dead letter is dismissed", "Why.");
+    site.kafka.dismissed.clear();
+    site.kafka.resent.add(letter);
+    assertThat(find()).containsExactly(rejected + "; the dead letter was resent", "Why.");
+  }
+
+  @Test
+  void showsADuplicateOnce() {
+    site.accept("a", WRITTEN, DUE);
+    site.accept("a", WRITTEN.plusSeconds(1), DUE);
+    site.deliver("a", DUE);
+    site.deliver("a", DUE);
+    assertThat(find()).map(line -> line.split(" ", 2)[0]).containsExactly("DELIVERED", "duplicate");
+  }
+
+  @Test
+  void namesAnUnknownTopicAndASpaceAroundTheId() {
+    assertThat(find("ordres", "a", PAST))
+        .containsExactly(
+            "NOT FOUND: the search found no message for target ordres with the id 'a'.",
+            "Topic ordres does not exist.");
+    assertThat(find("orders", "a ", PAST))
+        .hasSize(2)
+        .last()
+        .asString()
+        .startsWith("The id 'a ' starts or ends with a space");
+    assertThat(find("orders", "a b", PAST))
+        .last()
+        .asString()
+        .startsWith("Check the target and the id.");
+  }
+
+  @Test
+  void namesTheUnknownTopicOfAParkedMessage() {
+    site.parked.park("a", site.accept("a", WRITTEN, DUE));
+    site.kafka.topics.remove("orders");
+    assertThat(find("orders", "a", WRITTEN))
+        .hasSize(4)
+        .last()
+        .asString()
+        .startsWith("Topic orders does not exist.");
+  }
+
+  @Test
+  void doesNotTakeAFailedLookupForAMissingTopic() {
+    site.accept("a", WRITTEN, DUE);
+    site.kafka.failures.put("scan orders", new ConfigurationException("No metadata."));
+    assertThat(find())
+        .contains("Could not check topic orders: No metadata.")
+        .noneMatch(line -> line.contains("does not exist"));
+    site.kafka.failures.put("describe", new ServiceUnavailableException("Timed out."));
+    assertThat(find()).noneMatch(line -> line.contains("does not exist"));
+  }
+
+  @Test
+  void readsEachTopicOnceForAllMessagesOfAnId() {
+    for (int i = 0; i < 10; i++) {
+      site.accept("a", WRITTEN.plusSeconds(i), DUE.plusSeconds(i));
+      site.deliver("a", DUE.plusSeconds(i));
+    }
+    assertThat(find()).filteredOn(line -> line.startsWith("DELIVERED")).hasSize(10);
+    assertThat(site.kafka.calls).containsExactly("describe", "scan orders", "dead letters");
+    assertThat(site.table.calls(TableCall.READ_INDEX)).isEqualTo(1);
+    assertThat(site.table.calls(TableCall.READ_ROWS)).isEqualTo(10);
+    assertThat(site.table.calls(TableCall.READ_PURGES)).isZero();
+  }
+
+  @Test
+  void readsNeitherTheTargetNorTheReplicasForAParkedMessage() {
+    site.parked.park("a", site.accept("a", WRITTEN, DUE));
+    assertThat(find("orders", "a", WRITTEN).getFirst()).startsWith("PARKED");
+    assertThat(site.kafka.calls).containsExactly("describe", "dead letters");
+    assertThat(site.table.calls(TableCall.READ_PURGES)).isEqualTo(1);
+    assertThat(site.table.calls(TableCall.READ_WATERMARK)).isZero();
+  }
+
+  @Test
+  void readsEachSourceOnceForAnUnknownId() {
+    assertThat(find().getFirst()).startsWith("NOT FOUND");
+    assertThat(site.kafka.calls).containsExactly("describe", "scan delay", "dead letters");
+    assertThat(site.table.calls(TableCall.READ_ROWS)).isZero();
+  }
+}
