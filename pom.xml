@@ -184,6 +184,13 @@
       </dependency>
       <dependency>
         <groupId>io.delayline</groupId>
+        <artifactId>delayline-ops</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.delayline</groupId>
         <artifactId>delayline-testkit</artifactId>
         <version>${project.version}</version>
       </dependency>
