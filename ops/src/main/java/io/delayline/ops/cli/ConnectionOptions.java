@@ -9,6 +9,7 @@ import io.delayline.config.ConfigReader;
 import io.delayline.config.ConfigSources;
 import io.delayline.ops.base.EnvironmentDiscoveryFile;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.wiring.InstallationPorts;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -70,6 +71,10 @@ final class ConnectionOptions {
     sources.configureAwsSdk();
     return new ConfigReader(Runtime.getRuntime().maxMemory(), KafkaSettings::lockReason)
         .read(sources.settings());
+  }
+
+  InstallationPorts open() {
+    return InstallationPorts.open(loadSources());
   }
 
   DeploymentClient createClient() {

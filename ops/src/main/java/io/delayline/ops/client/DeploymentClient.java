@@ -20,6 +20,8 @@ import io.delayline.model.RecordOrigin;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.base.ConcurrentReads;
+import io.delayline.ops.base.Lazy;
+import io.delayline.ops.fact.settings.CommandSettings;
 import io.delayline.ops.fact.settings.ReplicaRules;
 import io.delayline.ops.fact.settings.SettingsHistory;
 import io.delayline.ops.fact.stored.BundleReader;
@@ -35,6 +37,7 @@ import io.delayline.ops.source.table.BulkCaller;
 import io.delayline.ops.source.table.BulkRetrier;
 import io.delayline.ops.source.table.DynamoTableMaintenance;
 import io.delayline.ops.source.table.TableMaintenance;
+import io.delayline.ops.wiring.InstallationPorts;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.checkpoint.CheckpointStore;
 import io.delayline.relay.headers.DecodedRecord;
@@ -72,6 +75,7 @@ public final class DeploymentClient implements AutoCloseable {
 
   private final Map<String, String> settings;
   private final Config config;
+  private final Lazy<InstallationPorts> installation;
   private final RecordDecoder decoder;
   private final ClockSkewMonitor clock;
   private final MeterRegistry metrics = new SimpleMeterRegistry();
@@ -93,6 +97,7 @@ public final class DeploymentClient implements AutoCloseable {
   private DeploymentClient(Map<String, String> settings, Config config) {
     this.settings = Map.copyOf(settings);
     this.config = config;
+    this.installation = new Lazy<>(() -> InstallationPorts.open(CommandSettings.of(settings)));
     this.decoder = config.recordDecoder().withLongestHorizon();
     this.clock = config.newSkewMonitor();
   }
@@ -118,6 +123,11 @@ public final class DeploymentClient implements AutoCloseable {
     Map<String, String> values = new TreeMap<>(settings);
     values.putIfAbsent(BOOTSTRAP_SERVERS, "unknown:9092");
     return new ConfigReader(UNLIMITED_HEAP, KafkaSettings::lockReason).read(values);
+  }
+
+  /** Returns the ports of the same installation. They are closed with this client. */
+  public InstallationPorts ports() {
+    return installation.get();
   }
 
   /** The values that {@link #config} was read from, by variable name. */
@@ -390,6 +400,7 @@ public final class DeploymentClient implements AutoCloseable {
 
   @Override
   public synchronized void close() {
+    installation.ifPresent(InstallationPorts::close);
     if (clients != null) {
       clients.close();
     }

@@ -34,6 +34,8 @@ import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.MemberToRemove;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -117,6 +119,10 @@ public final class ClusterAdmin implements AutoCloseable {
       Thread.currentThread().interrupt();
     }
     return request.isDone();
+  }
+
+  public Set<String> topicNames() {
+    return await(() -> admin.listTopics(new ListTopicsOptions().timeoutMs(timeoutMs)).names());
   }
 
   public int partitionCount(String topic) {
@@ -285,10 +291,24 @@ public final class ClusterAdmin implements AutoCloseable {
 
   private Map<TopicPartition, Long> listOffsets(
       Collection<TopicPartition> partitions, OffsetSpec spec, IsolationLevel isolation) {
+    return requestOffsets(partitions, spec, isolation).entrySet().stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().offset()));
+  }
+
+  /** Returns each partition's first record at or after a time. Omits partitions without one. */
+  public Map<TopicPartition, ListOffsetsResultInfo> firstRecordsSince(
+      Collection<TopicPartition> partitions, long epochMillis) {
+    var spec = OffsetSpec.forTimestamp(epochMillis);
+    var found = new HashMap<>(requestOffsets(partitions, spec, IsolationLevel.READ_UNCOMMITTED));
+    found.values().removeIf(first -> first.offset() < 0);
+    return found;
+  }
+
+  private Map<TopicPartition, ListOffsetsResultInfo> requestOffsets(
+      Collection<TopicPartition> partitions, OffsetSpec spec, IsolationLevel isolation) {
     var specs = partitions.stream().collect(Collectors.toMap(each -> each, each -> spec));
     var options = new ListOffsetsOptions(isolation).timeoutMs(timeoutMs);
-    return await(() -> admin.listOffsets(specs, options).all()).entrySet().stream()
-        .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().offset()));
+    return await(() -> admin.listOffsets(specs, options).all());
   }
 
   /**

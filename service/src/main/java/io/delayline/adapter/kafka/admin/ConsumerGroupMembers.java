@@ -69,11 +69,18 @@ public record ConsumerGroupMembers(List<String> addresses, boolean isStable) {
   public static ConsumerGroupMembers of(
       KafkaSettings settings, String group, int port, Duration timeout) {
     try (ClusterAdmin admin = new KafkaClientFactory(settings).admin(timeout)) {
+      return of(admin, group, port);
+    } catch (KafkaException e) {
+      throw KafkaProblems.unavailable(settings, "Describing Kafka consumer group " + group, e);
+    }
+  }
+
+  /** Like the other method, but throws as {@link ClusterAdmin} does. */
+  public static ConsumerGroupMembers of(ClusterAdmin admin, String group, int port) {
+    try {
       return of(admin.describeGroup(group), port);
     } catch (GroupIdNotFoundException e) {
       return new ConsumerGroupMembers(List.of(), true);
-    } catch (KafkaException e) {
-      throw KafkaProblems.unavailable(settings, "Describing Kafka consumer group " + group, e);
     }
   }
 

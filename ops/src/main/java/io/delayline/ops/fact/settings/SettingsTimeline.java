@@ -1,0 +1,250 @@
+package io.delayline.ops.fact.settings;
+
+import io.delayline.config.Config;
+import io.delayline.config.RecordedSettings;
+import io.delayline.feature.journal.JournalEntry;
+import io.delayline.feature.requests.headers.RequestDecoder;
+import io.delayline.model.DurationFormat;
+import io.delayline.model.ServiceUnavailableException;
+import io.delayline.model.SourceRecord;
+import io.delayline.model.TargetRules;
+import io.delayline.model.TopicPatterns;
+import io.delayline.ops.base.Deadline;
+import io.delayline.ops.base.Lazy;
+import io.delayline.ops.source.table.Table;
+import io.delayline.relay.headers.DecodedRecord;
+import io.delayline.relay.headers.MessageDecoder;
+import io.delayline.runtime.ConfigurationException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The settings that the replicas have, and have had, according to the journal. They never change
+ * which cluster, table or delay topics a command uses. Thread-safe.
+ */
+public final class SettingsTimeline {
+
+  /** A replica records within a few seconds that it accepts requests. */
+  private static final Duration ROLLOUT_WAIT = Duration.ofSeconds(10);
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+
+  private record Period(Config config, RequestDecoder decoder) {}
+
+  private final Config own;
+
+  /** By the time at which a replica first had them. */
+  private final NavigableMap<Instant, Supplier<Optional<Period>>> periods;
+
+  private final Config config;
+  private final RequestDecoder latestDecoder;
+  private final Optional<String> whyUnknown;
+  private final Optional<RuntimeException> failure;
+
+  private SettingsTimeline(
+      Config own,
+      NavigableMap<Instant, Supplier<Optional<Period>>> periods,
+      Config config,
+      Optional<String> whyUnknown,
+      Optional<RuntimeException> failure) {
+    this.own = own;
+    this.periods = periods;
+    this.config = config;
+    this.latestDecoder = config.recordDecoder().withLongestHorizon();
+    this.whyUnknown = whyUnknown;
+    this.failure = failure;
+  }
+
+  /**
+   * Reads the journal. A failure only makes the settings unknown. They also count as unknown if the
+   * table belongs to another installation, which can happen with the default table name.
+   *
+   * @param delayTopics those that the command uses
+   */
+  public static SettingsTimeline read(Table table, CommandSettings own, Set<String> delayTopics) {
+    // A sender may have only Kafka, and must not wait for the search for an EC2 instance's region.
+    if (!table.isConfigured()) {
+      return unknown(own, "No AWS region is set. Set AWS_REGION and DELAYLINE_TABLE.");
+    }
+    List<JournalEntry.Settings> entries;
+    try {
+      entries = table.stores().journal().read(JournalEntry.Settings.class, Instant.EPOCH);
+    } catch (ConfigurationException | ServiceUnavailableException e) {
+      Optional<String> cause = Optional.of(String.valueOf(e.getMessage()));
+      return new SettingsTimeline(
+          own.config(), new TreeMap<>(), own.config(), cause, Optional.of(e));
+    }
+    return of(entries, own, delayTopics);
+  }
+
+  /** Like {@link #read}, for the journal's entries, oldest first. */
+  public static SettingsTimeline of(
+      List<JournalEntry.Settings> entries, CommandSettings own, Set<String> delayTopics) {
+    String table = own.config().parking().table();
+    if (entries.isEmpty()) {
+      return unknown(own, "No replica has recorded its settings in table %s.".formatted(table));
+    }
+    Config replicas;
+    try {
+      replicas = configOf(entries.getLast(), own);
+    } catch (ConfigurationException e) {
+      return unknown(own, String.valueOf(e.getMessage()));
+    }
+    NavigableMap<Instant, Supplier<Optional<Period>>> periods = new TreeMap<>();
+    entries.forEach(entry -> periods.put(entry.at(), new Lazy<>(() -> periodOf(entry, own))));
+    if (Collections.disjoint(replicas.topics().delayTopics(), delayTopics)) {
+      String cause =
+          "The replicas of table %s read %s, and not %s. Check DELAYLINE_TABLE and DELAYLINE_TOPIC."
+              .formatted(table, replicas.topics().delayTopics(), delayTopics);
+      return new SettingsTimeline(
+          own.config(), periods, own.config(), Optional.of(cause), Optional.empty());
+    }
+    Config merged = withTopics(replicas, own.config().topics());
+    return new SettingsTimeline(own.config(), periods, merged, Optional.empty(), Optional.empty());
+  }
+
+  private static SettingsTimeline unknown(CommandSettings own, String cause) {
+    return new SettingsTimeline(
+        own.config(), new TreeMap<>(), own.config(), Optional.of(cause), Optional.empty());
+  }
+
+  /**
+   * Reads the settings for a command that sends requests. While cancellation is turning on, it
+   * waits briefly, because the replicas may accept requests before the journal says so.
+   */
+  public static SettingsTimeline forRequests(Supplier<SettingsTimeline> read) {
+    return forRequests(read, Deadline.after(ROLLOUT_WAIT), POLL_INTERVAL);
+  }
+
+  static SettingsTimeline forRequests(
+      Supplier<SettingsTimeline> read, Deadline deadline, Duration pause) {
+    SettingsTimeline settings = read.get();
+    while (settings.config.cancellation().mode() == Config.CancelMode.TURNING_ON
+        && !deadline.hasPassed()) {
+      Deadline.after(pause).await();
+      settings = read.get();
+    }
+    return settings;
+  }
+
+  private static Config configOf(JournalEntry.Settings entry, CommandSettings own) {
+    Config config = own.withRecorded(entry).config();
+    return RecordedSettings.isTurningOn(entry.values())
+        ? config.withCancellation(Config.CancelMode.TURNING_ON, config)
+        : config;
+  }
+
+  /** Empty for settings that only a later release can read. */
+  private static Optional<Period> periodOf(JournalEntry.Settings entry, CommandSettings own) {
+    try {
+      Config config = configOf(entry, own);
+      return Optional.of(new Period(config, config.recordDecoder()));
+    } catch (ConfigurationException _) {
+      return Optional.empty();
+    }
+  }
+
+  private static Config withTopics(Config config, Config.TopicSettings topics) {
+    return new Config(
+        topics,
+        config.rules(),
+        config.shortDelay(),
+        config.burst(),
+        config.parking(),
+        config.tier(),
+        config.cancellation(),
+        config.inFlight(),
+        config.service(),
+        config.metrics(),
+        config.scaling(),
+        config.kafka(),
+        config.recordedValues());
+  }
+
+  /** Throws the failure of the journal's read, for a command that needs the table anyway. */
+  public SettingsTimeline requireTable() {
+    if (failure.isPresent()) {
+      throw failure.get();
+    }
+    return this;
+  }
+
+  /** The replicas' latest settings with the command's topics, or the command's own if unknown. */
+  public Config config() {
+    return config;
+  }
+
+  /** Tells a sender why the replicas' settings are unknown. Empty if they are known. */
+  public Optional<String> warning() {
+    return whyUnknown.map(cause ->
+        "The replicas' settings are unknown, so not every rejection can be predicted. " + cause);
+  }
+
+  /** The replicas' latest settings with their own topics, or the command's if there are none. */
+  public Config latest() {
+    return periodAt(Instant.MAX).map(Period::config).orElse(own);
+  }
+
+  /** The command's own settings, and then all that the replicas have had, oldest first. */
+  public Stream<Config> all() {
+    return Stream.concat(
+        Stream.of(own),
+        periods.values().stream().flatMap(each -> each.get().stream()).map(Period::config));
+  }
+
+  /** The dead-letter topics of the command's settings, and of the replicas' retry policies. */
+  public Set<String> deadLetterTopics() {
+    Set<String> topics = new TreeSet<>(own.deadLetterTopics());
+    topics.addAll(config.deadLetterTopics());
+    return topics;
+  }
+
+  /** Returns the decoder for a record that is sent now. It is lenient if the rules are unknown. */
+  public RequestDecoder newRecordDecoder() {
+    return whyUnknown.isEmpty() ? latest().recordDecoder() : lenientDecoder();
+  }
+
+  /** Returns a decoder that has every feature on, and allows any target and delay. */
+  public RequestDecoder lenientDecoder() {
+    var targets =
+        new TargetRules(config.topics().delayTopics(), config.deadLetterTopics(), List.of("*"));
+    var messages =
+        new MessageDecoder(
+            targets, config.rules().levels(), DurationFormat.LONGEST, config.rules().retries());
+    return new RequestDecoder(messages, true).withIdIndex(TopicPatterns.ALL);
+  }
+
+  /** Decodes a record of a delay topic by the settings of its time. */
+  public DecodedRecord decode(SourceRecord record) {
+    return periodAt(record.timestamp())
+        .map(Period::decoder)
+        .orElse(latestDecoder)
+        .decode(record, record.timestamp());
+  }
+
+  /**
+   * Like {@link #decode}, for a record that the replicas may have accepted although the settings of
+   * its time reject it, because they read it later.
+   */
+  public DecodedRecord decodeAccepted(SourceRecord record) {
+    DecodedRecord decoded = decode(record);
+    return decoded instanceof DecodedRecord.Rejected
+        ? latestDecoder.decode(record, record.timestamp())
+        : decoded;
+  }
+
+  private Optional<Period> periodAt(Instant time) {
+    return Optional.ofNullable(periods.floorEntry(time))
+        .or(() -> Optional.ofNullable(periods.firstEntry()))
+        .flatMap(entry -> entry.getValue().get());
+  }
+}

@@ -1,0 +1,103 @@
+package io.delayline.ops.source.table;
+
+import io.delayline.adapter.aws.AwsClientFactory;
+import io.delayline.adapter.aws.dynamodb.DynamoClients;
+import io.delayline.adapter.aws.dynamodb.DynamoStores;
+import io.delayline.adapter.aws.s3.S3ObjectStore;
+import io.delayline.adapter.aws.sqs.SqsClients;
+import io.delayline.adapter.aws.sqs.SqsDelayQueue;
+import io.delayline.config.Config;
+import io.delayline.feature.tier.ObjectStore;
+import io.delayline.ops.base.ConcurrentReads;
+import io.delayline.ops.base.Lazy;
+import io.delayline.relay.checkpoint.CheckpointStore;
+import io.delayline.relay.queue.DelayQueue;
+import io.delayline.runtime.ClockSkewMonitor;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.InstantSource;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/** The AWS clients of a command. Each is created on first use. Thread-safe. */
+public final class AwsResources implements AutoCloseable {
+  private final Config config;
+  private final ClockSkewMonitor clock;
+  private final MeterRegistry metrics = new SimpleMeterRegistry();
+  private final Lazy<DynamoClients> dynamo;
+  private final Lazy<SqsClients> sqs;
+  private final Lazy<S3ObjectStore> objects;
+
+  public AwsResources(Config config) {
+    this.config = config;
+    this.clock = config.newSkewMonitor();
+    this.dynamo = new Lazy<>(() -> DynamoClients.create(clock, ConcurrentReads.MAX_READS));
+    this.sqs =
+        new Lazy<>(() -> SqsClients.create(clock, /* maxPolls= */ 0, ConcurrentReads.MAX_READS));
+    this.objects = new Lazy<>(() -> S3ObjectStore.create(clock, metrics));
+  }
+
+  public Table table(String name) {
+    Supplier<DynamoStores> plain = new Lazy<>(() -> DynamoStores.open(dynamo.get(), name, metrics));
+    return new DynamoTable(name, plain, DynamoStores::withRetries);
+  }
+
+  public DelayQueue delayQueue() {
+    return SqsDelayQueue.open(sqs.get(), config.shortDelay().delayQueue(), metrics);
+  }
+
+  /** Returns the meters that count the calls and capacity units. */
+  public MeterRegistry metrics() {
+    return metrics;
+  }
+
+  @Override
+  public void close() {
+    dynamo.ifPresent(DynamoClients::close);
+    sqs.ifPresent(SqsClients::close);
+    objects.ifPresent(S3ObjectStore::close);
+  }
+
+  private final class DynamoTable implements Table {
+    private final String name;
+    private final Supplier<DynamoStores> plain;
+    private final Supplier<DynamoStores> stores;
+
+    DynamoTable(String name, Supplier<DynamoStores> plain, UnaryOperator<DynamoStores> retries) {
+      this.name = name;
+      this.plain = plain;
+      this.stores = new Lazy<>(() -> retries.apply(plain.get()));
+    }
+
+    @Override
+    public boolean isConfigured() {
+      return AwsClientFactory.hasConfiguredRegion();
+    }
+
+    @Override
+    public DynamoStores stores() {
+      return stores.get();
+    }
+
+    @Override
+    public CheckpointStore checkpoints() {
+      return config.validating(stores().checkpoints(), InstantSource.system(), clock);
+    }
+
+    @Override
+    public TableMaintenance maintenance() {
+      return new DynamoTableMaintenance(dynamo.get(), name, metrics);
+    }
+
+    @Override
+    public ObjectStore objects() {
+      return objects.get();
+    }
+
+    @Override
+    public Table outlastingOutages() {
+      return new DynamoTable(
+          name, plain, each -> each.through(() -> new BulkCaller(BulkRetrier.SHARED)));
+    }
+  }
+}

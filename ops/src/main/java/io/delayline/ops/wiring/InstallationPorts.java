@@ -1,0 +1,91 @@
+package io.delayline.ops.wiring;
+
+import io.delayline.adapter.kafka.KafkaSettings;
+import io.delayline.app.ConsumerGroupCheck;
+import io.delayline.config.Config;
+import io.delayline.config.ConfigSources;
+import io.delayline.ops.fact.settings.CommandSettings;
+import io.delayline.ops.fact.settings.SettingsTimeline;
+import io.delayline.ops.source.Cluster;
+import io.delayline.ops.source.HttpReplicas;
+import io.delayline.ops.source.KafkaCluster;
+import io.delayline.ops.source.Replicas;
+import io.delayline.ops.source.table.AwsResources;
+import io.delayline.ops.source.table.Table;
+import io.delayline.relay.queue.DelayQueue;
+import io.delayline.runtime.ConfigurationException;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The ports of one installation. Only the wiring hands them out; a query or an action gets the
+ * ports and facts that it needs in its constructor.
+ *
+ * @param producerCluster the cluster as a sender sees it, who may have only a producer's
+ *     credentials
+ * @param tables opens a table by its name
+ * @param resources releases the connections
+ */
+public record InstallationPorts(
+    CommandSettings own,
+    Cluster cluster,
+    Cluster producerCluster,
+    Table table,
+    Function<String, Table> tables,
+    Supplier<DelayQueue> delayQueue,
+    Replicas replicas,
+    InstantSource wall,
+    MeterRegistry metrics,
+    List<Runnable> resources)
+    implements AutoCloseable {
+
+  /**
+   * Reads the settings, and connects to nothing yet.
+   *
+   * @throws ConfigurationException if a setting is invalid
+   */
+  public static InstallationPorts open(ConfigSources sources) {
+    sources.configureAwsSdk();
+    return open(CommandSettings.of(sources.settings()));
+  }
+
+  /** Like the other method, if the AWS SDK is already configured. */
+  public static InstallationPorts open(CommandSettings own) {
+    Config config = own.config();
+    Supplier<String> group = () -> ConsumerGroupCheck.resolveGroupId(config, _ -> {});
+    int port = config.service().httpPort();
+    var cluster = new KafkaCluster(own::kafka, group, port);
+    var producerCluster = new KafkaCluster(() -> asProducer(own.kafka()), group, port);
+    var aws = new AwsResources(config);
+    var replicas = new HttpReplicas();
+    return new InstallationPorts(
+        own,
+        cluster,
+        producerCluster,
+        aws.table(config.parking().table()),
+        aws::table,
+        aws::delayQueue,
+        replicas,
+        InstantSource.system(),
+        aws.metrics(),
+        List.of(cluster::close, producerCluster::close, aws::close, replicas::close));
+  }
+
+  private static KafkaSettings asProducer(KafkaSettings kafka) {
+    return new KafkaSettings(kafka.common(), Map.of(), Map.of(), kafka.producer());
+  }
+
+  /** Reads the replicas' settings. */
+  public SettingsTimeline readSettings() {
+    return SettingsTimeline.read(table, own, own.config().topics().delayTopics());
+  }
+
+  @Override
+  public void close() {
+    resources.forEach(Runnable::run);
+  }
+}

@@ -1,0 +1,46 @@
+package io.delayline.ops.wiring;
+
+import io.delayline.ops.fact.settings.CommandSettings;
+import io.delayline.ops.source.Cluster;
+import io.delayline.ops.source.Replicas;
+import io.delayline.ops.source.table.Table;
+import io.delayline.runtime.ConfigurationException;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Makes an installation from fakes, so that a test runs the same wiring as the commands. */
+public final class TestInstallation {
+  /** Every replica answers that it holds nothing and waits for nothing. */
+  public static final Replicas IDLE_REPLICAS =
+      (_, _, _) -> CompletableFuture.completedFuture(Optional.of(new Replicas.Response(200, "{}")));
+
+  private TestInstallation() {}
+
+  /**
+   * @param settings those of the command's shell
+   */
+  public static InstallationPorts of(
+      Map<String, String> settings,
+      Cluster cluster,
+      Table table,
+      Replicas replicas,
+      InstantSource wall) {
+    return new InstallationPorts(
+        CommandSettings.of(settings),
+        cluster,
+        cluster,
+        table,
+        _ -> table,
+        () -> {
+          throw new ConfigurationException("This installation has no delay queue.");
+        },
+        replicas,
+        wall,
+        new SimpleMeterRegistry(),
+        List.of());
+  }
+}
