@@ -28,6 +28,7 @@
     <module>integration</module>
     <module>loadtest</module>
     <module>ops</module>
+    <module>testrelay</module>
     <module>simulation</module>
     <module>dist</module>
   </modules>
@@ -192,6 +193,11 @@
       <dependency>
         <groupId>io.delayline</groupId>
         <artifactId>delayline-testkit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.delayline</groupId>
+        <artifactId>delayline-testrelay</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -722,6 +728,8 @@
                 <dependency>org.junit.jupiter:junit-jupiter</dependency>
                 <!-- javac needs these classes for the Kafka signatures that localstack calls. -->
                 <dependency>org.apache.kafka:kafka-server-common</dependency>
+                <!-- DelaylineCli loads its command by name. -->
+                <dependency>io.delayline:delayline-testrelay</dependency>
                 <!-- dist declares it to order the build. -->
                 <dependency>io.delayline:delayline-loadtest:pom</dependency>
               </ignoredUnusedDeclaredDependencies>

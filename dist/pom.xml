@@ -28,6 +28,11 @@
       <artifactId>delayline-localstack</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.delayline</groupId>
+      <artifactId>delayline-testrelay</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
@@ -40,6 +45,11 @@
       <artifactId>jspecify</artifactId>
     </dependency>
 
+    <dependency>
+      <groupId>io.delayline</groupId>
+      <artifactId>delayline-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
@@ -106,6 +116,14 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <!-- Commands that run in this JVM would take it for a setting. -->
+              <excludedEnvironmentVariables>DELAYLINE_RELEASED_JAR</excludedEnvironmentVariables>
+              <systemPropertyVariables>
+                <delayline.local.directory>${maven.multiModuleProjectDirectory}/localstack/target</delayline.local.directory>
+                <logback.configurationFile>${maven.multiModuleProjectDirectory}/localstack/src/main/resources/logback.xml</logback.configurationFile>
+              </systemPropertyVariables>
+            </configuration>
             <executions>
               <execution>
                 <id>drills</id>
@@ -120,7 +138,7 @@
       </build>
     </profile>
     <profile>
-      <!-- `-Dmaven.test.skip` builds no test-jar, so this dependency is conditional. -->
+      <!-- `-Dmaven.test.skip` builds no test-jar, so these dependencies are conditional. -->
       <id>tests</id>
       <activation>
         <property>
@@ -131,6 +149,12 @@
         <dependency>
           <groupId>io.delayline</groupId>
           <artifactId>delayline-service</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.delayline</groupId>
+          <artifactId>delayline-ops</artifactId>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>

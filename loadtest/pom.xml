@@ -32,6 +32,11 @@
       <artifactId>delayline-testkit</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.delayline</groupId>
+      <artifactId>delayline-testrelay</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

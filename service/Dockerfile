@@ -50,12 +50,15 @@ COPY localstack/pom.xml localstack/
 COPY localstack/src/main localstack/src/main
 COPY testkit/pom.xml testkit/
 COPY testkit/src/main testkit/src/main
-RUN --mount=type=cache,target=/root/.m2 mvn -q -B -Dmaven.test.skip=true -Dmaven.javadoc.skip -pl testkit,ops -am package
+COPY testrelay/pom.xml testrelay/
+COPY testrelay/src/main testrelay/src/main
+RUN --mount=type=cache,target=/root/.m2 mvn -q -B -Dmaven.test.skip=true -Dmaven.javadoc.skip -pl testkit,testrelay -am package
 
 FROM tools AS built
 COPY service/target service/target
 COPY testkit/target testkit/target
 COPY ops/target ops/target
+COPY testrelay/target testrelay/target
 
 # What changes seldom lies apart from what changes often, and files are as old as 1970, or unchanged layers would differ.
 # The codecs would unpack their native libraries into /tmp, so these are extracted here, from the same jars that the image ships.
@@ -70,6 +73,7 @@ RUN cd /opt/delayline \
   && cp /delayline/service/target/delayline-service-*.jar delayline.jar \
   && mkdir ops \
   && cp /delayline/ops/target/delayline-ops-*.jar /delayline/ops/target/lib/*.jar ops \
+  && cp /delayline/testrelay/target/delayline-testrelay-*.jar ops \
   && rm ops/delayline-service-*.jar \
   && for jar in lib/*; do rm -f "ops/${jar#lib/}"; done \
   && mkdir native && cd native \

@@ -172,8 +172,6 @@ class ArchitectureTest {
   void mainReachesEveryClassThatIsNotShared() throws IOException {
     assertThat(unreachedFromMain())
         .containsExactlyInAnyOrder(
-            // The test relay's stores, which share their contract tests with the adapters.
-            "feature/requests/series/InMemoryIdIndexStore",
             // These give ops access to the table, so that the item mappers stay package-private.
             "adapter/aws/dynamodb/RawItemParser",
             "adapter/aws/dynamodb/RawTable",

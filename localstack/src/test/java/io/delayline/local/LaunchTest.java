@@ -40,7 +40,7 @@ class LaunchTest {
 
   @BeforeEach
   void checkOut() throws IOException {
-    for (String module : List.of("service", "localstack", "client", "ops", "dist")) {
+    for (String module : List.of("service", "localstack", "client", "ops", "testrelay", "dist")) {
       Files.createDirectories(root.resolve(module + "/src/main"));
       Files.createFile(root.resolve(module + "/pom.xml"));
     }
@@ -91,6 +91,21 @@ class LaunchTest {
         .startsWith("Using the last build")
         .endsWith("started\n");
     assertThat(root.resolve("builds")).doesNotExist();
+  }
+
+  @Test
+  void testRelayIsBuiltAndRunsBesideTheOperatorCommands() throws IOException {
+    Files.createDirectories(root.resolve("ops/target/lib"));
+    Files.writeString(
+        root.resolve("ops/target/delayline-ops-1.jar"), "io/delayline/ops/cli/DelaylineCli.class");
+    String jar = "testrelay/target/delayline-testrelay-1.jar";
+    program("bin/mvn", "echo \"$@\" > builds; mkdir testrelay/target; touch " + jar);
+    program("bin/java", "echo \"$@\"");
+
+    assertThat(launch("test-relay").getInputStream())
+        .asString(UTF_8)
+        .contains(jar + " io.delayline.ops.cli.DelaylineCli test-relay");
+    assertThat(root.resolve("builds")).content().contains("-pl testrelay -am");
   }
 
   @Test

@@ -73,7 +73,7 @@ class AbandonedDeploymentIT {
     try (var producer = site.kafka().producer(Map.of())) {
       producer
           .send(
-              TestRelayFixture.record(
+              RecordFixture.record(
                   "abandoned-added", "key", "delay-topic=" + target, "delay-for=1d"))
           .get();
     }

@@ -87,7 +87,7 @@ abstract class AbstractInstallationScenario {
 
   void send(String key, String delay) throws Exception {
     send(
-        TestRelayFixture.record(
+        RecordFixture.record(
             site.delayTopic(), key, "delay-topic=" + target, "delay-for=" + delay));
   }
 
@@ -112,8 +112,8 @@ abstract class AbstractInstallationScenario {
   }
 
   List<String> delivered() {
-    return TestRelayFixture.read(kafka, target).stream()
-        .map(record -> TestRelayFixture.text(record.key()))
+    return RecordFixture.read(kafka, target).stream()
+        .map(record -> RecordFixture.text(record.key()))
         .toList();
   }
 

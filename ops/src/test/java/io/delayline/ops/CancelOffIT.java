@@ -61,7 +61,7 @@ class CancelOffIT {
         assertThat(run.apply(pending + " --topic " + target)).doesNotContain("gone", "moved");
       }
       Awaitility.await().atMost(TIMEOUT).until(() -> Instant.now().isAfter(soon.plusSeconds(5)));
-      assertThat(TestRelayFixture.read(site.kafka(), indexed)).isEmpty();
+      assertThat(RecordFixture.read(site.kafka(), indexed)).isEmpty();
       assertThat(run.apply("find %s --id soon".formatted(indexed))).startsWith("CANCELLED");
       String preview = "purge %s --written-from 1h --written-to now --dry-run".formatted(plain);
       // Two messages and the copy that a move wrote, whose headers this shell would reject.

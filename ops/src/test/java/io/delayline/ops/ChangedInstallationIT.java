@@ -167,7 +167,7 @@ class ChangedInstallationIT extends AbstractInstallationScenario {
     resetOffsets(advice, "--to-latest");
     start();
 
-    send(TestRelayFixture.record(topic, "second", "delay-topic=" + target, "delay-for=0s"));
+    send(RecordFixture.record(topic, "second", "delay-topic=" + target, "delay-for=0s"));
     awaitExactly("first", "second");
   }
 
@@ -245,7 +245,7 @@ class ChangedInstallationIT extends AbstractInstallationScenario {
   }
 
   private void sendToBucket(RelayProcess relay, String time) throws Exception {
-    var small = TestRelayFixture.record(site.delayTopic(), "large", "delay-topic=" + target, time);
+    var small = RecordFixture.record(site.delayTopic(), "large", "delay-topic=" + target, time);
     byte[] value = new byte[800_000];
     new Random(1).nextBytes(value);
     send(new ProducerRecord<>(small.topic(), null, small.key(), value, small.headers()));

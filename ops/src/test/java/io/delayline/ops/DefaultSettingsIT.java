@@ -124,8 +124,8 @@ class DefaultSettingsIT {
         .atMost(Site.START_LIMIT)
         .until(
             () ->
-                TestRelayFixture.read(site.kafka(), target).stream()
-                    .map(record -> TestRelayFixture.text(record.key()))
+                RecordFixture.read(site.kafka(), target).stream()
+                    .map(record -> RecordFixture.text(record.key()))
                     .toList(),
             keys -> keys.contains("last"));
   }

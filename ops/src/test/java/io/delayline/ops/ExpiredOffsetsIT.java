@@ -87,8 +87,7 @@ class ExpiredOffsetsIT extends AbstractInstallationScenario {
     assertThat(relay.metrics()).containsPattern("(?m)^delayline_kafka_lag\\S* 0.0$");
     String problems = relay.status().path("problems").toString();
     assertThat(problems).contains(lost);
-    send(
-        TestRelayFixture.record(name + "-empty", "other", "delay-topic=" + target, "delay-for=0s"));
+    send(RecordFixture.record(name + "-empty", "other", "delay-topic=" + target, "delay-for=0s"));
     awaitExactly("first", "parked", "other");
     return problems;
   }

@@ -36,7 +36,7 @@ class MirroredClusterIT extends AbstractInstallationScenario {
     awaitSettled();
     old.stop();
     send("unread", "0s");
-    var records = TestRelayFixture.read(kafka, site.delayTopic());
+    var records = RecordFixture.read(kafka, site.delayTopic());
     try (KafkaBroker mirror = KafkaBroker.start(data)) {
       use(mirror, CREATE_TIME);
       mirror(records);
@@ -93,7 +93,7 @@ class MirroredClusterIT extends AbstractInstallationScenario {
       first.stop();
       first.start();
       deliver("after-a-restart");
-      var records = TestRelayFixture.read(kafka, site.delayTopic());
+      var records = RecordFixture.read(kafka, site.delayTopic());
       use(mirror, CREATE_TIME);
       mirror(records);
 

@@ -25,9 +25,9 @@ class OperatorPolicyTest {
   private static final Pattern CLIENT =
       Pattern.compile("software/amazon/awssdk/services/(\\w+)/\\w+Client");
 
-  /** These create resources, run the relay's code (see RoleTest), or replace AWS with memory. */
+  /** These create resources, or run the relay's code (see RoleTest). */
   private static final Pattern RELAY_COMMANDS =
-      Pattern.compile(".*/(setup/.*|testrelay/.*|(Check|Run|Setup|Shards|TestRelay)Command.*)");
+      Pattern.compile(".*/(setup/.*|(Check|Run|Setup|Shards)Command.*)");
 
   private static final String RECOVERY = "io/delayline/ops/recovery/";
 

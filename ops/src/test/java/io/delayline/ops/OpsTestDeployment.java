@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /** The local environment that the ops ITs share. Each test has its own {@link Site} in it. */
-final class OpsTestDeployment implements AutoCloseable {
+public final class OpsTestDeployment implements AutoCloseable {
   private static final ExtensionContext.Namespace NAMESPACE =
       ExtensionContext.Namespace.create(OpsTestDeployment.class);
 
@@ -39,7 +39,7 @@ final class OpsTestDeployment implements AutoCloseable {
   }
 
   /** Creates topics, queues and a table whose names begin with this one. */
-  Site newSite(String name) {
+  public Site newSite(String name) {
     return Site.in(world, name);
   }
 
@@ -47,7 +47,7 @@ final class OpsTestDeployment implements AutoCloseable {
     return world.s3();
   }
 
-  String bootstrap() {
+  public String bootstrap() {
     return world.kafka().bootstrap();
   }
 
@@ -65,7 +65,7 @@ final class OpsTestDeployment implements AutoCloseable {
   }
 
   /** Injects the shared instance and closes it after the test run. */
-  static final class DeploymentResolver implements ParameterResolver {
+  public static final class DeploymentResolver implements ParameterResolver {
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
       return parameter.getParameter().getType() == OpsTestDeployment.class;

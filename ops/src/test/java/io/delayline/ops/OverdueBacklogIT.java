@@ -38,7 +38,7 @@ class OverdueBacklogIT {
         relay.resume();
       }
       awaitOutput(cli, "waiting: 0, counted at");
-      assertThat(TestRelayFixture.read(site.kafka(), target)).isNotEmpty();
+      assertThat(RecordFixture.read(site.kafka(), target)).isNotEmpty();
     }
   }
 

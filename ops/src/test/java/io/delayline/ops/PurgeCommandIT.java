@@ -85,8 +85,8 @@ class PurgeCommandIT {
       Awaitility.await()
           .atMost(TIMEOUT)
           .untilAsserted(() ->
-              assertThat(TestRelayFixture.read(site.kafka(), target))
-                  .extracting(record -> TestRelayFixture.text(record.key()))
+              assertThat(RecordFixture.read(site.kafka(), target))
+                  .extracting(record -> RecordFixture.text(record.key()))
                   .containsOnly("after", "restored"));
     }
   }
@@ -144,7 +144,7 @@ class PurgeCommandIT {
       Producer<byte[], byte[]> producer, String id, Instant written, Instant due, int bytes)
       throws Exception {
     var template =
-        TestRelayFixture.record(
+        RecordFixture.record(
             site.delayTopic(),
             id,
             "delay-topic=" + target,

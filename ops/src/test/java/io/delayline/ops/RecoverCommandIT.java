@@ -80,7 +80,7 @@ class RecoverCommandIT {
       send(producer, "just-delivered", old, stopped);
       send(producer, "unread", now, old);
       var delivered =
-          TestRelayFixture.record(
+          RecordFixture.record(
               target,
               "just-delivered",
               "delayed-origin=" + site.delayTopic() + "-0-3",
@@ -122,8 +122,8 @@ class RecoverCommandIT {
       Awaitility.await()
           .atMost(TIMEOUT)
           .untilAsserted(() ->
-              assertThat(TestRelayFixture.read(site.kafka(), target))
-                  .extracting(record -> TestRelayFixture.text(record.key()))
+              assertThat(RecordFixture.read(site.kafka(), target))
+                  .extracting(record -> RecordFixture.text(record.key()))
                   .containsExactlyInAnyOrder("just-delivered", "pending", "unread"));
     }
   }
@@ -149,7 +149,7 @@ class RecoverCommandIT {
       for (String each : List.of(target, compacted)) {
         producer
             .send(
-                TestRelayFixture.record(
+                RecordFixture.record(
                     site.delayTopic(), "lost", "delay-topic=" + each, "delay-level=1"))
             .get();
       }
@@ -177,8 +177,8 @@ class RecoverCommandIT {
       assertThat(plan.path("messages").asInt()).isOne();
       Awaitility.await()
           .atMost(TIMEOUT)
-          .untilAsserted(() -> assertThat(TestRelayFixture.read(site.kafka(), target)).hasSize(1));
-      assertThat(TestRelayFixture.read(site.kafka(), compacted)).isEmpty();
+          .untilAsserted(() -> assertThat(RecordFixture.read(site.kafka(), target)).hasSize(1));
+      assertThat(RecordFixture.read(site.kafka(), compacted)).isEmpty();
     }
   }
 
@@ -221,8 +221,7 @@ class RecoverCommandIT {
               request -> assertThat(request).contains(ATTRIBUTES).doesNotContain("SqsManagedSse"));
       Awaitility.await()
           .atMost(TIMEOUT)
-          .untilAsserted(
-              () -> assertThat(TestRelayFixture.read(site.kafka(), target)).isNotEmpty());
+          .untilAsserted(() -> assertThat(RecordFixture.read(site.kafka(), target)).isNotEmpty());
     }
   }
 
@@ -267,7 +266,7 @@ class RecoverCommandIT {
   private void send(Producer<byte[], byte[]> producer, String key, Instant written, Instant due)
       throws Exception {
     var template =
-        TestRelayFixture.record(
+        RecordFixture.record(
             site.delayTopic(), key, "delay-topic=" + target, "delay-until=" + due.toEpochMilli());
     producer
         .send(

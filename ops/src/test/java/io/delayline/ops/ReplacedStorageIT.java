@@ -26,12 +26,12 @@ class ReplacedStorageIT extends AbstractInstallationScenario {
     var damage = new StorageDamage(world, site);
     String id = "delay-id=timeout";
     String to = "delay-topic=" + target;
-    send(TestRelayFixture.record(site.delayTopic(), "timeout", to, id, "delay-for=1d"));
+    send(RecordFixture.record(site.delayTopic(), "timeout", to, id, "delay-for=1d"));
     deliver("first");
     send("parked", "20s");
     awaitSettled();
     Consumer<String> restore = damage.copyTable();
-    send(TestRelayFixture.record(site.delayTopic(), "timeout", to, id, "delay-cancel=true"));
+    send(RecordFixture.record(site.delayTopic(), "timeout", to, id, "delay-cancel=true"));
     awaitExactly("first", "parked");
     awaitSettled();
     old.stop();

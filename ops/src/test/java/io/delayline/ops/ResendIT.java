@@ -372,7 +372,7 @@ class ResendIT {
   private static ConsumerRecord<byte[], byte[]> awaitDelivery(String target, int offset) {
     return Awaitility.await("offset " + offset + " of " + target)
         .atMost(TIMEOUT)
-        .until(() -> TestRelayFixture.read(site.kafka(), target), all -> all.size() > offset)
+        .until(() -> RecordFixture.read(site.kafka(), target), all -> all.size() > offset)
         .get(offset);
   }
 

@@ -7,7 +7,6 @@ import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.codec.SampleMessages;
 import io.delayline.feature.journal.JournalEntry.QueueSettings;
 import io.delayline.feature.requests.index.IndexEntry;
-import io.delayline.feature.requests.series.InMemoryIdIndexStore;
 import io.delayline.feature.requests.series.SeriesStore;
 import io.delayline.model.DelayedMessage;
 import java.util.Map;
@@ -17,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class QueueSizeCheckTest {
   private final TestTable table = new TestTable();
-  private final SeriesStore series = new InMemoryIdIndexStore();
+  private final SeriesStore series = table.idIndex();
 
   private Optional<String> problem(int messageBytes) {
     return new QueueSizeCheck("delay", messageBytes).problem(table.journal(), series);

@@ -7,18 +7,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** The entry point of the {@code delayline} command. */
 public final class DelaylineCli {
-  /** Looked up by name, because the production image omits it together with the embedded broker. */
-  private static final String DEV_COMMAND = "io.delayline.dev.DevCommand";
-
   private static final List<Subcommand> SUBCOMMANDS =
       List.of(
+          new Subcommand("dev", "Run a complete local environment.", "io.delayline.dev.DevCommand"),
           new Subcommand("run", "Run a replica.", RunCommand.class),
           new Subcommand(
               "setup", "Create missing topics, queues and the table.", SetupCommand.class),
@@ -44,11 +41,29 @@ public final class DelaylineCli {
           new Subcommand("console", "Serve the web console.", ConsoleCommand.class),
           new Subcommand("smoke", "Test every path of an installation.", SmokeCommand.class),
           new Subcommand(
-              "test-relay", "Run a relay with a movable clock for tests.", TestRelayCommand.class),
+              "test-relay",
+              "Run a relay with a movable clock for tests.",
+              "io.delayline.testrelay.TestRelayCommand"),
           new Subcommand(
               "completion", "Print a shell completion script.", CompletionCommand.class));
 
-  private record Subcommand(String name, String summary, Class<?> type) {
+  /**
+   * A command of another module is named, because that module depends on this one. It is offered
+   * only if its jar is present: the image omits {@code dev} together with the embedded broker.
+   */
+  private record Subcommand(String name, String summary, String className) {
+    Subcommand(String name, String summary, Class<?> type) {
+      this(name, summary, type.getName());
+    }
+
+    Optional<Class<?>> type() {
+      try {
+        return Optional.of(Class.forName(className, false, DelaylineCli.class.getClassLoader()));
+      } catch (ClassNotFoundException _) {
+        return Optional.empty();
+      }
+    }
+
     /**
      * Returns an entry for the list of commands, which is far quicker to build than the command.
      */
@@ -77,7 +92,9 @@ public final class DelaylineCli {
     }
     // Even a listed command takes milliseconds to build, and only a usage message shows the list.
     List<Subcommand> named =
-        SUBCOMMANDS.stream().filter(command -> words.indexOf(command.name()) == 0).toList();
+        SUBCOMMANDS.stream()
+            .filter(command -> words.indexOf(command.name()) == 0 && command.type().isPresent())
+            .toList();
     CommandLine line = named.isEmpty() ? create(words::contains) : create(named, _ -> true);
     if (words.isEmpty()) {
       line.usage(System.err);
@@ -88,7 +105,8 @@ public final class DelaylineCli {
 
   /** Builds the subcommands whose names are selected, and only lists the others. */
   static CommandLine create(Predicate<String> selected) {
-    return create(Stream.concat(dev().stream(), SUBCOMMANDS.stream()).toList(), selected);
+    return create(
+        SUBCOMMANDS.stream().filter(command -> command.type().isPresent()).toList(), selected);
   }
 
   private static CommandLine create(List<Subcommand> commands, Predicate<String> selected) {
@@ -112,22 +130,11 @@ public final class DelaylineCli {
             "Results go to stdout, warnings to stderr, and logs to ~/.cache/delayline.",
             "JAVA_HOME selects Java, and JAVA_OPTS adds JVM options.");
     for (Subcommand command : commands) {
-      Object definition = selected.test(command.name()) ? command.type() : command.listEntry();
+      Object definition =
+          selected.test(command.name()) ? command.type().orElseThrow() : command.listEntry();
       root.addSubcommand(
           command.name(), new CommandLine(definition).setCommandName(command.name()));
     }
     return CommandRunner.create(root, KafkaProblems::explain);
-  }
-
-  private static Optional<Subcommand> dev() {
-    try {
-      return Optional.of(
-          new Subcommand(
-              "dev",
-              "Run a complete local environment.",
-              Class.forName(DEV_COMMAND, false, DelaylineCli.class.getClassLoader())));
-    } catch (ClassNotFoundException _) {
-      return Optional.empty();
-    }
   }
 }

@@ -26,7 +26,7 @@ import software.amazon.awssdk.services.dynamodb.model.QueryResponse;
 import software.amazon.awssdk.services.dynamodb.model.UpdateItemRequest;
 
 /** Stores the id index in DynamoDB. Thread-safe. */
-final class DynamoIdIndexStore implements SeriesStore {
+class DynamoIdIndexStore implements SeriesStore {
   private static final AwsAction PUT = DynamoAction.PUT.withPurpose(CallPurpose.INDEX);
   private static final AwsAction PUT_ALL = DynamoAction.BATCH_WRITE.withPurpose(CallPurpose.INDEX);
   private static final AwsAction GET = DynamoAction.GET.withPurpose(CallPurpose.INDEX);

@@ -72,7 +72,7 @@ public final class ClaimRule {
 
   private ClaimRule() {}
 
-  static boolean admits(SeriesState state, Instant due, Instant now) {
+  public static boolean admits(SeriesState state, Instant due, Instant now) {
     return REQUIRED.stream().allMatch(each -> each.holds(state, due, now))
         && !SKIPPED.stream().allMatch(each -> each.holds(state, due, now));
   }

@@ -32,11 +32,11 @@ public record SeriesContinuation(
     keptTokens = List.copyOf(keptTokens);
   }
 
-  SeriesContinuation withDefinitionStored() {
+  public SeriesContinuation withDefinitionStored() {
     return new SeriesContinuation(true, claimedAt, continuedAt, keptTokens);
   }
 
-  SeriesContinuation withClaimedAt(Instant time) {
+  public SeriesContinuation withClaimedAt(Instant time) {
     return new SeriesContinuation(definitionStored, time, continuedAt, keptTokens);
   }
 

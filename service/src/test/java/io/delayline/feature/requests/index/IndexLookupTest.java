@@ -2,8 +2,8 @@ package io.delayline.feature.requests.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.TestIdIndex;
 import io.delayline.feature.requests.index.IndexEntry.EntryKind;
-import io.delayline.feature.requests.series.InMemoryIdIndexStore;
 import io.delayline.model.ApplicationId;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
@@ -24,7 +24,7 @@ class IndexLookupTest {
   void answersAsTheTableDoesForHistoriesOfAnyLength() {
     for (int seed = 0; seed < 200; seed++) {
       var random = new Random(seed);
-      var table = new InMemoryIdIndexStore();
+      var table = new TestIdIndex();
       List<IndexEntry> history =
           IntStream.rangeClosed(0, random.nextInt(60))
               .mapToObj(offset -> entry(EntryKind.values()[random.nextInt(2)], offset))
@@ -50,7 +50,7 @@ class IndexLookupTest {
 
   @Test
   void aPageDoesNotEndBetweenTheDueTimesOfOneRecord() {
-    var table = new InMemoryIdIndexStore();
+    var table = new TestIdIndex();
     for (int i = 0; i < 6; i++) {
       var scheduled = new MessageId("a", Instant.ofEpochSecond(100 + i));
       table.put(

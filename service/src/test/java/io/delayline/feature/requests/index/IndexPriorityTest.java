@@ -2,8 +2,8 @@ package io.delayline.feature.requests.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.TestIdIndex;
 import io.delayline.feature.requests.index.IdIndexStore.ExpiringEntry;
-import io.delayline.feature.requests.series.InMemoryIdIndexStore;
 import io.delayline.model.SendOutcome;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -19,7 +19,7 @@ class IndexPriorityTest {
 
   private final IndexerFixture fixture =
       new IndexerFixture(
-          new InMemoryIdIndexStore() {
+          new TestIdIndex() {
             @Override
             public synchronized List<SendOutcome> putAll(List<ExpiringEntry> entries) {
               Optional.ofNullable(duringWrite.poll()).ifPresent(Runnable::run);

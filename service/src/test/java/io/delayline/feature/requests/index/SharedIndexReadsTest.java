@@ -2,9 +2,9 @@ package io.delayline.feature.requests.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.TestIdIndex;
 import io.delayline.feature.requests.index.IdIndexStore.ExpiringEntry;
 import io.delayline.feature.requests.index.IndexEntry.EntryKind;
-import io.delayline.feature.requests.series.InMemoryIdIndexStore;
 import io.delayline.model.MessageId;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.ServiceUnavailableException;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Each case cancels groups of ids, and counts the calls and the cancelled messages. */
 class SharedIndexReadsTest {
-  private final class Table extends InMemoryIdIndexStore {
+  private final class Table extends TestIdIndex {
     @Override
     public synchronized List<IndexEntry> entriesOfAll(List<IndexKey> keys, int limit) {
       sharedReads.add(keys.stream().map(IndexKey::delayId).toList());

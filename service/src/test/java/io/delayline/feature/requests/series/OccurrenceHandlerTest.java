@@ -3,6 +3,7 @@ package io.delayline.feature.requests.series;
 import static io.delayline.codec.SampleMessages.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.TestIdIndex;
 import io.delayline.feature.events.EventPublisher;
 import io.delayline.feature.events.FakeEventSink;
 import io.delayline.feature.requests.headers.IndexedRecord;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.Test;
 class OccurrenceHandlerTest {
   private final ManualClock clock = new ManualClock(NOON);
   private final QueuedExecutor threads = new QueuedExecutor();
-  private final InMemoryIdIndexStore store = new InMemoryIdIndexStore();
+  private final TestIdIndex store = new TestIdIndex();
 
   /** The claim finds that the definition is not stored yet, and tries to store it. */
   @Test

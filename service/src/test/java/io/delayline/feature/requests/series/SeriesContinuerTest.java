@@ -3,6 +3,7 @@ package io.delayline.feature.requests.series;
 import static io.delayline.codec.SampleMessages.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.TestIdIndex;
 import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.model.Header;
 import io.delayline.model.RecordOrigin;
@@ -25,8 +26,8 @@ class SeriesContinuerTest {
   private int continued;
 
   /** Reports that another replica was first, so that nothing is sent. */
-  private final InMemoryIdIndexStore store =
-      new InMemoryIdIndexStore() {
+  private final TestIdIndex store =
+      new TestIdIndex() {
         @Override
         public synchronized boolean markContinued(SeriesState seen, Instant now) {
           continued++;

@@ -2,6 +2,7 @@ package io.delayline.feature.requests.series;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.TestIdIndex;
 import io.delayline.codec.SampleMessages;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexKey;
@@ -24,7 +25,7 @@ class SeriesSweepTest {
   private static final int LIMIT = 50_000;
 
   /** Lists series with consecutive numbers, and notes whose states are read. */
-  private static final class NumberedSeries extends InMemoryIdIndexStore {
+  private static final class NumberedSeries extends TestIdIndex {
     private final List<Long> checked = new ArrayList<>();
     private long count;
     private long failAfter = -1;
