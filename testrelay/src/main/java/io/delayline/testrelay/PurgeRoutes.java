@@ -2,8 +2,8 @@ package io.delayline.testrelay;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.delayline.ops.action.purge.PurgeEditor;
-import io.delayline.ops.action.purge.PurgeRange;
 import io.delayline.ops.base.QueryJson;
+import io.delayline.ops.fact.topic.PurgeRange;
 import io.delayline.runtime.ConfigurationException;
 import java.util.Map;
 import java.util.Set;

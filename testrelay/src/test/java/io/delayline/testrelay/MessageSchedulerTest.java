@@ -13,7 +13,7 @@ import io.delayline.model.Rejection;
 import io.delayline.model.SendOutcome;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.action.purge.PurgeEditor;
-import io.delayline.ops.action.purge.PurgeRange;
+import io.delayline.ops.fact.topic.PurgeRange;
 import io.delayline.relay.delivery.FakeDeadLetterSink;
 import io.delayline.relay.delivery.FakeEmitter;
 import io.delayline.relay.delivery.FakeTopicMetadata;

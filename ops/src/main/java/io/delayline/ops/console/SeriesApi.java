@@ -3,10 +3,10 @@ package io.delayline.ops.console;
 import io.delayline.ops.action.change.CancelAndRescheduleService;
 import io.delayline.ops.action.change.ChangeResult;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.fact.series.SeriesPage;
+import io.delayline.ops.fact.series.SeriesQuery;
+import io.delayline.ops.fact.series.SeriesView;
 import io.delayline.ops.query.find.IndexedMessageLookup;
-import io.delayline.ops.query.series.SeriesPage;
-import io.delayline.ops.query.series.SeriesQuery;
-import io.delayline.ops.query.series.SeriesView;
 import io.javalin.http.NotFoundResponse;
 import java.util.Set;
 

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.delayline.ops.OpsFixtures;
-import io.delayline.ops.action.purge.PurgeRange;
 import io.delayline.ops.action.send.DueHeaders;
 import io.delayline.ops.action.send.ScheduleHeaders;
 import io.delayline.ops.base.TimeArguments;
 import io.delayline.ops.base.TopicSpec;
 import io.delayline.ops.base.terminal.CommandRunner;
+import io.delayline.ops.fact.topic.PurgeRange;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;

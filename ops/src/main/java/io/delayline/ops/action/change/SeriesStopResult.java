@@ -1,6 +1,6 @@
 package io.delayline.ops.action.change;
 
-import io.delayline.ops.query.series.StoredSeries;
+import io.delayline.ops.fact.series.StoredSeries;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
 import java.time.Instant;

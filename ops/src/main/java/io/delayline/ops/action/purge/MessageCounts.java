@@ -2,6 +2,7 @@ package io.delayline.ops.action.purge;
 
 import io.delayline.ops.base.ConcurrentReads;
 import io.delayline.ops.base.MessageView;
+import io.delayline.ops.fact.topic.PurgeRange;
 import io.delayline.order.RecordPosition;
 import java.time.Instant;
 import java.util.ArrayList;

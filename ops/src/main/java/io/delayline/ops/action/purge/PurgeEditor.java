@@ -7,6 +7,7 @@ import io.delayline.feature.purge.PurgeStore;
 import io.delayline.model.PrintableText;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.fact.topic.PurgeRange;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;

@@ -10,6 +10,8 @@ import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.base.Deadline;
 import io.delayline.ops.base.MessageView;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.fact.topic.PurgeRange;
+import io.delayline.ops.fact.topic.WrittenRangeScan;
 import io.delayline.ops.query.pending.PendingQuery;
 import io.delayline.order.RecordPosition;
 import io.delayline.runtime.ConfigurationException;

@@ -2,9 +2,9 @@ package io.delayline.ops.action.smoke;
 
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.action.purge.PurgeEditor;
-import io.delayline.ops.action.purge.PurgeRange;
 import io.delayline.ops.base.terminal.TerminalText;
 import io.delayline.ops.client.DeploymentClient;
+import io.delayline.ops.fact.topic.PurgeRange;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package io.delayline.ops.cli.text;
 
-import io.delayline.ops.query.series.SeriesPage;
-import io.delayline.ops.query.series.SeriesView;
+import io.delayline.ops.fact.series.SeriesPage;
+import io.delayline.ops.fact.series.SeriesView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,10 +1,10 @@
 package io.delayline.ops.action.change;
 
-import static io.delayline.ops.query.series.SeriesFixture.START;
+import static io.delayline.ops.fact.series.SeriesFixture.START;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.feature.requests.index.IndexEntry;
-import io.delayline.ops.query.series.SeriesFixture;
+import io.delayline.ops.fact.series.SeriesFixture;
 import io.delayline.order.DelayTopicLog;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;

@@ -10,6 +10,7 @@ import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.base.MessageView;
 import io.delayline.ops.cli.text.PurgeText;
+import io.delayline.ops.fact.topic.PurgeRange;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.delayline.model.MessageId;
 import io.delayline.model.TopicPatterns;
+import io.delayline.ops.fact.series.SeriesQuery;
 import io.delayline.ops.fact.withdrawal.ArrivalQuery;
 import io.delayline.ops.query.find.CancelCause;
 import io.delayline.ops.query.find.IdSelector;
 import io.delayline.ops.query.find.IdState;
 import io.delayline.ops.query.find.IdStateReader;
 import io.delayline.ops.query.find.IdSummary;
-import io.delayline.ops.query.series.SeriesQuery;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.ScenarioRun;

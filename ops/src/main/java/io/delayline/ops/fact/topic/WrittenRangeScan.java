@@ -1,4 +1,4 @@
-package io.delayline.ops.action.purge;
+package io.delayline.ops.fact.topic;
 
 import io.delayline.adapter.kafka.OperatorClients;
 import io.delayline.adapter.kafka.consumer.ConsumerRecordMapper;
@@ -46,7 +46,7 @@ public record WrittenRangeScan(DeploymentClient client, PurgeRange range, Durati
   }
 
   /** Also passes on the target's later messages whose headers {@code later} accepts. */
-  ScanCoverage run(Consumer<DelayedMessage> sink, Predicate<Headers> later) {
+  public ScanCoverage run(Consumer<DelayedMessage> sink, Predicate<Headers> later) {
     List<String> topics = List.copyOf(client.config().topics().delayTopics());
     return topics.stream()
         .map(topic -> scan(topic, time.dividedBy(topics.size()), sink, later))

@@ -1,4 +1,4 @@
-package io.delayline.ops.action.purge;
+package io.delayline.ops.fact.topic;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -54,16 +54,16 @@ public record PurgeRange(String topic, Instant writtenFrom, Instant writtenTo) {
   }
 
   /** Follows from the range, so that repeating a purge adds no second rule. */
-  String id() {
+  public String id() {
     String text = topic + " " + writtenFrom.toEpochMilli() + " " + writtenTo.toEpochMilli();
     return UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).toString().substring(0, ID_LENGTH);
   }
 
-  boolean contains(Instant written) {
+  public boolean contains(Instant written) {
     return !written.isBefore(writtenFrom) && !written.isAfter(writtenTo);
   }
 
-  boolean overlaps(PurgeRange other) {
+  public boolean overlaps(PurgeRange other) {
     return topic.equals(other.topic)
         && (contains(other.writtenFrom) || other.contains(writtenFrom));
   }

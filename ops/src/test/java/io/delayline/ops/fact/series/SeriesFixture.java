@@ -1,4 +1,4 @@
-package io.delayline.ops.query.series;
+package io.delayline.ops.fact.series;
 
 import io.delayline.adapter.aws.dynamodb.TestTable;
 import io.delayline.feature.purge.PurgeRules;

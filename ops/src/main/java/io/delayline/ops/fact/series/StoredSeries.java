@@ -1,4 +1,4 @@
-package io.delayline.ops.query.series;
+package io.delayline.ops.fact.series;
 
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexKey;

@@ -1,6 +1,6 @@
-package io.delayline.ops.query.series;
+package io.delayline.ops.fact.series;
 
-import static io.delayline.ops.query.series.SeriesFixture.START;
+import static io.delayline.ops.fact.series.SeriesFixture.START;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -9,7 +9,7 @@ import io.delayline.feature.purge.PurgeRule;
 import io.delayline.feature.purge.PurgeRules;
 import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.ops.cli.text.SeriesText;
-import io.delayline.ops.query.series.SeriesView.State;
+import io.delayline.ops.fact.series.SeriesView.State;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.delayline.ops.query.series;
+package io.delayline.ops.fact.series;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
