@@ -24,6 +24,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -58,6 +59,8 @@ public final class InMemoryCluster implements Cluster {
   private final Map<String, Integer> recordsRead = new HashMap<>();
   private ConsumerGroupMembers members = new ConsumerGroupMembers(List.of("replica:8080"), true);
   private volatile Runnable beforeCall = () -> {};
+  private volatile Consumer<Map<SourcePartition, Long>> commitListener = _ -> {};
+  private volatile Consumer<SourceRecord> produceListener = _ -> {};
   private volatile long recordsInTime = Long.MAX_VALUE;
 
   public InMemoryCluster(InstantSource wall) {
@@ -162,6 +165,22 @@ public final class InMemoryCluster implements Cluster {
   /** Runs an action before each call of the port, which may change this cluster or block. */
   public void beforeEachCall(Runnable action) {
     beforeCall = action;
+  }
+
+  /** Reports the offsets that a command has set. */
+  public void onCommit(Consumer<Map<SourcePartition, Long>> listener) {
+    commitListener = listener;
+  }
+
+  /** Reports each record that a command has written. */
+  public void onProduce(Consumer<SourceRecord> listener) {
+    produceListener = listener;
+  }
+
+  SourceRecord appendProduced(SourcePartition partition, SourceRecord record) {
+    SourceRecord stored = append(partition, record);
+    produceListener.accept(stored);
+    return stored;
   }
 
   public synchronized int recordsRead(String topic) {
@@ -303,6 +322,7 @@ public final class InMemoryCluster implements Cluster {
           offsets.forEach((partition, offset) -> commits.put(partition, GroupCommit.at(offset)));
           return offsets;
         });
+    commitListener.accept(offsets);
   }
 
   @Override

@@ -40,7 +40,7 @@ final class InMemoryProducer extends MockProducer<byte[], byte[]> {
             .map(header -> new Header(header.key(), header.value()))
             .toList();
     SourceRecord stored =
-        cluster.append(
+        cluster.appendProduced(
             new SourcePartition(record.topic(), partition),
             new SourceRecord(
                 new RecordOrigin(record.topic(), partition, 0),

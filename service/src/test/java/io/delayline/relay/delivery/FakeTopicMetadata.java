@@ -21,6 +21,10 @@ public final class FakeTopicMetadata implements TopicMetadataLookup {
     partitions.remove(topic);
   }
 
+  public synchronized Map<String, Integer> partitionCounts() {
+    return Map.copyOf(partitions);
+  }
+
   public synchronized void reachable(boolean value) {
     reachable = value;
   }

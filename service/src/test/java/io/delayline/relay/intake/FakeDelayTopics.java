@@ -94,6 +94,15 @@ public final class FakeDelayTopics {
     return committed.getOrDefault(partition, PartitionOffsets.at(0));
   }
 
+  /** Empty if the offset was never committed, or has expired. */
+  public synchronized Optional<PartitionOffsets> commit(SourcePartition partition) {
+    return Optional.ofNullable(committed.get(partition));
+  }
+
+  public synchronized void expireOffset(SourcePartition partition) {
+    committed.remove(partition);
+  }
+
   /** What the last commit states about irregular records. */
   public synchronized Optional<Instant> regularSince(SourcePartition partition) {
     return committed.containsKey(partition)

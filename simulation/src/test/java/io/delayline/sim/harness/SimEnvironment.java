@@ -2,6 +2,7 @@ package io.delayline.sim.harness;
 
 import io.delayline.codec.BundleBase64;
 import io.delayline.codec.BundleCodec;
+import io.delayline.feature.events.LifecycleEvent;
 import io.delayline.feature.tier.FakeObjectStore;
 import io.delayline.model.Bundle;
 import io.delayline.model.DeadLetter;
@@ -51,6 +52,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one run: the scheduler, the services, their fault schedules, the fleet and the
@@ -93,6 +95,8 @@ public final class SimEnvironment {
   private final Set<Integer> refused = new HashSet<>();
   private PermittedTargets permittedTargets = new PermittedTargets("");
   private Optional<Safeguard> disabled = Optional.empty();
+  private Optional<SimCluster> cluster = Optional.empty();
+  private boolean hasOutputs;
   private double redeliveryProbability;
   private boolean burstQueueHangs;
   private Consumer<DelayedMessage> occurrenceListener = _ -> {};
@@ -162,6 +166,20 @@ public final class SimEnvironment {
 
   public FakeDelayTopics topics() {
     return topics;
+  }
+
+  /**
+   * The installation as the commands see it. Outputs are kept only from the first call on, so call
+   * this before the run.
+   */
+  public SimCluster cluster() {
+    if (cluster.isEmpty()) {
+      if (hasOutputs) {
+        throw new IllegalStateException("Call cluster() before the replicas write a record.");
+      }
+      cluster = Optional.of(new SimCluster(this));
+    }
+    return cluster.get();
   }
 
   public int partitionsPerTopic() {
@@ -381,12 +399,16 @@ public final class SimEnvironment {
 
   /** Writes a planned record to the delay topic now. */
   public SourceRecord write(SimLedger.TrackedRecord entry, List<Header> headers) {
-    byte[] value = catalog.value(entry.number);
     // A request by due time has a key if it is in its message's partition, and none otherwise.
     boolean hasKey =
         entry.cancelIntent != null
             && entry.cancelIntent.original().partition.equals(entry.partition);
-    byte[] key = hasKey ? new byte[] {'k'} : null;
+    return write(entry, hasKey ? new byte[] {'k'} : null, headers);
+  }
+
+  public SourceRecord write(
+      SimLedger.TrackedRecord entry, byte @Nullable [] key, List<Header> headers) {
+    byte[] value = catalog.value(entry.number);
     SourceRecord record = topics.add(entry.partition, entry.created, key, value, headers);
     catalog.written(record.origin(), entry.number);
     entry.offset = record.origin().offset();
@@ -408,6 +430,8 @@ public final class SimEnvironment {
   }
 
   public void append(DelayedMessage message, SimProcess by) {
+    hasOutputs = true;
+    cluster.ifPresent(each -> each.delivered(message, by));
     if (series.onDelivery(message)) {
       occurrenceListener.accept(message);
     } else {
@@ -416,11 +440,20 @@ public final class SimEnvironment {
   }
 
   public void appendDeadLetter(DeadLetter letter, SimProcess by) {
+    hasOutputs = true;
+    cluster.ifPresent(each -> each.rejected(letter, by));
     deadLetterListener.accept(letter);
     deadLetters.check(letter);
     if (!series.onDeadLetter(letter)) {
       ledger.rejected(letter, by);
     }
+  }
+
+  public void appendEvent(LifecycleEvent event, SimProcess by) {
+    hasOutputs = true;
+    cluster.ifPresent(each -> each.published(event, by));
+    cancelResults.onResult(event, by);
+    series.onEvent(event);
   }
 
   /** Gets the delivered occurrences, which the ledger does not track. */

@@ -173,6 +173,11 @@ public final class SimFleet {
     note(Cause.HANDOVER);
   }
 
+  /** The config of the first replica's next start. */
+  public Config config() {
+    return configs.values().iterator().next();
+  }
+
   /** Sets the config for the replica's next start. */
   public void configure(String name, Config config) {
     configs.put(name, config);

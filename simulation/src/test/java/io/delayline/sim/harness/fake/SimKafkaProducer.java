@@ -221,11 +221,7 @@ public final class SimKafkaProducer implements Emitter, DeadLetterSink, TopicMet
   /** The event topic never fails. */
   public void publishEvent(LifecycleEvent event, Consumer<SendOutcome> callback) {
     long latency = env.faults().latency(RemoteOperation.RemoteService.KAFKA);
-    Runnable effect =
-        () -> {
-          env.cancelResults().onResult(event, process);
-          env.series().onEvent(event);
-        };
+    Runnable effect = () -> env.appendEvent(event, process);
     send(
         new SimulatedSend(effect, latency / 2, latency, () -> {}),
         SendOutcome.ACKNOWLEDGED,

@@ -47,7 +47,7 @@ public final class RecordCatalog {
   private final Map<RecordOrigin, Integer> written = new HashMap<>();
   private final FakeObjectStore intactObjects = new FakeObjectStore();
   private final Set<Integer> small = new HashSet<>();
-  private final Map<Integer, Integer> zeros = new HashMap<>();
+  private final Map<Integer, byte[]> values = new HashMap<>();
   private int randomValueBytes;
   private int largeInterval;
   private int chunkBytes = CHUNK_BYTES;
@@ -73,7 +73,11 @@ public final class RecordCatalog {
 
   /** Gives a record a value of this size that compresses to almost nothing. */
   public void useZeros(int number, int bytes) {
-    zeros.put(number, bytes);
+    useValue(number, new byte[bytes]);
+  }
+
+  public void useValue(int number, byte[] value) {
+    values.put(number, value);
   }
 
   /** Every object as it was written, to identify the records behind a reference. */
@@ -92,8 +96,8 @@ public final class RecordCatalog {
 
   /** The value that a record is produced with, and must arrive with. */
   public byte[] value(int number) {
-    if (zeros.containsKey(number)) {
-      return new byte[zeros.get(number)];
+    if (values.containsKey(number)) {
+      return values.get(number).clone();
     }
     if (randomValueBytes > 0) {
       return SampleMessages.random(new Random(number), randomValueBytes);
