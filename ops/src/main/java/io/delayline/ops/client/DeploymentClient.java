@@ -12,8 +12,6 @@ import io.delayline.app.KafkaAdapters;
 import io.delayline.config.Config;
 import io.delayline.config.ConfigReader;
 import io.delayline.config.ConfigSources;
-import io.delayline.feature.requests.marker.MarkerStore;
-import io.delayline.feature.requests.marker.Watermarks;
 import io.delayline.feature.tier.ObjectStore;
 import io.delayline.feature.tier.SliceSchedule;
 import io.delayline.model.RecordOrigin;
@@ -28,14 +26,14 @@ import io.delayline.ops.fact.stored.BundleReader;
 import io.delayline.ops.fact.stored.ParkedRowReader;
 import io.delayline.ops.fact.stored.PromotionProgress;
 import io.delayline.ops.fact.stored.SliceLocator;
-import io.delayline.ops.fact.withdrawal.ArrivalQuery;
-import io.delayline.ops.fact.withdrawal.MarkerSnapshot;
+import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.ops.source.RecordWriter;
 import io.delayline.ops.source.TopicAdmin;
 import io.delayline.ops.source.TopicScanner;
 import io.delayline.ops.source.table.BulkCaller;
 import io.delayline.ops.source.table.BulkRetrier;
 import io.delayline.ops.source.table.DynamoTableMaintenance;
+import io.delayline.ops.source.table.Table;
 import io.delayline.ops.source.table.TableMaintenance;
 import io.delayline.ops.wiring.InstallationPorts;
 import io.delayline.order.RecordPosition;
@@ -45,7 +43,6 @@ import io.delayline.relay.headers.RecordDecoder;
 import io.delayline.relay.queue.DelayQueue;
 import io.delayline.runtime.ClockSkewMonitor;
 import io.delayline.runtime.ConfigurationException;
-import io.delayline.runtime.Sleeper;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
@@ -70,7 +67,6 @@ public final class DeploymentClient implements AutoCloseable {
   /** Disables the heap-dependent setting checks, which apply only to replicas. */
   private static final long UNLIMITED_HEAP = 1L << 50;
 
-  private static final int SNAPSHOT_HEAP_DIVISOR = 6;
   private static final String BOOTSTRAP_SERVERS = "DELAYLINE_KAFKA_BOOTSTRAP_SERVERS";
 
   private final Map<String, String> settings;
@@ -84,15 +80,10 @@ public final class DeploymentClient implements AutoCloseable {
   private @Nullable DynamoStores table;
   private @Nullable S3ObjectStore objects;
   private Supplier<SettingsHistory> history = () -> SettingsHistory.read(table().journal());
-  private volatile @Nullable SharedReads shared;
+  private volatile @Nullable Withdrawals shared;
 
   /** Is set in a client that already has the replicas' rules. */
   private @Nullable Set<String> deadLetterTopics;
-
-  /**
-   * @param watermarks from before any marker was read
-   */
-  private record SharedReads(Watermarks watermarks, ArrivalQuery arrivals) {}
 
   private DeploymentClient(Map<String, String> settings, Config config) {
     this.settings = Map.copyOf(settings);
@@ -163,7 +154,7 @@ public final class DeploymentClient implements AutoCloseable {
     copy.table = table;
     copy.deadLetterTopics = new TreeSet<>(config.deadLetterTopics());
     copy.deadLetterTopics.addAll(merged.deadLetterTopics());
-    copy.history = ArrivalQuery.once(history);
+    copy.history = new Lazy<>(history);
     return copy;
   }
 
@@ -339,15 +330,46 @@ public final class DeploymentClient implements AutoCloseable {
   }
 
   /** Returns a query for one page or one poll. */
-  public ArrivalQuery arrivals() {
-    SharedReads reads = shared;
-    return reads != null ? reads.arrivals() : newArrivals(Optional.empty());
+  public Withdrawals arrivals() {
+    Withdrawals reads = shared;
+    return reads != null ? reads : Withdrawals.forFew(asTable(), InstantSource.system());
   }
 
-  private ArrivalQuery newArrivals(Optional<MarkerSnapshot> snapshot) {
+  /** Opens the table, and returns it as a port that shares this client's connections. */
+  public Table asTable() {
     DynamoStores stores = table();
-    return new ArrivalQuery(
-        stores.markerStore(), snapshot, stores.idIndex(), stores.purges(), InstantSource.system());
+    return new Table() {
+      @Override
+      public boolean isConfigured() {
+        return true;
+      }
+
+      @Override
+      public DynamoStores stores() {
+        return stores;
+      }
+
+      @Override
+      public CheckpointStore checkpoints() {
+        return checkpointStore();
+      }
+
+      @Override
+      public TableMaintenance maintenance() {
+        return DeploymentClient.this.maintenance(stores.name());
+      }
+
+      @Override
+      public ObjectStore objects() {
+        return DeploymentClient.this.objects();
+      }
+
+      @Override
+      public Table outlastingOutages() {
+        outlastOutages();
+        return asTable();
+      }
+    };
   }
 
   /**
@@ -355,8 +377,7 @@ public final class DeploymentClient implements AutoCloseable {
    * #arrivals}.
    */
   public long cancelWatermark(String target) {
-    SharedReads reads = shared;
-    return (reads != null ? reads.watermarks() : table().markerStore().readWatermarks()).of(target);
+    return arrivals().cancelWatermark(target);
   }
 
   /**
@@ -364,7 +385,7 @@ public final class DeploymentClient implements AutoCloseable {
    * and so miss later cancels until {@link #renewMarkerSnapshot}. Close it before this client.
    */
   public DeploymentClient withMarkerSnapshot() {
-    SharedReads reads = newSharedReads();
+    Withdrawals reads = Withdrawals.forMany(asTable(), InstantSource.system());
     DeploymentClient copy = withRulesOf(config);
     copy.shared = reads;
     return copy;
@@ -372,16 +393,7 @@ public final class DeploymentClient implements AutoCloseable {
 
   /** Makes {@link #arrivals} see all cancels up to now. No lookup may be under way. */
   public void renewMarkerSnapshot() {
-    if (shared != null) {
-      shared = newSharedReads();
-    }
-  }
-
-  private SharedReads newSharedReads() {
-    MarkerStore store = table().markerStore();
-    long bytes = Runtime.getRuntime().maxMemory() / SNAPSHOT_HEAP_DIVISOR;
-    var snapshot = new MarkerSnapshot(store::read, store::readTopicLogs, bytes, Sleeper::real);
-    return new SharedReads(store.readWatermarks(), newArrivals(Optional.of(snapshot)));
+    arrivals().renew();
   }
 
   /** Returns the checkpoint store, with the plausibility checks that replicas apply. */

@@ -2,6 +2,7 @@ package io.delayline.ops.recovery;
 
 import io.delayline.codec.WaitingDeadLetter;
 import io.delayline.model.DelayedMessage;
+import io.delayline.ops.fact.withdrawal.Withdrawals;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,7 +24,7 @@ final class MessageEvidence {
   private final RecoveryContext context;
   private final RowContents contents;
   private final PastResults results;
-  private final List<TableMarkerLookup> cancels;
+  private final List<Withdrawals> cancels;
 
   MessageEvidence(
       RecoveryContext context,
@@ -36,9 +37,7 @@ final class MessageEvidence {
     this.contents = contents;
     this.results = results;
     this.cancels =
-        Stream.concat(table.stream(), context.copy().stream())
-            .map(each -> new TableMarkerLookup(context, each))
-            .toList();
+        Stream.concat(table.stream(), context.copy().stream()).map(context::withdrawals).toList();
   }
 
   /**
@@ -74,6 +73,6 @@ final class MessageEvidence {
   }
 
   boolean isCancelled(DelayedMessage message) {
-    return cancels.stream().anyMatch(table -> table.isCancelled(message));
+    return cancels.stream().anyMatch(table -> table.isKnownCancelled(message));
   }
 }

@@ -7,6 +7,7 @@ import io.delayline.model.DelayedMessage;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.fact.stored.BundleReader;
+import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.headers.DecodedRecord;
 import io.delayline.runtime.ConfigurationException;
@@ -249,7 +250,7 @@ final class MissingMessages {
     requireChoice();
     restoreFromRows(table, rows);
     // The recovery may have restored cancels since the search, under times that no replica checks.
-    var cancelled = new TableMarkerLookup(context, table);
+    var cancelled = context.withdrawals(table);
     Optional<Instant> waitingFrom = tally.waitingFrom();
     if (waitingFrom.isPresent()) {
       reader.readTopics(RESTORING, waitingFrom, record -> restore(record, cancelled, rows));
@@ -294,15 +295,14 @@ final class MissingMessages {
     }
   }
 
-  private void restore(
-      SourceReader.TopicRecord record, TableMarkerLookup cancelled, RowWriter rows) {
+  private void restore(SourceReader.TopicRecord record, Withdrawals cancelled, RowWriter rows) {
     RecordPosition position = RecordPosition.of(record.source());
     Optional<DelayedMessage> message =
         record.decoded().messageToDeliver().or(() -> lostDeadLetter(record));
     if (message.isPresent()
         && tally.isWaiting(position)
         && tally.markDone(position)
-        && record.earlier().stream().noneMatch(cancelled::isCancelled)) {
+        && record.earlier().stream().noneMatch(cancelled::isKnownCancelled)) {
       rows.add(message.get());
     }
   }

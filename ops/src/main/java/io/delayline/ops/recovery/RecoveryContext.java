@@ -1,5 +1,6 @@
 package io.delayline.ops.recovery;
 
+import io.delayline.adapter.aws.dynamodb.DynamoStores;
 import io.delayline.app.TierFactory;
 import io.delayline.config.Config;
 import io.delayline.feature.events.LifecycleEventRecorder;
@@ -7,7 +8,11 @@ import io.delayline.feature.tier.ObjectStore;
 import io.delayline.feature.tier.SliceSchedule;
 import io.delayline.feature.tier.TierMetrics;
 import io.delayline.model.DelayedMessage;
+import io.delayline.ops.fact.withdrawal.Withdrawals;
+import io.delayline.ops.source.table.Table;
+import io.delayline.ops.source.table.TableMaintenance;
 import io.delayline.order.DelayTopicLog;
+import io.delayline.relay.checkpoint.CheckpointStore;
 import io.delayline.relay.checkpoint.ShardCountCache;
 import io.delayline.relay.queue.DelayQueue;
 import io.delayline.runtime.ClockSkewMonitor;
@@ -46,6 +51,9 @@ public record RecoveryContext(
     Host host) {
   /** Covers deliveries that were a little late, and a time of the damage that is a little off. */
   static final Duration MARGIN = Duration.ofMinutes(5);
+
+  /** The markers get an eighth of the heap, which is about a million of them for each GiB. */
+  private static final int MARKER_HEAP_DIVISOR = 8;
 
   Config config() {
     return settings.current();
@@ -115,6 +123,37 @@ public record RecoveryContext(
       }
     } catch (InterruptedException e) {
       throw new InterruptException(e);
+    }
+  }
+
+  /**
+   * Ask only {@link Withdrawals#isKnownCancelled}. A message whose cancel it misses is restored,
+   * and a replica drops it at its due time. A cancelled occurrence is restored to continue its
+   * series.
+   */
+  Withdrawals withdrawals(RecoveryTable table) {
+    return Withdrawals.forMany(
+        new OpenTable(table.stores(), table.maintenance(), objects),
+        host.wall(),
+        options.heapBytes() / MARKER_HEAP_DIVISOR,
+        host::newSleeper);
+  }
+
+  private record OpenTable(DynamoStores stores, TableMaintenance maintenance, ObjectStore objects)
+      implements Table {
+    @Override
+    public boolean isConfigured() {
+      return true;
+    }
+
+    @Override
+    public CheckpointStore checkpoints() {
+      return stores.checkpoints();
+    }
+
+    @Override
+    public Table outlastingOutages() {
+      return this;
     }
   }
 

@@ -11,7 +11,7 @@ import io.delayline.ops.fact.series.SeriesQuery;
 import io.delayline.ops.fact.stored.BundleReader;
 import io.delayline.ops.fact.stored.ParkedRowReader;
 import io.delayline.ops.fact.stored.SliceLocator;
-import io.delayline.ops.fact.withdrawal.ArrivalQuery;
+import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.ops.query.find.FindOptions;
 import io.delayline.ops.query.find.FindResult;
 import io.delayline.ops.query.find.FindSources;
@@ -20,6 +20,7 @@ import io.delayline.ops.query.find.IdState;
 import io.delayline.ops.query.find.IdStateReader;
 import io.delayline.ops.query.find.MessageFinder;
 import io.delayline.ops.query.find.MessageState;
+import io.delayline.ops.source.table.InMemoryTable;
 import io.delayline.relay.headers.RecordDecoder;
 import io.delayline.relay.park.ParkedStore.StoredRow;
 import io.delayline.sim.harness.SimEnvironment;
@@ -92,9 +93,9 @@ final class ArrivalOracle {
             stored.stream().filter(Occurrence::is),
             stored.stream().filter(message -> !Occurrence.is(message)).limit(MAX_NEW_MESSAGES))
         .forEach(
-            message -> answers.putIfAbsent(ArrivalQuery.identify(message), new Answers(message)));
+            message -> answers.putIfAbsent(Withdrawals.identify(message), new Answers(message)));
     searched.clear();
-    ArrivalQuery arrivals = arrivals();
+    Withdrawals arrivals = arrivals();
     Instant now = env.scheduler().instant();
     Instant soon = now.plusSeconds(INTERVAL);
     answers.values().stream()
@@ -117,7 +118,7 @@ final class ArrivalOracle {
     return Stream.concat(rows, queued).flatMap(List::stream).toList();
   }
 
-  private void ask(ArrivalQuery arrivals, Answers said) {
+  private void ask(Withdrawals arrivals, Answers said) {
     DelayedMessage message = said.message;
     Instant now = env.scheduler().instant();
     boolean isListed = arrivals.willArrive(message);
@@ -137,7 +138,7 @@ final class ArrivalOracle {
     if (isIndexed(message)) {
       IdState found = idState(arrivals, message);
       if ((said.isCancelled ? found.active() : found.cancelled())
-          .contains(ArrivalQuery.identify(message))) {
+          .contains(Withdrawals.identify(message))) {
         violations.add("cancel and pending disagree: " + record);
       }
     }
@@ -183,7 +184,7 @@ final class ArrivalOracle {
     }
   }
 
-  private IdState idState(ArrivalQuery arrivals, DelayedMessage message) {
+  private IdState idState(Withdrawals arrivals, DelayedMessage message) {
     return new IdStateReader(
             SeriesQuery.of(env.table().idIndex(), arrivals, env.scheduler()::instant),
             arrivals,
@@ -228,13 +229,9 @@ final class ArrivalOracle {
         new FindOptions(false, false, false, null, Deadline.UNLIMITED));
   }
 
-  private ArrivalQuery arrivals() {
-    return new ArrivalQuery(
-        env.table().markers(),
-        Optional.empty(),
-        env.table().idIndex(),
-        env.table().purges(),
-        env.scheduler()::instant);
+  private Withdrawals arrivals() {
+    return Withdrawals.forFew(
+        InMemoryTable.of(env.table(), env.catalog().intactObjects()), env.scheduler()::instant);
   }
 
   /** Checks what {@code find} says of a message once it has been delivered or rejected. */

@@ -14,8 +14,8 @@ import io.delayline.model.PrintableText;
 import io.delayline.model.RecordOrigin;
 import io.delayline.ops.base.ConcurrentReads;
 import io.delayline.ops.client.DeploymentClient;
-import io.delayline.ops.fact.withdrawal.ArrivalQuery;
 import io.delayline.ops.fact.withdrawal.KnownPurges;
+import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.order.RecordPosition;
 import io.delayline.order.WriteOrder;
 import java.time.Duration;
@@ -61,7 +61,7 @@ public record SeriesQuery(
     return of(client.table().idIndex(), client.arrivals(), InstantSource.system());
   }
 
-  public static SeriesQuery of(SeriesStore index, ArrivalQuery arrivals, InstantSource wall) {
+  public static SeriesQuery of(SeriesStore index, Withdrawals arrivals, InstantSource wall) {
     return new SeriesQuery(
         index, arrivals::hasCancel, arrivals::purges, arrivals::writeOrder, wall);
   }

@@ -10,7 +10,7 @@ import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.series.SeriesQuery;
 import io.delayline.ops.fact.stored.ParkedRowReader;
 import io.delayline.ops.fact.stored.SliceLocator;
-import io.delayline.ops.fact.withdrawal.ArrivalQuery;
+import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.ops.source.TopicScanner.ScanLimit;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.checkpoint.CheckpointStore;
@@ -37,7 +37,7 @@ public record FindSources(
     ParkedRowReader rows,
     Optional<SliceLocator> slices,
     CheckpointStore checkpoints,
-    ArrivalQuery arrivals,
+    Withdrawals arrivals,
     Function<SourceRecord, DecodedRecord> decoder,
     FindKafka kafka,
     InstantSource wall) {

@@ -10,8 +10,9 @@ import io.delayline.model.MessageId;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.action.resend.DeadLetterListing;
+import io.delayline.ops.base.Lazy;
 import io.delayline.ops.base.terminal.TerminalText;
-import io.delayline.ops.fact.withdrawal.ArrivalQuery;
+import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.ops.query.find.KafkaFacts.Deliveries;
 import io.delayline.order.RecordPosition;
 import java.time.Instant;
@@ -45,12 +46,12 @@ final class IdFacts {
   final IndexKey key;
 
   private final Map<Identity, MessageFacts> messages = new ConcurrentHashMap<>();
-  private final Supplier<List<MessageFacts>> latest = ArrivalQuery.once(this::readLatest);
-  private final Supplier<Optional<Instant>> firstDue = ArrivalQuery.once(this::readFirstDue);
-  private final Supplier<Optional<Deliveries>> deliveries = ArrivalQuery.once(this::readDeliveries);
+  private final Supplier<List<MessageFacts>> latest = new Lazy<>(this::readLatest);
+  private final Supplier<Optional<Instant>> firstDue = new Lazy<>(this::readFirstDue);
+  private final Supplier<Optional<Deliveries>> deliveries = new Lazy<>(this::readDeliveries);
   private final Supplier<Optional<DeadLetterListing>> deadLetters =
-      ArrivalQuery.once(this::readDeadLetters);
-  private final Supplier<Optional<Long>> watermark = ArrivalQuery.once(this::readWatermark);
+      new Lazy<>(this::readDeadLetters);
+  private final Supplier<Optional<Long>> watermark = new Lazy<>(this::readWatermark);
 
   IdFacts(FindSources sources, FindOptions options, KafkaFacts kafka, IdState state, IndexKey key) {
     this.sources = sources;
@@ -74,7 +75,7 @@ final class IdFacts {
 
   /** Returns the facts of a record that was read from its delay topic. */
   MessageFacts of(DelayedMessage record) {
-    IndexedMessage message = ArrivalQuery.identify(record);
+    IndexedMessage message = Withdrawals.identify(record);
     return messages.computeIfAbsent(
         new Identity(record.id(), Optional.of(message.position())),
         own -> new MessageFacts(this, own.id(), Optional.of(message), Optional.of(record)));

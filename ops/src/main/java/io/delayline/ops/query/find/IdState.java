@@ -7,7 +7,7 @@ import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.base.ConcurrentReads;
 import io.delayline.ops.base.Deadline;
 import io.delayline.ops.fact.series.StoredSeries;
-import io.delayline.ops.fact.withdrawal.ArrivalQuery;
+import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.order.RecordPosition;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Duration;
@@ -34,7 +34,7 @@ public final class IdState {
   private final List<IndexedMessage> messages;
   private final boolean isFromIndex;
   private final List<StoredSeries> definitions;
-  private final ArrivalQuery arrivals;
+  private final Withdrawals arrivals;
   private final CancelCauseLookup causes;
   private final Map<IndexedMessage, Boolean> isCancelled = new ConcurrentHashMap<>();
 
@@ -43,7 +43,7 @@ public final class IdState {
       List<IndexedMessage> messages,
       boolean isFromIndex,
       List<StoredSeries> definitions,
-      ArrivalQuery arrivals,
+      Withdrawals arrivals,
       CancelCauseLookup causes) {
     this.selector = selector;
     this.messages = messages;

@@ -6,7 +6,7 @@ import io.delayline.model.TopicPatterns;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.series.SeriesQuery;
 import io.delayline.ops.fact.series.StoredSeries;
-import io.delayline.ops.fact.withdrawal.ArrivalQuery;
+import io.delayline.ops.fact.withdrawal.Withdrawals;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ import java.util.function.Function;
  */
 public record IdStateReader(
     SeriesQuery series,
-    ArrivalQuery arrivals,
+    Withdrawals arrivals,
     TopicPatterns indexedTargets,
     RequestSearch requests) {
 

@@ -11,7 +11,7 @@ import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
 import io.delayline.ops.action.resend.DeadLetterListing;
 import io.delayline.ops.action.resend.DeadLetterMetadata;
-import io.delayline.ops.fact.withdrawal.ArrivalQuery;
+import io.delayline.ops.base.Lazy;
 import io.delayline.ops.query.find.MessageSearchEvidence.TargetRecord;
 import io.delayline.ops.source.TopicScanner.ScanLimit;
 import io.delayline.order.RecordPosition;
@@ -81,10 +81,10 @@ final class KafkaFacts {
     this.options = options;
     this.topic = topic;
     this.isTargetMissing =
-        ArrivalQuery.once(
+        new Lazy<>(
             () -> attempt(() -> sources.kafka().isMissing(topic), MessageStatusText::noKafka));
     this.replicasWait =
-        ArrivalQuery.once(() ->
+        new Lazy<>(() ->
             check(
                 "whether the message waits for unread cancels",
                 () -> sources.kafka().replicasWaitForCancels(topic)));

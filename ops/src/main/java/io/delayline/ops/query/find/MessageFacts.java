@@ -8,8 +8,9 @@ import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.MessageId;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.ops.base.Lazy;
 import io.delayline.ops.fact.series.StoredSeries;
-import io.delayline.ops.fact.withdrawal.ArrivalQuery;
+import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.ops.query.find.KafkaFacts.Deliveries;
 import io.delayline.ops.query.find.ParkedMessageLookup.ParkedState;
 import io.delayline.order.RecordPosition;
@@ -40,14 +41,13 @@ final class MessageFacts {
   final Optional<IndexedMessage> message;
 
   private final Optional<DelayedMessage> record;
-  private final Supplier<Boolean> isCancelled = ArrivalQuery.once(this::readIsCancelled);
-  private final Supplier<Optional<StoredSeries>> series = ArrivalQuery.once(this::readSeries);
-  private final Supplier<ParkedState> parked = ArrivalQuery.once(this::readParked);
-  private final Supplier<Long> queuedBefore = ArrivalQuery.once(() -> table().queuedBefore());
-  private final Supplier<Optional<Deliveries>> deliveries = ArrivalQuery.once(this::readDeliveries);
-  private final Supplier<Optional<ReplicaQueryResult>> replicas =
-      ArrivalQuery.once(this::readReplicas);
-  private final Supplier<Boolean> wasSentAgain = ArrivalQuery.once(this::readWasSentAgain);
+  private final Supplier<Boolean> isCancelled = new Lazy<>(this::readIsCancelled);
+  private final Supplier<Optional<StoredSeries>> series = new Lazy<>(this::readSeries);
+  private final Supplier<ParkedState> parked = new Lazy<>(this::readParked);
+  private final Supplier<Long> queuedBefore = new Lazy<>(() -> table().queuedBefore());
+  private final Supplier<Optional<Deliveries>> deliveries = new Lazy<>(this::readDeliveries);
+  private final Supplier<Optional<ReplicaQueryResult>> replicas = new Lazy<>(this::readReplicas);
+  private final Supplier<Boolean> wasSentAgain = new Lazy<>(this::readWasSentAgain);
   private final Map<PurgeRule, Optional<Boolean>> isWrittenIn = new ConcurrentHashMap<>();
   private final Map<Instant, Optional<Instant>> writtenSince = new ConcurrentHashMap<>();
   private final Map<List<?>, IdState.Moves> moves = new ConcurrentHashMap<>();
@@ -100,7 +100,7 @@ final class MessageFacts {
 
   private boolean readWasSentAgain() {
     return records(Optional.empty())
-        .anyMatch(each -> !shared.state.isCancelled(ArrivalQuery.identify(each)));
+        .anyMatch(each -> !shared.state.isCancelled(Withdrawals.identify(each)));
   }
 
   private Stream<DelayedMessage> records(Optional<Instant> since) {

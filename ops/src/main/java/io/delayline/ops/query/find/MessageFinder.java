@@ -16,10 +16,11 @@ import io.delayline.model.RetryId;
 import io.delayline.model.RetryPolicy;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.model.SourceRecord;
+import io.delayline.ops.base.Lazy;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.series.StoredSeries;
 import io.delayline.ops.fact.settings.ReplicaRules;
-import io.delayline.ops.fact.withdrawal.ArrivalQuery;
+import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.ops.query.find.MessageSearchEvidence.DeadLettered;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.headers.DecodedRecord;
@@ -120,14 +121,14 @@ public record MessageFinder(FindSources sources, FindOptions options) {
     var scans = new UnindexedIdScans(sources, meanings, options);
     Set<IndexKey> keys = meanings.stream().map(IdSelector::key).collect(Collectors.toSet());
     Supplier<List<DelayedMessage>> newest =
-        ArrivalQuery.once(() -> kafka.written(keys, Optional.ofNullable(options.since())));
+        new Lazy<>(() -> kafka.written(keys, Optional.ofNullable(options.since())));
     // Only the delay topics have a message whose delay is too short for the index.
     Function<IdSelector, List<IndexedMessage>> written =
         each ->
             newest.get().stream()
                 .filter(message ->
                     ApplicationId.of(message.source()).equals(Optional.of(each.application())))
-                .map(ArrivalQuery::identify)
+                .map(Withdrawals::identify)
                 .toList();
     IdState state =
         reader()

@@ -9,7 +9,7 @@ import io.delayline.model.RowPartitionKey;
 import io.delayline.model.ServiceUnavailableException;
 import io.delayline.ops.fact.stored.ParkedRowReader;
 import io.delayline.ops.fact.stored.SliceLocator;
-import io.delayline.ops.fact.withdrawal.ArrivalQuery;
+import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.order.RecordPosition;
 import io.delayline.relay.checkpoint.CheckpointSnapshot;
 import io.delayline.relay.checkpoint.CheckpointStore;
@@ -36,7 +36,7 @@ record ParkedMessageLookup(
     ParkedRowReader rows,
     Optional<SliceSearch> slices,
     CheckpointStore checkpoints,
-    ArrivalQuery arrivals,
+    Withdrawals arrivals,
     Optional<RecordOrigin> origin) {
 
   static ParkedMessageLookup of(

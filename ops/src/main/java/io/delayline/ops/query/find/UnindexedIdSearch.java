@@ -3,7 +3,7 @@ package io.delayline.ops.query.find;
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.model.ServiceUnavailableException;
-import io.delayline.ops.fact.withdrawal.ArrivalQuery;
+import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.ops.source.TopicScanner.ScanLimit;
 import io.delayline.order.TotalWriteOrder;
 import io.delayline.relay.headers.DecodedRecord;
@@ -84,7 +84,7 @@ record UnindexedIdSearch(
   }
 
   private static boolean collect(DecodedRecord record, Deque<IndexedMessage> records) {
-    record.messageToDeliver().ifPresent(message -> records.addLast(ArrivalQuery.identify(message)));
+    record.messageToDeliver().ifPresent(message -> records.addLast(Withdrawals.identify(message)));
     if (records.size() > MAX_RECORDS) {
       records.removeFirst();
     }

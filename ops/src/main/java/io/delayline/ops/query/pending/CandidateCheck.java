@@ -7,6 +7,7 @@ import io.delayline.feature.requests.series.Occurrence;
 import io.delayline.model.DelayedMessage;
 import io.delayline.ops.base.ConcurrentReads;
 import io.delayline.ops.base.PositionSet;
+import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.order.RecordPosition;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,12 +126,13 @@ final class CandidateCheck {
   }
 
   private boolean mayCall(DelayedMessage message) {
-    return message.chunks().isPresent() || withdrawals.mayBeCancelled(message);
+    return message.chunks().isPresent() || withdrawals.needsLookup(message);
   }
 
   private void check(Candidate candidate) {
     DelayedMessage message = candidate.message();
-    if (!delivered.isOutstanding(message, candidate.isUntouched()) || withdrawals.covers(message)) {
+    if (!delivered.isOutstanding(message, candidate.isUntouched())
+        || !withdrawals.willArrive(message)) {
       return;
     }
     if (message.chunks().isEmpty() || (!payload && filter.key() == null)) {

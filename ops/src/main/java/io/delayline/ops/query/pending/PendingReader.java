@@ -2,6 +2,7 @@ package io.delayline.ops.query.pending;
 
 import io.delayline.feature.requests.index.IndexKey;
 import io.delayline.model.ServiceUnavailableException;
+import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.runtime.ConfigurationException;
 import java.time.Instant;
 import java.util.LinkedHashSet;
@@ -67,7 +68,7 @@ final class PendingReader implements AutoCloseable {
       throw e;
     }
     this.delivered = new DeliveredMessages(kafka, sources.config(), range, this::note);
-    this.withdrawals = new Withdrawals(sources);
+    this.withdrawals = sources.arrivals();
   }
 
   private Optional<PendingKafka> connect() {

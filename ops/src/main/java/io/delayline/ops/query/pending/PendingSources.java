@@ -8,7 +8,7 @@ import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.settings.SettingsHistory;
 import io.delayline.ops.fact.stored.BundleReader;
 import io.delayline.ops.fact.stored.PromotionProgress;
-import io.delayline.ops.fact.withdrawal.ArrivalQuery;
+import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.ops.recovery.RecoveryBucket;
 import io.delayline.ops.source.table.TableMaintenance;
 import io.delayline.relay.headers.DecodedRecord;
@@ -25,7 +25,6 @@ import java.util.function.Supplier;
  *
  * @param config the replicas' settings
  * @param hasSlices whether the table can refer to the S3 tier
- * @param sharedArrivals returns a query whose lookups share their reads
  * @param decoder decodes a delay topic record as the replicas did
  * @param kafka connects when it is called
  */
@@ -36,8 +35,7 @@ record PendingSources(
     BundleReader bundles,
     boolean hasSlices,
     Optional<PromotionProgress> progress,
-    ArrivalQuery arrivals,
-    Supplier<ArrivalQuery> sharedArrivals,
+    Withdrawals arrivals,
     Function<SourceRecord, DecodedRecord> decoder,
     Supplier<PendingKafka> kafka,
     InstantSource wall) {
@@ -57,8 +55,8 @@ record PendingSources(
         client.rows().bundles(),
         configs.stream().anyMatch(each -> each.tier().bucket().isPresent()),
         client.progress(),
-        client.arrivals(),
-        ArrivalQuery.once(() -> client.withMarkerSnapshot().arrivals()),
+        Withdrawals.forListing(
+            client.asTable(), InstantSource.system(), replicas.parking().tickPeriod()),
         record -> history.decode(record).orElseGet(() -> client.decode(record)),
         () -> new ClusterForListing(client, replicas.topics().delayTopics()),
         InstantSource.system());
@@ -69,17 +67,7 @@ record PendingSources(
     var patient =
         new BundleReader(() -> new RecoveryBucket(bundles.objects().get(), Optional.empty()));
     return new PendingSources(
-        config,
-        table,
-        maintenance,
-        patient,
-        hasSlices,
-        progress,
-        arrivals,
-        sharedArrivals,
-        decoder,
-        kafka,
-        wall);
+        config, table, maintenance, patient, hasSlices, progress, arrivals, decoder, kafka, wall);
   }
 
   SliceSchedule slices() {

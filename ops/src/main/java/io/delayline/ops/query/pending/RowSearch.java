@@ -11,10 +11,11 @@ import io.delayline.model.DelayedMessage;
 import io.delayline.model.RowPartitionKey;
 import io.delayline.model.SliceReference;
 import io.delayline.ops.base.ConcurrentReads;
+import io.delayline.ops.base.Lazy;
 import io.delayline.ops.fact.stored.BundleReader;
 import io.delayline.ops.fact.stored.ParkedRowReader;
 import io.delayline.ops.fact.stored.SliceLocator;
-import io.delayline.ops.fact.withdrawal.ArrivalQuery;
+import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.ops.source.table.TableMaintenance;
 import io.delayline.relay.park.ParkedStore;
 import io.delayline.relay.park.RowKey;
@@ -36,7 +37,6 @@ import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -203,15 +203,7 @@ final class RowSearch {
 
   /** Reads few segments at once, because each holds a page and a slice. */
   static void scan(TableMaintenance table, Consumer<ScannedItem> visitor) {
-    ConcurrentReads.forEach(
-        IntStream.range(0, BundleReader.MAX_CONCURRENT_SLICES).boxed().toList(),
-        worker -> {
-          for (int segment = worker;
-              segment < TableMaintenance.SEGMENTS;
-              segment += BundleReader.MAX_CONCURRENT_SLICES) {
-            table.scan(segment, visitor);
-          }
-        });
+    table.scanAll(BundleReader.MAX_CONCURRENT_SLICES, visitor);
   }
 
   private void visit(ScannedItem item, SmallSlices rows) {
@@ -306,10 +298,7 @@ final class RowSearch {
         slice.filter(each -> each.footprint() <= Tuning.SLICE_FOOTPRINT).isPresent();
     return Optional.of(
         new Row(
-            place,
-            isUntouched,
-            isOrdinarySlice,
-            ArrivalQuery.once(() -> decode(key, bundle, reader))));
+            place, isUntouched, isOrdinarySlice, new Lazy<>(() -> decode(key, bundle, reader))));
   }
 
   private boolean isUntouched(RowKey key) {

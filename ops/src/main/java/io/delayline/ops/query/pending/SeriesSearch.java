@@ -98,10 +98,7 @@ record SeriesSearch(
   private boolean isSkipped(IndexEntry definition, Instant due) {
     IndexKey key = definition.key();
     var subject = new CancelKey(key.topic(), new MessageId(key.delayId(), due));
-    return sources
-        .sharedArrivals()
-        .get()
-        .hasCancel(new IndexedMessage(subject, definition.position(), true));
+    return sources.arrivals().hasCancel(new IndexedMessage(subject, definition.position(), true));
   }
 
   /** Visits the selected series concurrently. */

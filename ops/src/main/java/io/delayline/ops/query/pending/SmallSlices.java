@@ -5,8 +5,8 @@ import io.delayline.feature.tier.ObjectStore;
 import io.delayline.model.ObjectRange;
 import io.delayline.model.SliceReference;
 import io.delayline.ops.base.ConcurrentReads;
+import io.delayline.ops.base.Lazy;
 import io.delayline.ops.fact.stored.BundleReader;
-import io.delayline.ops.fact.withdrawal.ArrivalQuery;
 import io.delayline.runtime.CallPurpose;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -101,8 +101,7 @@ final class SmallSlices {
     var whole = new ObjectRange(any.bucket(), any.key(), from, to - from);
     var shared =
         new SharedRead(
-            whole,
-            ArrivalQuery.once(() -> bundles.objects().get().read(whole, CallPurpose.PROMOTION)));
+            whole, new Lazy<>(() -> bundles.objects().get().read(whole, CallPurpose.PROMOTION)));
     block.forEach(each -> visitor.accept(each.row(), new BundleReader(() -> shared)));
   }
 }

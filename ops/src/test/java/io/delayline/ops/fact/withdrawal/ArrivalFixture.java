@@ -7,10 +7,13 @@ import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.MarkerState;
 import io.delayline.feature.requests.series.SeriesState;
+import io.delayline.feature.tier.FakeObjectStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
 import io.delayline.model.SourceRecord;
+import io.delayline.ops.source.table.InMemoryTable;
 import io.delayline.order.RecordPosition;
+import io.delayline.runtime.Sleeper;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -22,12 +25,13 @@ public final class ArrivalFixture {
 
   public final TestTable table = new TestTable();
 
-  public ArrivalQuery query() {
-    return query(Optional.empty());
+  public Withdrawals query() {
+    return Withdrawals.forFew(InMemoryTable.of(table, new FakeObjectStore()), () -> NOW);
   }
 
-  public ArrivalQuery query(Optional<MarkerSnapshot> snapshot) {
-    return new ArrivalQuery(table.markers(), snapshot, table.idIndex(), table.purges(), () -> NOW);
+  public Withdrawals sharedQuery(long bytes) {
+    return Withdrawals.forMany(
+        InMemoryTable.of(table, new FakeObjectStore()), () -> NOW, bytes, Sleeper::real);
   }
 
   /** Makes the message the first occurrence of a running series. */

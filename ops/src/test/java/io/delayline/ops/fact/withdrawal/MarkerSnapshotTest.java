@@ -23,7 +23,6 @@ import io.delayline.runtime.Sleeper;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
@@ -131,7 +130,7 @@ class MarkerSnapshotTest {
   @Test
   void aStatusQueryLooksUpWhatDoesNotFitItsSnapshot() {
     table.editor().cancel(message(1, 0));
-    var query = stores.query(Optional.of(snapshot(0)));
+    var query = stores.sharedQuery(0);
 
     assertThat(query.willArrive(message(1, 0))).isFalse();
     assertThat(query.willArrive(message(2, 0))).isTrue();
@@ -199,7 +198,7 @@ class MarkerSnapshotTest {
     assertThat(copies.stream().filter(each -> snapshot.verdict(each).preventsDelivery()))
         .isEqualTo(copies.subList(0, 50));
 
-    ArrivalQuery query = stores.query();
+    Withdrawals query = stores.query();
     assertThat(query.hasCancel(copies.getFirst())).isTrue();
     int reads = table.calls(TableCall.READ_MARKERS);
     assertThat(copies.stream().filter(query::hasCancel)).isEqualTo(copies.subList(0, 50));

@@ -11,6 +11,7 @@ import io.delayline.codec.BundlePacker;
 import io.delayline.config.Config;
 import io.delayline.feature.requests.headers.IndexedRecord;
 import io.delayline.feature.requests.series.SeriesState;
+import io.delayline.feature.tier.FakeObjectStore;
 import io.delayline.model.Bundle;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.Header;
@@ -21,10 +22,10 @@ import io.delayline.model.SourceRecord;
 import io.delayline.ops.TierFixture;
 import io.delayline.ops.client.DeploymentClient;
 import io.delayline.ops.fact.stored.PromotionProgress;
-import io.delayline.ops.fact.withdrawal.ArrivalQuery;
-import io.delayline.ops.fact.withdrawal.MarkerSnapshot;
+import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.ops.source.table.BulkRetrier;
 import io.delayline.ops.source.table.DynamoTableMaintenance;
+import io.delayline.ops.source.table.InMemoryTable;
 import io.delayline.ops.source.table.TableMaintenance;
 import io.delayline.relay.checkpoint.CheckpointSnapshot;
 import io.delayline.relay.checkpoint.Cursor;
@@ -32,7 +33,6 @@ import io.delayline.relay.checkpoint.Frontier;
 import io.delayline.relay.headers.DecodedRecord;
 import io.delayline.runtime.Host;
 import io.delayline.runtime.ManualClock;
-import io.delayline.runtime.Sleeper;
 import io.delayline.testkit.table.InMemoryDynamoDb;
 import io.delayline.testkit.table.TableBehavior;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -151,9 +151,6 @@ final class PendingFixture implements PendingKafka {
             new Frontier(FRONTIER, 2),
             Map.of(0, Cursor.at(FRONTIER), 1, Cursor.at(FRONTIER)),
             List.of());
-    var markers =
-        new MarkerSnapshot(
-            table.markers()::read, table.markers()::readTopicLogs, 1 << 24, Sleeper::real);
     return new PendingSources(
         config,
         table.stores(),
@@ -161,15 +158,13 @@ final class PendingFixture implements PendingKafka {
         tier.locator.rows().bundles(),
         hasSlices,
         Optional.of(new PromotionProgress(snapshot, FRONTIER, Duration.ofMinutes(1))),
-        arrivals(Optional.empty()),
-        ArrivalQuery.once(() -> arrivals(Optional.of(markers))),
+        Withdrawals.forListing(
+            new InMemoryTable(table.stores(), maintenance(), new FakeObjectStore()),
+            clock,
+            config.parking().tickPeriod()),
         this::decode,
         this::connect,
         clock);
-  }
-
-  private ArrivalQuery arrivals(Optional<MarkerSnapshot> snapshot) {
-    return new ArrivalQuery(table.markers(), snapshot, table.idIndex(), table.purges(), clock);
   }
 
   private PendingKafka connect() {

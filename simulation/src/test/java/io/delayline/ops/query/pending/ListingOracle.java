@@ -6,7 +6,8 @@ import io.delayline.model.MessageId;
 import io.delayline.ops.base.MessageView;
 import io.delayline.ops.fact.stored.BundleReader;
 import io.delayline.ops.fact.stored.PromotionProgress;
-import io.delayline.ops.fact.withdrawal.ArrivalQuery;
+import io.delayline.ops.fact.withdrawal.Withdrawals;
+import io.delayline.ops.source.table.InMemoryTable;
 import io.delayline.relay.headers.RecordDecoder;
 import io.delayline.sim.harness.SimEnvironment;
 import io.delayline.sim.harness.SimTimeScale;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -113,20 +113,17 @@ public final class ListingOracle {
   private PendingSources sources() {
     InstantSource wall = env.scheduler()::instant;
     TestTable table = env.table();
-    Supplier<ArrivalQuery> arrivals =
-        () ->
-            new ArrivalQuery(
-                table.markers(), Optional.empty(), table.idIndex(), table.purges(), wall);
+    var maintenance = new SimTableMaintenance(table, random);
+    var stores = new InMemoryTable(table.stores(), maintenance, env.catalog().intactObjects());
     RecordDecoder decoder = config.recordDecoder();
     return new PendingSources(
         config,
         table.stores(),
-        new SimTableMaintenance(table, random),
+        maintenance,
         new BundleReader(env.catalog()::intactObjects),
         config.tier().bucket().isPresent(),
         PromotionProgress.read(table.checkpoints(), config, wall.instant()),
-        arrivals.get(),
-        arrivals,
+        Withdrawals.forListing(stores, wall, config.parking().tickPeriod()),
         record -> decoder.decode(record, record.timestamp()),
         () -> new SimPendingKafka(env),
         wall);

@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.delayline.model.MessageId;
 import io.delayline.model.TopicPatterns;
 import io.delayline.ops.fact.series.SeriesQuery;
-import io.delayline.ops.fact.withdrawal.ArrivalQuery;
+import io.delayline.ops.fact.withdrawal.Withdrawals;
 import io.delayline.ops.query.find.CancelCause;
 import io.delayline.ops.query.find.IdSelector;
 import io.delayline.ops.query.find.IdState;
 import io.delayline.ops.query.find.IdStateReader;
 import io.delayline.ops.query.find.IdSummary;
+import io.delayline.ops.source.table.InMemoryTable;
 import io.delayline.sim.harness.Scenario;
 import io.delayline.sim.harness.ScenarioConfig;
 import io.delayline.sim.harness.ScenarioRun;
@@ -165,12 +166,8 @@ class IdStateSimulationTest {
   private void compare(SimEnvironment env) {
     Instant now = env.scheduler().instant();
     var arrivals =
-        new ArrivalQuery(
-            env.table().markers(),
-            Optional.empty(),
-            env.table().idIndex(),
-            env.table().purges(),
-            env.scheduler()::instant);
+        Withdrawals.forFew(
+            InMemoryTable.of(env.table(), env.catalog().intactObjects()), env.scheduler()::instant);
     var series = SeriesQuery.of(env.table().idIndex(), arrivals, () -> now);
     // The index has every replacement, so any request that it lacks is a cancel by due time.
     var reader =

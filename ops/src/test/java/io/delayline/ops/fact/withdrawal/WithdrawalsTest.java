@@ -2,17 +2,18 @@ package io.delayline.ops.fact.withdrawal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.delayline.adapter.aws.dynamodb.TableCall;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.feature.requests.marker.MarkerState;
 import io.delayline.feature.requests.series.SeriesState;
 import io.delayline.feature.requests.series.SeriesStore;
 import io.delayline.model.DelayedMessage;
 import io.delayline.model.DeliveryTarget;
+import io.delayline.model.Header;
 import io.delayline.model.MessageId;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
 import io.delayline.order.RecordPosition;
-import io.delayline.runtime.Sleeper;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-class ArrivalQueryTest {
+class WithdrawalsTest {
   private static final Instant NOON = Instant.parse("2026-06-01T12:00:00Z");
   private static final Instant DUE = NOON.plusSeconds(3_600);
 
@@ -38,14 +39,8 @@ class ArrivalQueryTest {
   /** Asks as {@code pending}, {@code find} and {@code cancel --file} do, which must agree. */
   private boolean arrives(DelayedMessage asked) {
     boolean arrives = stores.query().willArrive(asked);
-    var snapshot =
-        new MarkerSnapshot(
-            stores.table.markers()::read,
-            stores.table.markers()::readTopicLogs,
-            Long.MAX_VALUE,
-            Sleeper::real);
-    assertThat(List.of(stores.query(), stores.query(Optional.of(snapshot))))
-        .map(query -> !query.isCancelled(ArrivalQuery.identify(asked)))
+    assertThat(List.of(stores.query(), stores.sharedQuery(Long.MAX_VALUE)))
+        .map(query -> !query.isCancelled(Withdrawals.identify(asked)))
         .containsOnly(arrives);
     return arrives;
   }
@@ -127,5 +122,33 @@ class ArrivalQueryTest {
             .idIndex()
             .end(SeriesStore.entryOf(occurrence), NOON.plusSeconds(1), SeriesState.OPEN);
     assertThat(arrives(occurrence)).isFalse();
+  }
+
+  private boolean isKnownAfterCancel(String id, Header... headers) {
+    Instant noon = Instant.parse("2026-06-01T12:00:00Z");
+    var cancelled =
+        new DelayedMessage(
+            new SourceRecord(new RecordOrigin("delay", 0, 7), noon, null, null, List.of(headers)),
+            new DeliveryTarget("orders", null),
+            new MessageId(id, noon.plusSeconds(60)));
+    stores.table.editor().cancel(cancelled);
+    return stores.sharedQuery(Long.MAX_VALUE).isKnownCancelled(cancelled);
+  }
+
+  @Test
+  void knowsTheCancelOfAMessageWithAnId() {
+    assertThat(isKnownAfterCancel("a")).isTrue();
+    assertThat(stores.table.calls(TableCall.READ_LOG)).isEqualTo(4);
+  }
+
+  @Test
+  void readsNothingForAMessageWithoutAnId() {
+    assertThat(isKnownAfterCancel(new RecordOrigin("delay", 0, 7).toString())).isFalse();
+    assertThat(stores.table.calls(TableCall.READ_LOG)).isZero();
+  }
+
+  @Test
+  void neverKnowsAnOccurrenceAsCancelled() {
+    assertThat(isKnownAfterCancel("a", Header.of("delay-every", "1m"))).isFalse();
   }
 }
