@@ -119,9 +119,13 @@ public final class BoundedExecutor implements Executor {
     submit(new Task(body, bytes, deadlines, now.plus(DEADLINE_HORIZON)));
   }
 
-  /** Counts an owner's work when it arrives, and with a negative amount when it is finished. */
-  public synchronized void addBacklog(String owner, int amount) {
-    withDeadline.addBacklog(owner, amount);
+  /** Counts a unit of an owner's work until {@link #removeBacklog}. */
+  public synchronized void addBacklog(String owner, Instant written) {
+    withDeadline.addBacklog(owner, written);
+  }
+
+  public synchronized void removeBacklog(String owner) {
+    withDeadline.removeBacklog(owner);
   }
 
   /** Stops or resumes starting the tasks that are due beyond the horizon. */

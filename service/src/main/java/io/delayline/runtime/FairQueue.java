@@ -15,10 +15,14 @@ import org.jspecify.annotations.Nullable;
  * Gives each owner a queue, ordered by deadline and then by arrival, and serves the queues in turn.
  * The turns give the owners equal shares of the running time, so one with fast items gets more of
  * them. Every second item is instead from the owner with the smallest backlog, because an equal
- * share among many overloaded owners is too little for a busy one that could keep up. Not
- * thread-safe.
+ * share among many overloaded owners is too little for a busy one that could keep up. An old
+ * backlog counts as larger, so that the rest of a bulk yields to an owner that is still writing.
+ * Not thread-safe.
  */
 final class FairQueue<T> {
+  /** A backlog counts double for each such time by which its newest work is older. */
+  private static final double DOUBLING_MILLIS = 5_000;
+
   /** An item, which can be in several queues until one of them takes it. */
   private static final class Slot<T> {
     @Nullable T item;
@@ -48,6 +52,9 @@ final class FairQueue<T> {
      */
     int peak;
 
+    /** When its newest work was written, in epoch milliseconds. */
+    long newestMillis;
+
     /** The number of its turns whose items still run. */
     int running;
 
@@ -56,6 +63,11 @@ final class FairQueue<T> {
 
     Owner(String name) {
       this.name = name;
+    }
+
+    /** The logarithm of the weighted backlog. All backlogs age alike, so it needs no clock. */
+    double rank() {
+      return StrictMath.log(peak) / StrictMath.log(2) - newestMillis / DOUBLING_MILLIS;
     }
   }
 
@@ -72,7 +84,7 @@ final class FairQueue<T> {
               .thenComparingLong(owner -> owner.lastTurn));
   private final NavigableSet<Owner> byBacklog =
       new TreeSet<>(
-          Comparator.<Owner>comparingInt(owner -> owner.peak)
+          Comparator.<Owner>comparingDouble(Owner::rank)
               .thenComparingLong(owner -> owner.lastTurn));
 
   /** The time that the owner of the last turn had used. An idle owner saves up nothing below it. */
@@ -97,12 +109,19 @@ final class FairQueue<T> {
     });
   }
 
-  /** Changes the amount of an owner's unfinished work, most of which can be outside this queue. */
-  void addBacklog(String name, int amount) {
+  /** Counts a unit of an owner's unfinished work, most of which can be outside this queue. */
+  void addBacklog(String name, Instant written) {
     Owner owner = owners.computeIfAbsent(name, Owner::new);
     unlist(owner);
-    owner.backlog += amount;
+    owner.backlog++;
     owner.peak = Math.max(owner.peak, owner.backlog);
+    owner.newestMillis = Math.max(owner.newestMillis, written.toEpochMilli());
+    list(owner);
+  }
+
+  void removeBacklog(String name) {
+    Owner owner = owners.computeIfAbsent(name, Owner::new);
+    owner.backlog--;
     list(owner);
   }
 

@@ -15,10 +15,14 @@ class FairQueueTest {
   private final FairQueue<String> queue = new FairQueue<>();
 
   private void add(String owner, int items, long firstDeadline) {
+    add(owner, items, firstDeadline, Instant.EPOCH);
+  }
+
+  private void add(String owner, int items, long firstDeadline, Instant written) {
     IntStream.range(0, items)
         .forEach(
             i -> queue.add(owner + i, Map.of(owner, Instant.ofEpochSecond(firstDeadline + i))));
-    queue.addBacklog(owner, items);
+    IntStream.range(0, items).forEach(_ -> queue.addBacklog(owner, written));
   }
 
   private List<String> take(int items) {
@@ -44,11 +48,28 @@ class FairQueueTest {
     assertThat(taken).filteredOn(item -> item.endsWith("-0")).hasSize(20);
   }
 
+  /** A new owner of a partition finds the rest of a bulk, and the last seconds of other work. */
+  @Test
+  void theOldRestOfABulkDoesNotOutrankALargerBacklogThatIsRecent() {
+    IntStream.range(0, 40).forEach(i -> add("bulk" + i + "-", 20 + i, 0));
+    add("shop", 70, 0, Instant.ofEpochSecond(20));
+
+    assertThat(take(40)).filteredOn(item -> item.startsWith("shop")).hasSize(20);
+  }
+
+  @Test
+  void aRecentFloodDoesNotOutrankASmallBacklogThatIsOlder() {
+    IntStream.range(0, 20).forEach(i -> add("flood" + i + "-", 400, 0, Instant.ofEpochSecond(20)));
+    add("shop", 20, 0);
+
+    assertThat(take(40)).filteredOn(item -> item.startsWith("shop")).hasSize(20);
+  }
+
   @Test
   void aBacklogThatIsAlmostDoneDoesNotOutrankASmallOne() {
     add("other", 100, 0);
     add("bulk", 30, 0);
-    queue.addBacklog("bulk", -28);
+    IntStream.range(0, 28).forEach(_ -> queue.removeBacklog("bulk"));
     add("shop", 5, 1_000);
 
     assertThat(take(2)).containsExactly("other0", "shop0");

@@ -4,6 +4,7 @@ import io.delayline.feature.requests.decide.CancelHandler;
 import io.delayline.feature.requests.decide.CancelRequest;
 import io.delayline.model.MessageId;
 import io.delayline.model.SendOutcome;
+import io.delayline.order.RecordPosition;
 import io.delayline.runtime.BoundedExecutor;
 import io.delayline.runtime.MeterNames;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -98,7 +99,11 @@ public final class IdIndexer {
     Instant deadline =
         cancel.replacement().map(MessageId::due).filter(usual::isAfter).orElse(usual);
     dueTimeLookups.submit(
-        cancel, deadline, mayStart, onEntries, counted(cancel.subject().topic(), onResult));
+        cancel,
+        deadline,
+        mayStart,
+        onEntries,
+        counted(cancel.subject().topic(), cancel.position(), onResult));
   }
 
   public UnansweredRequests unanswered() {
@@ -143,7 +148,8 @@ public final class IdIndexer {
     Instant written = Collections.min(List.of(wall.instant(), entry.position().timestamp()));
     Instant deadline =
         isDistantMessage(entry) ? IndexBatchScheduler.NO_DEADLINE : deadline(entry, written);
-    submitBy(deadline, operation, mayStart, counted(entry.key().topic(), onResult));
+    submitBy(
+        deadline, operation, mayStart, counted(entry.key().topic(), entry.position(), onResult));
   }
 
   private boolean isDistantMessage(IndexEntry entry) {
@@ -160,22 +166,32 @@ public final class IdIndexer {
         deadline(entry, wall.instant()),
         operation,
         mayStart,
-        counted(entry.key().topic(), onResult));
+        counted(entry.key().topic(), entry.position(), onResult));
   }
 
-  private Consumer<SendOutcome> counted(String target, Consumer<SendOutcome> onResult) {
+  private Consumer<SendOutcome> counted(
+      String target, RecordPosition record, Consumer<SendOutcome> onResult) {
     backlog.incrementAndGet();
-    addBacklog(target, 1);
+    addBacklog(target, record);
     return outcome -> {
       backlog.decrementAndGet();
-      addBacklog(target, -1);
+      removeBacklog(target);
       onResult.accept(outcome);
     };
   }
 
-  /** Counts a target's records that wait elsewhere, or with a negative number their end. */
-  public void addBacklog(String target, int records) {
-    executor.addBacklog(target, records);
+  /**
+   * Counts a record that waits elsewhere, until {@link #removeBacklog}. Its age is bounded, so that
+   * a wrong timestamp cannot give its target all spare turns, or none.
+   */
+  public void addBacklog(String target, RecordPosition record) {
+    long now = wall.millis();
+    long written = Math.clamp(record.timestamp().toEpochMilli(), now - USUAL_WAIT.toMillis(), now);
+    executor.addBacklog(target, Instant.ofEpochMilli(written));
+  }
+
+  public void removeBacklog(String target) {
+    executor.removeBacklog(target);
   }
 
   /**

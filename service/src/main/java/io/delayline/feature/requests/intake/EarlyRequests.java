@@ -141,7 +141,7 @@ final class EarlyRequests {
     var request = new Request(key, entry, readAt, queue);
     unfinished.put(key, request);
     queue.unfinished++;
-    indexer.addBacklog(entry.key().topic(), 1);
+    indexer.addBacklog(entry.key().topic(), entry.position());
     queue.waiting.add(request);
     waitingById.merge(entry.key(), 1, Integer::sum);
     added.add(request);
@@ -158,7 +158,7 @@ final class EarlyRequests {
 
   private void forget(Request request) {
     unfinished.remove(request.key);
-    indexer.addBacklog(request.entry.key().topic(), -1);
+    indexer.removeBacklog(request.entry.key().topic());
     if (--request.queue.unfinished == 0) {
       queues.remove(request.entry.key().topic());
     }

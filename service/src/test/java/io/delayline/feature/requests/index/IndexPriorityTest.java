@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The order of the work of a busy indexer, which makes one call at a time here. */
 class IndexPriorityTest {
@@ -72,6 +74,26 @@ class IndexPriorityTest {
 
     assertThat(fixture.completed).hasSize(52);
     assertThat(fixture.completed.subList(0, 3)).contains("cancel timeout");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, -7200", "50, 0"})
+  void aWrongClockDoesNotPutASmallBacklogBehindLargeOnes(long bulkAhead, long ownAhead) {
+    duringWrite.add(() -> {
+      fixture.skew = Duration.ofSeconds(bulkAhead);
+      for (int tenant = 0; tenant < 10; tenant++) {
+        fixture.target = "tenant-" + tenant;
+        IntStream.range(0, 200).forEach(i -> fixture.cancel("reminder " + i));
+      }
+      fixture.skew = Duration.ofSeconds(ownAhead);
+      fixture.target = "refunds";
+      IntStream.range(0, 10).forEach(i -> fixture.cancel("timeout " + i));
+      fixture.endLingers();
+    });
+    fixture.message("first", 1_800);
+    fixture.endLingers();
+
+    assertThat(fixture.completed.subList(0, 30)).contains("cancel timeout 9");
   }
 
   /** Polling pauses in a partition until its long delays are indexed. */

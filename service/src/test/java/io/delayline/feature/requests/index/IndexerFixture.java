@@ -33,6 +33,9 @@ final class IndexerFixture {
   private final IdIndexer indexer;
   private long offset;
 
+  /** How far the timestamps of the next records are ahead of the clock. */
+  Duration skew = Duration.ZERO;
+
   /** The target of the next records. */
   String target = "orders";
 
@@ -66,7 +69,8 @@ final class IndexerFixture {
 
   IndexEntry entry(String id, EntryKind kind, Optional<MessageId> scheduled) {
     clock.advance(Duration.ofMillis(1));
-    var position = new RecordPosition(clock.instant(), new RecordOrigin("delay", 0, offset++));
+    var position =
+        new RecordPosition(clock.instant().plus(skew), new RecordOrigin("delay", 0, offset++));
     return new IndexEntry(new IndexKey(target, new ApplicationId(id)), kind, position, scheduled);
   }
 
@@ -76,8 +80,8 @@ final class IndexerFixture {
 
   private IdIndexer newIndexer(SeriesStore store, int maxCalls) {
 
-    var skew = new ClockSkewMonitor(clock, clock::nanos, Duration.ofSeconds(2));
-    var cancellation = new CancellationFixture(clock, skew, Runnable::run, registry);
+    var monitor = new ClockSkewMonitor(clock, clock::nanos, Duration.ofSeconds(2));
+    var cancellation = new CancellationFixture(clock, monitor, Runnable::run, registry);
     cancellation.lingerTimer = timers::add;
     cancellation
         .table
