@@ -1,5 +1,8 @@
 package io.delayline.sim.feature.requests;
 
+import static org.assertj.core.api.Assertions.within;
+import io.delayline.sim.harness.oracle.DeliveryDeadlines;
+import org.junit.jupiter.params.provider.CsvSource;
 import static io.delayline.sim.harness.workload.IdIndexWorkload.Placement.on;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -170,6 +173,24 @@ class RepeatedRecordSimulationTest {
     s.run(DUE + Guarantees.ON_TIME);
 
     assertThat(undo.delivered()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 2, 18", "true, -6, 16", "true, -3, 2", "true, -41, 2", "false, 2, 2"})
+  void theOracleExcusesOnlyTheUndoThatWaits(boolean byId, double late, double allowed) {
+    s.withSteadyServices();
+    ids.messageUntil("order", on(0, 5), DUE);
+    if (byId) {
+      ids.cancel("order", on(0, 6));
+    } else {
+      ids.cancelByDueTime("order", on(0, 6), DUE);
+    }
+    TrackedRecord undo = ids.messageUntil("order", on(0, DUE + late), DUE);
+    s.run(DUE + 30);
+
+    var deadlines = new DeliveryDeadlines(s.env(), ShopLoad.CONFIG, List.of(), _ -> 0);
+    assertThat(deadlines.allowedLateness(undo, false)).isCloseTo(allowed, within(0.01));
+    assertThat(Scenario.maxLateness(List.of(undo))).isLessThan(allowed);
   }
 
   /** The other partitions go on, and must not release the repeats of this one. */

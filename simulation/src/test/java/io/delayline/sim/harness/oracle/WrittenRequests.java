@@ -8,6 +8,7 @@ import io.delayline.model.HeaderNames;
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourcePartition;
 import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -73,28 +74,38 @@ public final class WrittenRequests {
 
   /** Whether a request names the message, and follows it by its timestamp or by its offset. */
   boolean mayCancel(TrackedRecord message) {
+    return requestsFor(message).findAny().isPresent();
+  }
+
+  private Stream<WrittenRequest> requestsFor(TrackedRecord message) {
     return requests
         .getOrDefault(new Subject(message.target, withoutAttempt(message.id)), List.of())
         .stream()
         .filter(request -> request.due().stream().allMatch(message.due::equals))
-        .map(WrittenRequest::record)
-        .filter(request -> request.number != message.number)
-        .anyMatch(request ->
-            !request.created.isBefore(message.created)
-                || (request.partition.equals(message.partition)
-                    && request.offset > message.offset));
+        .filter(request -> follows(request.record(), message));
   }
 
-  /** Whether the message was written late, and another one with its due time may be cancelled. */
+  private static boolean follows(TrackedRecord request, TrackedRecord message) {
+    return request.number != message.number
+        && (!request.created.isBefore(message.created)
+            || (request.partition.equals(message.partition) && request.offset > message.offset));
+  }
+
+  /**
+   * Whether the message was written late but can be cancelled, and another one with its due time
+   * may be cancelled by id.
+   */
   boolean mayBeRepeat(TrackedRecord message) {
-    return seconds(message.created) > seconds(message.due) - Guarantees.POSSIBLE_REPEAT
+    double delay = seconds(Duration.between(message.created, message.due));
+    return delay < Guarantees.POSSIBLE_REPEAT
+        && (delay < 0 || delay >= Guarantees.UNCANCELLABLE_DELAY)
         && recordsWithFixedTimes
             .getOrDefault(new Subject(message.target, message.id), List.of())
             .stream()
             .anyMatch(other ->
                 other.number != message.number
                     && other.due.equals(message.due)
-                    && mayCancel(other));
+                    && requestsFor(other).anyMatch(request -> request.due().isEmpty()));
   }
 
   /**
