@@ -1,11 +1,11 @@
 package io.delayline.sim.feature.requests;
 
-import static org.assertj.core.api.Assertions.within;
-import io.delayline.sim.harness.oracle.DeliveryDeadlines;
-import org.junit.jupiter.params.provider.CsvSource;
 import static io.delayline.sim.harness.workload.IdIndexWorkload.Placement.on;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
+import io.delayline.feature.events.LifecycleEvent;
+import io.delayline.feature.events.LifecycleEvent.EventType;
 import io.delayline.model.SourceLog;
 import io.delayline.relay.intake.FakeDelayTopics;
 import io.delayline.runtime.MeterNames;
@@ -16,12 +16,14 @@ import io.delayline.sim.harness.engine.Seeds;
 import io.delayline.sim.harness.fault.CallFaultSchedule.CallFault;
 import io.delayline.sim.harness.fault.CallPhase;
 import io.delayline.sim.harness.fault.RemoteOperation;
+import io.delayline.sim.harness.oracle.DeliveryDeadlines;
 import io.delayline.sim.harness.oracle.Guarantees;
 import io.delayline.sim.harness.oracle.IdIndexOracle;
 import io.delayline.sim.harness.oracle.SimLedger.TrackedRecord;
 import io.delayline.sim.harness.workload.IdIndexWorkload;
 import io.delayline.sim.harness.workload.IdIndexWorkload.Placement;
 import io.delayline.sim.harness.workload.ShopLoad;
+import io.delayline.sim.harness.workload.TeamLoad;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,6 +31,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
@@ -161,6 +164,92 @@ class RepeatedRecordSimulationTest {
     others.addAll(arriving.stream().filter(undo -> undo.created.isBefore(early)).toList());
     assertThat(Scenario.maxLateness(others)).isLessThan(Guarantees.ON_TIME);
     assertThat(s.counterSum(MeterNames.LATE)).isZero();
+  }
+
+  /** With steady traffic, a reading of the end offsets is proved only by a later one. */
+  @Test
+  void anUndoInABusyTopicLeavesTheUsualTimeForItsDelivery() {
+    s.withSteadyServices();
+    shop.orders(DUE, DUE + 50, 20, 60, 1);
+    for (double at = DUE + 1; at < DUE + 30; at += 0.3) {
+      String id = shop.newId();
+      ids.messageUntil(id, on(0, 5), DUE);
+      ids.cancel(id, on(0, 6));
+      arriving.add(ids.messageUntil(id, on(0, at), DUE));
+    }
+
+    s.run(DUE + 55);
+
+    assertThat(Scenario.maxLateness(arriving)).isLessThan(Guarantees.REPEAT_WAIT - Guarantees.ON_TIME);
+  }
+
+  /** Its second is closed, but intake must not report the cancel as applied without its marker. */
+  @Test
+  void aRepeatWaitsWhileTheMarkerOfItsCancelCannotBeWritten() {
+    TrackedRecord repeat = repeatOneCancel(ids);
+    s.failCalls(DUE, DUE + 150, RemoteOperation.PUT_MARKER, CallFault.THROTTLE, 1);
+
+    s.run(END);
+
+    assertThat(repeat.delivered()).isFalse();
+    assertThat(violations()).isEmpty();
+  }
+
+  /** A limit in docs/limits.md: the next replica does not know that the wait has ended. */
+  @Test
+  void aRepeatThatTheMaxWaitReleasesCanBeReportedAsCancelled() {
+    var impatient = new Scenario(0, ShopLoad.CONFIG.with("CANCEL_MAX_WAIT", "20s"));
+    TrackedRecord repeat = repeatOneCancel(new ShopLoad(impatient).ids);
+    FakeDelayTopics topics = impatient.env().topics();
+    impatient.at(DUE + 9, () -> topics.withhold(ShopLoad.partition(0)));
+    impatient.at(DUE + 150, () -> topics.offer(ShopLoad.partition(0)));
+    impatient.at(DUE + 145, () -> impatient.env().fleet().outage(10));
+
+    impatient.run(END);
+
+    assertThat(repeat.delivered()).isTrue();
+    assertThat(impatient.env().cancelResults().resultsById())
+        .filteredOn(
+            each -> repeat.origin().toString().equals(each.properties().get(LifecycleEvent.ORIGIN)))
+        .map(LifecycleEvent::kind)
+        .containsOnly(EventType.CANCELLED);
+  }
+
+  private static TrackedRecord repeatOneCancel(IdIndexWorkload ids) {
+    ids.messageUntil("order", on(0, 5), DUE);
+    ids.cancel("order", on(0, 6));
+    TrackedRecord repeat = ids.messageUntil("order", on(0, DUE + 5), DUE);
+    ids.cancel("order", on(0, DUE + 10));
+    return repeat;
+  }
+
+  @Test
+  void aBulkOfRepeatsRevivesNoMessageAndDelaysNoOtherTarget() {
+    s.withSteadyServices();
+    int timeouts = 2_000;
+    for (double from : List.of(5.0, DUE + 5)) {
+      for (int i = 0; i < timeouts; i++) {
+        double at = from + 4.0 * i / timeouts;
+        TrackedRecord timeout = ids.messageUntil("timeout-" + i, on(i % 4, at), DUE - i % 20);
+        s.env().catalog().keepSmall(timeout.number);
+        if (i % 5 == 0) {
+          arriving.add(timeout);
+        } else {
+          dropped.add(timeout);
+          ids.cancel("timeout-" + i, on(i % 4, at + 1));
+        }
+      }
+    }
+    var other = new TeamLoad(s, SimEnvironment.DELAY_TOPIC, "invoices");
+    other.timeouts(DUE - 40, DUE + 10, 1, 40, 5);
+
+    s.run(DUE + 70);
+
+    assertThat(dropped).filteredOn(TrackedRecord::delivered).isEmpty();
+    assertThat(arriving).allMatch(TrackedRecord::delivered);
+    assertThat(Scenario.maxLateness(other.kept())).isLessThan(Guarantees.ON_TIME);
+    assertThat(other.violationsOfResults()).isEmpty();
+    assertThat(violations()).isEmpty();
   }
 
   @Test
