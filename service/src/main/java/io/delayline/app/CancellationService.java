@@ -53,7 +53,7 @@ public final class CancellationService {
             limit.partitions(), repeats, missed, registry.counter(MeterNames.CANCELLED));
     this.handler =
         new MarkerWrites(store, executors.writes(), executors.lingerTimer(), wall, reporter)
-            .newHandler(policy, watermark, limit, readers, namesAnotherPartition, random);
+            .newHandler(policy, watermark, readers, repeats, namesAnotherPartition, random);
   }
 
   /** Tells delivery which messages are cancelled. */

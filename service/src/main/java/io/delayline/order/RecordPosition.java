@@ -2,6 +2,7 @@ package io.delayline.order;
 
 import io.delayline.model.RecordOrigin;
 import io.delayline.model.SourceRecord;
+import java.time.Duration;
 import java.time.Instant;
 
 /**
@@ -10,6 +11,8 @@ import java.time.Instant;
  * @param timestamp the record's timestamp, in millisecond precision. A producer may have set it.
  */
 public record RecordPosition(Instant timestamp, RecordOrigin origin) {
+  /** A timestamp that is further ahead comes from a wrong clock. */
+  public static final Duration MAX_TIMESTAMP_AHEAD = Duration.ofMinutes(1);
 
   public static RecordPosition of(SourceRecord record) {
     return new RecordPosition(record.timestamp(), record.origin());

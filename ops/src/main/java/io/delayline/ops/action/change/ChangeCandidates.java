@@ -1,7 +1,6 @@
 package io.delayline.ops.action.change;
 
 import io.delayline.config.Config.CancelMode;
-import io.delayline.feature.requests.index.IndexEntry;
 import io.delayline.feature.requests.index.IndexedMessage;
 import io.delayline.feature.requests.marker.CancelKey;
 import io.delayline.model.DurationFormat;
@@ -188,7 +187,7 @@ record ChangeCandidates(
   Instant requestTimestamp(Instant now) {
     return positions()
         .map(position -> position.timestamp().plusMillis(1))
-        .filter(now.plus(IndexEntry.MAX_TIMESTAMP_AHEAD)::isAfter)
+        .filter(now.plus(RecordPosition.MAX_TIMESTAMP_AHEAD)::isAfter)
         .max(Comparator.naturalOrder())
         .filter(now::isBefore)
         .orElse(now);

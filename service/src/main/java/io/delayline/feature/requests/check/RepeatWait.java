@@ -32,9 +32,6 @@ public final class RepeatWait {
   private static final Duration LATEST_RELEASE = REQUEST_WITHIN.plusSeconds(20);
   private static final Duration RECHECK = Duration.ofSeconds(1);
 
-  /** A timestamp that is further ahead comes from a wrong clock, and is not waited for. */
-  private static final Duration MAX_AHEAD = Duration.ofMinutes(1);
-
   private static final int MAX_REMEMBERED = 10_000;
 
   private final WatermarkLimit limit;
@@ -81,7 +78,7 @@ public final class RepeatWait {
     Instant now = wall.instant();
     Instant lastRequest = message.timestamp().plus(REQUEST_WITHIN);
     long second = lastRequest.plus(margin).getEpochSecond();
-    return message.timestamp().isBefore(now.plus(MAX_AHEAD))
+    return message.timestamp().isBefore(now.plus(RecordPosition.MAX_TIMESTAMP_AHEAD))
         && (now.isBefore(lastRequest)
             || limit.keepsOpen(subject.topic(), second)
             || limit.partitions().holds(message.origin(), subject.topic(), second));

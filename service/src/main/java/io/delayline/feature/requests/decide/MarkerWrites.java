@@ -6,7 +6,6 @@ import io.delayline.feature.requests.marker.CancelMarker;
 import io.delayline.feature.requests.marker.MarkerStore;
 import io.delayline.feature.requests.watermark.CancelPolicy;
 import io.delayline.feature.requests.watermark.CancelWatermark;
-import io.delayline.feature.requests.watermark.WatermarkLimit;
 import io.delayline.runtime.BoundedExecutor;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
@@ -34,24 +33,24 @@ public record MarkerWrites(
   public CancelHandler newHandler(
       CancelPolicy policy,
       CancelWatermark watermark,
-      WatermarkLimit limit,
       MarkerReaders readers,
+      RepeatWait repeats,
       Predicate<CancelMarker> namesAnotherPartition,
       RandomGenerator random) {
     return newHandler(
         new ReplicaMarkerWriter(
             store,
             watermark,
-            limit,
+            watermark.limit(),
             namesAnotherPartition,
             readers,
-            new RepeatWait(limit, wall, policy.guaranteedMargin()),
+            repeats,
             wall,
             policy),
         new WritePathChooser(
             new CancelLogWriter(store, writes, lingerTimer, random, policy.limits()),
             new MarkerBatcher(store, writes, lingerTimer, wall, random, policy),
-            limit,
+            watermark.limit(),
             wall,
             policy));
   }

@@ -147,13 +147,14 @@ record IdIndexHeaderParser(TopicPatterns targets) {
       String topic,
       Optional<DelayedMessage> replacement,
       Instant now) {
-    if (record.timestamp().isAfter(now.plus(IndexEntry.MAX_TIMESTAMP_AHEAD))) {
+    // Such a request would cancel every message that is written until then.
+    if (record.timestamp().isAfter(now.plus(RecordPosition.MAX_TIMESTAMP_AHEAD))) {
       return ParseResult.invalid(
           RejectReason.BAD_TIME,
           "The record's timestamp is %s, more than %s in the future, so it would cancel messages that are not written yet. Fix the producer's clock, or set message.timestamp.type=LogAppendTime on the delay topic."
               .formatted(
                   record.timestamp().toEpochMilli(),
-                  DurationFormat.of(IndexEntry.MAX_TIMESTAMP_AHEAD)));
+                  DurationFormat.of(RecordPosition.MAX_TIMESTAMP_AHEAD)));
     }
     return CancelHeaderParser.checkIdAndTimestamp(headers, record)
         .map(id ->

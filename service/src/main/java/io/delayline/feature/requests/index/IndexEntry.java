@@ -33,8 +33,6 @@ public record IndexEntry(
     Map<String, String> schedule,
     Optional<Instant> movedFrom,
     boolean dueFromSettings) {
-  /** A request from further in the future would cancel every message written until then. */
-  public static final Duration MAX_TIMESTAMP_AHEAD = Duration.ofMinutes(1);
 
   public IndexEntry {
     schedule = Map.copyOf(schedule);

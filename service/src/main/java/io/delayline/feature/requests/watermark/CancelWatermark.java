@@ -37,6 +37,10 @@ public final class CancelWatermark {
     this.policy = policy;
   }
 
+  public WatermarkLimit limit() {
+    return limit;
+  }
+
   /**
    * Blocks until the epoch second is closed in the lane. Returns a later value that the lane has
    * reached.
